@@ -166,7 +166,7 @@ final class GuestRelay {
     }
     Optional<Sponsor.Wrapped> xt = Optional.empty();
     if (alone == Alone.CROSSES || mayCrossLater) {
-      xt = hold(caller.name(), chain, signed, signed.nonce() - mined);
+      xt = hold(caller.name().value(), chain, signed, signed.nonce() - mined);
     } else {
       nodes.giveToMempool(chain, signed);
       if (known.stream().anyMatch(GuestNonce::isHeld)) {
@@ -184,7 +184,7 @@ final class GuestRelay {
       }
     }
     rivals.forEach(this::end);
-    xt.ifPresent(it -> submit(caller.name(), it));
+    xt.ifPresent(it -> submit(caller.name().value(), it));
   }
 
   private static void requireOutbid(GuestRow rival, Transaction body) {

@@ -20,8 +20,8 @@ import network.superblock.relayer.postgres.OrderRepository.OpenXt;
 import org.springframework.stereotype.Component;
 
 /**
- * Lends each key to one xT at a time. It works from memory, and a unique index in Postgres has the
- * last word. Safe for many threads.
+ * Lends each key to one xT at a time. The pool is in memory, and a unique index in Postgres
+ * enforces the same rule. Thread-safe.
  */
 @Component
 public final class KeyPool {
@@ -29,17 +29,25 @@ public final class KeyPool {
   /** One caller may hold this many keys for each that is free, in all groups together. */
   private static final int IN_ALL_GROUPS = 3;
 
-  /** This stands before the name of a guest's caller. No address or API key has such a name. */
-  static final String GUEST = "guest ";
+  /** The caller that borrows a key. Its orders and its sponsored transactions count separately. */
+  sealed interface Borrower {
+    record Order(String caller) implements Borrower {}
+
+    record Sponsored(String caller) implements Borrower {}
+
+    static Borrower of(OpenXt xt) {
+      return xt.sponsored() ? new Sponsored(xt.caller()) : new Order(xt.caller());
+    }
+  }
 
   /**
-   * Who holds a key.
+   * The current holder of a key.
    *
    * @param group the rollups of the order, as far as they are known
    */
-  private record Holder(String caller, Set<ChainId> group) {}
+  private record Holder(Borrower borrower, Set<ChainId> group) {}
 
-  /** The key that has rested longest comes first, so that its last xT is in a block by now. */
+  /** The least recently used key comes first, so that its last xT is in a block by now. */
   private final SequencedMap<Address, SigningKey> keys = new LinkedHashMap<>();
 
   private final List<Address> addresses;
@@ -48,12 +56,12 @@ public final class KeyPool {
   /** With two rollups every order needs both, so no keys are kept for other groups. */
   private final boolean hasOneGroup;
 
-  /** These keys are with requests at work. */
+  /** The keys that requests in progress have borrowed. */
   private final Map<Address, Holder> lent = new HashMap<>();
 
   private final Map<Address, Holder> stored = new HashMap<>();
 
-  /** A reading of Postgres that is under way may miss these keys. */
+  /** The keys whose xTs were stored too recently for a running Postgres query to see them. */
   private final Map<Address, Holder> justStored = new HashMap<>();
 
   KeyPool(RelayerProperties settings, KeyFunds funds) {
@@ -75,8 +83,8 @@ public final class KeyPool {
    *
    * @param needs the ether that the key must have on the order's rollups, as far as they are known
    */
-  synchronized Optional<SigningKey> take(String caller, Map<ChainId, Wei> needs) {
-    var holder = holder(caller, needs.keySet());
+  synchronized Optional<SigningKey> take(Borrower borrower, Map<ChainId, Wei> needs) {
+    var holder = holder(borrower, needs.keySet());
     var free = free(needs);
     if (!hasShare(holder, free.size())) {
       return Optional.empty();
@@ -86,38 +94,38 @@ public final class KeyPool {
     return Optional.ofNullable(keys.get(key));
   }
 
-  /** Says whether an order may keep its key, now that a simulation has found all its rollups. */
+  /** Returns true if an order may keep its key, now that a simulation has found all its rollups. */
   synchronized boolean confirm(Address key, Map<ChainId, Wei> needs) {
     var others = free(needs).size();
     var before = requireNonNull(lent.remove(key));
-    var holder = holder(before.caller(), needs.keySet());
+    var holder = holder(before.borrower(), needs.keySet());
     var mayKeep = hasOneGroup || hasShare(holder, others + 1);
     lent.put(key, mayKeep ? holder : before);
     return mayKeep;
   }
 
   /**
-   * Says whether a holder may have one more key. It must hold fewer than are free, as with the
+   * Returns true if a holder may have one more key. It must hold fewer than are free, as with the
    * dynamic thresholds of a switch's buffer. Each other caller of its group counts as one of its
-   * own keys. So neither a few callers nor a sick rollup can take them all.
+   * own keys. So neither a few callers nor a failing rollup can take them all.
    */
   private boolean hasShare(Holder holder, int free) {
     var all = busy().values();
-    var inAll = all.stream().filter(it -> it.caller().equals(holder.caller())).count();
+    var inAll = all.stream().filter(it -> it.borrower().equals(holder.borrower())).count();
     var neighbours =
         all.stream()
             .filter(it -> !hasOneGroup && it.group().equals(holder.group()) && !it.equals(holder))
             .distinct()
             .count();
-    // Guests pay no fee, so all of them together get the share of one caller.
-    var guests = all.stream().filter(it -> it.caller().startsWith(GUEST)).count();
-    return (!holder.caller().startsWith(GUEST) || guests < free)
+    // Sponsored transactions pay no fee, so together they get the share of one caller.
+    var sponsored = all.stream().filter(it -> it.borrower() instanceof Borrower.Sponsored).count();
+    return (holder.borrower() instanceof Borrower.Order || sponsored < free)
         && Collections.frequency(all, holder) + neighbours < free
         && inAll < (long) IN_ALL_GROUPS * free;
   }
 
-  private Holder holder(String caller, Set<ChainId> chains) {
-    return new Holder(caller, hasOneGroup ? Set.of() : Set.copyOf(chains));
+  private Holder holder(Borrower borrower, Set<ChainId> chains) {
+    return new Holder(borrower, hasOneGroup ? Set.of() : Set.copyOf(chains));
   }
 
   private Map<Address, Holder> busy() {
@@ -134,14 +142,14 @@ public final class KeyPool {
   }
 
   /** Keeps a key busy until its stored xT ends. */
-  synchronized void keep(Address key, String caller, Set<ChainId> chains) {
-    stored.put(key, holder(caller, chains));
-    justStored.put(key, holder(caller, chains));
+  synchronized void keep(Address key, Borrower borrower, Set<ChainId> chains) {
+    stored.put(key, holder(borrower, chains));
+    justStored.put(key, holder(borrower, chains));
   }
 
   /**
-   * Reads which keys carry xTs, and returns those xTs. That mends what a restart or a lost answer
-   * of Postgres has left. Only one thread may call it.
+   * Reads which keys carry xTs, and returns those xTs. This repairs the pool after a restart or a
+   * lost response from Postgres. Only one thread may call it.
    */
   List<OpenXt> refresh(Supplier<List<OpenXt>> reading) {
     synchronized (this) {
@@ -151,7 +159,7 @@ public final class KeyPool {
     synchronized (this) {
       stored.keySet().retainAll(Set.copyOf(open.stream().map(OpenXt::sender).toList()));
       // The groups of xTs from before a restart are not known, but those xTs end soon.
-      open.forEach(xt -> stored.putIfAbsent(xt.sender(), holder(xt.caller(), Set.of())));
+      open.forEach(xt -> stored.putIfAbsent(xt.sender(), holder(Borrower.of(xt), Set.of())));
       stored.putAll(justStored);
     }
     return open;

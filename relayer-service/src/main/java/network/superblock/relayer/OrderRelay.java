@@ -36,6 +36,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.StatusName;
+import network.superblock.relayer.KeyPool.Borrower;
 import network.superblock.relayer.RelayResult.Busy;
 import network.superblock.relayer.RelayResult.Overloaded;
 import network.superblock.relayer.RelayResult.Refusal;
@@ -149,7 +150,7 @@ public final class OrderRelay {
   List<Hash32> recordCommits() {
     var open =
         keys.refresh(() -> orders.openXts().toStream().toList()).stream()
-            .filter(it -> !it.caller().startsWith(KeyPool.GUEST))
+            .filter(it -> !it.sponsored())
             .toList();
     var statuses = statusesOf(open.stream().map(OpenXt::xt).toList());
     var committed = new ArrayList<XtId>();
@@ -312,7 +313,7 @@ public final class OrderRelay {
       needs.put(signed.order().receiveChainId(), ANY_ETHER);
     }
     for (var i = 0; i < KEYS_TO_TRY; i++) {
-      var key = keys.take(caller, needs);
+      var key = keys.take(new Borrower.Order(caller), needs);
       if (key.isEmpty()) {
         break;
       }
@@ -430,7 +431,7 @@ public final class OrderRelay {
           ? NONCE_TAKEN
           : new Busy("Another request was faster. Ask again");
     }
-    keys.keep(sender, attempt.caller(), xt.chains());
+    keys.keep(sender, new Borrower.Order(attempt.caller()), xt.chains());
     Failpoints.reach("relayer.xt-stored");
     // The simulation has checked the user's signature, so a forged order never names a user.
     var user = attempt.namesUser() ? signed.user() : null;

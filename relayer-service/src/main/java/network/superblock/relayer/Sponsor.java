@@ -38,6 +38,7 @@ import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.relayer.KeyPool.Borrower;
 import network.superblock.relayer.postgres.GuestRepository;
 import network.superblock.service.postgres.JsonRows;
 import org.springframework.stereotype.Component;
@@ -131,14 +132,15 @@ final class Sponsor {
       String caller, ChainId home, SignedTransaction guest, Wei balance, Predicate<Wrapped> store) {
     requireSponsored(guest.body());
     var key =
-        keys.take(KeyPool.GUEST + caller, Map.of(home, OrderRelay.ANY_ETHER))
+        keys.take(new Borrower.Sponsored(caller), Map.of(home, OrderRelay.ANY_ETHER))
             .orElseThrow(Sponsor::noKey);
     try {
       var prepared = prepare(caller, around(home, guest, key.address()));
       var l1Fee = OrderCost.l1FeeOf(requireNonNull(prepared.legs()).getFirst(), GuestForm.INDEX);
       requireFunds(balance, guest.body().maxCost().plus(l1Fee));
       var wrapped = Optional.of(sign(prepared, guest, key)).filter(store);
-      wrapped.ifPresent(it -> keys.keep(key.address(), KeyPool.GUEST + caller, it.xt().chains()));
+      wrapped.ifPresent(
+          it -> keys.keep(key.address(), new Borrower.Sponsored(caller), it.xt().chains()));
       return wrapped;
     } finally {
       keys.giveBack(key);

@@ -54,7 +54,7 @@ public final class WalletRpc {
         new FairCalls("wallets-" + chain, AT_A_TIME, PER_CALLER, ChronoUnit.FOREVER.getDuration());
     return (caller, method, given) ->
         line.run(
-            caller.name(),
+            caller.name().value(),
             () ->
                 ScopedValue.where(RollupNodes.WALLET, caller)
                     .call(() -> answer(caller, chain, method, given)));
@@ -132,7 +132,8 @@ public final class WalletRpc {
       return Optional.empty();
     }
     requireRightToCross(caller);
-    return Optional.of(sponsor.quote(caller.name(), chain, parsed(() -> callOf(given.path(0)))));
+    return Optional.of(
+        sponsor.quote(caller.name().value(), chain, parsed(() -> callOf(given.path(0)))));
   }
 
   private boolean isNewest(ChainId chain, JsonNode block) {

@@ -18,6 +18,7 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
+import network.superblock.relayer.KeyPool.Borrower;
 import network.superblock.relayer.postgres.OrderRepository.OpenXt;
 import org.junit.jupiter.api.Test;
 
@@ -49,8 +50,8 @@ class KeyPoolTest {
   void oneCallerLeavesKeysForOthers() {
     pool.refresh(() -> carriedBy(FIRST));
 
-    assertThat(pool.take("hog", AB)).isPresent();
-    assertThat(pool.take("hog", AB)).isEmpty();
+    assertThat(pool.take(new Borrower.Order("hog"), AB)).isPresent();
+    assertThat(pool.take(new Borrower.Order("hog"), AB)).isEmpty();
     assertThat(takeAll()).containsExactly(THIRD);
   }
 
@@ -71,14 +72,16 @@ class KeyPoolTest {
 
   @Test
   void guestsOfManyCallersLeaveKeysForOrders() {
-    assertThat(Stream.of("a", "b", "c").flatMap(it -> pool.take(KeyPool.GUEST + it, AB).stream()))
+    assertThat(
+            Stream.of("a", "b", "c")
+                .flatMap(it -> pool.take(new Borrower.Sponsored(it), AB).stream()))
         .hasSize(2);
     assertThat(takeAll()).containsExactly(THIRD);
   }
 
   @Test
   void aKeyThatComesBackUnusedIsTheFirstChoiceAgain() {
-    pool.giveBack(pool.take("any", AB).orElseThrow());
+    pool.giveBack(pool.take(new Borrower.Order("any"), AB).orElseThrow());
 
     assertThat(takeAll()).containsExactly(FIRST, SECOND, THIRD);
   }
@@ -86,7 +89,7 @@ class KeyPoolTest {
   @Test
   void onlyAReadingThatBeganAfterAnXtWasStoredFreesItsKey() {
     pool.refresh(() -> {
-      pool.keep(FIRST, "any", AB.keySet());
+      pool.keep(FIRST, new Borrower.Order("any"), AB.keySet());
       return List.of();
     });
     assertThat(takeAll()).containsExactly(SECOND, THIRD);
@@ -97,7 +100,7 @@ class KeyPoolTest {
 
   @Test
   void aKeyWhoseXtHasEndedGoesLastButTheListKeepsItsOrder() {
-    pool.keep(FIRST, "any", AB.keySet());
+    pool.keep(FIRST, new Borrower.Order("any"), AB.keySet());
     pool.useLast(FIRST);
 
     assertThat(takeAll()).containsExactly(SECOND, THIRD, FIRST);
@@ -126,13 +129,13 @@ class KeyPoolTest {
 
   private List<Address> takeAll() {
     return Stream.of("a", "b", "c", "d")
-        .flatMap(caller -> pool.take(caller, AB).stream())
+        .flatMap(caller -> pool.take(new Borrower.Order(caller), AB).stream())
         .map(SigningKey::address)
         .toList();
   }
 
   private static List<OpenXt> carriedBy(Address key) {
-    return List.of(new OpenXt(AbiWord.of(1), "hog", key, new XtId(AbiWord.of(1))));
+    return List.of(new OpenXt(AbiWord.of(1), "hog", key, new XtId(AbiWord.of(1)), false));
   }
 
   private static KeyPool poolOf(String... keys) {
@@ -148,9 +151,9 @@ class KeyPoolTest {
   private int carried(IntFunction<String> callers, Map<ChainId, Wei> needs) {
     var count = 0;
     for (var i = 0; i < 8; i++) {
-      var key = ofEight.take(callers.apply(i), Map.of());
+      var key = ofEight.take(new Borrower.Order(callers.apply(i)), Map.of());
       if (key.isPresent() && ofEight.confirm(key.get().address(), needs)) {
-        ofEight.keep(key.get().address(), callers.apply(i), needs.keySet());
+        ofEight.keep(key.get().address(), new Borrower.Order(callers.apply(i)), needs.keySet());
         count++;
       }
       key.ifPresent(ofEight::giveBack);

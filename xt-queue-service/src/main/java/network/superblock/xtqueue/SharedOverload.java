@@ -2,6 +2,7 @@ package network.superblock.xtqueue;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,10 +35,15 @@ public final class SharedOverload {
   /** News may wait one period for its write and one for its read, and then serves for a third. */
   private static final Duration LIFETIME = PERIOD.multipliedBy(3);
 
-  /** Has Jackson write a name as its text where it is the key of a map. */
+  /** A Jackson mix-in that uses a caller's text form as a map key. */
   interface NameAsKey {
     @JsonKey
     String value();
+
+    @JsonCreator
+    static CallerName parse(String value) {
+      return CallerName.parse(value);
+    }
   }
 
   private static final JsonMapper JSON =

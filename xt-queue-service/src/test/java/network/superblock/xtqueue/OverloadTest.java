@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class OverloadTest {
 
-  private static final CallerName HEAVY = new CallerName("192.0.2.1");
+  private static final CallerName HEAVY = new CallerName.IpAddress("192.0.2.1");
 
   @Test
   void aQuoteThatMayGrowIsRefusedOnlyIfAllItsGroupsRefuse() {
@@ -28,7 +28,8 @@ class OverloadTest {
     assertThat(some.refusesEveryQuoteWith(Set.of(A), HEAVY)).isFalse();
     assertThat(some.refusesEveryQuoteWith(Set.of(A, C), HEAVY)).isTrue();
     assertThat(all.refusesEveryQuoteWith(Set.of(A), HEAVY)).isTrue();
-    assertThat(all.refusesEveryQuoteWith(Set.of(A), new CallerName("192.0.2.2"))).isFalse();
+    assertThat(all.refusesEveryQuoteWith(Set.of(A), new CallerName.IpAddress("192.0.2.2")))
+        .isFalse();
     assertThat(Overload.NONE.refusesEveryQuoteWith(Set.of(A), HEAVY)).isFalse();
   }
 

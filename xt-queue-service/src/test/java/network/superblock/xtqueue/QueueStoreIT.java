@@ -75,7 +75,7 @@ class QueueStoreIT {
 
   private static final int BATCH = 250;
   private static final int BATCHES = 3;
-  private static final CallerName CALLER = new CallerName("10.0.0.1");
+  private static final CallerName CALLER = new CallerName.IpAddress("10.0.0.1");
   private static final Slot SLOT = new Slot(3);
   private static final Hash32 HASH = TestPublisher.hash("any");
   private static final Transaction CALL = new Wallet(0).call(BigInteger.ONE, 0);

@@ -92,7 +92,7 @@ class ReplicasIT {
   private void theOtherRefusesWhileTheLeaderReportsAnOverload(
       TestPublisher publisher, ConfigurableApplicationContext leading, SuperblockClient other) {
     var group = new TreeSet<>(List.of(A, C));
-    var backlog = new Backlog(group, 1, Map.of(new CallerName("127.0.0.1"), 4));
+    var backlog = new Backlog(group, 1, Map.of(new CallerName.IpAddress("127.0.0.1"), 4));
     var held = new Wallet(33).xt(A, C);
     var late = XtSubmission.of(new Wallet(34).xt(A, C));
     var user = new Wallet(35).address();

@@ -99,7 +99,7 @@ class OrderController implements DeclaresProblems {
       description = "It checks the order's rollups, token and cost as for a signed order.")
   Mono<OrderQuote> quote(@RequestBody UnsignedOrder order, ServerWebExchange exchange) {
     return quotes
-        .quote(Caller.of(exchange).name(), order)
+        .quote(Caller.of(exchange).name().value(), order)
         .map(result -> {
           if (result instanceof RelayResult.Quoted(var quote)) {
             return quote;
@@ -118,7 +118,7 @@ class OrderController implements DeclaresProblems {
   @ApiResponse(responseCode = "200", description = "Its xT is under way or committed already")
   Mono<ResponseEntity<RelayedOrder>> relay(
       @RequestBody SignedOrder order, ServerWebExchange exchange) {
-    return relay.relay(Caller.of(exchange).name(), order).map(this::answer);
+    return relay.relay(Caller.of(exchange).name().value(), order).map(this::answer);
   }
 
   private ResponseEntity<RelayedOrder> answer(RelayResult result) {

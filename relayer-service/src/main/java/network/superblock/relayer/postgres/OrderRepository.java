@@ -47,7 +47,7 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       Instant changedAt) {}
 
   /** An xT that holds a key. */
-  record OpenXt(Hash32 id, String caller, Address sender, XtId xt) {}
+  record OpenXt(Hash32 id, String caller, Address sender, XtId xt, boolean sponsored) {}
 
   Mono<OrderRow> findById(Hash32 id);
 
@@ -57,8 +57,8 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
   /** Lists the xTs of orders and of guests, because they share the keys. */
   @Query(
       """
-      SELECT id, caller, sender, xt FROM relayed_order WHERE status = 'RELAYING'
-      UNION ALL SELECT hash, 'guest ' || caller, sender, xt FROM wallet_transaction WHERE status = 'RELAYING'
+      SELECT id, caller, sender, xt, false AS sponsored FROM relayed_order WHERE status = 'RELAYING'
+      UNION ALL SELECT hash, caller, sender, xt, true FROM wallet_transaction WHERE status = 'RELAYING'
       """)
   Flux<OpenXt> openXts();
 
@@ -102,7 +102,7 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       UPDATE relayed_order SET status = :status, aborts = aborts + :aborts, changed_at = :now,
         caller = CASE WHEN :status = 'WAITING' THEN caller ELSE '' END
       WHERE status = 'RELAYING' AND xt = ANY (ARRAY(SELECT jsonb_array_elements_text(:xts)::bytea))
-      RETURNING id, caller, sender, xt
+      RETURNING id, caller, sender, xt, false AS sponsored
       """)
   Flux<OpenXt> end(JsonRows xts, Status status, int aborts, Instant now);
 

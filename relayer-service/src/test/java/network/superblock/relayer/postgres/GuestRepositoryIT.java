@@ -71,8 +71,8 @@ class GuestRepositoryIT {
     var start = guests.start(hash, Address.ZERO, new XtId(hash), hash, NOW, "{}", NOW);
 
     assertThat(start.repeat(1).collectList().block()).containsExactly(true, false);
-    assertThat(orders.openXts().map(OrderRepository.OpenXt::caller).collectList().block())
-        .containsExactly("guest a");
+    assertThat(orders.openXts().collectList().block())
+        .containsExactly(new OrderRepository.OpenXt(hash, "a", Address.ZERO, new XtId(hash), true));
     assertThat(guests.hasRoomFor("a", 16).block()).isFalse();
     assertThat(guests.hasRoomFor("b", 16).block()).isTrue();
 

@@ -91,7 +91,7 @@ public final class PublicCalls {
     var started = Sinks.<Boolean>one();
     return queue
         .run(
-            caller.name(),
+            caller.name().value(),
             () -> {
               var _ = started.tryEmitValue(true);
               return work.call();
@@ -254,9 +254,9 @@ public final class PublicCalls {
     return read(
         caller,
         client -> {
-          filters.requireRoom(caller.name());
+          filters.requireRoom(caller.name().value());
           var id = call.apply(client);
-          filters.opened(caller.name(), id, criteria);
+          filters.opened(caller.name().value(), id, criteria);
           return id;
         });
   }

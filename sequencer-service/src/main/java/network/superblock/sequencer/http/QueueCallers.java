@@ -5,6 +5,7 @@ import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.envelope.KeyRing;
 import network.superblock.protocol.NetworkId;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.security.ServiceCallers;
 import network.superblock.service.simulation.QueueToken;
@@ -30,7 +31,7 @@ final class QueueCallers implements ServiceCallers {
   }
 
   @Override
-  public Optional<String> nameOf(HttpHeaders headers) {
+  public Optional<CallerName> nameOf(HttpHeaders headers) {
     return Optional.ofNullable(headers.getFirst(QueueToken.HEADER))
         .flatMap(QueueToken::parse)
         .filter(this::isSignedByTheQueue)
@@ -41,8 +42,10 @@ final class QueueCallers implements ServiceCallers {
    * Names the caller of a simulation: its user if it has one, or else its purpose. Under one name,
    * all users of the queue would wait behind the slowest of them.
    */
-  private static String nameOf(SimulationPurpose purpose, @Nullable String user) {
-    return purpose == SimulationPurpose.USER && user != null ? user : purpose.callerName();
+  private static CallerName nameOf(SimulationPurpose purpose, @Nullable String user) {
+    return purpose == SimulationPurpose.USER && user != null
+        ? CallerName.parse(user)
+        : purpose.callerName();
   }
 
   private boolean isSignedByTheQueue(QueueToken token) {

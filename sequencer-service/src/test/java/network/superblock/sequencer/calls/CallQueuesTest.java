@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.security.Caller;
 import network.superblock.service.simulation.SimulationPurpose;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,7 @@ class CallQueuesTest {
             call("c", "txpool_status", "latest"));
     try {
       assertThat(call("hog", "eth_getBalance", "latest").join()).isNotNull();
-      var queue = caller(SimulationPurpose.OFFER.callerName());
+      var queue = caller(SimulationPurpose.OFFER.callerName().value());
       assertThat(calls.execute(queue, () -> "simulated").block()).isEqualTo("simulated");
     } finally {
       release.countDown();
@@ -157,6 +158,7 @@ class CallQueuesTest {
   }
 
   private static Caller caller(String name) {
-    return new Caller(RateLimiter.ofDefaults(name), true, new HttpHeaders());
+    return new Caller(
+        CallerName.parse(name), RateLimiter.ofDefaults(name), true, new HttpHeaders(), false);
   }
 }

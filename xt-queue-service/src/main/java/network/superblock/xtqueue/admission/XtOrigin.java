@@ -13,7 +13,8 @@ import network.superblock.protocol.queue.CallerName;
 public record XtOrigin(CallerName caller, Optional<List<Address>> namedOwners) {
 
   /** The log does not say who has sent an xT, so those that are rebuilt from it share a caller. */
-  public static final XtOrigin UNKNOWN = new XtOrigin(new CallerName(""), Optional.empty());
+  public static final XtOrigin UNKNOWN =
+      new XtOrigin(new CallerName.IpAddress(""), Optional.empty());
 
   /** Returns whose credit and strikes count for the xT. */
   public List<Address> ownersOf(XtValidation.Passed xt) {

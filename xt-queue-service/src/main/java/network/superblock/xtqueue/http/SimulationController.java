@@ -11,7 +11,6 @@ import network.superblock.api.xt.SimulationReport;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.http.ProblemException;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.openapi.DeclaresProblems;
@@ -74,11 +73,11 @@ class SimulationController implements DeclaresProblems {
     var caller = Caller.of(exchange).name();
     var chains =
         body.transactions().stream().map(XtSubmission.SubmittedLeg::chainId).collect(toSet());
-    if (overload.current().refuses(chains, new CallerName(caller), Backlog.Work.QUOTE)) {
+    if (overload.current().refuses(chains, caller, Backlog.Work.QUOTE)) {
       return explained(Mono.error(SimulationException.overloaded()));
     }
     return simulator
-        .simulate(caller, validator.validate(body).map(this::admissible))
+        .simulate(caller.value(), validator.validate(body).map(this::admissible))
         .doOnNext(report -> meters.simulated(report.wouldCommit() ? "commits" : "aborts"))
         .transform(this::explained);
   }

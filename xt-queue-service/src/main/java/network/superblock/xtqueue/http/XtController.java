@@ -6,6 +6,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.superblock.api.ApiLimits;
@@ -19,7 +20,6 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.http.PageRequest;
 import network.superblock.service.http.ProblemException;
@@ -82,7 +82,8 @@ class XtController implements DeclaresProblems {
     var caller = Caller.of(exchange);
     var origin =
         new XtOrigin(
-            new CallerName(caller.name()), caller.relayedFor().map(_ -> namedUser(exchange)));
+            caller.name(),
+            caller.isRelayed() ? Optional.of(namedUser(exchange)) : Optional.empty());
     return admissions.submit(origin, body).map(XtController::answer);
   }
 

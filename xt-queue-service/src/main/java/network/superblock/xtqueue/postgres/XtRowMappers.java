@@ -222,7 +222,7 @@ class XtRowMappers {
   }
 
   private static CallerName caller(Row row) {
-    return new CallerName(get(row, "caller", String.class));
+    return CallerName.parse(get(row, "caller", String.class));
   }
 
   private static List<Address> addresses(Row row, String column) {

@@ -11,11 +11,11 @@ record Requester(SimulationPurpose purpose, String name) {
 
   /** The queue plans a bundle. */
   static final Requester PLANNER =
-      new Requester(SimulationPurpose.PLAN, SimulationPurpose.PLAN.callerName());
+      new Requester(SimulationPurpose.PLAN, SimulationPurpose.PLAN.callerName().value());
 
   /** The queue calls for itself, to screen an xT and at admission. */
   static final Requester QUEUE =
-      new Requester(SimulationPurpose.OFFER, SimulationPurpose.OFFER.callerName());
+      new Requester(SimulationPurpose.OFFER, SimulationPurpose.OFFER.callerName().value());
 
   static Requester user(String name) {
     return new Requester(SimulationPurpose.USER, name);

@@ -112,21 +112,20 @@ public final class XtPreparer {
    * @param caller names the user
    */
   public Mono<PreparedXt> prepare(
-      String caller, UnsignedXt xt, Format format, boolean checksFunds) {
+      CallerName caller, UnsignedXt xt, Format format, boolean checksFunds) {
     return Mono.defer(() -> {
       requireAdmissible(xt.legs(), deadlineOf(xt), /* mayGrow= */ xt.serveFrom() != null);
       // The overload at the arrival decides, so a later one does not waste work that has begun.
       var atArrival = overload.current();
-      var name = new CallerName(caller);
       Predicate<List<UnsignedLeg>> isRefused =
-          legs -> atArrival.refuses(chainsOf(legs), name, Backlog.Work.QUOTE);
+          legs -> atArrival.refuses(chainsOf(legs), caller, Backlog.Work.QUOTE);
       if (xt.serveFrom() == null
           ? isRefused.test(xt.legs())
-          : atArrival.refusesEveryQuoteWith(chainsOf(xt.legs()), name)) {
+          : atArrival.refusesEveryQuoteWith(chainsOf(xt.legs()), caller)) {
         throw SimulationException.overloaded();
       }
       return simulator.forUser(
-          caller, simulation -> simulate(simulation, xt, isRefused, format, checksFunds));
+          caller.value(), simulation -> simulate(simulation, xt, isRefused, format, checksFunds));
     });
   }
 

@@ -1,15 +1,42 @@
 package network.superblock.protocol.queue;
 
 /**
- * Names who has sent an xT to the network: an IP address or an API key, never a wallet. See
- * docs/policy/credit.md, "Strikes".
- *
- * @param value an address, or the name of a key or a service. Only these names have a space
+ * Identifies the sender of a request, which is never a wallet. See docs/policy/credit.md,
+ * "Strikes".
  */
-public record CallerName(String value) {
+public sealed interface CallerName {
 
-  /** Says whether an operator knows this caller, so that nobody can make many like it. */
-  public boolean hasKey() {
-    return value.contains(" ");
+  /** A caller without credentials. An attacker can obtain many IP addresses. */
+  record IpAddress(String value) implements CallerName {}
+
+  /** A caller with an API key, identified by the name that the operator gave the key. */
+  record ApiKey(String name) implements CallerName {
+    @Override
+    public String value() {
+      return "key " + name;
+    }
+  }
+
+  /** One of the network's own services. */
+  record Service(String name) implements CallerName {
+    @Override
+    public String value() {
+      return "service " + name;
+    }
+  }
+
+  /** Returns the text form for HTTP headers and database columns, such as {@code key shop}. */
+  String value();
+
+  /**
+   * Parses the text form. Unrecognized text yields an {@link IpAddress}, the least privileged type.
+   */
+  static CallerName parse(String value) {
+    var start = value.indexOf(' ') + 1;
+    return switch (value.substring(0, start)) {
+      case "key " -> new ApiKey(value.substring(start));
+      case "service " -> new Service(value.substring(start));
+      default -> new IpAddress(value);
+    };
   }
 }

@@ -103,7 +103,7 @@ public final class JsonRpcServer {
    */
   public Mono<byte[]> answer(Flux<DataBuffer> body, int maxBytes, Caller caller) {
     return Mono.using(
-        () -> memory.lease(caller.name()),
+        () -> memory.lease(caller.name().value()),
         lease ->
             DataBufferUtils.join(body.doOnNext(part -> charge(lease, part)), maxBytes)
                 .map(JsonRpcServer::bytesOf)

@@ -67,7 +67,7 @@ public final class JsonRpcSockets {
             exchange,
             session ->
                 Mono.using(
-                    () -> connections.merge(caller.name(), 1, Integer::sum),
+                    () -> connections.merge(caller.name().value(), 1, Integer::sum),
                     open ->
                         open > CONNECTIONS_PER_CALLER
                             ? session.close(
@@ -75,7 +75,7 @@ public final class JsonRpcSockets {
                             : serve(session, channel, caller),
                     _ ->
                         connections.computeIfPresent(
-                            caller.name(), (_, open) -> open == 1 ? null : open - 1)))
+                            caller.name().value(), (_, open) -> open == 1 ? null : open - 1)))
         .subscribeOn(eventLoopOf(exchange));
   }
 

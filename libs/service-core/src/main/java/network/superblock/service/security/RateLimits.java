@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import network.superblock.api.order.RelayHeaders;
+import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.http.ProblemType;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
@@ -37,7 +38,7 @@ final class RateLimits implements WebFilter {
   /** A relayer may name an address or a key, but no service. */
   private static final Pattern RELAYED = Pattern.compile("(key )?\\S{1,80}");
 
-  private record Allowance(String name, int requests) {}
+  private record Allowance(CallerName name, int requests) {}
 
   private final SecurityProperties.Limit limit;
   private final boolean takesEveryKey;
@@ -77,42 +78,53 @@ final class RateLimits implements WebFilter {
    * Finds or creates a caller's limiter. Without the lock, a caller's first parallel requests would
    * each get a limiter.
    */
-  private synchronized RateLimiter limiterOf(String name, int requests) {
+  private synchronized RateLimiter limiterOf(CallerName name, int requests) {
     return limiters.get(new Allowance(name, requests));
   }
 
   private RateLimiter newLimiter(Allowance allowance) {
     var config = RateLimiterConfig.custom().timeoutDuration(Duration.ZERO);
     config.limitForPeriod(allowance.requests()).limitRefreshPeriod(limit.period());
-    return RateLimiter.of(allowance.name(), config.build());
+    return RateLimiter.of(allowance.name().value(), config.build());
   }
 
   Caller callerOf(ServerHttpRequest request) {
     var identity = new HttpHeaders();
     var service = services.nameOf(request.getHeaders());
     if (service.isPresent()) {
-      return new Caller(limiterOf(service.get(), limit.perKey()), true, identity);
+      return new Caller(
+          service.get(), limiterOf(service.get(), limit.perKey()), true, identity, false);
     }
-    var address = addressOf(request);
-    identity.set("X-Forwarded-For", address);
+    var address = new CallerName.IpAddress(addressOf(request));
+    identity.set("X-Forwarded-For", address.value());
     var bearer = ApiKeys.bearerOf(request);
     bearer.ifPresent(identity::setBearerAuth);
     return bearer
         .flatMap(key -> takesEveryKey ? Optional.of(ApiKeys.unlisted(key)) : keys.get().find(key))
-        .map(key ->
+        .map(key -> {
+          var name = new CallerName.ApiKey(key.name());
+          var user = relayedFor(request, key);
+          return new Caller(
+              user.orElse(name),
+              limiterOf(name, limit.perKey()),
+              anybodyMaySubmit || key.allows(ApiRole.SUBMIT),
+              identity,
+              user.isPresent());
+        })
+        .orElseGet(() ->
             new Caller(
-                limiterOf("key " + key.name(), limit.perKey()),
-                anybodyMaySubmit || key.allows(ApiRole.SUBMIT),
+                address,
+                limiterOf(address, limit.perAddress()),
+                anybodyMaySubmit,
                 identity,
-                relayedFor(request, key)))
-        .orElseGet(
-            () -> new Caller(limiterOf(address, limit.perAddress()), anybodyMaySubmit, identity));
+                false));
   }
 
-  private Optional<String> relayedFor(ServerHttpRequest request, ApiKeys.Key key) {
+  private Optional<CallerName> relayedFor(ServerHttpRequest request, ApiKeys.Key key) {
     return Optional.ofNullable(request.getHeaders().getFirst(RelayHeaders.CALLER))
         .filter(_ -> takesEveryKey || key.allows(ApiRole.RELAY))
-        .filter(RELAYED.asMatchPredicate());
+        .filter(RELAYED.asMatchPredicate())
+        .map(CallerName::parse);
   }
 
   /** Takes the address that the outermost trusted proxy saw. The caller can fake earlier ones. */

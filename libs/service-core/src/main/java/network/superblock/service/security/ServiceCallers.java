@@ -1,6 +1,7 @@
 package network.superblock.service.security;
 
 import java.util.Optional;
+import network.superblock.protocol.queue.CallerName;
 import org.springframework.http.HttpHeaders;
 
 /** Recognises requests of the network's own services, which have no API key. */
@@ -10,5 +11,5 @@ public interface ServiceCallers {
    * Names the service that the headers prove to be the caller, or the user for whom it calls. It
    * must not block.
    */
-  Optional<String> nameOf(HttpHeaders headers);
+  Optional<CallerName> nameOf(HttpHeaders headers);
 }

@@ -1,5 +1,7 @@
 package network.superblock.service.simulation;
 
+import network.superblock.protocol.queue.CallerName;
+
 /** Why the queue simulates. Each purpose has its own capacity, so users cannot starve the queue. */
 public enum SimulationPurpose {
   /** The queue plans a bundle, which must be ready in time for the next block. */
@@ -10,7 +12,7 @@ public enum SimulationPurpose {
   USER;
 
   /** Returns the name under which a sequencer counts the queue's calls for this purpose. */
-  public String callerName() {
-    return "service xt-queue-service " + name();
+  public CallerName callerName() {
+    return new CallerName.Service("xt-queue-service " + name());
   }
 }

@@ -60,7 +60,7 @@ class RateLimitsTest {
         MockServerHttpRequest.post("/")
             .header("Authorization", "Bearer secret")
             .header(RelayHeaders.CALLER, named);
-    return limits(Path.of("api-keys"), key).callerOf(request.build()).name();
+    return limits(Path.of("api-keys"), key).callerOf(request.build()).name().value();
   }
 
   private static String nameOf(String key, @Nullable Path keysFile) {
@@ -72,6 +72,6 @@ class RateLimitsTest {
         MockServerHttpRequest.post("/")
             .header("X-Forwarded-For", forwardedFor)
             .header("Authorization", "Bearer " + key);
-    return limits(keysFile).callerOf(request.build()).name();
+    return limits(keysFile).callerOf(request.build()).name().value();
   }
 }

@@ -49,7 +49,7 @@ final class Arrivals {
       if (world.isCalm()) {
         return;
       }
-      if (!world.xts().admits(new CallerName(caller), Backlog.Work.QUOTE)) {
+      if (!world.xts().admits(new CallerName.IpAddress(caller), Backlog.Work.QUOTE)) {
         refused.add(caller);
         world.stage().clock().after(random.nextInt(1_000, 8_000), () -> send(kind, afterCommit));
         return;
@@ -61,7 +61,7 @@ final class Arrivals {
             nonce++;
             afterCommit.run();
           });
-      world.users().submit(xt, new CallerName(caller), LIFETIME);
+      world.users().submit(xt, new CallerName.IpAddress(caller), LIFETIME);
     }
   }
 

@@ -163,7 +163,8 @@ final class Users {
             .map(raw -> world.stage().transactions().read(raw).sender())
             .distinct()
             .toList();
-    var caller = callers.getOrDefault(xt.id(), new CallerName(signers.getFirst().toString()));
+    var caller =
+        callers.getOrDefault(xt.id(), new CallerName.IpAddress(signers.getFirst().toString()));
     world.xts().submit(xt, signers, caller, tip, Duration.between(now, deadline));
   }
 

@@ -80,7 +80,9 @@ final class Strikes {
       }
     }
     var caller = xt.stored.caller();
-    var isAlike = callers.contains(caller) || (callers.size() >= CROWD && !caller.hasKey());
+    var isAlike =
+        callers.contains(caller)
+            || (callers.size() >= CROWD && caller instanceof CallerName.IpAddress);
     var own = Math.max(ofOwners, xt.strikes);
     return own > 0 ? Math.min(own + 1, ONE_STRIKE + 1) : isAlike ? 1 : 0;
   }

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 /** The rules of docs/policy/order.md, "Overload". */
 class BacklogTest {
 
-  private static final CallerName HEAVY = new CallerName("192.0.2.1");
-  private static final CallerName NEW = new CallerName("192.0.2.2");
+  private static final CallerName HEAVY = new CallerName.IpAddress("192.0.2.1");
+  private static final CallerName NEW = new CallerName.IpAddress("192.0.2.2");
 
   private final SchedulerScene scene = new SchedulerScene();
 

@@ -144,7 +144,7 @@ final class SchedulerScene implements OfferScheduler.Store {
             now.plus(lifetime),
             List.of(address),
             List.of(address),
-            new CallerName(caller.orElse(address.toString())),
+            CallerName.parse(caller.orElse(address.toString())),
             covered,
             credit,
             true));
