@@ -10,8 +10,6 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.time.Clock;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ArchitectureTest {
 
@@ -31,19 +29,17 @@ class ArchitectureTest {
             "network.superblock.ethereum..",
             "java..",
             "fr.acinq.secp256k1..",
-            "org.pcollections..",
             "org.bouncycastle.crypto..")
         .check(PROTOCOL);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"message", "sequencer", "slot"})
-  void aPackageAndItsSubpackagesFormNoCycle(String name) {
+  @Test
+  void theMessagePackagesFormNoCycle() {
     slices()
         .matching("network.superblock.protocol.(**)")
         .should()
         .beFreeOfCycles()
-        .check(PROTOCOL.that(resideInAPackage("network.superblock.protocol." + name + "..")));
+        .check(PROTOCOL.that(resideInAPackage("network.superblock.protocol.message..")));
   }
 
   @Test

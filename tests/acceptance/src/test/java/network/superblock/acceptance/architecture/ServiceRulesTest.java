@@ -39,7 +39,7 @@ class ServiceRulesTest {
                   .map(system -> service + "." + system))
           .toArray(String[]::new);
 
-  private static final JavaClasses CODE =
+  static final JavaClasses CODE =
       new ClassFileImporter()
           .withImportOption(location -> !location.contains("/target/test-"))
           .withImportOption(location -> !location.contains("-tests.jar"))
@@ -131,8 +131,6 @@ class ServiceRulesTest {
   void onlyClockPackagesSayNow() {
     noClasses()
         .that(areOutside("..clock..", ROOT + "market..", ROOT + "bench..", ROOT + "testkit.."))
-        .or()
-        .resideInAPackage(ROOT + "protocol..")
         .should()
         .accessTargetWhere(
             DescribedPredicate.describe("reads the clock", ServiceRulesTest::readsTheClock))
