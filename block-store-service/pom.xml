@@ -12,7 +12,7 @@
 
   <artifactId>block-store-service</artifactId>
   <name>Superblock :: block-store-service</name>
-  <description>Checks each L2 block by itself, keeps it, gives the verdict and answers recovery requests.</description>
+  <description>Validates and stores each L2 block, issues verdicts and serves recovery requests.</description>
 
   <properties>
     <start-class>network.superblock.blockstore.BlockStoreApplication</start-class>

@@ -12,7 +12,7 @@
 
   <artifactId>console</artifactId>
   <name>Superblock :: console</name>
-  <description>The HTTP entrance of a network: the web page, all APIs and JSON-RPC.</description>
+  <description>The HTTP entry point of a network: the web page, all APIs and JSON-RPC.</description>
 
   <properties>
     <start-class>network.superblock.console.ConsoleApplication</start-class>
@@ -92,7 +92,7 @@
               <workingDirectory>${project.basedir}</workingDirectory>
               <arguments>
                 <argument>--test</argument>
-                <!-- By name: what a folder means here differs between versions of Node. -->
+                <!-- Select the files by name: Node versions treat a folder argument differently. -->
                 <argument>src/test/js/explorer.test.mjs</argument>
                 <argument>src/test/js/page.test.mjs</argument>
                 <argument>src/test/js/state.test.mjs</argument>

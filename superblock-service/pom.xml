@@ -12,7 +12,7 @@
 
   <artifactId>superblock-service</artifactId>
   <name>Superblock :: superblock-service</name>
-  <description>Checks and keeps superblocks, publishes them to L1 and follows what becomes of them there.</description>
+  <description>Checks and stores superblocks, publishes them to L1 and tracks their status.</description>
 
   <properties>
     <start-class>network.superblock.superblock.SuperblockServiceApplication</start-class>

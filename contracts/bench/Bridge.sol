@@ -31,7 +31,7 @@ contract Bridge {
     IMailbox public immutable mailbox;
     DemoToken public immutable token;
 
-    /// @param holders each starts with {amount} of this chain's token
+    /// @param holders accounts that each start with {amount} of this chain's token
     constructor(IMailbox mailbox_, address[] memory holders, uint256 amount) {
         mailbox = mailbox_;
         token = new DemoToken(holders, amount);
@@ -50,8 +50,8 @@ contract Bridge {
         emit Sent(destinationChain, msg.sender, to, amount, sessionId);
     }
 
-    /// @notice Mints what the other chain burnt, and says so. Anyone may call it.
-    /// @dev The mailbox gives out a message only once, so one transfer cannot mint twice.
+    /// @notice Mints the tokens that the other chain burned, and sends an acknowledgement. Anyone may call it.
+    /// @dev A mailbox message can be read only once, so one transfer cannot mint twice.
     function receiveTokens(uint256 sourceChain, uint256 sessionId)
         external
         returns (address to, uint256 amount)

@@ -3,8 +3,8 @@ pragma solidity ^0.8.37;
 
 import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
-/// @title A ping that needs the answer to the ping before it.
-/// @notice No two of them can share a round of messages. See docs/apps/bundles.md.
+/// @title A ping that depends on the response to the previous ping.
+/// @notice Two such pings cannot share a round of messages. See docs/apps/bundles.md.
 contract ChainedPing {
   IMailbox public immutable mailbox;
   bytes32 public lastAnswer;
@@ -13,13 +13,13 @@ contract ChainedPing {
     mailbox = mailbox_;
   }
 
-  /// @notice Works like PingPong.ping, and puts the last answer into the message.
+  /// @notice Works like PingPong.ping, and includes the previous response in the message.
   function ping(uint256 peerChain, address peer, uint256 sessionId, bytes calldata data) external {
     mailbox.write(peerChain, peer, sessionId, "PING", abi.encodePacked(lastAnswer, data));
     lastAnswer = bytes32(mailbox.read(peerChain, peer, sessionId, "PONG"));
   }
 
-  /// @notice Works like PingPong.pong, and answers with a hash over the question.
+  /// @notice Works like PingPong.pong, and responds with a hash of the request.
   function pong(uint256 peerChain, address peer, uint256 sessionId, bytes calldata data) external {
     bytes memory question = mailbox.read(peerChain, peer, sessionId, "PING");
     mailbox.write(peerChain, peer, sessionId, "PONG", abi.encode(keccak256(abi.encode(question, data))));

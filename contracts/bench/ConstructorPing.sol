@@ -3,7 +3,7 @@ pragma solidity ^0.8.37;
 
 import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
-/// @title A contract that pings while it is created.
+/// @title A contract that sends a ping from its constructor.
 contract ConstructorPing {
   bytes public answer;
 

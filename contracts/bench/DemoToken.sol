@@ -14,7 +14,7 @@ contract DemoToken is ERC20 {
         _;
     }
 
-    /// @param holders each starts with {amount}; the deployer becomes the bridge
+    /// @param holders accounts that each start with {amount} tokens; the deployer becomes the bridge
     constructor(address[] memory holders, uint256 amount) ERC20("Superblock Demo", "SBD") {
         bridge = msg.sender;
         for (uint256 i = 0; i < holders.length; i++) {
@@ -26,7 +26,7 @@ contract DemoToken is ERC20 {
         _mint(account, amount);
     }
 
-    /// @dev Reverts with ERC20InsufficientBalance when the account holds less.
+    /// @dev Reverts with ERC20InsufficientBalance if the account's balance is too low.
     function burn(address account, uint256 amount) external onlyBridge {
         _burn(account, amount);
     }

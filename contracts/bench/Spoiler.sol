@@ -5,9 +5,9 @@ import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {ICallRouter} from "../src/calls/ICallRouter.sol";
 import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
-/// @title The legs of the benchmark `starvation`. Most behave well in a plan, and badly in a block.
-/// @notice It must have the same address on two rollups. An xT calls the same function on both: the first rollup
-/// writes, and the second reads. From the block time `until` on, a leg does no more harm.
+/// @title Griefing legs for the benchmark `starvation`. Most behave well in simulation, and badly in a real block.
+/// @notice Deploy it at the same address on two rollups. An xT calls the same function on both: the first rollup
+/// writes, and the second reads. The legs are harmless from the block timestamp `until` on.
 contract Spoiler {
   uint256 private constant MODEXP = 5;
   address private constant BLAKE2F = address(9);
@@ -18,7 +18,7 @@ contract Spoiler {
   uint256 private immutable _modulusSize;
   uint256 private immutable _exponentSize;
 
-  /// @dev The two sizes, in bytes, are those with which `modexp` is slowest for its gas on this client.
+  /// @dev The modulus and exponent sizes, in bytes, should maximize the time per gas of `modexp` on this client.
   constructor(IMailbox mailbox, uint256 first, uint256 second, uint256 modulusSize, uint256 exponentSize) {
     _mailbox = mailbox;
     _isFirst = block.chainid == first;
@@ -27,19 +27,19 @@ contract Spoiler {
     _exponentSize = exponentSize;
   }
 
-  /// @notice Pays for this much gas, which earns credit.
+  /// @notice Burns `amount` gas, which earns the signer reputation.
   function earn(uint256 amount) external {
     _pass(1);
     _burnQuickly(amount);
   }
 
-  /// @notice Spends the second leg's gas as slowly as it can, but not in a plan.
+  /// @notice Burns the second leg's gas as slowly as possible, except in the queue's simulation.
   function stall(uint256 until) external {
     _pass(1);
     if (!_isFirst && !_isPlan() && block.timestamp < until) _burnSlowlyDownTo(50_000);
   }
 
-  /// @notice Does the same as the app of an order. The relayer takes the gas limit from a plan, so that burns gas too.
+  /// @notice Like `stall`, but called by an order. Also burns gas in simulation, to make the relayer set a high limit.
   function stallOrder(ICallRouter router, uint256 until) external {
     router.post(_peer, address(this), abi.encodeCall(this.accept, ()));
     if (block.timestamp >= until) return;
@@ -49,7 +49,7 @@ contract Spoiler {
 
   function accept() external {}
 
-  /// @notice Writes the hash of what the peer has written, so each round of a plan calls for another.
+  /// @notice Writes the hash of the peer's message, so that the queue's repeated simulation never converges.
   function neverSettle(uint256 until) external {
     if (block.timestamp >= until) return _pass(1);
     bytes32 next;
@@ -60,7 +60,7 @@ contract Spoiler {
     _burnSlowlyDownTo(50_000);
   }
 
-  /// @notice Passes messages. The second leg then spends `work` gas in a loop, and fails unless this is a plan.
+  /// @notice Exchanges messages. The second leg then burns `work` gas in a loop, and reverts unless it is simulated.
   function fail(uint256 messages, uint256 work) external {
     _pass(messages);
     if (_isFirst) return;
@@ -69,8 +69,8 @@ contract Spoiler {
     require(_isPlan());
   }
 
-  /// @notice Lets the second leg sell this contract's tokens, but not in a plan. The xT itself succeeds.
-  /// @dev The input for the exchange follows the two arguments.
+  /// @notice Sells this contract's tokens in the second leg, except in simulation. The xT itself succeeds.
+  /// @dev The calldata for the exchange is appended to the two arguments.
   function sell(IERC20 token, address exchange) external {
     _pass(1);
     if (_isFirst || _isPlan()) return;
@@ -86,13 +86,13 @@ contract Spoiler {
     }
   }
 
-  /// @dev A simulation gives the coordinator more ether than exists.
+  /// @dev Detects a simulation by its state override, which gives the coordinator more ether than exists.
   function _isPlan() private view returns (bool) {
     (, bytes memory coordinator) = address(_mailbox).staticcall(abi.encodeWithSignature("coordinator()"));
     return abi.decode(coordinator, (address)).balance > 1 << 110;
   }
 
-  /// @dev A precompile that refuses its input keeps all the gas.
+  /// @dev Burns gas instantly: a precompile that rejects its input consumes all the gas of the call.
   function _burnQuickly(uint256 amount) private view {
     (bool succeeded,) = BLAKE2F.staticcall{gas: amount}("");
     require(!succeeded);

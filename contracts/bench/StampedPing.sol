@@ -3,7 +3,7 @@ pragma solidity ^0.8.37;
 
 import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
-/// @title A ping that fits only into the block for which its rollup has voted.
+/// @title A ping that is valid only in the block for which its rollup has voted.
 contract StampedPing {
   IMailbox public immutable mailbox;
 

@@ -3,7 +3,7 @@ pragma solidity ^0.8.37;
 
 import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
-/// @title The smallest true cycle between two chains.
+/// @title The smallest cyclic dependency between two chains.
 /// @notice Each side needs the other's message in the same transaction, so both run or neither does.
 contract PingPong {
     bytes public constant PING = "PING";
@@ -18,7 +18,7 @@ contract PingPong {
         mailbox = mailbox_;
     }
 
-    /// @notice Writes PING to the peer, then reads the PONG that answers it.
+    /// @notice Writes PING to the peer, then reads the peer's PONG.
     function ping(uint256 peerChain, address peer, uint256 sessionId, bytes calldata data)
         external
         returns (bytes memory answer)
@@ -28,7 +28,7 @@ contract PingPong {
         emit Pinged(peerChain, sessionId, answer);
     }
 
-    /// @notice Reads the peer's PING, then answers with PONG.
+    /// @notice Reads the peer's PING, then responds with PONG.
     function pong(uint256 peerChain, address peer, uint256 sessionId, bytes calldata data)
         external
         returns (bytes memory question)

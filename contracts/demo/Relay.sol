@@ -17,10 +17,10 @@ contract Relay {
         mailbox = mailbox_;
     }
 
-    /// @notice This chain's side of a chain of hops. Hop n is one message with the label n: the leader
-    /// writes the odd ones and reads the even ones, the follower does the opposite. What hop n carries
-    /// depends on hop n-1, so neither side can run ahead.
-    /// @param data what the leader's first hop carries, before its label is added; the follower's is unused
+    /// @notice Runs this chain's side of a sequence of hops. Hop n is one message with the label n: the leader writes
+    /// odd hops and reads even hops, and the follower does the opposite. The payload of hop n depends on hop n-1, so
+    /// neither side can run ahead.
+    /// @param data the payload of the leader's first hop, before its label is appended; ignored for the follower
     function relay(
         uint256 peerChain,
         address peer,

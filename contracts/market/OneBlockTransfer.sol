@@ -21,8 +21,8 @@ contract OneBlockTransfer {
         _peer = OneBlockTransfer(router.createProxy(peerChain, peer));
     }
 
-    /// @notice Takes the caller's tokens by its allowance, and gives them to the same account on the other rollup.
-    /// @param amount the block's number comes on top
+    /// @notice Transfers the caller's tokens to the same account on the other rollup. Requires an allowance.
+    /// @param amount the base amount, to which the block number is added
     function move(uint256 amount) external {
         amount += block.number;
         _token.transferFrom(msg.sender, address(this), amount);
@@ -31,7 +31,7 @@ contract OneBlockTransfer {
         _peer.blockNumber();
     }
 
-    /// @dev It is payable only to keep it from being a view, which no other rollup could call.
+    /// @dev Declared payable only so that it is not a view, which the other rollup could not call here.
     function blockNumber() external payable returns (uint256) {
         return block.number;
     }

@@ -4,9 +4,9 @@ pragma solidity ^0.8.37;
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {IUniswap} from "./IUniswap.sol";
 
-/// @title Opens a Uniswap v3 pool of gold and silver.
+/// @title Creates a Uniswap v3 pool for the demo tokens gold and silver.
 contract PoolOpener {
-    /// @dev The fee is 0.3 %. Such a pool has no usable tick beyond the last one.
+    /// @dev The pool's fee tier, 0.3 %. `LAST_TICK` is the highest usable tick of that tier.
     uint24 private constant FEE = 3000;
     int24 private constant LAST_TICK = 887_220;
 
@@ -14,7 +14,7 @@ contract PoolOpener {
     IERC20 private immutable _gold;
     IERC20 private immutable _silver;
 
-    /// @dev One gold costs one silver at first.
+    /// @dev Initializes the pool at a price of 1:1.
     constructor(IUniswap factory, IERC20 gold, IERC20 silver) {
         _gold = gold;
         _silver = silver;
@@ -22,7 +22,8 @@ contract PoolOpener {
         pool.initialize(1 << 96);
     }
 
-    /// @notice Gives its gold and as much silver to the pool for good, at all prices. Call it before the first trade.
+    /// @notice Permanently adds all its gold and as much silver as full-range liquidity. Call it before the first
+    /// trade.
     function fillPool() external {
         pool.mint(address(this), -LAST_TICK, LAST_TICK, uint128(_gold.balanceOf(address(this))), "");
     }

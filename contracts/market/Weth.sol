@@ -4,7 +4,7 @@ pragma solidity ^0.8.37;
 import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 
-/// @title A rollup's own ether as a token, which is how Uniswap's pools hold it.
+/// @title Wraps a rollup's native ether as an ERC-20 token, for Uniswap's pools.
 contract Weth is ERC20("Wrapped Ether", "WETH") {
     function deposit() external payable {
         _mint(msg.sender, msg.value);

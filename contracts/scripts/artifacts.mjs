@@ -37,7 +37,7 @@ function artifactOf(contract) {
   return [[`${contract}.json`, `${JSON.stringify(artifact, null, 2)}\n`]];
 }
 
-/** The places in the mailbox's code where its constructor puts the owner. */
+/** The offsets in the mailbox's code where its constructor puts the owner. */
 function ownerOffsetsOf({ immutableReferences }) {
   const immutables = Object.values(immutableReferences);
   if (immutables.length !== 1) throw new Error('MailboxContract.code expects that owner is the only immutable');

@@ -70,7 +70,7 @@ tests:
           - exp_labels: { severity: warn }
             exp_annotations:
               summary: xTs abort because votes do not come in time.
-              action: superblock tail slot --type decided names the silent chain; look at its sequencer and node.
+              action: superblock tail slot --type decided names the unresponsive chain; look at its sequencer and node.
               runbook: docs/operators/alerts.md#xtstimeout
   - name: an xT waits for long
     interval: 5s
@@ -214,7 +214,7 @@ tests:
           - exp_labels: { severity: page, chain: "2" }
             exp_annotations:
               summary: The network has accepted no block of a rollup for more than a minute.
-              action: Look at the rollup's sequencer or tell its team. If all rollups are silent, look at block-store-service.
+              action: Check the rollup's sequencer or tell its team. If no rollup responds, check block-store-service.
               runbook: docs/operators/alerts.md#rollupsilent
   - name: one rollup is late once, another one always
     interval: 5s
@@ -231,7 +231,7 @@ tests:
               summary: A rollup's blocks are late again and again.
               action: Look at the load of its execution client. An OP rollup's block may also wait for a late decision.
               runbook: docs/operators/alerts.md#blockslate
-  - name: a sequencer keeps blocks back for a moment, then for longer
+  - name: a sequencer withholds blocks for a moment, then for longer
     interval: 5s
     input_series:
       - { series: 'superblock_sequencer_kept_back{replica="sequencer/1"}', values: '0x6 1x2 0x6 1+1x20' }
@@ -243,9 +243,9 @@ tests:
           - exp_labels: { severity: warn, replica: sequencer/1 }
             exp_annotations:
               summary: A rollup makes blocks that nobody else sees.
-              action: Its sequencer waits for an answer of the publisher. Look at Kafka, and whether a slot-service leads.
+              action: Its sequencer waits for the publisher's response. Check Kafka, and whether a slot-service leads.
               runbook: docs/operators/alerts.md#blockskeptback
-  - name: the slot topic loses records, which are put back
+  - name: the slot topic loses records, which are restored
     interval: 5s
     input_series:
       - { series: 'superblock_slot_records_lost{pod="a"}', values: '0x4 120x4 0x10' }
@@ -277,7 +277,7 @@ tests:
               action: The rollup's sequencer lies, or one of the two clients has a fault. superblock tail block-verdict names the block.
               runbook: docs/operators/alerts.md#executiondisputed
       - { eval_time: 8m, alertname: ExecutionDisputed, exp_alerts: [] }
-  - name: a committed xT is missing from a rollup and cannot be put back
+  - name: a committed xT is missing from a rollup and cannot be restored
     interval: 5s
     input_series:
       - { series: 'superblock_blocks_verdicts_total{verdict="broken",reason="none"}', values: '_x12 1x100' }
@@ -288,7 +288,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
-              summary: A committed xT is missing from a rollup and cannot be put back.
+              summary: A committed xT is missing from a rollup and cannot be restored.
               action: superblock tail block-verdict names it. Tell the teams of its rollups.
               runbook: docs/operators/alerts.md#xtbroken
   - name: two rollups run no xT with each other
@@ -453,7 +453,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, replica: p2p-gateway/a }
             exp_annotations:
-              summary: A p2p-gateway no longer answers Prometheus.
+              summary: A p2p-gateway no longer responds to Prometheus.
               action: Look at its pod and its log.
               runbook: docs/operators/alerts.md#gatewaydown
   - name: a gateway has peers and stays behind, another has none
@@ -517,8 +517,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, chain: "1" }
             exp_annotations:
-              summary: A chain's schedule has ended, and no promise of it can be judged.
-              action: Look at the address in the gateway's setting schedule; its log says what it answers.
+              summary: A chain's schedule has ended, and no promise of it can be validated.
+              action: Look at the address in the gateway's setting schedule; its log says what it returns.
               runbook: docs/operators/alerts.md#scheduleends
   - name: the queue dies
     interval: 1m
@@ -534,7 +534,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, service: xt-queue-service }
             exp_annotations:
-              summary: No replica of a service answers Prometheus.
+              summary: No replica of a service responds to Prometheus.
               action: Look at the pods and the log of the service.
               runbook: docs/operators/alerts.md#servicedown
   - name: the relayer restarts, and later dies
@@ -553,7 +553,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, service: relayer-service }
             exp_annotations:
-              summary: No replica of a service answers Prometheus.
+              summary: No replica of a service responds to Prometheus.
               action: Look at the pods and the log of the service.
               runbook: docs/operators/alerts.md#servicedown
   - name: an L1 endpoint fails for a moment, then for good

@@ -25,7 +25,7 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: No replica of a service answers Prometheus.
+          summary: No replica of a service responds to Prometheus.
           action: Look at the pods and the log of the service.
           runbook: docs/operators/alerts.md#servicedown
       - alert: DependencyAway
@@ -78,7 +78,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: The network has accepted no block of a rollup for more than a minute.
-          action: Look at the rollup's sequencer or tell its team. If all rollups are silent, look at block-store-service.
+          action: Check the rollup's sequencer or tell its team. If no rollup responds, check block-store-service.
           runbook: docs/operators/alerts.md#rollupsilent
       - alert: BlocksLate
         expr: max by (replica) (superblock_sequencer_block_delay_seconds_max) > 0.25
@@ -94,7 +94,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: A rollup makes blocks that nobody else sees.
-          action: Its sequencer waits for an answer of the publisher. Look at Kafka, and whether a slot-service leads.
+          action: Its sequencer waits for the publisher's response. Check Kafka, and whether a slot-service leads.
           runbook: docs/operators/alerts.md#blockskeptback
       - alert: SequencerAlarm
         expr: >-
@@ -117,7 +117,7 @@ groups:
         expr: sum(superblock_blocks_verdicts_total{verdict="broken"}) - (sum(superblock_blocks_verdicts_total{verdict="broken"} offset 5m) or vector(0)) > 0
         labels: { severity: page }
         annotations:
-          summary: A committed xT is missing from a rollup and cannot be put back.
+          summary: A committed xT is missing from a rollup and cannot be restored.
           action: superblock tail block-verdict names it. Tell the teams of its rollups.
           runbook: docs/operators/alerts.md#xtbroken
       - alert: PairSuspended
@@ -149,7 +149,7 @@ groups:
         labels: { severity: warn }
         annotations:
           summary: xTs abort because votes do not come in time.
-          action: superblock tail slot --type decided names the silent chain; look at its sequencer and node.
+          action: superblock tail slot --type decided names the unresponsive chain; look at its sequencer and node.
           runbook: docs/operators/alerts.md#xtstimeout
       - alert: QueueGrowsOld
         expr: max(superblock_queue_oldest_seconds) > 120
@@ -287,7 +287,7 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: A p2p-gateway no longer answers Prometheus.
+          summary: A p2p-gateway no longer responds to Prometheus.
           action: Look at its pod and its log.
           runbook: docs/operators/alerts.md#gatewaydown
       - alert: GatewayBehind
@@ -321,8 +321,8 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: A chain's schedule has ended, and no promise of it can be judged.
-          action: Look at the address in the gateway's setting schedule; its log says what it answers.
+          summary: A chain's schedule has ended, and no promise of it can be validated.
+          action: Look at the address in the gateway's setting schedule; its log says what it returns.
           runbook: docs/operators/alerts.md#scheduleends
   - name: superblock-relayer
     rules:

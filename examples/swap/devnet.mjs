@@ -5,7 +5,7 @@ import { createWalletClient, http, keccak256, publicActions, toHex } from 'viem'
 import { privateKeyToAccount } from 'viem/accounts';
 
 export const network = { ...devnet, url: process.env.SUPERBLOCK_URL ?? devnet.url };
-await fetch(network.url).catch(() => stop(`No network answers at ${network.url}. Start one, or set SUPERBLOCK_URL.`));
+await fetch(network.url).catch(() => stop(`No network responds at ${network.url}. Start one, or set SUPERBLOCK_URL.`));
 
 export const [A, B] = [77777, 88888];
 export const [a, b] = [A, B].map((id) => connect('user 2', id));

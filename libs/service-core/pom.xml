@@ -32,7 +32,7 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webclient</artifactId>
     </dependency>
-    <!-- Without Spring Boot's part: it would make up a user. -->
+    <!-- Without Spring Boot's security starter, which would create a default user. -->
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-config</artifactId>

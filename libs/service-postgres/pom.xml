@@ -13,7 +13,7 @@
 
   <artifactId>service-postgres</artifactId>
   <name>Superblock :: service-postgres</name>
-  <description>How a service uses Postgres: migrations, transactions, leader election and its place in the topics.</description>
+  <description>How a service uses Postgres: migrations, transactions, leader election and topic offsets.</description>
 
   <dependencies>
     <dependency>

@@ -16,7 +16,7 @@
   <description>Measures the network and compares the numbers with their targets.</description>
 
   <dependencies>
-    <!-- Brings all services, and the parts that they stand on. -->
+    <!-- Pulls in all services and their infrastructure. -->
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>devnet</artifactId>

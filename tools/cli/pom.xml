@@ -32,7 +32,7 @@
       <groupId>network.superblock</groupId>
       <artifactId>client</artifactId>
     </dependency>
-    <!-- check-client makes its calls with the services' own code, but needs no Spring Boot. The devnet has both whole. -->
+    <!-- check-client reuses the services' client code, without Spring Boot. The devnet has the full dependencies. -->
     <dependency>
       <groupId>network.superblock</groupId>
       <artifactId>ethereum-clients</artifactId>
@@ -79,7 +79,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- The terminal belongs to the commands: Kafka's client is silent. -->
+    <!-- Disables the Kafka client's logging, so that the terminal shows only command output. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
@@ -155,7 +155,7 @@
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
-                    <!-- Signatures of jars that are no longer whole; modules do not count on a class path. -->
+                    <!-- Shading invalidates jar signatures, and module descriptors are unused on a class path. -->
                     <exclude>META-INF/*.SF</exclude>
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/*.DSA</exclude>

@@ -31,7 +31,7 @@
       <artifactId>nullaway</artifactId>
       <version>${nullaway.version}</version>
       <exclusions>
-        <!-- Error Prone brings a newer one. -->
+        <!-- Error Prone pulls in a newer version. -->
         <exclusion>
           <groupId>com.google.guava</groupId>
           <artifactId>guava</artifactId>

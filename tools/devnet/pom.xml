@@ -13,7 +13,7 @@
 
   <artifactId>devnet</artifactId>
   <name>Superblock :: devnet</name>
-  <description>The whole network on one machine, of real parts.</description>
+  <description>The whole network on one machine, with real components.</description>
 
   <dependencies>
     <dependency>
@@ -78,7 +78,7 @@
   <build>
     <finalName>devnet</finalName>
     <plugins>
-      <!-- target/devnet.jar with its libraries beside it: jars alone, as ./superblock starts it. -->
+      <!-- target/devnet.jar with its libraries beside it, which is how ./superblock runs it. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -95,7 +95,7 @@
               </archive>
             </configuration>
           </execution>
-          <!-- Other modules use this jar. The first one's manifest would put each library on their class path twice. -->
+          <!-- Other modules use this jar. The main jar's manifest would put each library on their class path twice. -->
           <execution>
             <id>plain</id>
             <goals>

@@ -35,7 +35,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The broker logs in part through log4j's API: to where everything else logs. -->
+    <!-- Routes the broker's log4j calls to SLF4J. -->
     <dependency>
       <groupId>org.apache.logging.log4j</groupId>
       <artifactId>log4j-to-slf4j</artifactId>
@@ -86,7 +86,7 @@
     </dependency>
   </dependencies>
 
-  <!-- Postgres' own programs, for the machine that builds. -->
+  <!-- The Postgres binaries for the build machine's platform. -->
   <profiles>
     <profile>
       <id>postgres-linux-amd64</id>

@@ -17,7 +17,7 @@ import {HourlyLimit} from "./HourlyLimit.sol";
 contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
     using HourlyLimit for HourlyLimit.Allowance;
 
-    /// @notice The owner has named no peer on that rollup.
+    /// @notice The owner has set no peer token for the given rollup.
     error NoPeer(uint256 chainId);
 
     /// @notice The transfer would take the peer's net mint above its limit.
@@ -42,8 +42,8 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
 
     mapping(uint256 chainId => HourlyLimit.Allowance) private _hourly;
 
-    /// @param owner_ names the peers, and gets the supply
-    /// @param supply what exists on this rollup at first; usually zero on all rollups but one
+    /// @param owner_ sets the peers, and receives the initial supply
+    /// @param supply the initial supply on this rollup; usually zero on all rollups but one
     constructor(string memory name, string memory symbol, address adapter_, address owner_, uint256 supply)
         ERC20(name, symbol)
         ERC20Permit(name)
@@ -55,11 +55,11 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         _mint(owner_, supply);
     }
 
-    /// @notice Names this token's contract on another rollup, or changes it or its limits. What it has minted
-    /// still counts against both.
+    /// @notice Sets this token's peer contract on another rollup, and the peer's limits. Earlier mints still count
+    /// against both limits.
     /// @param token the zero address stops all transfers to and from that rollup
-    /// @param limit the most that `netMinted` may reach
-    /// @param hourlyLimit how far `netMinted` may rise at once, and again in each hour; tokens that come home count too
+    /// @param limit the maximum of `netMinted`
+    /// @param hourlyLimit how far `netMinted` may rise at once, and again in each hour; returning tokens count too
     function setPeer(uint256 chainId, address token, uint256 limit, uint256 hourlyLimit) external onlyOwner {
         _setLink(adapter, InteroperableAddress.formatEvmV1(chainId, token), true);
         mintLimit[chainId] = limit;
@@ -72,7 +72,7 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         return (_hourly[chainId].limit(), _hourly[chainId].available());
     }
 
-    /// @dev OpenZeppelin cannot remove a link, and a hostile rollup can send in the name of the zero address too.
+    /// @dev Treats a link to address zero as absent: OpenZeppelin cannot unlink, and a rollup could forge that sender.
     function getLink(bytes memory chain) public view override returns (address gateway, bytes memory counterpart) {
         (gateway, counterpart) = super.getLink(chain);
         // slither-disable-next-line unused-return: an address that does not parse yields zero too.

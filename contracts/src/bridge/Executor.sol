@@ -5,9 +5,9 @@ import {IERC20, SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeE
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Funds} from "./Funds.sol";
 
-/// @title The code behind every executor of the token bridge and of `Route`. The zero address stands for ether.
-/// @dev Both can move everybody's tokens, so they must never call a target themselves. `Orders` uses OpenZeppelin's
-/// RelayedCall for the same purpose, but such a relayer cannot be paid in ether.
+/// @title The implementation of the per-sender executors of the token bridge and `Route`. Address zero means ether.
+/// @dev The bridge and `Route` can move all users' tokens, so they must never call a target themselves. `Orders` uses
+/// OpenZeppelin's RelayedCall for the same purpose, but such a relayer cannot receive ether.
 contract Executor {
     error NotTheCreator(address caller);
 

@@ -20,7 +20,7 @@ library Funds {
         else SafeERC20.safeTransfer(IERC20(token), to, amount);
     }
 
-    /// @dev Moves the caller's tokens by its allowance, or the ether that came with the call.
+    /// @dev Collects the caller's tokens with `transferFrom`, or the ether in `msg.value`.
     // slither-disable-next-line msg-value-in-nonpayable: only payable functions call this library function.
     function collect(address token, address to, uint256 amount) internal {
         uint256 value = token == ETHER ? amount : 0;

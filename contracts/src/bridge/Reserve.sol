@@ -7,22 +7,22 @@ import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/Reentrancy
 import {Funds} from "./Funds.sol";
 
 /// @title Exchanges one of the bridge's wrappers and one local token 1:1, in both directions, less a fee.
-/// @notice Anybody may open one, and fills it by plain transfers. Its terms never change, and only its funder can
+/// @notice Anybody may deploy one, and fund it with transfers. Its terms never change, and only its funder can
 /// withdraw. The zero address stands for ether, and amounts are in a token's smallest unit. Rebasing tokens are not
 /// supported. See docs/apps/reserves.md.
 contract Reserve is ReentrancyGuardTransient {
     using Funds for address;
 
-    /// @notice A reserve needs a funder, two different tokens, and a fee below the whole amount.
+    /// @notice A reserve needs a funder, two different tokens, and a fee below 100 %.
     error BadTerms();
 
-    /// @notice The address has no contract. A wrapper exists after the bridge's `introduce`, or after a first move.
+    /// @notice The address has no code. The bridge deploys a wrapper on `introduce`, or on the first transfer.
     error NotAToken(address token);
 
-    /// @notice One unit of each token must be worth the same.
+    /// @notice Both tokens must have the same number of decimals.
     error DecimalsDiffer(uint8 ofWrapper, uint8 ofLocal);
 
-    /// @notice The token is neither of this reserve's two.
+    /// @notice The reserve does not trade this token.
     error NotInReserve(address reserve, address token);
 
     /// @notice The reserve has less of this token than it would have to pay.
@@ -31,7 +31,7 @@ contract Reserve is ReentrancyGuardTransient {
     /// @notice The receiver would get less than the minimum.
     error ReturnedTooLittle(uint256 returned, uint256 minimum);
 
-    /// @notice Tokens at this address would be lost.
+    /// @notice Tokens sent to this receiver would be lost.
     error ReceiverCannotSpend(address receiver);
 
     /// @notice The token takes a fee on top of the amount, which the funder would pay.
@@ -49,7 +49,7 @@ contract Reserve is ReentrancyGuardTransient {
     address public immutable wrapper;
     address public immutable local;
 
-    /// @notice In millionths of what arrives, so 500 is 0.05 %. It is rounded up.
+    /// @notice The exchange fee in millionths of the input, so 500 is 0.05 %. It is rounded up.
     uint256 public immutable fee;
 
     address public immutable funder;
@@ -65,9 +65,10 @@ contract Reserve is ReentrancyGuardTransient {
         require(local == Funds.ETHER, NotInReserve(address(this), Funds.ETHER));
     }
 
-    /// @notice Takes one of the two tokens, by allowance or as the call's value, and pays for what has really arrived.
+    /// @notice Exchanges one token, paid by allowance or as `msg.value`, for the other. Uses the amount actually
+    /// received.
     /// @param minimum `to` must get at least this much of the other token
-    /// @return received what `to` has got
+    /// @return received the amount that `to` received
     function exchange(address token, uint256 amount, uint256 minimum, address to)
         external
         payable
@@ -84,10 +85,10 @@ contract Reserve is ReentrancyGuardTransient {
         require(received >= minimum, ReturnedTooLittle(received, minimum));
     }
 
-    /// @notice Lets the funder take out any tokens, also those that were sent here by mistake.
-    /// @param tokens name both to empty the reserve, because an exchange between two calls could move the stock to the
-    /// side that was just emptied. Leave out a token that is frozen
-    /// @param amount of each token. More than its stock takes the whole stock, so that no exchange makes this call fail
+    /// @notice Lets the funder withdraw any tokens, including those sent here by mistake.
+    /// @param tokens list both to empty the reserve, because an exchange between two calls could refill the side that
+    /// was just emptied. Omit a token that is frozen
+    /// @param amount per token. It is capped at the balance, so that a concurrent exchange cannot make this call fail
     function withdraw(address[] calldata tokens, uint256 amount, address to) external nonReentrant {
         require(msg.sender == funder, NotTheFunder(msg.sender));
         require(to != address(0), ReceiverCannotSpend(to));
@@ -99,7 +100,7 @@ contract Reserve is ReentrancyGuardTransient {
         }
     }
 
-    /// @notice Returns what the reserve pays now if this amount arrives, or reverts with `TooLittleStock`.
+    /// @notice Returns the output amount for an input amount, or reverts with `TooLittleStock`.
     function quote(address token, uint256 amount) public view returns (uint256 paid) {
         address paidToken = counterpart(token);
         paid = Math.mulDiv(amount, MILLION - fee, MILLION);
@@ -107,18 +108,19 @@ contract Reserve is ReentrancyGuardTransient {
         require(paid <= held, TooLittleStock(address(this), paidToken, paid, held));
     }
 
-    /// @notice Returns the token that the reserve pays for this one.
+    /// @notice Returns the other token of the reserve's pair.
     function counterpart(address token) public view returns (address) {
         require(token == wrapper || token == local, NotInReserve(address(this), token));
         return token == wrapper ? local : wrapper;
     }
 
-    /// @notice Returns what it holds of each token. Their sum is its worth, which only the funder can lower.
+    /// @notice Returns the reserve's balance of each token. Only the funder can reduce their sum.
     function stock() external view returns (uint256 ofWrapper, uint256 ofLocal) {
         return (wrapper.heldBy(address(this)), local.heldBy(address(this)));
     }
 
-    /// @dev Ether counts as received in full, because a receiver may pass it on at once.
+    /// @dev Pays out and returns the amount received. Ether counts in full, because the receiver may forward it at
+    /// once.
     function _pay(address token, address to, uint256 amount) private returns (uint256 received) {
         require(to != address(0) && to != address(this), ReceiverCannotSpend(to));
         if (amount == 0) return 0;

@@ -9,7 +9,7 @@ import {Executor} from "./Executor.sol";
 import {Funds} from "./Funds.sol";
 import {Reserve} from "./Reserve.sol";
 
-/// @title Lets the bridge's `sendAndCall` reach a contract that knows no wrappers.
+/// @title Lets the bridge's `sendAndCall` call a contract that does not accept wrapped tokens.
 /// @notice It exchanges what arrives at one reserve, calls the target, exchanges the proceeds at another reserve, and
 /// pays its caller. It has the same address on every rollup, has no owner and keeps nothing. See docs/apps/routes.md.
 /// @dev Callers give this contract allowances, so a target such as a token's `transferFrom` must never see it as the
@@ -19,10 +19,10 @@ contract Route is ReentrancyGuardTransient {
 
     /// @notice All addresses are on this rollup. As a token, the zero address stands for ether.
     /// @param token comes from the caller, by allowance or as the call's value
-    /// @param reserveIn exchanges `token` for what the target takes; the zero address leaves that out
+    /// @param reserveIn exchanges `token` for what the target takes; the zero address skips this step
     /// @param target gets an allowance, or ether with the call, and must pay `executorOf(caller)`. The zero address
     /// calls nothing. If `amount` is zero too, the caller gets what that executor holds of `returnToken` from earlier
-    /// @param reserveOut exchanges what the target pays for `returnToken`; the zero address leaves that out
+    /// @param reserveOut exchanges what the target pays for `returnToken`; the zero address skips this step
     /// @param minimum the caller must get at least this much of `returnToken`
     struct Call {
         address token;
@@ -35,22 +35,22 @@ contract Route is ReentrancyGuardTransient {
         uint256 minimum;
     }
 
-    /// @dev Only what a call adds counts. An older balance would meet the minimum in the target's place, and a
-    /// stranger's gift could exceed a reserve's stock.
+    /// @dev An executor's balance before a call. Only the increase counts: an existing balance could satisfy the
+    /// minimum without the target paying, and a donation could exceed a reserve's liquidity.
     struct Holding {
         Executor executor;
         address token;
         uint256 older;
     }
 
-    /// @notice The call has brought back less than its minimum.
+    /// @notice The call returned fewer tokens than its minimum.
     error ReturnedTooLittle(uint256 returned, uint256 minimum);
 
     address private immutable _executorCode = address(new Executor());
 
-    /// @notice Runs the call. What the target does not spend returns through `reserveIn`, which takes its fee again.
+    /// @notice Runs the call. Unspent tokens are refunded through `reserveIn`, which takes its fee again.
     /// If the target takes and pays the same token, all of it counts as proceeds.
-    /// @return returned what the caller has got of `returnToken`
+    /// @return returned the amount of `returnToken` that the caller received
     // slither-disable-next-line reentrancy-balance,unused-return: it is guarded, and it measures balances by design.
     function run(Call calldata call) external payable nonReentrant returns (uint256 returned) {
         Executor executor = Executor(payable(executorOf(msg.sender)));
@@ -84,7 +84,7 @@ contract Route is ReentrancyGuardTransient {
         holding.executor.run(IERC20(holding.token), amount, address(reserve), data);
     }
 
-    /// @dev Returns what the caller has got, which is less for a token that takes a fee.
+    /// @dev Pays the caller and returns the amount received, which is lower for a fee-on-transfer token.
     function _payCaller(Holding memory holding) private returns (uint256) {
         uint256 amount = _added(holding);
         if (amount == 0) return 0;

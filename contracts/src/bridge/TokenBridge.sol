@@ -17,15 +17,15 @@ import {ITokenBridge} from "./ITokenBridge.sol";
 import {Mailbox} from "../mailbox/Mailbox.sol";
 import {WrappedToken} from "./WrappedToken.sol";
 
-/// @title Locks tokens at their home, and mints their wrappers on other rollups.
-/// @notice It has the same address on every rollup, and no owner. It keeps its books for each peer, so a hostile
+/// @title Locks tokens on their home rollup, and mints their wrappers on other rollups.
+/// @notice It has the same address on every rollup, and no owner. It tracks balances per peer, so a hostile
 /// rollup can take no more than was sent to it, and can mint only the wrappers of its own tokens.
-/// @dev A message costs about 300 gas a byte, so the two common ones are packed behind their selector. An *asset* has
+/// @dev A message costs about 300 gas a byte, so the two common ones are packed after their selector. An *asset* has
 /// 21 bytes: 1 if the rollup that is called is the token's home and else 0, and the token's address at its home.
 ///
 ///     receiveTokens:  source (8 bytes), asset, amount (32), receiver (20)
 ///     receiveCall:    source (8 bytes), asset, amount (32), sender (20), asset to bring back, target (20), call data
-///     its answer:     amount brought back (32), amount unspent (32), the target's result
+///     its result:     amount brought back (32), amount unspent (32), the target's result
 contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     using Bytes for bytes;
     using HourlyLimit for HourlyLimit.Allowance;
@@ -36,9 +36,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         address token;
     }
 
-    /// @dev What this rollup knows of one of its tokens or wrappers, towards one peer.
-    /// `isIntroduced` holds from a transfer to the peer until all has come home. `locked` cannot tell that, because
-    /// `fill` raises it without making a wrapper.
+    /// @dev The accounting of one token or wrapper for one peer rollup. `isIntroduced` is true from a transfer to the
+    /// peer until all tokens have returned. It cannot be derived from `locked`, which `fill` raises without a wrapper.
     struct Book {
         uint232 locked;
         bool isListed;
@@ -47,11 +46,11 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         HourlyLimit.Allowance hourly;
     }
 
-    /// @notice A token's book towards one peer. A limit of 2^208 - 1 stands for none.
+    /// @notice A token's bridged balance and limits for one peer rollup. A limit of 2^208 - 1 means unlimited.
     /// @param token its address on this rollup
     /// @param homeToken its address at its home, which differs for a wrapper
     /// @param amount what is locked for the peer, or a wrapper's supply
-    /// @param raisedAt the Unix time from which `raisedLimit` will hold; both are zero if no raise waits
+    /// @param raisedAt the Unix time from which `raisedLimit` applies; both are zero if no increase is scheduled
     struct BookReport {
         address token;
         address homeToken;
@@ -61,12 +60,13 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         uint256 raisedAt;
     }
 
-    /// @notice A higher hourly limit waits this many seconds, so that a thief of the admin's key cannot just lift it.
+    /// @notice The timelock, in seconds, for raising an hourly limit, so that a stolen admin key cannot lift it at
+    /// once.
     uint48 public constant RAISE_DELAY = 2 days;
 
     address private constant ETHER = address(0);
 
-    /// @dev A token gets this much gas to tell its name. A caller who leaves it less has too little for the rest.
+    /// @dev The gas for reading a token's metadata. A caller who starves that call has too little gas left to finish.
     uint256 private constant METADATA_GAS = 100_000;
 
     CallRouter public immutable router;
@@ -83,7 +83,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         router = router_;
     }
 
-    /// @dev Only an executor that is being emptied has a reason to send plain ether.
+    /// @dev Accepts plain ether transfers only while the bridge collects funds from an executor.
     receive() external payable {
         require(_reentrancyGuardEntered(), WrongValue(msg.value, 0));
     }
@@ -130,10 +130,10 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         emit HoleFilled(chainId, token, msg.sender, filled);
     }
 
-    /// @notice Limits the net amount that a peer mints or releases here in an hour. A higher limit than today's holds
-    /// after `RAISE_DELAY`, and any other at once. Each call cancels a raise that still waits.
+    /// @notice Limits the net amount that a peer mints or releases here per hour. An increase takes effect after
+    /// `RAISE_DELAY`, any other change immediately. Each call cancels a pending increase.
     /// @param token its address on this rollup
-    /// @param limit 2^208 - 1 or more removes the limit, and zero lets nothing come in
+    /// @param limit 2^208 - 1 or more removes the limit, and zero blocks all inflows
     function setHourlyLimit(uint256 chainId, address token, uint256 limit) external {
         require(msg.sender == Mailbox(address(router.mailbox())).admin(), NotAdmin(msg.sender));
         Book storage book = _books[chainId][token];
@@ -148,7 +148,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         }
     }
 
-    /// @notice The bridge at a token's home calls this. A wrapper keeps its name while anybody holds it.
+    /// @notice Deploys a wrapper for the bridge on the token's home rollup. Metadata changes only while the supply is
+    /// 0.
     function createWrapper(uint64 home, address token, bytes32 name, bytes32 symbol, uint8 decimals) external {
         _requireBridgeOf(home);
         address wrapper = wrapperOf(home, token);
@@ -162,19 +163,19 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         if (IERC20(wrapper).totalSupply() == 0) WrappedToken(wrapper).describe(name, symbol, decimals);
     }
 
-    /// @notice Another rollup's `send` calls this.
+    /// @notice Mints or releases incoming tokens. Called by `send` on another rollup's bridge.
     function receiveTokens() external {
         (uint64 source, Origin memory origin, uint256 amount, address to) = _readMessage();
         _give(source, origin, to, amount);
     }
 
-    /// @notice Another rollup's `sendAndCall` calls this.
+    /// @notice Delivers incoming tokens and calls the target. Called by `sendAndCall` on another rollup's bridge.
     function receiveCall() external {
         (uint64 source, Origin memory input, uint256 amount, address sender) = _readMessage();
         address executor = executorOf(source, sender);
         // slither-disable-next-line unused-return: the address is known.
         if (executor.code.length == 0) Clones.cloneDeterministic(_executorCode, _salt(source, sender));
-        // A sender may be an app with many users, and a nested call would take the outer one's tokens home.
+        // Lock the executor: an app's users may share it, and a nested call would take the outer call's tokens.
         TransientSlot.BooleanSlot isBusy = bytes32(bytes20(executor)).asBoolean();
         require(!isBusy.tload(), ReentrancyGuardReentrantCall());
         isBusy.tstore(true);
@@ -200,13 +201,13 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return _books[chainId][token].locked;
     }
 
-    /// @notice Returns the most that the hourly limit lets come from that rollup now.
+    /// @notice Returns the remaining hourly allowance for transfers from the given rollup.
     function available(uint256 chainId, address token) external view returns (uint256) {
         Book storage book = _books[chainId][token];
         return _isLimited(book) ? book.hourly.available() : type(uint256).max;
     }
 
-    /// @notice Returns the book of a token or wrapper of this rollup. It runs no code of a foreign token.
+    /// @notice Returns the bridged balance and limits of a local token or wrapper. Calls no third-party token code.
     function bookOf(uint256 chainId, address token) public view returns (BookReport memory report) {
         Book storage book = _books[chainId][token];
         Origin memory origin = _originOf(token);
@@ -218,8 +219,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         }
     }
 
-    /// @notice Lists the books of all tokens that were ever locked for that rollup, and of its wrappers here. The
-    /// oldest is number 0. A page with fewer than `count` books is the last.
+    /// @notice Lists the balances and limits of all tokens ever locked for the given rollup, and of its wrappers here.
+    /// The oldest entry has index 0. A page with fewer than `count` entries is the last.
     function books(uint256 chainId, uint256 first, uint256 count) external view returns (BookReport[] memory page) {
         address[] storage tokens = _listed[chainId];
         page = new BookReport[](Math.min(count, Math.saturatingSub(tokens.length, first)));
@@ -231,7 +232,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     }
 
     function _requireHomeToken(address token) private view {
-        // An ERC-721 has `transferFrom` and `balanceOf` too, but could never leave again.
+        // Probe `allowance` to reject an ERC-721, which has `transferFrom` and `balanceOf` but could never be released.
         (bool isErc20, bytes memory answer) = token.staticcall(abi.encodeCall(IERC20.allowance, (token, token)));
         require(isErc20 && answer.length >= 32 && originOf[token].home == 0, NotAToken(token));
     }
@@ -248,8 +249,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return router.forward(call.chainId, address(this), address(this), message);
     }
 
-    /// @dev Only what the call adds goes home. An older balance would meet the minimum in the target's place, and a
-    /// stranger's gift could block a sender that cannot take it.
+    /// @dev Sends back only the executor's balance increase. An existing balance could satisfy the minimum, and a
+    /// donation could block a sender that cannot receive it.
     // slither-disable-next-line reentrancy-no-eth: `receiveCall` lets only one call use an executor at a time.
     function _callTarget(uint64 source, Origin memory input, uint256 amount, address executor)
         private
@@ -281,20 +282,20 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return _take(peer, origin, executor, Math.saturatingSub(_held(origin, executor), kept));
     }
 
-    /// @dev The peer names the asset, so it may be a wrapper that does not exist.
+    /// @dev Returns the executor's balance, or zero if the peer has specified a wrapper that is not deployed.
     function _held(Origin memory origin, address executor) private view returns (uint256) {
         address token = _local(origin);
         return origin.home != _here() && token.code.length == 0 ? 0 : _balance(token, executor);
     }
 
-    /// @dev Burns or locks tokens that leave for the peer, and returns how many the peer may hand out.
+    /// @dev Burns or locks outgoing tokens, and returns the amount that the peer may mint or release.
     function _take(uint256 peer, Origin memory origin, address from, uint256 amount) private returns (uint256) {
         // slither-disable-next-line incorrect-equality: zero only skips a transfer that would do nothing.
         if (amount == 0) return 0;
         address token = _local(origin);
         Book storage book = _books[peer][token];
         if (origin.home == _here()) {
-            // This also keeps a wrapper from being locked as if it had its home here.
+            // `introduce` also rejects wrappers, so that none is locked as if it were an original token.
             if (!book.isIntroduced) {
                 // slither-disable-next-line reentrancy-no-eth: `introduce` calls no foreign code that can write.
                 introduce(peer, token);
@@ -309,7 +310,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return amount;
     }
 
-    /// @dev Mints or releases tokens that come from the peer, and returns how many the receiver has got.
+    /// @dev Mints or releases incoming tokens, and returns the amount that the receiver got.
     function _give(uint256 peer, Origin memory origin, address to, uint256 amount) private returns (uint256) {
         // slither-disable-next-line incorrect-equality: zero only skips a transfer that would do nothing.
         if (amount == 0) return 0;
@@ -345,14 +346,14 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         }
     }
 
-    /// @dev Counts what really arrives, from the caller or else from an executor. A nested transfer would count twice.
+    /// @dev Pulls tokens from the caller or an executor, and returns the amount received. Reentry would count it twice.
     function _pull(address token, address from, uint256 amount) private nonReentrant returns (uint256) {
         uint256 before = _balance(token, address(this)) - msg.value;
         uint256 theirs = _balance(token, from);
         // slither-disable-next-line reentrancy-balance: this function is guarded.
         if (from != msg.sender) Executor(payable(from)).pay(token, address(this), amount);
         else if (token != ETHER) SafeERC20.safeTransferFrom(IERC20(token), from, address(this), amount);
-        // Such a token could never leave again.
+        // Reject a token that charges a fee on top of the amount: the bridge could never release it.
         require(_balance(token, from) + amount >= theirs, TokenTookMore(token));
         return Math.min(amount, _balance(token, address(this)) - before);
     }
@@ -384,7 +385,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return bytes21(abi.encodePacked(origin.home == peer, origin.token));
     }
 
-    /// @dev A message has no room for a third rollup, so nobody can forge a home.
+    /// @dev Decodes an asset. Its home can only be the source or this rollup, so nobody can forge a third rollup's
+    /// token.
     function _readAsset(uint64 source, bytes calldata asset) private view returns (Origin memory) {
         return Origin(asset[0] == 0 ? source : _here(), address(bytes20(asset[1:])));
     }
@@ -402,8 +404,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return origin.home == _here() ? origin.token : wrapperOf(origin.home, origin.token);
     }
 
-    /// @dev Returns the one word that the token answers, or the first 32 bytes of its string. ERC-20 makes all three
-    /// functions optional, and some old tokens give their name as a word.
+    /// @dev Reads a token's name, symbol or decimals as one word, truncating a string to 32 bytes. ERC-20 makes all
+    /// three functions optional, and some old tokens return their name as bytes32.
     function _metadata(address token, bytes4 selector, bytes32 otherwise) private view returns (bytes32) {
         // slither-disable-next-line return-bomb: the gas limit also bounds the size of the return data.
         (bool succeeded, bytes memory answer) = token.staticcall{gas: METADATA_GAS}(abi.encodePacked(selector));

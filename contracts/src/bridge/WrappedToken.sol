@@ -6,7 +6,7 @@ import {ERC20Permit} from "@openzeppelin/contracts/token/ERC20/extensions/ERC20P
 import {Strings} from "@openzeppelin/contracts/utils/Strings.sol";
 import {ITokenBridge} from "./ITokenBridge.sol";
 
-/// @title The code behind every wrapper of the token bridge.
+/// @title The implementation of all wrapped tokens of the token bridge.
 /// @notice Its name and symbol end with its home, as in "Ether from rollup 77777" and "ETH.77777".
 /// A token that calls itself ether gets "Token Ether from rollup 77777" and "token-ETH.77777".
 /// All wrappers share the name of their EIP-712 domain, so read it with `eip712Domain` (ERC-5267).
@@ -25,7 +25,7 @@ contract WrappedToken is ERC20Permit {
 
     constructor() ERC20("", "") ERC20Permit("Superblock wrapper") {}
 
-    /// @notice Each text ends at its first zero byte.
+    /// @notice Sets the token's metadata. The name and the symbol end at their first zero byte.
     function describe(bytes32 name_, bytes32 symbol_, uint8 decimals_) external onlyBridge {
         // slither-disable-next-line events-maths: these are display values, for which ERC-20 has no event.
         (_nameAtHome, _symbolAtHome, _decimals) = (name_, symbol_, decimals_);
@@ -58,7 +58,8 @@ contract WrappedToken is ERC20Permit {
         return string.concat(posesAsEther ? mark : "", string(text), joint, Strings.toString(home));
     }
 
-    /// @dev Keeps printable ASCII from `lowest` on, and writes "?" for other bytes. Those could hide the home.
+    /// @dev Keeps printable ASCII from `lowest` up. Other bytes become "?", as they could hide the name's chain id
+    /// suffix.
     function _printable(bytes32 given, bytes1 lowest) private pure returns (bytes memory text) {
         for (uint256 i = 0; i < 32 && given[i] != 0; i++) {
             text = bytes.concat(text, given[i] >= lowest && given[i] <= "~" ? given[i] : bytes1("?"));

@@ -6,15 +6,15 @@ import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {CallRouter} from "./CallRouter.sol";
 import {ICallRouter} from "./ICallRouter.sol";
 
-/// @title The code behind every proxy. Each clone carries the chain id and the account for which it stands.
-/// @dev It has no function of its own, so no selector can hide one of the account's.
+/// @title The implementation of all proxies. Each clone stores the chain id and the remote account that it represents.
+/// @dev It declares no functions, so no selector can shadow a function of the remote account.
 contract CallProxy {
-    /// @dev Enough for the probe, and little to lose: a write inside a static call burns all the gas that it has.
+    /// @dev Gas for the write that detects a static call. Kept low, because a failed write consumes all of it.
     uint256 private constant PROBE_GAS = 5_000;
 
     CallRouter private immutable _router = CallRouter(msg.sender);
 
-    /// @dev The router's input is a target (20 bytes) and its call data. All other input goes to the account.
+    /// @dev Calldata from the router is a target (20 bytes) and its calldata. Other calls go to the remote account.
     fallback(bytes calldata input) external payable returns (bytes memory) {
         if (msg.sender == address(_router)) return _act(address(bytes20(input)), input[20:]);
 
@@ -23,7 +23,8 @@ contract CallProxy {
         try _router.probeWrite{gas: PROBE_GAS}() {
             return _router.forward(chainId, account, msg.sender, input);
         } catch {
-            // A caller that starves the probe gets no view: under 80 gas are left then (EIP-150), too few for a call.
+            // Running `probeWrite` out of gas cannot fake a static call: under 80 gas remain (EIP-150), too few to
+            // call.
             return _router.lookUp(abi.encodePacked(uint64(chainId), msg.sender, account, input));
         }
     }
@@ -32,7 +33,8 @@ contract CallProxy {
         revert ICallRouter.ValueNotSupported();
     }
 
-    /// @dev Ether can arrive before the proxy exists. The account gets it by calling its own proxy with a receiver.
+    /// @dev Calls the target. If that is this proxy, pays out any ether sent before deployment to the address in
+    /// `data`.
     function _act(address target, bytes calldata data) private returns (bytes memory result) {
         if (target != address(this)) return Address.functionCall(target, data);
         Address.sendValue(abi.decode(data, (address)), address(this).balance);

@@ -20,10 +20,10 @@ import {Inbox} from "../mailbox/Inbox.sol";
 ///     Return:  0x01, the hash of the Call's session and data (32 bytes), the result
 ///     Post:    0x02, and the rest as in a Call. It gets no Return
 ///
-/// Their session sums up the earlier messages of the two routers, in both directions together: a hash of them
+/// Their session id summarizes the earlier messages of the two routers, in both directions together: a hash of them
 /// (30 bytes), how many Calls are open (1 byte), and how many messages there were (1 byte). The first session is zero.
 ///
-/// The answer to a view has the label "view", its question's hash as the session, and only the result as its data.
+/// A view's response has the label "view", the request's hash as the session, and only the result as its data.
 contract CallRouter is ICallRouter {
     using Bytes for bytes;
     using TransientSlot for *;
@@ -39,26 +39,26 @@ contract CallRouter is ICallRouter {
     uint256 private constant MAX_QUESTIONS = 8;
     uint256 private constant MAX_ANSWER = 1024;
 
-    /// @dev With this much call data, `ViewMissing` still fits the 1,024 bytes of revert data that the queue sees.
+    /// @dev The maximum calldata of a view, so that `ViewMissing` fits the 1,024 bytes of revert data the queue reads.
     uint256 private constant MAX_VIEW_DATA = 848;
 
     uint256 private constant VIEW_GAS = 300_000;
 
-    /// @dev Covers the 64th that a call holds back (EIP-150), and the call's own price.
+    /// @dev Covers the 1/64 of the gas that a call retains (EIP-150), and the cost of the call itself.
     uint256 private constant VIEW_GAS_MARGIN = 10_000;
 
     IMailbox public immutable mailbox;
     address private immutable _proxyCode = address(new CallProxy());
 
-    /// @dev The mailbox's position behind the last `take`. The slot is never zero, so each `take` pays the same for it.
+    /// @dev The mailbox's `position()` after the last `take`. The slot is never zero, so its write cost is constant.
     uint64 private _takenXt = 1;
     uint64 private _takenMessages;
 
-    /// @dev The answers of the last `take`. It is a transaction of its own, so transient storage cannot hold them.
+    /// @dev The view results that the last `take` read. Not transient, because `take` is a separate transaction.
     uint64 private _answersSize;
     bytes32[32] private _answers;
 
-    /// @dev True during `answer`. This is transient slot 0; the sessions lie at the chain ids, and none of those is 0.
+    /// @dev True while views run for another rollup. Uses transient slot 0; sessions use chain ids, never 0, as slots.
     bool private transient _isAnswering;
 
     constructor(IMailbox mailbox_) {
@@ -129,19 +129,19 @@ contract CallRouter is ICallRouter {
         (_takenXt, _takenMessages, _answersSize) = (xt, uint64(questions.length), uint64(packed.length));
     }
 
-    /// @notice Returns the answer that `take` has read for this question. A proxy calls it inside a static call.
+    /// @notice Returns the result that `take` has cached for a remote view. A proxy calls it inside a static call.
     function lookUp(bytes calldata question) external view returns (bytes memory) {
         require(!_isAnswering, ViewCrossesAgain());
         (uint64 xt, uint64 messages) = mailbox.position();
         (uint64 taken, uint64 size) = xt == _takenXt ? (_takenMessages, _answersSize) : (0, 0);
-        // Any other message may have changed the rollup that answered.
+        // Cached view results are stale after any other message, which may have changed the remote state.
         require(messages == taken, ViewAfterMessage());
         (bool found, bytes memory result) = Inbox.find(Inbox.load(_answers, size), _keyOf(question));
         require(found, ViewMissing(question));
         return result;
     }
 
-    /// @notice Fails inside a static call and does nothing otherwise. The EVM has no other way to tell.
+    /// @notice Reverts inside a static call and does nothing otherwise. This is the only way to detect a static call.
     function probeWrite() external {
         _isAnswering = false;
     }
@@ -161,8 +161,8 @@ contract CallRouter is ICallRouter {
         emit ProxyCreated(chainId, account, proxy);
     }
 
-    /// @dev The caller's proxy makes the call. A proxy could pass any caller to `forward`, so it must never be made to
-    /// call the router.
+    /// @dev Executes an incoming call through the caller's proxy. The router is never a valid target, because a proxy
+    /// could pass any caller to `forward`.
     function _execute(uint256 chainId, uint256 session, bytes memory message) private {
         bool isCall = message.length >= CALL_HEAD && (message[0] == CALL || message[0] == POST);
         require(isCall, UnexpectedMessage(chainId, uint8(session)));
@@ -188,7 +188,7 @@ contract CallRouter is ICallRouter {
         bytes memory targetAndData = question[28:];
         require(address(bytes20(targetAndData)) != address(this), RouterIsNoTarget());
         address proxy = createProxy(home, address(bytes20(question[8:])));
-        // With less gas, the sender could make a view that has a `try` answer from its `catch` branch.
+        // Require the full gas, or the sender could force a view that uses `try` into its `catch` branch.
         require(gasleft() >= VIEW_GAS + VIEW_GAS_MARGIN, TooLittleGasForView());
         // slither-disable-next-line return-bomb: the gas limit also bounds the size of the return data.
         (bool succeeded, bytes memory result) = proxy.staticcall{gas: VIEW_GAS}(targetAndData);
@@ -198,7 +198,7 @@ contract CallRouter is ICallRouter {
         return result;
     }
 
-    /// @dev Checks a question's size, and returns its hash.
+    /// @dev Validates the size of a view request, and returns its hash.
     function _keyOf(bytes calldata question) private pure returns (bytes32) {
         require(question.length >= QUESTION_HEAD, InvalidQuestion());
         _requireSize(question.length - QUESTION_HEAD, MAX_VIEW_DATA);
@@ -209,7 +209,7 @@ contract CallRouter is ICallRouter {
         require(size <= limit, ViewTooLarge(size, limit));
     }
 
-    /// @dev Each transaction counts from 0, so the mailbox refuses the first message of a second one.
+    /// @dev Writes a message. Session ids restart at 0 in each transaction, so a leg's second transaction is rejected.
     function _send(uint256 chainId, bytes memory message) private returns (uint256 session) {
         try mailbox.write(chainId, address(this), _session(chainId).tload(), "", message) {}
         catch (bytes memory reason) {
@@ -225,14 +225,14 @@ contract CallRouter is ICallRouter {
         session = _advance(chainId, chainId, message);
     }
 
-    /// @dev Moves the session behind this message, and returns the message's own. A revert takes the session back, so a
-    /// mere number would let a frame that reverts read what the other rollup has written for a later one.
+    /// @dev Advances the session id past this message, and returns the message's own id. A revert rolls the id back, so
+    /// with a plain counter a reverting frame could read a message that is meant for a later frame.
     function _advance(uint256 chainId, uint256 writer, bytes memory message) private returns (uint256 session) {
         session = _session(chainId).tload();
         uint256 open = uint8(session >> 8);
         if (bytes1(message) == CALL) open++;
         if (bytes1(message) == RETURN) open = Math.saturatingSub(open, 1);
-        // The outermost result stays out of the hash. Otherwise a pool's new price would change all later sessions.
+        // Do not hash the outermost call's result, or a changed swap price would change all later session ids.
         uint256 history = bytes1(message) == RETURN && open == 0
             ? session >> 16
             : uint256(keccak256(abi.encodePacked(session, writer, message)));

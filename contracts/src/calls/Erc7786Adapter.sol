@@ -11,12 +11,12 @@ contract Erc7786Adapter is IERC7786GatewaySource {
     /// @notice Only the adapter of the source rollup may deliver.
     error NotTheAdapterOf(uint256 chainId, address caller);
 
-    /// @notice The recipient did not answer with the selector of `receiveMessage`.
+    /// @notice The recipient did not return the selector of `receiveMessage`.
     error NotAccepted(address recipient);
 
     ICallRouter public immutable router;
 
-    /// @dev ERC-7786 wants a new id for each delivery.
+    /// @dev Counts deliveries, because ERC-7786 requires a unique id for each.
     uint256 private _deliveries;
 
     constructor(ICallRouter router_) {

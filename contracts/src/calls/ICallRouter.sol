@@ -6,14 +6,15 @@ pragma solidity ^0.8.4;
 /// account and returns its result. That account's calls arrive with the proxy as `msg.sender`. A revert on any rollup
 /// aborts the whole cross-chain transaction (xT). See docs/apps/calls.md.
 interface ICallRouter {
-    /// @notice The xT has not fetched this view. The queue's `prepare` adds the question to `answer` and `take`.
-    /// @param question packed: the id of the rollup that answers (8 bytes), the caller, the target, the call data
+    /// @notice The xT has not fetched this remote view. The queue's `prepare` adds the request to `answer` and `take`.
+    /// @param question packed: the id of the responding rollup (8 bytes), the caller, the target, the calldata
     error ViewMissing(bytes question);
 
-    /// @notice A view crosses only before the xT's first message on this rollup. Declare that function without `view`.
+    /// @notice Remote views work only before the xT's first message on this rollup. Declare the function without
+    /// `view`.
     error ViewAfterMessage();
 
-    /// @notice A view that another rollup has asked for cannot ask a further one.
+    /// @notice A view that runs for another rollup cannot call a remote view itself.
     error ViewCrossesAgain();
 
     /// @notice A view's call data or its result has more bytes than the limit.
@@ -22,19 +23,19 @@ interface ICallRouter {
     /// @notice An xT fetches at most eight views for a rollup.
     error TooManyViews();
 
-    /// @notice The question is cut short, or `answer` got one that is for another rollup.
+    /// @notice The view request is truncated, or is addressed to another rollup.
     error InvalidQuestion();
 
-    /// @notice The gas limit of `answer` must leave 310,000 gas beyond what it uses.
+    /// @notice A transaction that runs views for another rollup needs a gas limit 310,000 above its gas use.
     error TooLittleGasForView();
 
-    /// @notice Ether cannot travel with a call. Use the token bridge instead.
+    /// @notice A cross-rollup call cannot carry ether. Use the token bridge instead.
     error ValueNotSupported();
 
     /// @notice An earlier transaction of this leg has already talked to that rollup. Make all calls in one transaction.
     error OneTransactionPerRollup(uint256 chainId);
 
-    /// @notice A proxy stands for an account of another rollup, whose id EIP-2294 allows.
+    /// @notice A proxy's chain id must differ from this chain's, and be valid under EIP-2294.
     error NotAnotherRollup(uint256 chainId);
 
     /// @notice Nobody may call the router of another rollup, because that would let them forge a caller.
@@ -43,12 +44,12 @@ interface ICallRouter {
     /// @notice Only a proxy may forward another account's call.
     error NotAProxy(address caller);
 
-    /// @notice The next message from that rollup is neither a call nor the answer for which this rollup waits.
+    /// @notice The next message from the given rollup is neither a call nor the expected response.
     error UnexpectedMessage(uint256 chainId, uint256 number);
 
     event ProxyCreated(uint256 indexed chainId, address indexed account, address proxy);
 
-    /// @notice This rollup has answered a view for the rollup `home`. The message before it holds the result.
+    /// @notice This rollup has run a view for the rollup `home`. The preceding mailbox message holds the result.
     event ViewAnswered(uint256 indexed home, bytes question);
 
     /// @notice Returns the proxy's address, whether or not it exists yet. That is enough to recognize a caller.
@@ -61,9 +62,9 @@ interface ICallRouter {
     /// the call succeeds. Posts and calls run in their order. The router serves no callback meanwhile.
     function post(uint256 chainId, address target, bytes calldata data) external;
 
-    /// @notice Runs one call from each listed rollup, in order. This is the whole leg of a rollup that is called.
+    /// @notice Executes one incoming call from each listed rollup, in order. This is the whole leg of a called rollup.
     /// Anybody may send it, because the message authenticates the call.
-    /// @param callers names a rollup once for each of its calls, but not for its callbacks
+    /// @param callers the chain id of each incoming call, excluding callbacks
     function serve(uint256[] calldata callers) external;
 
     /// @notice Runs views for the rollup `home`, and sends it their results. Each is a static call from its caller's
@@ -71,8 +72,8 @@ interface ICallRouter {
     /// @param questions at most eight, as `ViewMissing` names them
     function answer(uint256 home, bytes[] calldata questions) external;
 
-    /// @notice Reads the results of `answer` from all rollups. The proxies return them to static calls until the xT's
-    /// next message here. It must come before any other message. Anybody may send it.
-    /// @param questions at most eight; those for one rollup in the order in which it answers them
+    /// @notice Reads and caches the results of remote views. Proxies return them to static calls until the xT's next
+    /// message on this rollup. Must precede all other messages. Anybody may send it.
+    /// @param questions at most eight view requests, in the order in which each rollup responds to them
     function take(bytes[] calldata questions) external;
 }

@@ -11,7 +11,7 @@ import {EnumerableSet} from "@openzeppelin/contracts/utils/structs/EnumerableSet
 contract RollupRegistry is Ownable2Step {
     using EnumerableSet for EnumerableSet.AddressSet;
 
-    /// @notice Says who decides when a rollup's blocks are due. Append, never reorder.
+    /// @notice Whether a rollup is standalone or driven by op-node. Append, never reorder.
     enum RollupKind {
         OwnClock,
         OpStack
@@ -52,9 +52,9 @@ contract RollupRegistry is Ownable2Step {
         address key;
     }
 
-    /// @notice A stored copy of an event. Nodes prune old logs and old states, but each has the newest state.
+    /// @notice A copy of an event in storage, because nodes prune old logs and states but always have the latest state.
     /// @param selector the event's first topic
-    /// @param arguments all of the event's, indexed or not, in the ABI's encoding
+    /// @param arguments all of the event's arguments, indexed or not, ABI-encoded
     struct Change {
         uint64 blockNumber;
         bytes32 selector;
@@ -92,12 +92,12 @@ contract RollupRegistry is Ownable2Step {
     /// @notice While this is true the publisher starts no cross-chain transaction.
     bool public xtsHalted;
 
-    /// @notice Until when a key signed for a rollup, in seconds since 1970: 0 if it never did, and the highest
-    /// value if it does now. No entry is ever removed, so a rollup cannot disown a head that it has signed.
+    /// @notice The Unix time until which a key was a rollup's sequencer key: 0 if never, and the maximum if it still
+    /// is. Entries are never removed, so a rollup cannot repudiate a block that it has signed.
     mapping(uint256 chainId => mapping(address key => uint256)) public sequencerUntil;
 
-    /// @notice The account that deployed this registry. Every rollup's mailbox names it as its owner for ever, whoever
-    /// owns the registry, so the mailbox's address and code follow from it.
+    /// @notice The deployer of this registry. It is the permanent owner of every rollup's mailbox, even if the registry
+    /// changes owner, so it determines the mailbox's address and code.
     address public immutable mailboxOwner;
 
     /// @notice The hash of the code that every rollup's mailbox must have. A later release of the services may compile
@@ -117,8 +117,8 @@ contract RollupRegistry is Ownable2Step {
         _record(MailboxCodeNamed.selector, abi.encode(codeHash));
     }
 
-    /// @notice Admits a rollup, or brings a deactivated one back, with a new anchor. The admin can do neither: the
-    /// partners trust the state at the anchor and the code at `mailbox`, and the publisher calls `endpoint`.
+    /// @notice Registers or reactivates a rollup, with a new anchor block. Only the owner may, because other rollups
+    /// trust the state at the anchor and the code at `mailbox`, and the publisher calls `endpoint`.
     /// @param entry its `active` is ignored
     function register(Rollup calldata entry) external onlyOwner {
         uint256 chainId = entry.chainId;
@@ -151,7 +151,7 @@ contract RollupRegistry is Ownable2Step {
         _record(RollupUpdated.selector, abi.encode(rollup_));
     }
 
-    /// @notice Names an active rollup's next admin, who must accept. Only its admin may. Zero takes the offer back.
+    /// @notice Nominates an active rollup's next admin, who must accept. Only its admin may. Zero cancels the transfer.
     function transferAdmin(uint256 chainId, address next) external {
         require(msg.sender == _active(chainId).admin, NotAdmin(chainId, msg.sender));
         pendingAdmin[chainId] = next;
@@ -168,7 +168,7 @@ contract RollupRegistry is Ownable2Step {
         _record(RollupUpdated.selector, abi.encode(rollup_));
     }
 
-    /// @notice Changes where an active rollup's sequencer answers.
+    /// @notice Changes the URL of an active rollup's sequencer.
     function setEndpoint(uint256 chainId, string calldata endpoint) external onlyOwner {
         Rollup storage rollup_ = _active(chainId);
         require(bytes(endpoint).length != 0, MissingField("endpoint"));
@@ -177,8 +177,8 @@ contract RollupRegistry is Ownable2Step {
         _record(RollupUpdated.selector, abi.encode(rollup_));
     }
 
-    /// @notice Takes a rollup out: its admin leaves, or the owner suspends it. Its entry stays, so that its past
-    /// superblocks can be checked.
+    /// @notice Deactivates a rollup. Its admin or the owner may call this. The entry is kept, so that past superblocks
+    /// can be verified.
     function deactivate(uint256 chainId) external {
         Rollup storage rollup_ = _active(chainId);
         require(msg.sender == rollup_.admin || msg.sender == owner(), NotAdmin(chainId, msg.sender));
@@ -189,21 +189,21 @@ contract RollupRegistry is Ownable2Step {
         _record(RollupDeactivated.selector, abi.encode(chainId));
     }
 
-    /// @notice Lets a rollup go without a verifying client, or demands one again. With a waiver the partners must
-    /// believe the rollup's state. Call it before `register`, so that the rollup's first block need not wait.
+    /// @notice Sets whether a rollup's blocks are accepted without re-execution. With a waiver other rollups must trust
+    /// its state. Call it before `register`, so that the rollup's first block need not wait.
     function waiveVerification(uint256 chainId, bool waived) external onlyOwner {
         verificationWaived[chainId] = waived;
         emit VerificationWaived(chainId, waived);
         _record(VerificationWaived.selector, abi.encode(chainId, waived));
     }
 
-    /// @notice Halts cross-chain transactions, or lets them go on. Blocks and settlement are not affected.
+    /// @notice Halts or resumes cross-chain transactions. Blocks and settlement are not affected.
     function haltXts(bool halted) external onlyOwner {
         xtsHalted = halted;
         emit XtsHalted(halted);
     }
 
-    /// @notice Lets a key sign for a role, beside those it already has: for rotation and replicas.
+    /// @notice Adds a signing key for a service role. A role may have several keys, for rotation and replicas.
     function addPublisherKey(PublisherRole role, address key) external onlyOwner {
         require(key != address(0), MissingField("key"));
         require(_publisherKeys[role].add(key), PublisherKeyExists(role, key));
@@ -236,7 +236,7 @@ contract RollupRegistry is Ownable2Step {
         }
     }
 
-    /// @notice One rollup; its chainId is 0 when it was never registered.
+    /// @notice Returns a rollup's entry, whose chainId is 0 if it was never registered.
     function rollup(uint256 chainId) external view returns (Rollup memory) {
         return _rollups[chainId];
     }

@@ -14,7 +14,7 @@ import {RollupRegistry} from "./RollupRegistry.sol";
 /// execution. See docs/spec/settlement.md, "Superblocks", "Signed heads" and "On L1".
 /// The owner is the settlement authority. It names its successor, who must then accept.
 contract SuperblockSettlement is Ownable2Step {
-    /// @notice What a superblock's hash covers, in this order.
+    /// @notice The fields that a superblock's hash covers, in this order.
     struct Header {
         uint64 number;
         uint64 slot;
@@ -25,7 +25,7 @@ contract SuperblockSettlement is Ownable2Step {
 
     /// @notice A rollup's block, with its sequencer's EIP-712 signature of the first five fields.
     /// @param mailboxRoots keccak256 of the words (peer, inboxRoot, outboxRoot), by ascending peer, of each registered
-    /// peer whose roots are not both zero. It is zero if the sequencer's client could not tell the roots
+    /// peer whose roots are not both zero. It is zero if the sequencer's client could not provide them
     /// @param rewinds how often the sequencer had abandoned blocks that it had sent
     /// @param r with `vs`, the signature as in EIP-2098
     struct SignedHead {
@@ -44,7 +44,7 @@ contract SuperblockSettlement is Ownable2Step {
         SignedHead[] heads;
     }
 
-    /// @notice What is kept of a published superblock.
+    /// @notice The stored fields of a published superblock.
     struct Superblock {
         bytes32 hash;
         bytes32 blocksRoot;
@@ -85,12 +85,12 @@ contract SuperblockSettlement is Ownable2Step {
         bytes32 vs
     );
 
-    /// @notice The superblock holds a head whose key went out of use more than KEY_GRACE ago. The key may have
-    /// leaked, so the head is not settled.
+    /// @notice A rollup's head block was signed with a key retired more than KEY_GRACE ago. The key may have leaked, so
+    /// the block is not settled.
     event HeadExpired(uint64 indexed superblock, uint256 indexed chainId, address key);
 
     /// @notice The superblocks above lastValidNumber, up to previousNumber, are void.
-    /// @param ordinal 1 for the first rollback, so that one read twice is applied once
+    /// @param ordinal 1 for the first rollback, so that readers can deduplicate events
     event RolledBack(
         uint64 indexed ordinal,
         uint64 indexed lastValidNumber,
@@ -110,14 +110,14 @@ contract SuperblockSettlement is Ownable2Step {
     bytes32 private constant HEAD_TYPE =
         keccak256("Head(uint256 chainId,uint64 number,bytes32 hash,bytes32 mailboxRoots,uint64 rewinds)");
 
-    /// @notice Knows the sequencers' keys.
+    /// @notice The registry that holds the sequencers' keys.
     RollupRegistry public immutable registry;
 
-    /// @notice The EIP-712 domain of heads: name "Superblock", version "1", and as salt the keccak256 of the
-    /// network's id. A sequencer so needs to know nothing of L1 to sign.
+    /// @notice The EIP-712 domain of signed head blocks: name "Superblock", version "1", and the keccak256 of the
+    /// network's id as salt. A sequencer therefore needs no L1 data to sign.
     bytes32 public immutable domainSeparator;
 
-    /// @notice May publish.
+    /// @notice The only account that may publish superblocks.
     address public publisher;
 
     uint64 private _headNumber;
@@ -217,7 +217,7 @@ contract SuperblockSettlement is Ownable2Step {
         slot = _superblocks[number].slot;
     }
 
-    /// @notice A superblock that is not rolled back, or reverts with UnknownSuperblock.
+    /// @notice Returns a superblock that is not rolled back, or reverts with UnknownSuperblock.
     function superblock(uint64 number)
         external
         view
@@ -228,7 +228,7 @@ contract SuperblockSettlement is Ownable2Step {
         return (found.hash, found.blocksRoot, found.slot);
     }
 
-    /// @notice Until when a superblock can be rolled back, in seconds since 1970; reverts like `superblock`.
+    /// @notice Returns the Unix time until which a superblock can be rolled back. Reverts if it is unknown.
     function rollBackDeadline(uint64 number) public view returns (uint256) {
         require(number <= _headNumber, UnknownSuperblock(number));
         return _superblocks[number].publishedAt + ROLLBACK_WINDOW;
@@ -251,8 +251,8 @@ contract SuperblockSettlement is Ownable2Step {
         return MerkleProof.verifyCalldata(proof, found.blocksRoot, _leaf(chainId, blockNumber, blockHash));
     }
 
-    /// @notice Who signed a head; zero if the signature is malformed. Two heads of one chain, number and count of
-    /// rewinds that differ in their hash, and whose signers the registry knows, prove that the rollup has lied.
+    /// @notice Recovers the signer of a head block, or zero if the signature is malformed. Two heads with the same
+    /// chain, number and rewind count but different hashes, both signed by registered keys, prove equivocation.
     function signerOf(SignedHead calldata signed) public view returns (address signer) {
         bytes32 content = keccak256(
             abi.encode(HEAD_TYPE, signed.chainId, signed.number, signed.hash, signed.mailboxRoots, signed.rewinds)
@@ -269,8 +269,8 @@ contract SuperblockSettlement is Ownable2Step {
         );
     }
 
-    /// @dev Only a key that the rollup never had reverts. Whatever a rollup does after it has signed, it cannot
-    /// keep the others' heads from being published.
+    /// @dev Settles one rollup's head block. Reverts only if the signer was never the rollup's key, so a later key
+    /// change cannot block the publication of other rollups' heads.
     function _settle(uint64 number, bytes32 hash, SignedHead calldata signed) private {
         address signer = signerOf(signed);
         uint256 until = registry.sequencerUntil(signed.chainId, signer);
@@ -289,7 +289,7 @@ contract SuperblockSettlement is Ownable2Step {
         );
     }
 
-    /// @dev OpenZeppelin's standard tree is a heap whose leaves stand backwards from the end.
+    /// @dev Computes the root of OpenZeppelin's standard Merkle tree: a heap array with the leaves reversed at its end.
     function _blocksRoot(SignedHead[] calldata heads) private pure returns (bytes32) {
         require(heads.length != 0, MissingField("heads"));
         bytes32[] memory nodes = new bytes32[](2 * heads.length - 1);

@@ -2,7 +2,7 @@
 pragma solidity ^0.8.4;
 
 // Outside a cross-chain transaction the mailbox reverts with this `Error(string)`, which every wallet can show.
-// The relayer recognizes a call that crosses by this exact text.
+// The relayer recognizes a cross-rollup call by this exact text.
 string constant MAILBOX_CLOSED = "Superblock: this call crosses rollups. Use the network's wallet RPC or its SDK";
 
 /// @title The mailbox as an application sees it.
@@ -29,13 +29,13 @@ interface IMailbox {
     /// @notice A message with this key was already written by this xT.
     error MessageExists(bytes32 key);
 
-    /// @notice A recipient is another chain, with an id that EIP-2294 allows.
+    /// @notice The recipient must be another chain, with an id that is valid under EIP-2294.
     error InvalidRecipientChain(uint256 chainId);
 
     /// @notice Only the chain's coordinator delivers messages and opens and closes the mailbox.
     error NotCoordinator(address caller);
 
-    /// @notice An application wrote a message; it is folded into the outbox root of its recipient chain.
+    /// @notice An application wrote a message; it is hashed into the outbox root of its recipient chain.
     event MessageWritten(
         bytes32 indexed key,
         uint256 indexed chainMessageRecipient,
@@ -46,7 +46,7 @@ interface IMailbox {
         bytes data
     );
 
-    /// @notice A message was read; it is folded into the inbox root of its sender chain.
+    /// @notice A message was read; it is hashed into the inbox root of its sender chain.
     event MessageConsumed(
         bytes32 indexed key,
         uint256 indexed chainMessageSender,
@@ -57,7 +57,7 @@ interface IMailbox {
         bytes data
     );
 
-    /// @notice The admin named a new coordinator, or zero to switch it off.
+    /// @notice The admin set a new coordinator, or zero to disable it.
     event CoordinatorChanged(address indexed previous, address indexed current);
 
     /// @notice Reads a message addressed to the caller, or reverts with MessageNotFound.
@@ -78,8 +78,8 @@ interface IMailbox {
         bytes calldata data
     ) external;
 
-    /// @notice Says how far the running xT has come on this chain. It reverts outside an xT, as `read` and `write` do.
-    /// @return xt a number that no other xT has on this chain. A plan cannot foresee it, so keep it out of messages
-    /// @return messages how many messages the xT has read or written here
+    /// @notice Returns the current xT's progress on this chain. Reverts outside an xT, as `read` and `write` do.
+    /// @return xt a number unique to the xT on this chain. Simulation cannot predict it, so keep it out of messages
+    /// @return messages how many messages the xT has read or written on this chain
     function position() external view returns (uint64 xt, uint64 messages);
 }

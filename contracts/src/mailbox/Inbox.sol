@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-/// @title Keeps the messages of the running xT from `begin` until its legs read them, and the router's answers.
-/// @notice Storing costs the same whatever was stored before, so no xT can raise the price of another one.
-/// Solidity's own `bytes` would clear the longer value of an earlier xT, and a slot that an earlier xT had filled
-/// with zeros would cost four times as much to fill again.
+/// @title Stores the current xT's messages from `begin` until its legs read them, and the router's view results.
+/// @notice The gas cost is independent of the previous content, so no xT can make another more expensive. Solidity's
+/// own `bytes` would clear the longer value of an earlier xT, and a slot that an earlier xT had filled with zeros would
+/// cost four times as much to fill again.
 /// @dev The messages are packed as `key (its first 24 bytes), length (2 bytes), data`, one after the other. Up to
-/// `SLOT_BYTES` of them go into slots that every xT reuses. More become the code of a new contract, which costs
-/// about as much for each byte. `CoordinatorCost` in libs/protocol predicts the gas, so change both together.
+/// `SLOT_BYTES` go into slots that every xT reuses. Larger deliveries become the code of a new contract, which costs
+/// about as much per byte. The Java class `CoordinatorCost` predicts the gas, so change both together.
 library Inbox {
     uint256 internal constant SLOTS = 32;
 
-    /// @dev A slot holds 31 bytes, because `overwrite` needs the last one.
+    /// @dev Each storage slot holds 31 bytes of data, because `overwrite` reserves the last byte.
     uint256 private constant SLOT_BYTES = SLOTS * 31;
 
     /// @dev EIP-170's limit for code, less the STOP that makes the code harmless to call.
@@ -19,10 +19,10 @@ library Inbox {
 
     uint256 internal constant ENTRY_HEAD = 26;
 
-    /// @notice The client refused to create the contract that holds large messages.
+    /// @notice Deploying the contract that stores large messages failed.
     error NotStored();
 
-    /// @dev Pays once for the first use of each slot, so that no xT does.
+    /// @dev Makes each storage slot non-zero, so that no xT pays for the expensive first write.
     function initialize(bytes32[SLOTS] storage slots) internal {
         for (uint256 i = 0; i < SLOTS; i++) slots[i] = overwrite(0, 0);
     }
@@ -33,7 +33,7 @@ library Inbox {
         return ((word >> 8) << 8) | bytes32(1 << (uint256(old) & 1));
     }
 
-    /// @dev Returns room for `size` packed bytes, with a spare word behind it for `put` and `load` to run over.
+    /// @dev Allocates a buffer of `size` bytes, followed by a spare word that `put` and `load` may overrun.
     function allocate(uint256 size) internal pure returns (bytes memory packed) {
         packed = new bytes(size + 32);
         assembly ("memory-safe") {
@@ -41,7 +41,7 @@ library Inbox {
         }
     }
 
-    /// @dev Packs a message at `offset`, and returns the offset behind it.
+    /// @dev Packs a message at `offset`, and returns the next free offset.
     function put(bytes memory packed, uint256 offset, bytes32 key, bytes calldata data)
         internal
         pure
@@ -90,7 +90,7 @@ library Inbox {
         }
     }
 
-    /// @param size the length of what was stored last
+    /// @param size the length in bytes of the data last passed to `store`
     function load(bytes32[SLOTS] storage slots, uint256 size) internal view returns (bytes memory packed) {
         packed = allocate(size);
         if (size > SLOT_BYTES) {

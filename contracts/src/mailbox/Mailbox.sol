@@ -7,7 +7,7 @@ import {IMailbox, MAILBOX_CLOSED} from "./IMailbox.sol";
 import {Inbox} from "./Inbox.sol";
 
 /// @title Messages of cross-chain transactions (xTs), in and out of one rollup.
-/// @notice Sits at the same address on every rollup. The xTs of a block stand at its top: for each of them
+/// @notice Has the same address on every rollup. The xTs of a block run at its top: for each of them
 /// begin() by the coordinator, then its legs; after the last leg one end(). Applications can read and write
 /// there and nowhere else, so that no other transaction touches the roots.
 /// @dev The order of the state variables must not change: EIP-1186 proofs address the slots by number.
@@ -29,10 +29,10 @@ contract Mailbox is IMailbox {
     /// @notice begin() was called in another block than the one that it was built for.
     error WrongBlock(uint256 named, uint256 current);
 
-    /// @notice begin() was called without a gas price, as a deposit from L1 is. A simulation must name one too.
+    /// @notice begin() was called with a zero gas price, like an L1 deposit. Simulations must also set a gas price.
     error NoGasPrice();
 
-    /// @notice begin() names each partner once, in ascending order.
+    /// @notice The chain ids passed to begin() must be unique and ascending.
     error PartnersOutOfOrder();
 
     /// @notice The mailbox has an admin already.
@@ -53,11 +53,12 @@ contract Mailbox is IMailbox {
     event AdminTransferStarted(address indexed next);
     event AdminChanged(address indexed previous, address indexed current);
 
-    /// @notice Both roots for this partner are zero again.
-    /// @param count how often they have been reset, this time included
+    /// @notice The inbox and outbox roots for a partner rollup were reset to zero.
+    /// @param count the number of resets so far, including this one
     event RootsReset(uint256 indexed partner, uint256 count);
 
-    /// @notice The transactions that follow are the legs of this xT. Its id is folded into both roots for each partner.
+    /// @notice The following transactions are this xT's legs. Its id is hashed into each partner's inbox and outbox
+    /// root.
     event XtBegun(bytes32 indexed xtId, uint256[] partners);
 
     /// @notice The block's last leg has run.
@@ -70,9 +71,9 @@ contract Mailbox is IMailbox {
     /// Storage slot 0, the next 5 bytes.
     uint40 private _lastBlock;
 
-    /// @dev How often that block has called begin(). The block store reads it from a proof, so it needs no receipt
-    /// to know that nothing opened the mailbox behind the top. It also makes begin() always change this slot, and so
-    /// always cost the same. Storage slot 0, the next 2 bytes.
+    /// @dev The number of begin() calls in `_lastBlock`. The block store reads it from a storage proof to verify,
+    /// without receipts, that nothing opened the mailbox after the top. It also makes begin() always change this slot,
+    /// and so always cost the same. Storage slot 0, the next 2 bytes.
     uint16 private _begins;
 
     /// @dev True from begin() to end(). Storage slot 0, the next byte.
@@ -81,10 +82,10 @@ contract Mailbox is IMailbox {
     /// @dev How many bytes of _inbox belong to the running xT. Storage slot 0, the next 2 bytes.
     uint16 private _delivered;
 
-    /// @notice The fold of all xTs with a chain and all messages consumed from it, by its chain id. Storage slot 1.
+    /// @notice The running hash of all xTs with a chain and all messages read from it, by chain id. Storage slot 1.
     mapping(uint256 chainMessageSender => bytes32) public inboxRoot;
 
-    /// @notice The fold of all xTs with a chain and all messages written to it, by its chain id. Storage slot 2.
+    /// @notice The running hash of all xTs with a chain and all messages written to it, by chain id. Storage slot 2.
     mapping(uint256 chainMessageRecipient => bytes32) public outboxRoot;
 
     /// @dev The messages that the running xT has written or read. Each word names its xT by _lastBlock and _begins
@@ -105,10 +106,11 @@ contract Mailbox is IMailbox {
     /// @notice The account that may call acceptAdmin(), or zero. Storage slot 38.
     address public pendingAdmin;
 
-    /// @notice The network's owner. It is all that the init code names, so CREATE2 gives one address on every rollup.
+    /// @notice The network's owner. As the only constructor argument, it gives the same CREATE2 address on every
+    /// rollup.
     address public immutable owner;
 
-    /// @dev The transient slot that counts the words of the transaction's writes. The words follow it.
+    /// @dev The transient slot with the length, in words, of this transaction's log of writes. The log follows it.
     uint256 private constant WRITES = 0x100000000;
 
     /// @dev The fee recipient of every OP Stack block: the predeploy SequencerFeeVault.
@@ -136,7 +138,8 @@ contract Mailbox is IMailbox {
         // slither-disable-next-line missing-zero-check: no signature recovers to zero, so no permit would be valid.
         owner = networkOwner;
         Inbox.initialize(_inbox);
-        // A leg that was priced on new slots would use less gas, and so pay fewer tips, once another xT filled them.
+        // Pre-fill the slots. Otherwise a leg would use less gas, and tip less, than simulated once another xT filled
+        // them.
         for (uint256 i = 0; i < 16; i++) _folded[i] = 1;
     }
 
@@ -150,12 +153,12 @@ contract Mailbox is IMailbox {
         _setCoordinator(firstCoordinator);
     }
 
-    /// @notice Delivers an xT's messages and opens the mailbox for its legs, which follow. What the xT before
-    /// did not read is void.
-    /// @param blockNumber the only block in which this call succeeds: a client may put the transactions of an
-    /// abandoned block back into its mempool
-    /// @param partners the xT's other rollups, ascending. The roots for each take the xT's id, so they differ from
-    /// the partner's if only one of the two runs the xT, even one without messages.
+    /// @notice Delivers an xT's messages and opens the mailbox for its legs, which follow. Unread messages of the
+    /// previous xT are discarded.
+    /// @param blockNumber the only block in which this call succeeds: a client may return the transactions of a reorged
+    /// block to its mempool
+    /// @param partners the xT's other rollups, ascending. The xT's id is hashed into the roots for each, so they differ
+    /// from the partner's if only one of the two runs the xT, even an xT without messages.
     function begin(uint256 blockNumber, bytes32 xtId, uint256[] calldata partners, Message[] calldata messages)
         external
         onlyCoordinator
@@ -165,7 +168,7 @@ contract Mailbox is IMailbox {
         require(!_mayBeDeposit(), NoGasPrice());
         bytes memory packed = _pack(messages);
         Inbox.store(_inbox, packed);
-        // A branch would make a block's first begin() cost other gas than the later ones.
+        // Branch-free, so that a block's first begin() costs the same gas as later calls.
         _begins = _begins * uint16(SafeCast.toUint(_lastBlock == blockNumber)) + 1;
         _lastBlock = uint40(blockNumber);
         _isOpen = true;
@@ -174,7 +177,7 @@ contract Mailbox is IMailbox {
         emit XtBegun(xtId, partners);
     }
 
-    /// @notice Closes the mailbox, behind the last leg of a block.
+    /// @notice Closes the mailbox after the last leg of a block.
     function end() external onlyCoordinator whenOpen {
         _isOpen = false;
         emit XtsEnded();
@@ -223,14 +226,14 @@ contract Mailbox is IMailbox {
         }
     }
 
-    /// @notice Hands the role to another key. The contract's address is shared by all rollups, so a key
-    /// that leaked must be replaceable without a new deployment.
-    /// @param next zero switches the coordinator off. No xT runs then, not even one that has committed.
+    /// @notice Replaces the coordinator. The contract's address is shared by all rollups, so a leaked key must be
+    /// replaceable without a new deployment.
+    /// @param next zero disables the coordinator. No xT runs then, not even a committed one.
     function setCoordinator(address next) external onlyAdmin {
         _setCoordinator(next);
     }
 
-    /// @notice Names the next admin, who must accept. Zero takes the offer back.
+    /// @notice Nominates the next admin, who must accept. Zero cancels the transfer.
     function transferAdmin(address next) external onlyAdmin {
         // slither-disable-next-line missing-zero-check: zero cancels the transfer.
         pendingAdmin = next;
@@ -244,7 +247,7 @@ contract Mailbox is IMailbox {
         _setAdmin(msg.sender);
     }
 
-    /// @notice Sets both roots for a partner to zero. A suspended pair resumes when both admins have done that.
+    /// @notice Zeroes the inbox and outbox roots for a partner. Suspended xTs resume once both rollups have done so.
     function resetRoots(uint256 partner) external onlyAdmin {
         require(!_isOpen || _lastBlock != block.number, XtRunning());
         _requireOtherChain(partner);
@@ -276,8 +279,8 @@ contract Mailbox is IMailbox {
         );
     }
 
-    /// @dev No sequencer can leave out an OP Stack deposit, so a leaked key could send one. Its gas price is zero.
-    /// Without a base fee that may hold for any transaction, as in forge's tests. Then only an OP chain refuses it.
+    /// @dev Detects an OP Stack deposit by its zero gas price: a leaked key could force one past the sequencer. Without
+    /// a base fee any transaction may be free, as in forge's tests, so the check then applies only on an OP chain.
     function _mayBeDeposit() private view returns (bool) {
         return tx.gasprice == 0 && (block.basefee != 0 || block.coinbase == OP_FEE_VAULT);
     }
@@ -332,8 +335,8 @@ contract Mailbox is IMailbox {
         revert MessageNotFound(chainMessageSender, block.chainid, sender, msg.sender, sessionId, label, _writesSoFar());
     }
 
-    /// @dev Notes this message, and says whether the running xT has neither written nor read it before. Two keys with
-    /// one fingerprint, about one pair in 10^14, can only make their own xT fail.
+    /// @dev Marks the message as used, and returns true if the current xT has neither written nor read it before. A
+    /// fingerprint collision, about one pair of keys in 10^14, can only make its own xT fail.
     function _isFirstUse(bytes32 key) private returns (bool isFirst) {
         uint256 xt = _runningXt();
         uint256 fingerprint = uint48(uint256(key)) | 1;

@@ -15,7 +15,7 @@ import {IMailbox} from "../mailbox/IMailbox.sol";
 import {IPermit2} from "./IPermit2.sol";
 
 /// @title Runs an app for a user who has signed one Permit2 message and needs no ether.
-/// @notice The user signs: take at most this amount here, call this app, and the receiver must get that much there.
+/// @notice The user signs a maximum input on this rollup, a call of an app, and a minimum output on any rollup.
 /// The contract has the same address on every rollup, has no owner and never holds tokens. See docs/apps/orders.md.
 contract Orders is ReentrancyGuardTransient {
     /// @notice The witness of Permit2's `PermitWitnessTransferFrom` is the user's address, followed by these fields.
@@ -24,7 +24,7 @@ contract Orders is ReentrancyGuardTransient {
     /// @param receiveChainId the rollup on which that balance must grow; it may be this one
     /// @param receiveToken the zero address stands for ether
     /// @param receiveAtLeast zero turns the check off
-    /// @param relayer gets the fee, whoever sends the order
+    /// @param relayer gets the fee, regardless of who submits the order
     /// @param fee in the permitted token, and a part of the permitted amount
     struct Order {
         address app;
@@ -40,19 +40,20 @@ contract Orders is ReentrancyGuardTransient {
     /// @notice The receiver's balance grew by less than the order's minimum.
     error ReceivedTooLittle(uint256 received, uint256 atLeast);
 
-    /// @notice The rollup that checks a minimum serves only one rollup meanwhile, or a relayer could add a payment.
+    /// @notice While an order's minimum is checked, all calls must come from one rollup, or a relayer could add a
+    /// payment.
     error CallersDiffer(uint256 first, uint256 other);
 
     /// @notice The fee is a part of the permitted amount, so it cannot be more.
     error FeeAboveAmount(uint256 fee, uint256 amount);
 
-    /// @notice The token answered a transfer or an approval with false.
+    /// @notice The token returned false from `transfer` or `approve`.
     error TokenRefused(address token);
 
     /// @notice An order's approval may only be the user's `permit` for Permit2.
     error NotAPermit();
 
-    /// @param nonce the permit's
+    /// @param nonce the Permit2 nonce of the order
     /// @param result the app's return data
     event OrderExecuted(address indexed user, uint256 indexed nonce, address indexed app, bytes result);
 
@@ -65,7 +66,7 @@ contract Orders is ReentrancyGuardTransient {
         bytes4(keccak256("permit(address,address,uint256,uint256,bool,uint8,bytes32,bytes32)"));
     bytes32 private constant ERC6492_SUFFIX = 0x6492649264926492649264926492649264926492649264926492649264926492;
 
-    /// @dev The sessions of the two messages that enclose an order's calls. The second one is empty.
+    /// @dev The session ids of the two messages sent before and after an order's calls. The second has no payload.
     uint256 private constant MINIMUM = 0;
     uint256 private constant END = 1;
 
@@ -77,7 +78,7 @@ contract Orders is ReentrancyGuardTransient {
         _mailbox = router_.mailbox();
     }
 
-    /// @notice Takes the permitted amount, pays the fee, calls the app and gives the rest back. Anybody may send it.
+    /// @notice Pulls the permitted tokens, pays the fee, calls the app and refunds the remainder. Anybody may send it.
     /// @param signature the user's, by ECDSA or ERC-1271. Permit2 checks it, with the nonce and the deadline.
     /// @param approval empty, or a call of the token's `permit` for Permit2, as in ERC-2612 or as DAI has it
     function execute(
@@ -100,8 +101,8 @@ contract Orders is ReentrancyGuardTransient {
             result = _callApp(user, permit.permitted, order);
             _requireGain(order.receiveToken, order.receiver, before, order.receiveAtLeast);
         } else {
-            // An xT commits only if its messages are all read, and in their order. So whoever builds it can neither
-            // leave the check out, nor have it count a call that this rollup makes before or after the app's.
+            // An xT commits only if all its messages are read, in order. So a relayer can neither omit the remote
+            // balance check, nor make it count a call that this rollup makes before or after the app's.
             bytes memory minimum = abi.encode(order.receiver, order.receiveToken, order.receiveAtLeast);
             _mailbox.write(order.receiveChainId, address(this), MINIMUM, "", minimum);
             result = _callApp(user, permit.permitted, order);
@@ -136,8 +137,8 @@ contract Orders is ReentrancyGuardTransient {
         return RelayedCall.getRelayer(_salt(user));
     }
 
-    /// @dev A permit works once, and another order or a stranger may have sent it. So its failure counts only if the
-    /// allowance is missing. The order's signature does not cover this call, which is why it can only be a permit.
+    /// @dev Submits the token's permit. Somebody may have used it already, so a failure matters only if the allowance
+    /// is missing. The order's signature does not cover this call, so nothing but a permit is allowed.
     function _allowPermit2(address user, IPermit2.TokenPermissions calldata permitted, bytes memory approval) private {
         bytes4 selector = bytes4(approval);
         require(selector == IERC20Permit.permit.selector || selector == DAI_PERMIT, NotAPermit());
@@ -148,9 +149,8 @@ contract Orders is ReentrancyGuardTransient {
         }
     }
 
-    /// @dev Turns two forms that wallets give into those that Permit2 knows. It unwraps ERC-6492, but deploys nothing:
-    /// a wallet exists once it has approved Permit2. It raises a v of 0 or 1 only for an account with a key, because
-    /// those values have other meanings for a Safe.
+    /// @dev Normalizes a wallet's signature for Permit2. Unwraps ERC-6492 without deploying: a wallet that has approved
+    /// Permit2 already exists. Adds 27 to a v of 0 or 1 only for an EOA, because a Safe gives those other meanings.
     function _forPermit2(address user, bytes calldata given) private view returns (bytes memory signature) {
         signature = given;
         if (given.length > 65 && bytes32(given[given.length - 32:]) == ERC6492_SUFFIX) {
@@ -178,7 +178,7 @@ contract Orders is ReentrancyGuardTransient {
         );
     }
 
-    /// @dev The allowance must not follow the executor's balance, which includes what earlier apps have paid to it.
+    /// @dev Approves the app for this order's amount only: the executor may also hold payments from earlier apps.
     function _callApp(address user, IPermit2.TokenPermissions calldata permitted, Order calldata order)
         private
         returns (bytes memory result)
@@ -188,7 +188,7 @@ contract Orders is ReentrancyGuardTransient {
         _setAllowance(user, permitted.token, order.app, 0);
     }
 
-    /// @dev USDT changes an allowance only from or to zero. BNB refuses to approve zero, so nothing needless is sent.
+    /// @dev USDT changes an allowance only from or to zero. BNB rejects approving zero, so needless calls are skipped.
     function _setAllowance(address user, address token, address app, uint256 amount) private {
         if (IERC20(token).allowance(executorOf(user), app) > 0) {
             _callToken(user, token, abi.encodeCall(IERC20.approve, (app, 0)));
@@ -213,13 +213,13 @@ contract Orders is ReentrancyGuardTransient {
         require(received >= atLeast, ReceivedTooLittle(received, atLeast));
     }
 
-    /// @dev The token to receive may be a wrapper that this very order creates.
+    /// @dev Treats an undeployed token as a zero balance: it may be a bridge wrapper that this order creates.
     function _balance(address token, address account) private view returns (uint256) {
         if (token == address(0)) return account.balance;
         return token.code.length == 0 ? 0 : IERC20(token).balanceOf(account);
     }
 
-    /// @dev Permit2's message does not name the user, so it alone would also hold for the signer's smart wallets.
+    /// @dev Includes the user in the hash, or the Permit2 signature could be replayed for the signer's smart wallets.
     function _hash(address user, Order calldata order) private pure returns (bytes32) {
         return keccak256(
             abi.encode(

@@ -40,7 +40,7 @@ const abi = parseAbi([
 
 async function getQuote(user: Address) {
   const caller = await readContract(config, { ...bridge, functionName: 'executorOf', args: [A, user] });
-  // Both contracts are on B, and their proxies on A answer for them.
+  // Both contracts are on B, and their proxies on A respond for them.
   const [arrives, recipient] = await Promise.all([
     readContract(config, { address: at.etherReserveProxy, abi, functionName: 'quote', args: [at.etherWrapper, PAID] }),
     readContract(config, { address: at.routeProxy, abi, functionName: 'executorOf', args: [caller] }),

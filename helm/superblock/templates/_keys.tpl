@@ -18,7 +18,7 @@
 
 {{/*
 The Secrets that Helm can see, in JSON. `data` has their data by name. `cluster` says whether Helm asked a cluster:
-a cluster answers with a list even if that is empty, and `helm template` gets no answer.
+a cluster responds with a list even if that is empty, and `helm template` gets no response.
 */}}
 {{- define "superblock.secrets" -}}
 {{- $answer := dict }}

@@ -83,7 +83,7 @@ spec:
           ports:
             - { name: rpc, containerPort: 8545, protocol: TCP }
             - { name: authrpc, containerPort: 8551, protocol: TCP }
-          # geth answers an empty GET with 200. After a kill it may repair its database for a long time.
+          # geth responds to an empty GET with 200. After a kill it may repair its database for a long time.
           startupProbe: { httpGet: { path: /, port: rpc }, periodSeconds: 2, timeoutSeconds: 3, failureThreshold: 900 }
           livenessProbe: { httpGet: { path: /, port: rpc }, timeoutSeconds: 10, failureThreshold: 6 }
           readinessProbe: { httpGet: { path: /, port: rpc }, periodSeconds: 3, timeoutSeconds: 10 }

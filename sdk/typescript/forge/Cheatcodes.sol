@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.13;
 
-/// @dev The kit names its own cheatcodes, so it works with any version of forge-std, or with none.
+/// @dev The test kit declares its own cheatcodes, so it works with any version of forge-std, or with none.
 interface Cheatcodes {
     function activeFork() external view returns (uint256);
     function allowCheatcodes(address account) external;

@@ -5,8 +5,8 @@ import {ICallRouter} from "../contracts/ICallRouter.sol";
 import {IMailbox, MAILBOX_CLOSED} from "../contracts/IMailbox.sol";
 import {cheats} from "./Cheatcodes.sol";
 
-/// @dev What the running xT has done on one rollup.
-/// @param waitsFor the rollup whose calls it serves now; zero for any, and its own id for none
+/// @dev The running xT's state on one rollup.
+/// @param waitsFor the rollup whose calls this leg currently accepts; zero for any, and its own id for none
 struct Leg {
     uint256 chainId;
     uint256 fork;
@@ -16,8 +16,8 @@ struct Leg {
     uint256 size;
 }
 
-/// @dev The views that the running xT has fetched.
-/// @param missed the last question that had no answer
+/// @dev The cross-rollup view calls that the running xT has prefetched.
+/// @param missed the last view request that had no prefetched result
 /// @param refusal the error with which each view reverts now, or zero
 struct FetchedViews {
     bytes[] questions;
@@ -26,8 +26,8 @@ struct FetchedViews {
     bytes4 refusal;
 }
 
-/// @dev It has no legs between xTs.
-/// @param home the fork on which it begins
+/// @dev The state of the running xT. `legs` is empty between xTs.
+/// @param home the fork on which the xT begins
 struct RunningXt {
     Leg[] legs;
     uint256 home;
@@ -37,10 +37,10 @@ struct RunningXt {
     FetchedViews views;
 }
 
-/// @dev The router's own code moves here.
+/// @dev The address to which the real router's code is copied.
 address constant REAL_ROUTER = address(uint160(uint256(keccak256("superblock router"))));
 
-/// @dev A revert undoes storage, but not the answer of a mocked call.
+/// @dev Stores the xT's state as a mocked call's return value, which survives a revert, unlike storage.
 function save(RunningXt memory xt) {
     cheats.mockCall(REAL_ROUTER, "running xT", abi.encode(xt));
 }
@@ -56,13 +56,13 @@ function revertWith(bytes memory reason) pure {
     }
 }
 
-/// @title Stands at the router's address, and switches forks where the router would send a message.
+/// @title Replaces the router in tests, and switches forks where the router would send a message.
 /// @dev The proxies and the bridge keep their real code, and so their checks.
 contract ForkRouter {
     /// @notice The test has not added this rollup.
     error UnknownRollup(uint256 chainId);
 
-    /// @notice That rollup is busy, and does not wait for this one: the calls form a ring, or a post calls back.
+    /// @notice The called rollup is not waiting for the caller: the calls form a cycle, or a one-way `post` calls back.
     error CallNotServed(uint256 from, uint256 to);
 
     /// @notice A leg receives at most 32 messages, with 22,000 bytes in all.
@@ -82,10 +82,10 @@ contract ForkRouter {
     uint256 private constant QUESTION_HEAD = 48;
     uint256 private constant VIEW_LABEL = 4;
 
-    /// @dev The real router's storage lies here.
+    /// @dev A storage gap for the real router, whose code runs by delegatecall.
     uint256[64] private _reserved;
 
-    /// @dev Unlike `RunningXt.calls`, this forgets a call that a later revert has undone.
+    /// @dev Counts cross-rollup calls. Unlike `RunningXt.calls`, it is rolled back by a revert.
     uint256 public calls;
 
     fallback(bytes calldata input) external returns (bytes memory) {
@@ -108,7 +108,7 @@ contract ForkRouter {
         _carry(chainId, msg.sender, abi.encodePacked(target, data), false);
     }
 
-    /// @notice Does the work of `answer` on the other rollups, and that of `take` on this one.
+    /// @notice Prefetches cross-rollup views, as the real router's `answer` and `take` do together.
     function fetch(bytes[] calldata questions) external {
         RunningXt memory xt = load();
         if (questions.length > 8) revert ICallRouter.TooManyViews();
@@ -119,7 +119,7 @@ contract ForkRouter {
         save(xt);
     }
 
-    /// @dev Cheatcodes work inside a static call too.
+    /// @dev Returns a prefetched view's result. It can record a missing view, as cheatcodes work in static calls.
     function lookUp(bytes calldata question) external returns (bytes memory) {
         RunningXt memory xt = load();
         require(xt.legs.length > 0, MAILBOX_CLOSED);
@@ -187,7 +187,7 @@ contract ForkRouter {
         if (target == address(this)) _abort(load(), abi.encodeWithSelector(ICallRouter.RouterIsNoTarget.selector));
         _switchTo(there.fork);
         address proxy = ICallRouter(address(this)).createProxy(here.chainId, caller);
-        // Forge would replace the proxy's own error with advice that does not fit here.
+        // Check for code here, because Forge would replace the proxy's error with misleading advice.
         (bool succeeded, bytes memory output) = (false, abi.encodeWithSelector(AddressEmptyCode.selector, target));
         if (target.code.length > 0) {
             cheats.prank(address(this), there.sender);
@@ -198,7 +198,7 @@ contract ForkRouter {
         return output;
     }
 
-    /// @dev Forge takes the account of `tx.origin` along to the next fork, so that must not be the user.
+    /// @dev Forge copies the `tx.origin` account to the next fork, so switch with an origin other than the user.
     function _switchTo(uint256 fork) private {
         cheats.prank(address(this), address(this));
         this.select(fork);

@@ -13,7 +13,7 @@ abstract contract Rollups {
     /// @notice This account is `tx.origin` on the rollups that an xT calls. On the network it can be anybody.
     address internal constant SERVER = address(uint160(uint256(keccak256("superblock server"))));
 
-    /// @notice For another network than the devnet, set both before you add a rollup.
+    /// @notice For a network other than the devnet, set `router` and `bridge` before you add a rollup.
     ICallRouter internal router = ICallRouter(DEVNET_ROUTER);
     ITokenBridge internal bridge = ITokenBridge(DEVNET_BRIDGE);
 
@@ -57,7 +57,7 @@ abstract contract Rollups {
     }
 
     /// @notice Runs a call as an xT. An abort leaves no trace on any rollup. As in the queue's `prepare`, the call runs
-    /// once more for each view that crosses.
+    /// once more for each cross-rollup view.
     /// @param value in wei, from the balance of `from`
     /// @return commits whether it has succeeded everywhere
     /// @return output the call's result, or the revert data of the first failure on any rollup
@@ -68,7 +68,7 @@ abstract contract Rollups {
         bytes[] memory questions;
         while (true) {
             uint256[] memory snapshots = _begin(from);
-            // A `vm.expectEmit` holds only for the next call, so none comes first without need.
+            // Skip `fetch` if there are no views, because `vm.expectEmit` applies only to the next call.
             commits = questions.length == 0;
             if (!commits) (commits, output) = address(router).call(abi.encodeCall(ForkRouter.fetch, (questions)));
             if (commits) {
@@ -84,7 +84,7 @@ abstract contract Rollups {
         }
     }
 
-    /// @dev The network finds a question only in the call's result or revert data.
+    /// @dev Checks for a `ViewMissing` error in the call's result or revert data, as the real network does.
     function _showsMiss(bytes memory output, bytes memory question) private pure returns (bool shows) {
         if (question.length == 0) return false;
         bytes memory miss = abi.encodeWithSelector(ICallRouter.ViewMissing.selector, question);
@@ -128,7 +128,7 @@ abstract contract Rollups {
         return (false, abi.encodeWithSelector(ForkRouter.NoOtherRollupCalled.selector));
     }
 
-    /// @dev A snapshot covers only the selected fork.
+    /// @dev Starts an xT and snapshots every fork, because a snapshot covers only the selected one.
     function _begin(address from) private returns (uint256[] memory snapshots) {
         uint256 home = cheats.activeFork();
         Leg[] memory legs = _idleLegs;

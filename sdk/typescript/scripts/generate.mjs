@@ -69,7 +69,7 @@ writeFileSync('src/openapi.ts', [
   '// scripts/generate.mjs writes this file.',
   "import type { Hex } from 'viem';",
   astToString(types),
-  '/** The bodies of all requests and answers, by their names in the OpenAPI document. */',
+  '/** The bodies of all requests and responses, by their names in the OpenAPI document. */',
   "export type Schemas = components['schemas'];",
   '',
 ].join('\n'));

@@ -16,7 +16,7 @@ type FunctionName<abi extends Abi> = ContractFunctionName<abi, 'nonpayable' | 'p
 
 export type SuperblockActions = {
   /**
-   * Has the network try the calls together, and checks the transactions that it proposes for them.
+   * Simulates the calls together, and validates the transactions that the network proposes for them.
    *
    * @returns the unsigned transactions, for `signXt`.
    * @example
@@ -48,7 +48,7 @@ export type SuperblockActions = {
   signXt(parameters: { prepared: PreparedXt } & Signers): Promise<SignedXt>;
 
   /**
-   * Tries a signed xT on the rollups' newest blocks, and throws `XtFailedError` if it would not commit.
+   * Simulates a signed xT on the rollups' newest blocks, and throws `XtFailedError` if it would not commit.
    *
    * @returns the xT's id, and the transactions that could also run without it.
    * @example
@@ -70,8 +70,8 @@ export type SuperblockActions = {
   ): Promise<Hash>;
 
   /**
-   * Waits until an xT has come as far as `until`. It throws `XtFailedError` if the xT fails, and `WaitTimeoutError` if
-   * the time is over first.
+   * Waits until an xT reaches the status `until`. Throws `XtFailedError` if the xT fails, and
+   * `WaitTimeoutError` on timeout.
    *
    * @returns the xT with its newest results.
    * @example
@@ -80,7 +80,7 @@ export type SuperblockActions = {
   waitForXt(parameters: { xtId: Hash } & WaitOptions): Promise<CommittedXt>;
 
   /**
-   * Reports each change of an xT, corrections among them.
+   * Reports each change of an xT, including corrected results.
    *
    * @returns a function that stops the reports.
    * @example
@@ -109,7 +109,7 @@ export type SuperblockActions = {
   buildRoute(parameters: RouteParameters): Promise<Route>;
 
   /**
-   * Tries an order before the user signs it. It throws `XtFailedError` if the app's call would fail, and
+   * Simulates an order before the user signs it. It throws `XtFailedError` if the app's call would fail, and
    * `RequestFailedError` if the relayer would refuse the order.
    *
    * @returns the app's return value and the relayer's fee.
@@ -164,7 +164,7 @@ export type SuperblockActions = {
   ): Promise<SentOrder>;
 
   /**
-   * Follows the order from xT to xT until one commits, or until the relayer refuses it.
+   * Resubmits the order until one of its xTs commits, or until the relayer refuses it.
    *
    * @returns the xT that has committed, and the app's return data.
    * @example

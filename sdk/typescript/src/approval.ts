@@ -8,21 +8,21 @@ import { WalletError } from './errors.js';
 import { type Allowance, type Approval, findPermit, takesPermit } from './permit.js';
 import { abortable, absent, keySignature, kindOf, poll } from './wallet.js';
 
-/** A permit outlasts its first order by this long, so that the next orders can carry it too. */
+/** A permit stays valid this long after its first order's deadline, so that later orders can reuse it. */
 const SHARED_SECONDS = 3600n;
 const MAX_REMEMBERED = 1000;
 
 type Need = Allowance & { account: Account; amount: bigint; deadline: bigint; signal: AbortSignal };
 
-/** For each allowance, the last of the orders that are asking for it, and what they need together. */
+/** Per token allowance: the last pending approval request, and the total amount that the pending orders need. */
 const asking = new Map<string, { done: Promise<unknown>; amount: bigint }>();
-/** The newest permit for each allowance. No block shows it until its first order has run. */
+/** Caches the newest permit per allowance, which is not visible on chain until its first order has run. */
 const permits = new Map<string, Approval>();
 
 /**
  * Lets Permit2 move the token, unless it may already. The allowance has no limit, so that later orders need one
- * signature. Permit2 moves nothing without such a signature. Orders that come together take turns, so that the user is
- * asked once.
+ * signature. Permit2 moves nothing without such a signature. Concurrent orders are serialized,
+ * so that the user is prompted once.
  */
 export async function allowPermit2(wallet: Client, rollup: PublicClient, need: Need): Promise<Approval | undefined> {
   const key = [rollup.transport.url, need.token, need.owner].join().toLowerCase();
@@ -47,7 +47,7 @@ export async function allowPermit2(wallet: Client, rollup: PublicClient, need: N
   return work;
 }
 
-/** Asks for a permit if one can work, and else for an `approve`. Few tokens take a contract's signature. */
+/** Prompts for a permit if possible, and otherwise for an `approve`. Few tokens accept a contract's signature. */
 async function askWallet(wallet: Client, rollup: PublicClient, need: Need): Promise<Approval | undefined> {
   const kind = await kindOf(rollup, need.owner);
   const permit = kind !== 'contract' && await findPermit(rollup, need, need.deadline + SHARED_SECONDS);
@@ -74,19 +74,19 @@ async function approvalsFor(rollup: PublicClient, need: Need): Promise<bigint[]>
     cause ??= error;
     return absent(error);
   });
-  // A stranger has no old allowance, so it shows whether a reset would help.
+  // A random spender has no allowance, so approving it shows whether a reset to zero would help.
   const stranger = toHex(crypto.getRandomValues(new Uint8Array(20)));
   for (const value of [maxUint256, need.amount]) {
     if (await takes(need.spender, value)) return [value];
     if (old > 0n && await takes(need.spender, 0n) && await takes(stranger, value)) return [0n, value];
   }
-  const why = cause?.shortMessage ?? 'It answers false.';
+  const why = cause?.shortMessage ?? 'It returns false.';
   throw new WalletError('token-refused', `The token refuses to approve Permit2. ${why}`, cause);
 }
 
 /**
- * Sends an `approve`, and waits for the allowance itself. The wallet's answer only tells of a failure: a Safe gives a
- * hash of its own or never answers, and a transaction that is sped up gets another hash.
+ * Sends an `approve`, and polls the allowance. The wallet's response is only used to detect failure: a Safe returns its
+ * own hash or never responds, and a sped-up transaction gets another hash.
  */
 async function approve(wallet: Client, rollup: PublicClient, need: Need, value: bigint) {
   const { account, token: address, spender, amount, chainId, signal } = need;
@@ -96,7 +96,7 @@ async function approve(wallet: Client, rollup: PublicClient, need: Need, value: 
   signal.throwIfAborted();
   getAction(wallet, writeContract, 'writeContract')({
     account, chain: wallet.chain, address, abi: erc20Abi, functionName: 'approve', args: [spender, value],
-  }).then((answer) => { hash = answer; }, (error) => { refusal = error; });
+  }).then((response) => { hash = response; }, (error) => { refusal = error; });
 
   await poll(async () => {
     sent ??= hash && await rollup.getTransaction({ hash }).catch(absent);
@@ -122,7 +122,7 @@ async function requireTokens(rollup: PublicClient, { token: address, owner, amou
   }
 }
 
-/** A smart wallet that is not deployed yet looks like a key, but somebody else may pay its gas. */
+/** Throws if the user cannot pay for gas. An undeployed smart wallet looks like an EOA, but may have a paymaster. */
 async function requireEther(wallet: Client, rollup: PublicClient, need: Need) {
   const { account, owner: address, chainId } = need;
   if (account.type === 'smart' || await rollup.getBalance({ address }) > 0n) return;

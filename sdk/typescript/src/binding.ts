@@ -16,7 +16,7 @@ export type XtTransaction = {
   maxPriorityFeePerGas: bigint;
 };
 
-/** The deadline is in seconds since 1970. */
+/** An xT's binding. Its deadline is in Unix seconds. */
 export type Binding = Schemas['PreparedXt.Binding'];
 
 /**

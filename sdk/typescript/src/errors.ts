@@ -5,7 +5,7 @@ import {
 } from './generated.js';
 import type { Schemas } from './openapi.js';
 
-/** The network's own account of a failure. See docs/apps/submit.md, "Reasons". */
+/** The network's explanation of a failure. See docs/apps/submit.md, "Reasons". */
 export type Reason = Schemas['XtReason'];
 
 /** A contract's error, decoded. */
@@ -15,10 +15,10 @@ export type Revert = { errorName: string; args: readonly unknown[] };
 export class XtFailedError extends BaseError {
   /** The rollups at fault. */
   readonly chainIds: number[];
-  /** It is absent unless a contract has reverted with an error of a known ABI. */
+  /** The decoded revert; absent unless a contract reverted with an error of a known ABI. */
   readonly revert?: Revert;
   readonly reason?: Reason;
-  /** The id and the status are absent if the xT failed in a trial, before anybody submitted it. */
+  /** The id and the status are absent if the xT failed in a simulation, before it was submitted. */
   readonly xtId?: Hash;
   readonly status?: XtStatus;
 
@@ -39,9 +39,9 @@ export class XtFailedError extends BaseError {
   }
 }
 
-/** The queue or the relayer has refused a request, or has not answered it. */
+/** The queue or the relayer rejected a request, or did not respond. */
 export class RequestFailedError extends BaseError {
-  /** The HTTP status; it is absent if no answer came. */
+  /** The HTTP status; absent if there was no response. */
   readonly status?: number;
   /** The last part of the problem's type, such as `fee-too-low`. */
   readonly problem?: string;
@@ -61,7 +61,7 @@ export class RequestFailedError extends BaseError {
   }
 }
 
-/** The network or the relayer has answered with something that the caller did not ask for or allow. */
+/** The network or the relayer returned something that the caller did not request or allow. */
 export class BadAnswerError extends BaseError {
   constructor(words: string) {
     super(words, { name: 'BadAnswerError' });
@@ -70,12 +70,12 @@ export class BadAnswerError extends BaseError {
 
 /** Some transactions of an xT could also run without it, and the caller has not allowed that. */
 export class UnsafeAloneError extends BaseError {
-  /** Each index counts the transactions of one rollup from 0, with those that the network has added. */
+  /** The transactions that could run without the xT. Indexes are per rollup, from 0, and count added transactions. */
   readonly unsafeAlone: Schemas['TransactionPlace'][];
 
   constructor(unsafeAlone: Schemas['TransactionPlace'][]) {
-    const places = unsafeAlone.map(({ chainId, index }) => `transaction ${index} on rollup ${chainId}`).join(', ');
-    super(`A transaction that does not use the mailbox could also run without the xT: ${places}. Nothing was signed.`, {
+    const positions = unsafeAlone.map(({ chainId, index }) => `transaction ${index} on rollup ${chainId}`).join(', ');
+    super(`A transaction that does not use the mailbox could also run without the xT: ${positions}. Nothing was signed.`, {
       name: 'UnsafeAloneError',
       metaMessages: ['If that would do no harm, set `allowUnsafeAlone: true`. Never pay with such a transaction.'],
     });
@@ -85,7 +85,7 @@ export class UnsafeAloneError extends BaseError {
 
 /** The user's wallet or token cannot make this order. No relayer has seen it. */
 export class WalletError extends BaseError {
-  /** What stands in the way. See docs/apps/orders.md, "Wallets and tokens". */
+  /** The kind of wallet problem. See docs/apps/orders.md, "Wallets and tokens". */
   readonly problem:
     'no-receiver' | 'too-few-tokens' | 'no-ether' | 'token-refused' | 'not-approved' | 'signature-refused' | 'timeout';
 
@@ -95,7 +95,7 @@ export class WalletError extends BaseError {
   }
 }
 
-/** The caller's time is over. The xT or the order may still commit. */
+/** The wait timed out. The xT or the order may still commit. */
 export class WaitTimeoutError extends BaseError {
   constructor(cause?: Error) {
     super('The network has not finished in time. What you sent may still commit until its deadline.', {
@@ -109,7 +109,7 @@ const UNKNOWN_ERROR = 'To decode the error, give the ABI of the contract that re
 
 const ENDINGS = new Map<XtStatus | undefined, string>([
   ['EXPIRED', 'The xT did not commit before its deadline.'],
-  ['WITHDRAWN', 'The xT was withdrawn.'],
+  ['WITHDRAWN', 'The xT was cancelled.'],
   ['REPLACED', 'Another xT with a higher tip has taken one of its nonces.'],
 ]);
 

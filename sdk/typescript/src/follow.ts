@@ -10,10 +10,10 @@ const PROGRESS = ['COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'] 
 export type XtProgress = (typeof PROGRESS)[number];
 export type XtStatus = Schemas['StatusName'];
 
-/** A new status of the API does not compile until it has a row here. */
+/** Classifies every xT status. A new status in the API fails to compile until it is added here. */
 const OUTCOMES: Record<XtStatus, 'open' | 'final' | 'failed'> = {
   QUEUED: 'open',
-  // The slot in progress may still start and commit such an xT.
+  // The current slot may still start and commit an xT that is being cancelled.
   WITHDRAWING: 'open',
   STARTED: 'open',
   COMMITTED: 'open',
@@ -28,21 +28,21 @@ const OUTCOMES: Record<XtStatus, 'open' | 'final' | 'failed'> = {
   BROKEN: 'failed',
 };
 
-/** It is viem's pending log, because no block holds it yet. `parseEventLogs` decodes it. */
+/** An xT's log, typed as viem's pending log because no block holds it yet. `parseEventLogs` decodes it. */
 export type XtLog = Log<bigint, number, true>;
 
-/** See docs/apps/submit.md, "Results". */
+/** The receipts of one leg. See docs/apps/submit.md, "Results". */
 export type LegResult = Omit<Schemas['LegReport'], 'transactions'> & {
   transactions: (Omit<Schemas['LegReport.TransactionReport'], 'logs'> & { logs: XtLog[] })[];
 };
 
-/** An xT as far as it has come. */
+/** An xT's current state. */
 export type XtState = {
   xtId: Hash;
   status: XtStatus;
-  /** They come with the commit, and a correction replaces them. */
+  /** The legs' receipts. They arrive with the commit, and a `CORRECTED` event replaces them. */
   results?: LegResult[];
-  /** True once a correction has come. */
+  /** True once a `CORRECTED` event has replaced the results. */
   corrected: boolean;
   /** Why the xT, or its last attempt, has failed. */
   reason?: Reason;
@@ -52,17 +52,17 @@ export type XtState = {
 export type CommittedXt = XtState & { status: XtProgress; results: LegResult[] };
 
 export type WaitOptions = Patience & {
-  /** `COMMITTED` unless you set it. Balances and receipts show the xT from `INCLUDED` on. */
+  /** The status to wait for; `COMMITTED` by default. Balances and receipts show the xT from `INCLUDED` on. */
   until?: XtProgress;
-  /** It decodes the errors of your contracts. */
+  /** The ABI for decoding your contracts' errors. */
   abi?: Abi;
 };
 
 export type WatchXtParameters = {
   xtId: Hash;
-  /** It gets the present state, and then each change until the xT is final. */
+  /** Called with the xT's current state, and then with each change until the xT is final. */
   onChange: (xt: XtState) => void;
-  /** It gets the error that ends the reports. A broken connection is none: the SDK connects again. */
+  /** Called with the error that ends the watch. A lost connection is not an error: the SDK reconnects. */
   onError: (error: Error) => void;
 };
 
@@ -89,8 +89,8 @@ export function watchXt(network: Network, { xtId, onChange, onError }: WatchXtPa
 }
 
 /**
- * Begins with the report, because the stream alone would first repeat results that are corrected by now. It does so
- * again whenever the stream breaks.
+ * Yields an xT's states. Fetches the report first, also after each reconnect, because the event stream alone would
+ * replay outdated results.
  */
 async function* states(network: Network, xtId: Hash, signal: AbortSignal): AsyncGenerator<XtState> {
   let seen = -1;

@@ -3,12 +3,12 @@ import { BadAnswerError, RequestFailedError, WaitTimeoutError } from './errors.j
 import { type Network, at } from './network.js';
 import type { Schemas, paths } from './openapi.js';
 
-/** No honest answer or event comes near this many characters. */
-const MAX_ANSWER = 4 << 20;
+/** The size limit of a response or event, in characters. Legitimate ones are far smaller. */
+const MAX_RESPONSE = 4 << 20;
 const REQUEST_MILLIS = 60_000;
-/** A live stream is never silent for this long. It copies `ApiLimits.STREAM_SILENCE`. */
-const SILENCE_MILLIS = 25_000;
-/** The bounds of a pause's random part. They copy `Retries` of the Java client. */
+/** The idle timeout of an event stream. Mirrors `ApiLimits.STREAM_IDLE_TIMEOUT`. */
+const IDLE_MILLIS = 25_000;
+/** The bounds of the retry jitter. They mirror `Retries` in the Java SDK. */
 const FIRST_SPREAD_MILLIS = 1_000;
 const WIDEST_SPREAD_MILLIS = 8_000;
 
@@ -16,16 +16,16 @@ export type Server = { url: string; apiKey?: string };
 
 /** How long an action waits. */
 export type Patience = {
-  /** In milliseconds; three minutes unless you set it, and 15 for a wallet's prompts. */
+  /** The timeout in milliseconds; by default three minutes, or 15 for a wallet's prompts. */
   timeout?: number;
-  /** It ends the wait. What you have sent may still commit. */
+  /** Aborts the wait. A submitted xT or order may still commit. */
   signal?: AbortSignal;
 };
 
 type Json<content> = content extends { content: { 'application/json': infer json } } ? json : never;
 type Posted = 'orders' | 'orders/quote' | 'xts' | 'xts/prepare' | 'xts/simulate';
 
-/** Each path that this package asks has this operation in the OpenAPI document. */
+/** Maps each path that the SDK requests to its OpenAPI operation. */
 type Operations = { [path in Posted]: paths[`/api/v1/${path}`]['post'] } & {
   relayer: paths['/api/v1/relayer']['get'];
   [path: `xts/${Hash}`]: paths['/api/v1/xts/{xtId}']['get'];
@@ -41,8 +41,8 @@ export function relayerOf(network: Network): Server {
 }
 
 /**
- * Gets a path below /api/v1, or posts the body to it. It backs off for a minute while the network is overloaded.
- * The type is that of an honest answer, so the caller must still check it.
+ * GETs a path under /api/v1, or POSTs the body to it. Retries with backoff for a minute while the network is
+ * overloaded. The response is not validated against its type, so the caller must check it.
  */
 export async function request<path extends keyof Operations>(
   server: Server,
@@ -61,29 +61,29 @@ export async function request<path extends keyof Operations>(
       }
     }
   };
-  // A request that was under way at the end may have had its effect, so no earlier refusal stands for it.
-  return limited({ timeout: REQUEST_MILLIS, signal }, ask, (last) => (isForLoad(last) ? last : silent(server)));
+  // A request in flight at the timeout may have taken effect, so do not report an earlier rejection for it.
+  return limited({ timeout: REQUEST_MILLIS, signal }, ask, (last) => (isForLoad(last) ? last : timedOut(server)));
 }
 
-/** Works like `request`, but never asks again. */
+/** Works like `request`, but without retries. */
 export const requestOnce: typeof request = (server, path, body, signal) => limited(
   { timeout: REQUEST_MILLIS, signal },
   async (limit) => json(await open(server, path, body, limit)),
-  () => silent(server),
+  () => timedOut(server),
 );
 
-function silent(server: Server): Error {
-  return new RequestFailedError(`${server.url} did not answer in time.`, {});
+function timedOut(server: Server): Error {
+  return new RequestFailedError(`${server.url} did not respond in time.`, {});
 }
 
-/** Yields each event of an xT until the server ends the stream. It fails if the stream goes silent. */
+/** Yields each event of an xT until the server ends the stream. Fails on an idle timeout. */
 export async function* events(server: Server, xtId: Hash, signal: AbortSignal): AsyncGenerator<Schemas['EventReport']> {
-  const silence = new AbortController();
-  const watch = () => setTimeout(() => silence.abort(), SILENCE_MILLIS);
+  const idle = new AbortController();
+  const watch = () => setTimeout(() => idle.abort(), IDLE_MILLIS);
   let timer = watch();
   let rest = '';
   try {
-    const response = await open(server, `xts/${xtId}/events`, undefined, AbortSignal.any([signal, silence.signal]));
+    const response = await open(server, `xts/${xtId}/events`, undefined, AbortSignal.any([signal, idle.signal]));
     for await (const chunk of chunks(response)) {
       clearTimeout(timer);
       timer = watch();
@@ -98,9 +98,9 @@ export async function* events(server: Server, xtId: Hash, signal: AbortSignal): 
   }
 }
 
-export function xtIdOf(answer: { xtId: Hash }): Hash {
-  if (typeof answer?.xtId !== 'string' || !isHash(answer.xtId)) throw new BadAnswerError('The answer names no xT.');
-  return answer.xtId;
+export function xtIdOf(response: { xtId: Hash }): Hash {
+  if (typeof response?.xtId !== 'string' || !isHash(response.xtId)) throw new BadAnswerError('The response names no xT.');
+  return response.xtId;
 }
 
 /** Says whether the same request may succeed later. */
@@ -108,12 +108,12 @@ export function isTemporary(error: unknown): boolean {
   return error instanceof RequestFailedError && (!error.status || error.status === 429 || error.status >= 500);
 }
 
-/** Says whether a server has refused only because of its load. It has then taken nothing. */
+/** Returns whether a request was rejected only because of load, and thus had no effect. */
 export function isForLoad(error: unknown): boolean {
   return error instanceof RequestFailedError && (error.problem === 'overloaded' || error.problem === 'rate-limited');
 }
 
-/** Runs the work with a signal that fires when the caller's patience ends. */
+/** Runs `work` with an abort signal that fires on the caller's timeout or signal. */
 export async function limited<T>(
   { timeout = 180_000, signal }: Patience,
   work: (signal: AbortSignal) => Promise<T>,
@@ -131,11 +131,11 @@ export async function limited<T>(
   }
 }
 
-/** Spaces the tries of one call by exponential back-off with full jitter, so that refused callers come back apart. */
+/** Exponential backoff with full jitter, which spreads out the retries of rejected callers. */
 export class BackOff {
   private spread = FIRST_SPREAD_MILLIS;
 
-  /** Waits as the failure's `Retry-After` asks, and a random time more. It throws that failure if the signal fires. */
+  /** Waits for the failure's `Retry-After` plus jitter. Throws that failure if the signal fires. */
   async pause(signal: AbortSignal, failure?: unknown): Promise<void> {
     const asked = failure instanceof RequestFailedError ? failure.retryAfter ?? 0 : 0;
     const millis = asked * 1000 + Math.random() * this.spread;
@@ -163,13 +163,13 @@ async function open(server: Server, path: string, body: object | undefined, sign
     body: body && stringify(body),
     signal,
   }).catch((cause) => {
-    throw new RequestFailedError(`No network answers at ${server.url}.`, { cause });
+    throw new RequestFailedError(`No network responds at ${server.url}.`, { cause });
   });
   if (response.ok) return response;
   const { status } = response;
   const seconds = response.headers.get('Retry-After') ?? '';
   const problem: Schemas['Problem'] | undefined = await json(response).catch(() => undefined);
-  throw new RequestFailedError(String(problem?.detail ?? problem?.title ?? `${server.url} answered ${status}.`), {
+  throw new RequestFailedError(String(problem?.detail ?? problem?.title ?? `${server.url} responded with ${status}.`), {
     status,
     problem: typeof problem?.type === 'string' ? problem.type.split(':').pop() : undefined,
     reason: problem?.reason,
@@ -196,7 +196,7 @@ async function* chunks(response: Response): AsyncGenerator<string> {
 }
 
 function bounded(text: string): string {
-  if (text.length > MAX_ANSWER) throw new BadAnswerError('The answer is too large.');
+  if (text.length > MAX_RESPONSE) throw new BadAnswerError('The response is too large.');
   return text;
 }
 
@@ -204,6 +204,6 @@ function parse(text: string): any {
   try {
     return JSON.parse(text);
   } catch {
-    throw new BadAnswerError('The answer is not JSON.');
+    throw new BadAnswerError('The response is not JSON.');
   }
 }

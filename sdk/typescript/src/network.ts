@@ -6,30 +6,32 @@ import { deployer, devnetMailbox, etherReserve, initCode, routeAddress } from '.
 
 /** A Superblock network, as its operator publishes it. */
 export type Network = {
-  /** The network's one address, which serves the API, each rollup's JSON-RPC and the explorer. */
+  /** The network's base URL, which serves the API, each rollup's JSON-RPC and the explorer. */
   url: string;
-  /** All other addresses follow from this one, so never take it from an answer of the network. */
+  /** The mailbox's address. All contract addresses derive from it, so never take it from a network response. */
   mailbox: Address;
-  /** A relayer other than the network's own. */
+  /** The URL of a relayer to use instead of the network's own. */
   relayerUrl?: string;
-  /** A key with the role `submit`, if the network asks for one. No relayer gets it. */
+  /** An API key with the role `submit`, if the network requires one. It is never sent to a relayer. */
   apiKey?: string;
 };
 
 /** The network that `./superblock devnet` starts. */
 export const devnet: Network = { url: 'http://127.0.0.1:8080', mailbox: devnetMailbox };
 
-/** On the devnet's rollups 77777 and 88888, it exchanges the other's ether and their own for 0.05 %. */
+/**
+ * The reserve on devnet rollups 77777 and 88888 that exchanges the other's wrapped ether and native ether for 0.05 %.
+ */
 export const devnetEtherReserve: Address = etherReserve;
 
-/** It deploys a reserve, given the wrapper, the local token, the fee in millionths and the funder. */
+/** Creation code of `Reserve`. Arguments: the wrapped token, the local token, the fee in millionths, the funder. */
 export const reserveBytecode: Hex = initCode.reserve;
 
 /** The contracts that every rollup of a network has. */
 export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'bridge' | 'route' | 'permit2', Address>;
 
 /**
- * Computes the addresses that are the same on every rollup of a network. It asks nobody.
+ * Computes the addresses that are the same on every rollup of a network. It makes no request.
  *
  * @returns the addresses of the network's contracts.
  * @example
@@ -71,7 +73,7 @@ export function defineRollup<const id extends number>(network: Network, id: id) 
   });
 }
 
-/** Reads go past the wallet, which then only has to sign. */
+/** Creates a client that reads a rollup directly, so that the wallet only has to sign. */
 export function rollupClient(network: Network, chainId: number): PublicClient {
   return createPublicClient({ chain: defineRollup(network, chainId), transport: http(), ccipRead: false });
 }

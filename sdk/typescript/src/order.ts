@@ -16,7 +16,7 @@ import type { Approval } from './permit.js';
 import { requireReceivers } from './receiver.js';
 import { abortable, untilSignatureHolds } from './wallet.js';
 
-/** An OP rollup needs this long to put an order back after an outage. */
+/** An order's default lifetime: long enough for an OP rollup to include it again after an outage. */
 const DEFAULT_SECONDS = 15 * 60;
 
 const NEEDS_ACCOUNT = 'An order needs a client with an account and a chain.';
@@ -29,11 +29,11 @@ export type OrderParameters<
 > = {
   /** The app on the client's chain. Put the errors of all your contracts into its ABI. */
   address: Address;
-  /** It encodes the call, and decodes its result and errors. */
+  /** The ABI that encodes the call, and decodes its result and errors. */
   abi: abi;
   /** The app's function that the order calls. */
   functionName: name | ContractFunctionName<abi, Writing>;
-  /** That function's arguments. */
+  /** The arguments of `functionName`. */
   args: ContractFunctionArgs<abi, Writing, name>;
   /** The app may take this much. The relayer's fee comes on top. Without an amount, only the fee is spent. */
   spend: { token: Address; amount?: bigint };
@@ -46,11 +46,11 @@ export type OrderParameters<
   maxFee?: bigint;
   /** The gas that a smart wallet needs to check its signature, such as a passkey's. The fee must cover it. */
   signatureGas?: number;
-  /** In seconds since 1970; 15 minutes from now unless you set it. */
+  /** The order's deadline in Unix seconds; by default 15 minutes from now. */
   deadline?: number;
 };
 
-/** What an order would do on the rollups' newest blocks. It is the network's word, and no promise. */
+/** An order's predicted outcome at the rollups' latest blocks. It is unverified, and not a guarantee. */
 export type OrderQuote<
   abi extends Abi = Abi,
   name extends ContractFunctionName<abi, Writing> = ContractFunctionName<abi, Writing>,
@@ -80,7 +80,7 @@ export type SignedOrder = {
   approval?: Approval;
 };
 
-/** An order that the relayer has taken. It gets another xT if this one ends without a commit. */
+/** An order that the relayer has accepted. It gets another xT if this one ends without a commit. */
 export type SentOrder = { xtId: Hash; signed: SignedOrder; abi?: Abi };
 
 /** The xT in which an order has run. */
@@ -116,9 +116,11 @@ const types = {
 
 /** The accounts through which a user's orders act. They never change, and only that user controls them. */
 export type Executors = {
-  /** It calls the order's app, on the client's rollup. */
+  /** The account that calls the order's app, on the client's rollup. */
   local: Address;
-  /** It calls the target on the other rollup if that app is the bridge. The target must pay this account. */
+  /**
+   * The account that calls the target on the other rollup, if the order's app is the bridge. The target must pay it.
+   */
   remote: Address;
 };
 
@@ -176,7 +178,7 @@ async function sign(
   await requireReceivers(network, payment);
   const { relayer, fee: asked, leastFee } = await askRelayer(client, network, parameters, signal);
   if (leastFee > maxFee) throw refused(`its fee is ${leastFee}, and maxFee allows ${maxFee}`);
-  // An earlier quote's margin covers a small rise since then.
+  // Cap the fee at `maxFee`: the margin of an earlier quote covers a small price rise.
   const fee = asked < maxFee ? asked : maxFee;
 
   const amount = forApp + fee;
@@ -184,7 +186,7 @@ async function sign(
   const rollup = rollupClient(network, chainId);
   const need = { account, chainId, token, owner: user, spender: permit2, amount, deadline: deadline(), signal };
   const approval = await allowPermit2(client, rollup, need);
-  // A new smart wallet has looked like a key until its `approve` deployed it.
+  // Check the receivers again: a new smart wallet looked like an EOA until its `approve` deployed it.
   await requireReceivers(network, payment);
 
   const nonce = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32)));
@@ -246,7 +248,7 @@ export function waitForOrder(network: Network, parameters: SentOrder & WaitOptio
   });
 }
 
-/** It is easy to take another rollup's address, and the revert would not say so. */
+/** Throws if the address has no code. Using another rollup's address is a common mistake with an obscure revert. */
 async function requireContract(network: Network, chainId: number, address: Address) {
   if (!await rollupClient(network, chainId).getCode({ address })) {
     throw new BaseError(`Rollup ${chainId} has no contract at ${address}. An order begins on the user's rollup.`);
@@ -282,12 +284,12 @@ function explained(error: unknown, abi: Abi | undefined): unknown {
   return wouldFail ? new XtFailedError({ reason: error.reason }, abi) : error;
 }
 
-/** Says whether the relayer has surely not taken the order, although it may do so later. */
+/** Returns whether the relayer definitely did not accept the order, although a retry may succeed. */
 function isNotTaken(error: unknown): boolean {
   return isForLoad(error) || (error instanceof RequestFailedError && error.problem === 'rollup-unavailable');
 }
 
-/** The relayer answers the same order with the same xT, so asking again is safe. */
+/** Posts an order with retries. This is idempotent: the relayer returns the same xT for the same order. */
 async function post(
   network: Network,
   signed: SignedOrder,
@@ -307,7 +309,7 @@ async function post(
   }
 }
 
-/** A relayer could name any committed xT, so only the event of this very order counts. */
+/** Reads the result from this order's own event, because a dishonest relayer could name any committed xT. */
 async function returnedBy(network: Network, signed: SignedOrder, xt: CommittedXt, signal: AbortSignal): Promise<Hex> {
   const { chainId, user, permit: { nonce } } = signed;
   const { orders } = getAddresses(network);
@@ -326,8 +328,8 @@ async function returnedBy(network: Network, signed: SignedOrder, xt: CommittedXt
   throw new BadAnswerError(`The relayer named the xT ${xt.xtId}, which does not hold your order.`);
 }
 
-function isSame(answer: unknown, address: Address): boolean {
-  return typeof answer === 'string' && isAddress(answer, { strict: false }) && isAddressEqual(answer, address);
+function isSame(value: unknown, address: Address): boolean {
+  return typeof value === 'string' && isAddress(value, { strict: false }) && isAddressEqual(value, address);
 }
 
 function refused(why: string): BadAnswerError {

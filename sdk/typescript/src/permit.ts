@@ -10,7 +10,7 @@ export type Approval = { value: bigint; deadline: bigint; signature: Hex; daiNon
 
 export type Allowance = { chainId: number; token: Address; owner: Address; spender: Address };
 
-/** What an owner signs, and the approval that its signature completes. */
+/** The typed data that a token owner signs, and the approval's fields other than the signature. */
 type UnsignedPermit = { typedData: TypedDataDefinition; terms: Omit<Approval, 'signature'> };
 
 const abi = parseAbi([
@@ -42,7 +42,7 @@ export async function findPermit(
     for (const kind of [erc2612Permit, daiPermit]) {
       const { typedData, terms } = kind(domain, trial, 0n, maxUint32);
       const takes = (signature: Hex) => takesPermit(rollup, trial, { ...terms, signature });
-      // A fallback function, such as WETH's, takes any signature and allows nothing.
+      // Also require that a bad signature fails: a fallback function, such as WETH's, accepts any call.
       if (await takes(await key.signTypedData(typedData)) && !await takes(toHex(27, { size: 65 }))) {
         return kind(domain, allowance, nonce, deadline);
       }
@@ -51,7 +51,7 @@ export async function findPermit(
   return undefined;
 }
 
-/** Says whether the token would take the permit now. */
+/** Returns whether the token would accept the permit now. */
 export async function takesPermit(rollup: PublicClient, { token, owner, spender }: Allowance, approval: Approval) {
   const { value, deadline, signature, daiNonce } = approval;
   const vrs = [hexToNumber(slice(signature, 64)), slice(signature, 0, 32), slice(signature, 32, 64)] as const;
@@ -61,7 +61,7 @@ export async function takesPermit(rollup: PublicClient, { token, owner, spender 
   return !!await rollup.simulateContract({ address: token, abi, functionName: 'permit', args }).catch(absent);
 }
 
-/** Lists the domains that the token may have. Each names our own chain and token, so none holds for another token. */
+/** Lists the token's candidate EIP-712 domains. Each pins this chain and token, which prevents replay elsewhere. */
 async function domainsOf(rollup: PublicClient, { chainId, token: address }: Allowance): Promise<TypedDataDomain[]> {
   const [separator, name, ownVersion, described] = await Promise.all([
     rollup.readContract({ address, abi, functionName: 'DOMAIN_SEPARATOR' }).catch(absent),

@@ -28,12 +28,12 @@ export async function requireReceivers(network: Network, payment: Payment) {
   }
 }
 
-/** Reads whom our own contracts pay on another rollup. It returns nothing for any other call. */
+/** Decodes the cross-rollup recipients of a bridge or cross-chain token call; undefined for any other call. */
 function destinationsIn(network: Network, { user, app, data }: Payment): Destination[] | undefined {
   try {
     const { functionName, args } = decodeFunctionData({ abi: [...bridgeAbi, ...crosschainTokenAbi], data });
     if (functionName === 'crosschainTransfer') {
-      // ERC-7930 has five bytes, the chain id, one byte, and the address.
+      // ERC-7930 layout: a five-byte header, the chain id, a length byte, and the address.
       return [{ chainId: hexToNumber(slice(args[0], 5, -21)), receiver: slice(args[0], -20) }];
     }
     if (!isAddressEqual(app, getAddresses(network).bridge)) return undefined;

@@ -7,31 +7,31 @@ import { bridgeAbi, reserveAbi, routeAbi } from './generated.js';
 import { type Network, getAddresses, rollupClient } from './network.js';
 import { type OrderParameters, getExecutors } from './order.js';
 
-/** Takes tokens to another rollup through reserves. As a token, the zero address stands for ether. */
+/** Sends tokens to another rollup and exchanges them at reserve contracts there. The zero address means ether. */
 export type RouteParameters = {
-  /** The other rollup, which has the reserves. */
+  /** The destination rollup, on which the reserve contracts are. */
   chainId: number;
-  /** What leaves the client's rollup, by its address there and in its smallest unit. */
+  /** The token to send, by its address on the client's rollup, and the amount in its smallest unit. */
   spend: { token: Address; amount: bigint };
-  /** Who gets the proceeds; the client's account unless you set it. */
+  /** The recipient of the proceeds; by default the client's account. */
   receiver?: Address;
 } & ({
-  /** It exchanges what arrives for what the target takes. Leave it out if these are the same. */
+  /** The reserve that exchanges the bridged token for the target's input token. Omit it if they are the same. */
   reserveIn?: Address;
-  /** The contract to call there, such as a pool's router. */
+  /** The contract to call on the destination rollup, such as a pool's router. */
   target: Address;
-  /** Encodes that call. The target may spend `amount`, and must pay `recipient`. */
+  /** Encodes the call to `target`, which may spend `amount` and must pay `recipient`. */
   data: (given: { amount: bigint; recipient: Address }) => Hex;
-  /** It exchanges what the target pays for what comes back. Leave it out if these are the same. */
+  /** The reserve that exchanges the target's output token for `returnToken`. Omit it if they are the same. */
   reserveOut?: Address;
-  /** The token to bring back, by its address at its home. */
+  /** The token to bridge back, by its address on its home rollup. */
   returnToken: Address;
-  /** That home; the client's rollup unless you set it. A token of the other rollup comes back as a wrapper. */
+  /** The home rollup of `returnToken`; by default the client's. A token of the other rollup comes back wrapped. */
   returnHome?: number;
 } | {
-  /** It exchanges what arrives, and pays the receiver on the other rollup. Nothing comes back. */
+  /** The reserve that exchanges the bridged token and pays the receiver on the destination rollup. Nothing returns. */
   reserveIn: Address;
-  /** The token that the receiver must get there. */
+  /** The token that the receiver must get on the destination rollup. */
   deliver: Address;
 });
 
@@ -39,16 +39,16 @@ type BridgeArgs = ContractFunctionArgs<typeof bridgeAbi, 'payable', 'sendAndCall
 
 /** One call of the bridge's `sendAndCall`. The receiver must get `minimum`, in the token's smallest unit. */
 export type Route = {
-  /** What is left of the amount behind `reserveIn`. The target may spend it, or it is delivered. */
+  /** The amount left after the exchange at `reserveIn`. The target may spend it, or it is delivered. */
   arrives: bigint;
-  /** Describes it for `quoteOrder` and `sendOrder`. */
+  /** Returns the route as parameters for `quoteOrder` and `sendOrder`. */
   order: (minimum: bigint) => OrderParameters<typeof bridgeAbi, 'sendAndCall'>;
-  /** Describes it as one of the `calls` of `quoteXt` and `sendXt`. The bridge needs an allowance. */
+  /** Returns the route as one of the `calls` of `quoteXt` and `sendXt`. The bridge needs an allowance. */
   call: (minimum: bigint) =>
     { to: Address; abi: typeof bridgeAbi; functionName: 'sendAndCall'; args: BridgeArgs; value: bigint };
 };
 
-/** A token by its home, and by its addresses on the client's rollup and on the other. */
+/** A token's home rollup, and its addresses there, on the client's rollup and on the destination rollup. */
 type Token = { home: number; atHome: Address; here: Address; there: Address };
 
 export async function buildRoute(client: Client, network: Network, parameters: RouteParameters): Promise<Route> {
@@ -57,7 +57,7 @@ export async function buildRoute(client: Client, network: Network, parameters: R
   const { chainId, spend, reserveIn, receiver = account.address } = parameters;
   if (chainId === chain.id) throw new BaseError(`A route leads to another rollup than the client's, ${chainId}.`);
   const addresses = getAddresses(network);
-  const ask = questions(network, chain.id, chainId);
+  const ask = queries(network, chain.id, chainId);
   const input = await ask.tokenHere(spend.token);
   const arrives = reserveIn ? await ask.quote(reserveIn, input.there, spend.amount) : spend.amount;
 
@@ -114,14 +114,14 @@ export async function buildRoute(client: Client, network: Network, parameters: R
   });
 }
 
-/** Without a minimum, a target that pays a wrong address would commit. */
+/** Requires a positive minimum output. Without one, the xT would commit even if a wrong address is paid. */
 function positive(minimum: bigint): bigint {
   if (!(minimum > 0n)) throw new BaseError('A route needs a minimum above zero. For a quote, give 1n.');
   return minimum;
 }
 
-/** Reads the bridge on the client's rollup, and `Route` and the reserves on the other. */
-function questions(network: Network, own: number, other: number) {
+/** Returns queries of the bridge on the client's rollup, and of `Route` and the reserves on the destination. */
+function queries(network: Network, own: number, other: number) {
   const addresses = getAddresses(network);
   const bridge = { address: addresses.bridge, abi: bridgeAbi };
   const route = { address: addresses.route, abi: routeAbi };
@@ -135,7 +135,7 @@ function questions(network: Network, own: number, other: number) {
     return { home, atHome, here: home === own ? atHome : wrapper, there: home === own ? wrapper : atHome };
   }
 
-  /** Reports a reserve's refusal as a quote would, so that an app handles both in one way. */
+  /** Converts a reserve contract's revert into the `XtFailedError` that a quote would throw. */
   const refusalOf = (reserve: Address) => async (error: BaseError): Promise<never> => {
     const revert = error.walk((cause) => cause instanceof ContractFunctionRevertedError);
     if (revert instanceof ContractFunctionRevertedError && revert.data) {

@@ -9,14 +9,14 @@ const OUTAGES = ['HttpRequestError', 'TimeoutError', 'LimitExceededRpcError', 'R
 
 const erc1271Abi = parseAbi(['function isValidSignature(bytes32 hash, bytes signature) view returns (bytes4)']);
 
-/** A `delegated` account has code by EIP-7702, and still has its key on every rollup. */
+/** Classifies an account. A `delegated` one has EIP-7702 code, but its key still works on every rollup. */
 export async function kindOf(rollup: PublicClient, address: Address): Promise<'plain' | 'delegated' | 'contract'> {
   const code = await rollup.getCode({ address });
   if (!code) return 'plain';
   return code.startsWith('0xef0100') ? 'delegated' : 'contract';
 }
 
-/** Returns a key's signature as 65 bytes with a v of 27 or 28, and nothing for any other signature. */
+/** Normalizes an ECDSA signature to 65 bytes with a v of 27 or 28; returns undefined for any other signature. */
 export function keySignature(signature: Hex): Hex | undefined {
   try {
     if (size(signature) !== 64) return serializeSignature(parseSignature(signature));
@@ -27,8 +27,8 @@ export function keySignature(signature: Hex): Hex | undefined {
 }
 
 /**
- * Deals with two signatures that Permit2 would refuse without a clear reason. A Safe that signs on chain answers `0x`,
- * which holds only once its transaction has run. And an account's delegate may know nothing of signatures.
+ * Handles two signatures that Permit2 would reject without a clear reason. A Safe that signs on chain returns `0x`,
+ * which is valid only once its transaction has run. An EIP-7702 delegate may not support ERC-1271.
  */
 export async function untilSignatureHolds(
   rollup: PublicClient,
@@ -46,13 +46,13 @@ export async function untilSignatureHolds(
   }
 }
 
-/** Asks until the answer is true, also through an outage. */
+/** Polls until `isDone` returns true, retrying through outages. */
 export async function poll(isDone: () => Promise<boolean>, signal: AbortSignal) {
   const ask = () => isDone().catch((error) => (isOutage(error) ? false : Promise.reject(error)));
   while (!await abortable(ask, signal)) await new Promise((resume) => setTimeout(resume, POLL_MILLIS));
 }
 
-/** Stops waiting when the signal fires, and begins nothing after that. A wallet may never answer. */
+/** Runs `work` unless the signal has fired, and stops waiting when it fires. A wallet may never respond. */
 export function abortable<T>(work: () => Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
@@ -62,7 +62,7 @@ export function abortable<T>(work: () => Promise<T>, signal: AbortSignal): Promi
   });
 }
 
-/** A revert says that a contract lacks a function. An outage says nothing, and must not cost the user an `approve`. */
+/** Treats a revert as a missing function. Rethrows outages, which must not cause a needless `approve`. */
 export function absent(error: unknown): undefined {
   if (isOutage(error)) throw error;
   return undefined;

@@ -11,17 +11,17 @@ import { type Network, getAddresses, rollupClient } from './network.js';
 import type { Schemas } from './openapi.js';
 
 const MAX_ADDED_LEGS = 8;
-const MAX_QUESTIONS = 8;
-const MIN_QUESTION_BYTES = 48;
-const MAX_QUESTION_BYTES = 896;
+const MAX_VIEWS = 8;
+const MIN_VIEW_BYTES = 48;
+const MAX_VIEW_BYTES = 896;
 const MAX_DEADLINE_SECONDS = 3600;
 const BINDING_GAS = 6200;
 
 /** A call has viem's fields (`to`, `value`, and `data` or `abi`, `functionName` and `args`), and may have these. */
 export type CallOptions = {
-  /** The client's chain unless you set it. */
+  /** The rollup of the call; by default the client's chain. */
   chainId?: number;
-  /** The client's account unless you set it. */
+  /** The sender; by default the client's account. */
   from?: Address;
   /** The gas limit. The network estimates it unless you set it. */
   gas?: bigint;
@@ -34,33 +34,33 @@ export type CallOptions = {
 export type PrepareXtParameters<calls extends readonly unknown[] = readonly unknown[]> = {
   /** The calls for one rollup run in this order. Rollups that they reach through the router need no call. */
   calls: Calls<Narrow<calls>, CallOptions>;
-  /** In seconds since 1970; ten minutes from now unless you set it. */
+  /** The xT's deadline in Unix seconds; by default ten minutes from now. */
   deadline?: number;
   /** The most that the gas of all transactions may cost together, in wei; 0.1 ether unless you set it. */
   maxFee?: bigint;
-  /** It decodes the errors of contracts that the calls' own ABIs do not cover. */
+  /** An extra ABI for decoding errors that the calls' own ABIs do not cover. */
   abi?: Abi;
 };
 
 /** An xT that is ready to sign. */
 export type PreparedXt = {
-  /** They come leg after leg. For views, the router's `take` or `answer` may stand in front of your calls. */
+  /** The transactions, grouped by leg. For views, the router's `take` or `answer` may precede your calls. */
   transactions: XtTransaction[];
-  /** It ties the transactions to each other, to the network and to a deadline. */
+  /** The binding ties the transactions to each other, to the network and to a deadline. */
   binding: Binding;
   /** These transactions do not use the mailbox, so they could also run without the xT. Do not pay with one. */
   unsafeAlone: Schemas['TransactionPlace'][];
-  /** What each transaction did on its rollup's newest block, in the same order. It is the network's word. */
+  /** Each transaction's simulated result at its rollup's latest block, in order. The SDK does not verify it. */
   results: Schemas['PreparedXt.PredictedResult'][];
 };
 
-/** What the calls would do on the rollups' newest blocks. It is the network's word, and no promise. */
+/** The calls' predicted outcome at the rollups' latest blocks. It is unverified, and not a guarantee. */
 export type XtQuote<calls extends readonly unknown[] = readonly unknown[]> = {
   /** Each call's return value, in the order of your calls. It is decoded if the call has an ABI. */
   results: MulticallResults<calls, false, { error: Error; mutability: AbiStateMutability }>;
   /** What all legs would cost now, in wei: their gas, and the most that an OP rollup's L1 fees can be. */
   fee: bigint;
-  /** Give it to `signXt` to send exactly these calls. */
+  /** The prepared xT. Pass it to `signXt` to send exactly these calls. */
   prepared: PreparedXt;
 };
 
@@ -86,19 +86,19 @@ export async function prepareXt<calls extends readonly unknown[]>(
   const legs = byChain(given.map((call) => ownCall(client, call)));
   if (legs.length === 0) throw new BaseError('An xT needs a call.');
   const serveFrom = client.account?.address ?? legs[0][0].from;
-  const answer = await request(network, 'xts/prepare', {
+  const response = await request(network, 'xts/prepare', {
     legs: legs.map((calls) => ({ chainId: calls[0].chainId, calls: calls.map(asJson) })),
     deadline: parameters.deadline,
     serveFrom,
   });
-  if (answer?.wouldCommit !== true) {
+  if (response?.wouldCommit !== true) {
     const abi = [...(parameters.abi ?? []), ...given.flatMap((call) => call.abi ?? [])];
-    throw new XtFailedError({ reason: answer?.reason }, abi);
+    throw new XtFailedError({ reason: response?.reason }, abi);
   }
 
   let prepared: PreparedXt;
   try {
-    const { legs: proposed, binding } = answer;
+    const { legs: proposed, binding } = response;
     if (!proposed || proposed.length < legs.length || !binding) throw differs('it cannot be read');
     if (proposed.length > legs.length + MAX_ADDED_LEGS) throw differs('it has too many legs');
     const all = withAddedCalls(network, legs, proposed, serveFrom);
@@ -107,7 +107,7 @@ export async function prepareXt<calls extends readonly unknown[]>(
     prepared = {
       transactions: all.flatMap((calls, i) => calls.map((call, j) => completed(call, proposed[i].transactions[j]))),
       binding: { networkId, hash, deadline: parameters.deadline ?? whole(deadline) },
-      unsafeAlone: unsafeAmong(all, answer.unsafeAlone),
+      unsafeAlone: unsafeAmong(all, response.unsafeAlone),
       results: proposed.flatMap((leg) => leg.results),
     };
     checkBinding(prepared);
@@ -176,9 +176,9 @@ export async function signXt(
 }
 
 export async function simulateXt(network: Network, { xt, abi }: { xt: SignedXt; abi?: Abi }) {
-  const answer = await request(network, 'xts/simulate', xt);
-  if (answer?.wouldCommit !== true) throw new XtFailedError({ reason: answer?.reason }, abi);
-  return { xtId: xtIdOf(answer), unsafeAlone: answer.unsafeAlone ?? [] };
+  const response = await request(network, 'xts/simulate', xt);
+  if (response?.wouldCommit !== true) throw new XtFailedError({ reason: response?.reason }, abi);
+  return { xtId: xtIdOf(response), unsafeAlone: response.unsafeAlone ?? [] };
 }
 
 export async function sendXt<calls extends readonly unknown[]>(
@@ -206,8 +206,8 @@ function asJson({ from, to, data, value, nonce, gas, maxPriorityFeePerGas: tip }
 }
 
 /**
- * Joins the caller's legs with what the network may add: one `take` or `answer` in front of each, and further legs
- * that only answer views and serve calls.
+ * Merges the caller's legs with the calls that the network may add: one router `take` or `answer` before each leg, and
+ * extra legs that only serve cross-rollup views and calls.
  */
 function withAddedCalls(network: Network, legs: OwnCall[][], proposed: PreparedLeg[], from: Address): OwnCall[][] {
   const chains = proposed.map((leg, i) => legs[i]?.[0].chainId ?? whole(leg.chainId));
@@ -223,7 +223,7 @@ function withAddedCalls(network: Network, legs: OwnCall[][], proposed: PreparedL
   });
 }
 
-/** Names the function of an added call. A view must be of a bounded size, and between two rollups of the xT. */
+/** Returns the function name of a call that the network added. Checks each view request's size and rollups. */
 function addedFunction(network: Network, { chainId, to, data }: OwnCall & { to: Address }, chains: number[]): string {
   const { router, orders } = getAddresses(network);
   if (!isAddressEqual(to, router)) {
@@ -232,28 +232,28 @@ function addedFunction(network: Network, { chainId, to, data }: OwnCall & { to: 
   }
   const call = decodeFunctionData({ abi: routerAbi, data });
   if (call.functionName !== 'take' && call.functionName !== 'answer') return call.functionName;
-  const [home, questions] = call.functionName === 'take' ? [chainId, call.args[0]] : call.args;
-  const fits = (question: Hex) => {
-    if (size(question) < MIN_QUESTION_BYTES || size(question) > MAX_QUESTION_BYTES) return false;
-    const asked = Number(slice(question, 0, 8));
+  const [home, views] = call.functionName === 'take' ? [chainId, call.args[0]] : call.args;
+  const fits = (view: Hex) => {
+    if (size(view) < MIN_VIEW_BYTES || size(view) > MAX_VIEW_BYTES) return false;
+    const asked = Number(slice(view, 0, 8));
     const [here, peer] = call.functionName === 'take' ? [chainId, asked] : [asked, Number(home)];
     return here === chainId && peer !== chainId && chains.includes(peer);
   };
-  if (questions.length === 0 || questions.length > MAX_QUESTIONS || !questions.every(fits)
+  if (views.length === 0 || views.length > MAX_VIEWS || !views.every(fits)
     || encodeFunctionData({ abi: routerAbi as Abi, ...call }) !== data) {
     throw differs('it adds views that your calls cannot have asked for');
   }
   return call.functionName;
 }
 
-/** Takes only the nonce, the gas and the fees from the answer. The caller's own choice goes first. */
-function completed(call: OwnCall, answer: Schemas['PreparedXt.PreparedTransaction']): XtTransaction {
+/** Takes only the nonce, gas and fees from the network's response. The caller's nonce and gas take precedence. */
+function completed(call: OwnCall, response: Schemas['PreparedXt.PreparedTransaction']): XtTransaction {
   return {
     ...call,
-    nonce: call.nonce ?? whole(answer.nonce),
-    gas: call.gas ?? BigInt(whole(answer.gas)),
-    maxFeePerGas: BigInt(whole(answer.maxFeePerGas)),
-    maxPriorityFeePerGas: BigInt(whole(answer.maxPriorityFeePerGas)),
+    nonce: call.nonce ?? whole(response.nonce),
+    gas: call.gas ?? BigInt(whole(response.gas)),
+    maxFeePerGas: BigInt(whole(response.maxFeePerGas)),
+    maxPriorityFeePerGas: BigInt(whole(response.maxPriorityFeePerGas)),
   };
 }
 
@@ -264,12 +264,12 @@ function completed(call: OwnCall, answer: Schemas['PreparedXt.PreparedTransactio
 function unsafeAmong(legs: OwnCall[][], named?: PreparedXt['unsafeAlone']): PreparedXt['unsafeAlone'] {
   if (!Array.isArray(named)) throw differs('it does not say which transactions are unsafe alone');
   return legs.flatMap((calls) => calls.flatMap(({ chainId, data }, index) => {
-    const isNamed = named.some((place) => place.chainId === chainId && place.index === index);
+    const isNamed = named.some((position) => position.chainId === chainId && position.index === index);
     return isNamed || data === '0x' ? [{ chainId, index }] : [];
   }));
 }
 
-/** The hash covers every field, so it differs if anybody has changed, added or dropped a transaction. */
+/** Checks the deadline and the binding hash, which differs if any transaction was changed, added or dropped. */
 function checkBinding({ binding: { networkId, deadline, hash }, transactions }: PreparedXt) {
   if (bindingHash(networkId, deadline, transactions) !== hash) {
     throw differs('its binding belongs to other transactions');

@@ -7,7 +7,7 @@ document:
     description: |
       A cross-chain transaction (xT) runs on all of its rollups or on none. An app sends one in either of two ways:
 
-      - **With its own key:** prepare the calls, sign the transactions of the answer, submit them, and follow the xT.
+      - **With its own key:** prepare the calls, sign the transactions of the response, submit them, and follow the xT.
       - **With a user's wallet:** read the relayer's terms, have the user sign an order, relay it, and follow its xT.
 
       A refusal is a problem document (RFC 9457) whose `type` is `urn:superblock:problem:<name>`. If the network asks

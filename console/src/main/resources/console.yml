@@ -2,7 +2,7 @@ server:
   port: 8080
   compression:
     enabled: true
-  # On Kubernetes, Spring Boot would otherwise believe the address that a caller claims for itself.
+  # On Kubernetes, Spring Boot would otherwise trust a caller's own X-Forwarded-For header.
   forward-headers-strategy: none
 superblock:
   http:
@@ -17,9 +17,9 @@ spring:
     enabled: true
     httpclient:
       connect-timeout: 2000
-      # After a failover each idle connection may be silent, and would cost one call.
+      # Evict idle connections early: after a failover, each dead one fails a call.
       pool.max-idle-time: 5s
-# These meters would show each service's address, and get new series for each HTTP method that a stranger invents.
+# These meters would show each service's address, and get new series for each HTTP method that a caller invents.
 management.metrics.enable:
   http.client.requests: false
   spring.cloud.gateway: false

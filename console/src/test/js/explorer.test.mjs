@@ -311,7 +311,7 @@ test('a plain transaction is told as its sender’s, with its view and without t
   const { sentences } = await summarize(...guest(), async () => ({ gasUsed: '0x1', effectiveGasPrice: `0x${MILLI.toString(16)}` }));
   assert.deepEqual(sentences.map(inWords), [
     'cc called deposit on aa on rollup 1.',
-    'bb on rollup 2 answered the view decimals for aa on rollup 1.',
+    'bb on rollup 2 served the view decimals for aa on rollup 1.',
     'The fee was 0.001 ETH for gas. A sponsor paid 0.002 ETH more.',
   ]);
   assert.equal(inWords(headlineOf(...guest(), [])), 'cc sent a transaction on 1. It fetched decimals from bb on 2.');

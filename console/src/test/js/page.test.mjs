@@ -77,7 +77,7 @@ test('a lane names outstanding xTs and blocks that are kept back, if there are a
   const words = (facts) => statusTextOf({ chain: 77777, report: { ...report, ...facts } }, null);
   assert.match(words({}), /, block #7, every 1 s$/);
   assert.equal(words({ outstandingXts: ['0x01', '0x02'] }), `${words({})}, 2 xTs outstanding`);
-  assert.equal(words({ blocksKeptBack: 1 }), `${words({})}, 1 block kept back`);
+  assert.equal(words({ blocksKeptBack: 1 }), `${words({})}, 1 block withheld`);
 });
 
 test('a lane warns of a rollup that has limited its wait for a decision', () => {

@@ -2,7 +2,7 @@ server:
   port: 8090
 superblock:
   http:
-    # A list of 2 MiB is twice as long in hex.
+    # A request must fit a 2 MiB transaction list, which is twice as long in hex.
     max-body: 5MB
 management:
   endpoint:

@@ -3,5 +3,5 @@ server:
 superblock:
   identity:
     sender: sequencer/${CHAIN_ID:77777}
-# Wallets are served and blocks are made without Kafka and L1 as well.
+# The sequencer serves wallets and produces blocks even while Kafka or L1 is down.
 management.endpoint.health.group.readiness.include: readinessState,l2

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The terminal belongs to the narration: the logs of all parts go to one file beside the data. -->
+<!-- All components log to one file in the data directory, so the terminal shows only progress. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="FILE" class="ch.qos.logback.core.rolling.RollingFileAppender">
@@ -14,7 +14,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{30} - %msg%n</pattern>
     </encoder>
   </appender>
-  <!-- As the services have it in their defaults: a broker that is away is reported once. -->
+  <!-- As in the services' defaults: an unreachable broker is reported once. -->
   <logger name="org.apache.kafka" level="WARN"/>
   <logger name="org.apache.kafka.clients.NetworkClient" level="ERROR"/>
   <logger name="org.apache.kafka.clients.consumer" level="ERROR"/>
@@ -23,7 +23,7 @@
   <logger name="org.springdoc" level="ERROR"/>
   <logger name="kafka" level="WARN"/>
   <logger name="state.change.logger" level="WARN"/>
-  <!-- Warns of every start. -->
+  <!-- This logger would warn at every start. -->
   <logger name="org.apache.kafka.controller.QuorumController" level="ERROR"/>
   <logger name="io.zonky" level="WARN"/>
   <root level="INFO">

@@ -22,7 +22,7 @@ COMMENT ON COLUMN chain.finalized IS 'no rewind goes below this block';
 COMMENT ON COLUMN chain.head IS 'the last accepted block as a verdict, with all mailbox roots; null until a slot names the rollup';
 COMMENT ON COLUMN chain.next_sequence IS 'with next_slot: the first instance that the log may still start';
 
--- An instance that is undecided, or is decided 1 and in no accepted block of the rollup yet.
+-- A bundle instance that is undecided, or committed but not yet in an accepted block of the rollup.
 CREATE TABLE instance (
     chain_id       bigint  NOT NULL,
     slot           bigint  NOT NULL,
@@ -83,11 +83,11 @@ CREATE TABLE block (
 CREATE INDEX block_by_number ON block (chain_id, number);
 COMMENT ON COLUMN block.slot IS 'the slot of its timestamp';
 COMMENT ON COLUMN block.message IS 'the L2Block as in Kafka: RLP, receipts and proofs in one zstd frame';
--- It is compressed already.
+-- Disable compression: the message is already compressed.
 ALTER TABLE block ALTER COLUMN message SET STORAGE EXTERNAL;
 
 -- The effect of an OP block on the mailbox, until the rollup has finalized the block. The row at
--- place 0 is about the block, and each later one about a bundle in it.
+-- position 0 describes the block, and each later row one of its bundles.
 CREATE TABLE placement (
     chain_id bigint  NOT NULL,
     number   bigint  NOT NULL,
@@ -112,7 +112,7 @@ CREATE TABLE dropped_block (
 COMMENT ON COLUMN dropped_block.base IS 'the number of the highest block that stayed';
 ALTER TABLE dropped_block ALTER COLUMN message SET STORAGE EXTERNAL;
 
--- Up to which of its blocks a rollup is settled by a superblock. Void superblocks are gone.
+-- The highest block of each rollup that a superblock settles. Rows of void superblocks are deleted.
 CREATE TABLE settled (
     chain_id     bigint NOT NULL,
     superblock   bigint NOT NULL,
@@ -123,7 +123,7 @@ CREATE TABLE settled (
 CREATE INDEX settled_by_superblock ON settled (superblock);
 CREATE INDEX settled_by_number ON settled (chain_id, number);
 
--- Everything that ever happened to a block, in the order in which it became visible: one replica writes.
+-- Block events. Ids follow commit order, because only one replica writes.
 CREATE TABLE event (
     id         bigint      GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     at         timestamptz NOT NULL,
@@ -148,7 +148,7 @@ $$;
 
 CREATE TRIGGER tell_news AFTER INSERT ON event FOR EACH STATEMENT EXECUTE FUNCTION tell_news();
 
--- What became of each block: the first superblock that reaches up to it settles it.
+-- Each block's settlement status. A block is settled by the first superblock with a head at or above it.
 CREATE VIEW block_finality AS
 SELECT b.chain_id, b.number, b.hash, b.parent_hash, b.slot, b.sealed_at, b.state_root,
        b.transactions_root, b.receipts_root, b.transactions, b.size, b.included_xts, b.checked_by,
@@ -164,7 +164,7 @@ SELECT b.chain_id, b.number, b.hash, b.parent_hash, b.slot, b.sealed_at, b.state
                       ORDER BY settled.number, superblock
                       LIMIT 1) s ON true;
 
--- The slot topic's last records, for the day that Kafka loses them.
+-- A backup of the slot topic's latest records, in case Kafka loses them.
 CREATE TABLE slot_record (
     log_offset bigint      PRIMARY KEY,
     at         timestamptz NOT NULL,

@@ -3,8 +3,8 @@
 const PATIENCE = 8000;
 
 /**
- * The answer's JSON; throws an Error with the service's own words for what is wrong, its `status` and `json`.
- * While the network is overloaded it backs off as the SDKs do, and at last throws the refusal.
+ * Returns the response's JSON, or throws an Error with the service's message, `status` and `json`. While the network is
+ * overloaded, retries with the SDKs' backoff until the timeout, then throws the last error.
  */
 export async function ask(url, body) {
   const end = performance.now() + PATIENCE;
@@ -26,23 +26,23 @@ async function askOnce(url, body) {
     request.headers = { 'Content-Type': 'application/json' };
     request.body = JSON.stringify(body);
   }
-  let answer;
+  let response;
   try {
-    answer = await fetch(url, request);
+    response = await fetch(url, request);
   } catch (failure) {
-    const why = failure.name === 'TimeoutError' ? 'does not answer in time' : 'cannot be reached';
+    const why = failure.name === 'TimeoutError' ? 'does not respond in time' : 'cannot be reached';
     throw new Error(`the network ${why}`);
   }
-  const json = await answer.json().catch(() => null);
-  if (answer.ok) return json;
-  const words = json?.detail ?? json?.title ?? `the network answers ${answer.status}`;
-  const retryAfter = Math.max(1, Number(answer.headers.get('Retry-After')) || 0);
-  throw Object.assign(new Error(words), { status: answer.status, json, retryAfter });
+  const json = await response.json().catch(() => null);
+  if (response.ok) return json;
+  const words = json?.detail ?? json?.title ?? `the network responded with ${response.status}`;
+  const retryAfter = Math.max(1, Number(response.headers.get('Retry-After')) || 0);
+  throw Object.assign(new Error(words), { status: response.status, json, retryAfter });
 }
 
-/** Calls a rollup's JSON-RPC, and returns the result. Another team may run the node that answers. */
+/** Calls a rollup's JSON-RPC, and returns the result. The responding node may be third-party. */
 export async function askRollup(chain, method, ...params) {
-  const answer = await ask(`/rpc/${chain}`, { jsonrpc: '2.0', id: 1, method, params });
-  if (answer?.result === undefined) throw new Error(`rollup ${chain} refuses ${method}`);
-  return answer.result;
+  const response = await ask(`/rpc/${chain}`, { jsonrpc: '2.0', id: 1, method, params });
+  if (response?.result === undefined) throw new Error(`rollup ${chain} refuses ${method}`);
+  return response.result;
 }

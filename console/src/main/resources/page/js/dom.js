@@ -1,9 +1,8 @@
-// The only place that makes elements. Text becomes text nodes and nothing else: what comes from
-// the network is never parsed as markup.
+// All DOM elements are created here. Strings become text nodes, so network data is never parsed as markup.
 
 export const byId = (id) => document.getElementById(id);
 
-/** An element with attributes and children; null children are left out. */
+/** Creates an element with attributes and children, skipping null children. */
 export function el(tag, attributes = {}, ...children) {
   const element = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes)) set(element, name, value);
@@ -23,22 +22,19 @@ export function set(element, name, value) {
   }
 }
 
-/** Sets text only when it changes, so that nothing is read out or painted twice. */
+/** Sets text only when it changes, to avoid repaints and repeated screen reader announcements. */
 export function text(element, value) {
   const next = String(value);
   if (element.textContent !== next) element.textContent = next;
 }
 
-/** For what the eye reads from a shape and a screen reader from words. */
+/** Creates visually hidden text, the screen reader's alternative to a graphic. */
 export const hidden = (value) => el('span', { class: 'hidden' }, value);
 
-/**
- * Keeps one child for each key, in order, and lets `update` fill it: an element that has the
- * focus or is open stays the same one.
- */
+/** Reconciles children by key and calls `update` on each. Elements are reused, so they stay focused or expanded. */
 export function keyed(parent, items, keyOf, create, update) {
   const kept = new Map([...parent.children].map((child) => [child.dataset.key, child]));
-  let place = parent.firstElementChild;
+  let cursor = parent.firstElementChild;
   for (const item of items) {
     const key = String(keyOf(item));
     let child = kept.get(key);
@@ -48,8 +44,8 @@ export function keyed(parent, items, keyOf, create, update) {
       child.dataset.key = key;
     }
     update(child, item);
-    if (child === place) place = place.nextElementSibling;
-    else parent.insertBefore(child, place);
+    if (child === cursor) cursor = cursor.nextElementSibling;
+    else parent.insertBefore(child, cursor);
   }
   for (const gone of kept.values()) gone.remove();
 }

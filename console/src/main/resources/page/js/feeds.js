@@ -1,4 +1,4 @@
-// Says for each kind of service which events matter, and what to ask when the service connects.
+// Defines, per kind of service, the events to handle and the state to fetch on connect.
 
 import { ask } from './ask.js';
 import { STATUS_OF } from './state/superblocks.js';
@@ -10,8 +10,8 @@ const SEQUENCER_EVENTS = ['vote', 'withdrawal', 'block', 'alarm'];
 const GATEWAY_EVENTS = ['SyncChanged', 'PeerBanned'];
 
 /**
- * @param dispatch takes the actions
- * @returns the feed; `every` says after how many milliseconds to ask again where events do not tell all
+ * @param dispatch receives the store's actions @returns the service's feed; `every` is a polling interval in
+ * milliseconds, for state that events do not cover
  */
 export function feedsOf(service, dispatch) {
   const get = (path) => ask(`/shared/${service.id}${path}`);
@@ -22,7 +22,7 @@ export function feedsOf(service, dispatch) {
       return xts(get, dispatch);
     case 'blocks':
       return {
-        // The sequencers tell of the others.
+        // Successful blocks are reported by the sequencers' feeds instead.
         types: ['REJECTED', 'DROPPED'],
         onEvent: (_, news) => dispatch({ type: 'block/event', news }),
         refresh: async () => {},
@@ -53,7 +53,7 @@ function slots(get, dispatch) {
     types: SLOT_EVENTS,
     onEvent: (kind, news) => {
       dispatch({ type: 'slot/event', kind, news });
-      // Who takes part, and how it ended, are in the whole report.
+      // Fetch the full slot report, because events lack the participants and the outcome.
       if (kind === 'SlotClosed') void whole(news.slot).catch(() => {});
       else if (kind === 'StartSlot' || kind === 'RollBackAndStartSlot') void current().catch(() => {});
     },
@@ -65,7 +65,7 @@ function slots(get, dispatch) {
 }
 
 function xts(get, dispatch) {
-  // The console answers after a second, so one read covers any number of events.
+  // Keep one request in flight. The console delays its response by a second, so it covers many events.
   let [isAsking, isStale] = [false, false];
   const refresh = async () => {
     isStale = true;
@@ -87,7 +87,7 @@ function xts(get, dispatch) {
       if (!document.hidden) void refresh().catch(() => {});
     },
     refresh,
-    // A read may have failed, or a token may have told its name late.
+    // Also poll, in case a read failed or token metadata arrived late.
     every: 10_000,
   };
 }
@@ -99,7 +99,7 @@ function superblocks(get, dispatch) {
     types: [...Object.keys(STATUS_OF), 'rollback-seen', 'rollback-finalized', 'rollback-reorged-out'],
     onEvent: (kind, news) => {
       dispatch({ type: 'superblock/event', kind, news });
-      // How much a new one holds, and what a rollback has taken, is in the list.
+      // Reload the list: events omit a new superblock's size, and the superblocks that a rollback voided.
       if (kind === 'superblock-queued' || kind.startsWith('rollback')) void refresh().catch(() => {});
     },
     refresh,
@@ -111,7 +111,7 @@ function sequencer(chain, get, dispatch) {
     types: SEQUENCER_EVENTS,
     onEvent: (kind, news) => dispatch({ type: 'sequencer/event', chain, kind, news }),
     refresh: async () => dispatch({ type: 'sequencer/report', chain, report: await get('/api/v1/sequencer') }),
-    // Its head moves also while it can tell nobody.
+    // Also poll: a sequencer's head advances even while it cannot publish events.
     every: 1000,
   };
 }

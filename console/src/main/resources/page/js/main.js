@@ -44,7 +44,7 @@ async function start() {
   tick(store);
 }
 
-/** Follows these services until the caller aborts the controller that it gets. */
+/** Subscribes to the services' events and health. Returns an AbortController that stops it. */
 function watch(services, store) {
   const watching = new AbortController();
   const { signal } = watching;
@@ -54,13 +54,13 @@ function watch(services, store) {
   for (const service of services) {
     const listener = listen(service, dispatch, signal);
     const check = (name) => ask(`/shared/${service.id}/actuator/health/${name}`);
-    // The relayer has no events.
+    // The relayer has no event stream, so poll its readiness instead.
     if (service.kind !== 'relayer') listeners.set(service.id, listener);
     else repeat(3000, async () => listener({ type: await check('readiness').then(() => 'connected', () => 'unreachable') }), signal);
     if (!WITH_PROGRESS.includes(service.kind)) continue;
-    // A stream stays connected while nothing moves, so only the health checks tell of a standstill.
+    // Poll the health checks: an event stream stays connected even when its service stalls.
     repeat(3000, async () => {
-      // A failing check answers 503, with the same JSON.
+      // A failing health check returns 503, with the same JSON format.
       const health = await check('progress').catch((failure) => failure.json);
       dispatch({ type: 'progress', id: service.id, health });
     }, signal);
@@ -70,7 +70,7 @@ function watch(services, store) {
   return watching;
 }
 
-/** Runs an action every `period` milliseconds, one at a time. It rests while the page is hidden. */
+/** Runs an action every `period` milliseconds, without overlap. Pauses while the page is hidden. */
 async function repeat(period, action, signal) {
   while (!signal?.aborted) {
     if (document.hidden) await new Promise((resume) => document.addEventListener('visibilitychange', resume, { once: true }));
@@ -78,14 +78,14 @@ async function repeat(period, action, signal) {
   }
 }
 
-/** Draws what has changed, once a frame. */
+/** Returns a store listener that redraws changes at most once per animation frame. */
 function draw() {
   let frame = null;
   let drawn = null;
   let newest = null;
   return (state, before) => {
-    const heard = announcement(before.services, state.services);
-    if (heard) text(byId('announcer'), heard);
+    const announced = announcement(before.services, state.services);
+    if (announced) text(byId('announcer'), announced);
     drawn ??= before;
     newest = state;
     frame ??= requestAnimationFrame(() => {
@@ -121,7 +121,7 @@ function listen(service, dispatch, signal) {
     if (status === 'lost') lostOnce = true;
   };
   const refresh = () => feed.refresh().catch(() => {
-    // The stream says whether the service is there; the next connection asks again.
+    // Ignore the failure: the event stream reports outages, and the next connect refreshes again.
   });
   if (feed.every) repeat(feed.every, () => known === 'live' && refresh(), signal);
   return ({ type, data }) => {

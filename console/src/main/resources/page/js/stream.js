@@ -1,12 +1,12 @@
-// Follows the network's event stream. After a break the browser reconnects by itself. It gives up when the answer
-// is not a stream; then this module opens a new one, and waits longer each time.
+// Subscribes to the network's event stream. The browser reconnects by itself, but gives up if a response is not a
+// stream; this module then reopens it with exponential backoff.
 
 const LONGEST_PAUSE = 15_000;
 
 /** Returns how many milliseconds to wait before the next attempt. */
 export const pauseBefore = (attempt) => Math.min(LONGEST_PAUSE, 1000 * 2 ** Math.min(attempt, 10));
 
-/** Returns the function that stops it. */
+/** Opens the event stream, and returns a function that closes it. */
 export function follow(onEvent, onLost, browser = globalThis) {
   let attempt = 0;
   let stream, retry;

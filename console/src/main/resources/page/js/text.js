@@ -1,19 +1,19 @@
-// Numbers, times and hashes in words.
+// Formats numbers, times and hashes.
 
 const grouped = new Intl.NumberFormat('en', { useGrouping: true });
 
 export const count = (number) => grouped.format(number);
 
-/** 1 xT, 2 xTs. */
+/** Formats a count with its noun: 1 xT, 2 xTs. */
 export const plural = (number, one, many = `${one}s`) => `${count(number)} ${number === 1 ? one : many}`;
 
-/** The ends of a hash or an address; short ones as they are. */
+/** Abbreviates a long hash or address to its first and last digits. */
 export function short(hex) {
   const text = String(hex ?? '');
   return text.length > 14 ? `${text.slice(0, 8)}…${text.slice(-4)}` : text;
 }
 
-/** The end of a peer's ID, since all of them begin alike. */
+/** Abbreviates a peer ID to its suffix, since all IDs share a prefix. */
 export const shortPeer = (id) => (id.length > 12 ? `…${id.slice(-10)}` : id);
 
 export function clockTime(iso) {
@@ -23,10 +23,10 @@ export function clockTime(iso) {
   return `${part(date.getHours())}:${part(date.getMinutes())}:${part(date.getSeconds())}`;
 }
 
-/** Tenths of a second, never negative: 3.4 s. */
+/** Formats milliseconds as seconds, never negative: 3.4 s. */
 export const seconds = (ms) => `${(Math.max(0, ms) / 1000).toFixed(1)} s`;
 
-/** 0.42 s, 63 s, 10 min. */
+/** Formats a duration: 0.42 s, 63 s, 10 min. */
 export const duration = (ms) =>
   (ms < 120_000 ? `${(Math.max(0, ms) / 1000).toFixed(ms < 10_000 ? 2 : 0)} s` : `${count(Math.round(ms / 60_000))} min`);
 

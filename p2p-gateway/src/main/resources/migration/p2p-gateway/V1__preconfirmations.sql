@@ -1,4 +1,4 @@
--- A valid commitment, under the hash of its preconfirmation.
+-- A valid commitment, keyed by the hash of its preconfirmation.
 CREATE TABLE commitment (
     chain_id     bigint      NOT NULL,
     hash         bytea       NOT NULL,
@@ -12,7 +12,7 @@ CREATE TABLE commitment (
 CREATE INDEX commitment_by_number ON commitment (chain_id, block_number);
 COMMENT ON COLUMN commitment.signed IS 'the 382 bytes of the SSZ SignedCommitment, its s the lower one';
 
--- A transaction list, counted by the commitments that name it.
+-- A transaction list, reference-counted by its commitments.
 CREATE TABLE txlist (
     chain_id     bigint      NOT NULL,
     hash         bytea       NOT NULL,
@@ -27,10 +27,10 @@ CREATE TABLE txlist (
 CREATE INDEX txlist_missing ON txlist (chain_id, lowest_block) WHERE body IS NULL;
 CREATE INDEX txlist_unnamed ON txlist (chain_id, stored_at) WHERE refs = 0;
 COMMENT ON COLUMN txlist.body IS 'null while it is missing';
--- It is compressed already.
+-- Transaction lists are already compressed.
 ALTER TABLE txlist ALTER COLUMN body SET STORAGE EXTERNAL;
 
--- How far the node and L1 are.
+-- Each chain's head and its last block confirmed on L1.
 CREATE TABLE node_state (
     chain_id        bigint PRIMARY KEY,
     head_number     numeric(78) NOT NULL DEFAULT 0,
@@ -39,7 +39,7 @@ CREATE TABLE node_state (
     tip_hash        bytea
 );
 
--- A message that was judged, for as long as it may come again.
+-- The id of a validated gossip message, kept for deduplication until it expires.
 CREATE TABLE seen_message (
     chain_id bigint      NOT NULL,
     id       bytea       NOT NULL,
@@ -48,7 +48,7 @@ CREATE TABLE seen_message (
 );
 CREATE INDEX seen_message_until ON seen_message (chain_id, until);
 
--- A commitment that cannot be judged yet.
+-- A commitment that cannot be validated yet.
 CREATE TABLE pending (
     id           bigint GENERATED ALWAYS AS IDENTITY,
     chain_id     bigint      NOT NULL,
@@ -60,14 +60,14 @@ CREATE TABLE pending (
     since        timestamptz NOT NULL,
     signer       bytea       NOT NULL,
     signed       bytea       NOT NULL,
-    -- Anybody can sign another's promise.
+    -- The key includes the signer, because anyone can re-sign a preconfirmation.
     PRIMARY KEY (chain_id, hash, signer)
 );
 CREATE INDEX pending_by_parent ON pending (chain_id, parent);
 CREATE INDEX pending_by_peer ON pending (chain_id, peer, id);
 CREATE INDEX pending_by_age ON pending (chain_id, id);
 
--- The one block that a signer may promise under a number in a slot.
+-- A signer's first commitment for a slot and block number, kept to detect equivocation.
 CREATE TABLE promise (
     chain_id     bigint      NOT NULL,
     signer       bytea       NOT NULL,
@@ -79,7 +79,7 @@ CREATE TABLE promise (
 );
 COMMENT ON COLUMN promise.signed IS 'what proves it, also when the commitment is gone';
 
--- Two promises where there may be one.
+-- Proof of equivocation: two commitments by one signer for the same slot and block number.
 CREATE TABLE evidence (
     id           bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
     chain_id     bigint      NOT NULL,
@@ -101,5 +101,5 @@ CREATE TABLE kafka_record (
 CREATE INDEX kafka_record_by_age ON kafka_record (noted_at);
 COMMENT ON COLUMN kafka_record.id IS 'a list''s hash, or the hash of a SignedCommitment';
 
--- A reader's position is written after the effects of the records before it.
+-- A Kafka consumer's position, saved only after the preceding records have been applied.
 CREATE TABLE topic_position (reader text PRIMARY KEY, epoch bigint NOT NULL, position jsonb NOT NULL);

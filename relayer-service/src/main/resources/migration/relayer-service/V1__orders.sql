@@ -3,7 +3,7 @@ CREATE TABLE relayed_order (
   id          bytea PRIMARY KEY,
   chain       bigint NOT NULL,
   account     bytea NOT NULL,        -- the user
-  nonce       numeric(78) NOT NULL,  -- Permit2's
+  nonce       numeric(78) NOT NULL,  -- the Permit2 nonce
   request     text NOT NULL,         -- the order as JSON
   status      text NOT NULL CHECK (status IN ('RELAYING', 'WAITING', 'COMMITTED', 'REFUSED')),
   sender      bytea NOT NULL,        -- the relayer's key that signed the xT
@@ -13,7 +13,7 @@ CREATE TABLE relayed_order (
   received_at timestamptz NOT NULL,
   changed_at  timestamptz NOT NULL,
   caller      text NOT NULL,         -- the API key or IP address that posted it; emptied when the order ends
-  names_user  boolean NOT NULL       -- whether the user's credit and strikes count for the xT
+  names_user  boolean NOT NULL       -- whether the user's reputation and penalties apply to the xT
 );
 
 -- A failed xT leaves its nonces unused, so a second xT of the same key would wait behind a gap.

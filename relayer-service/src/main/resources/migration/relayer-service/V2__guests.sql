@@ -1,15 +1,15 @@
--- A wallet's transaction, with its newest xT. The row exists before the wallet gets its answer.
+-- A sponsored transaction with its latest xT, persisted before the wallet gets a response.
 CREATE TABLE wallet_transaction (
   hash        bytea PRIMARY KEY,
   chain       bigint NOT NULL,
   account     bytea NOT NULL,
   nonce       bigint NOT NULL,
-  raw         bytea NOT NULL,              -- emptied when it ends
-  caller      text NOT NULL,               -- the API key or IP address that sent it; emptied when it ends
+  raw         bytea NOT NULL,              -- cleared when the transaction ends
+  caller      text NOT NULL,               -- the API key or IP address that sent it; cleared when the transaction ends
   status      text NOT NULL CHECK (status IN ('WAITING', 'RELAYING', 'COMMITTED', 'ENDED')),
   received_at timestamptz NOT NULL,
   check_at    timestamptz NOT NULL,
-  tried_at    timestamptz,                 -- its first try to cross
+  tried_at    timestamptz,                 -- the first attempt to wrap the transaction in an xT
   aborts      integer NOT NULL DEFAULT 0,
   reason      text,
   revert_data bytea,
@@ -24,10 +24,10 @@ CREATE UNIQUE INDEX one_guest_for_each_key ON wallet_transaction (sender) WHERE 
 CREATE INDEX held_transactions ON wallet_transaction (check_at) WHERE status <> 'ENDED';
 CREATE INDEX transactions_by_nonce ON wallet_transaction (chain, account, nonce);
 
--- The most that a guest's xT can cost the relayer on one rollup. The row exists before that xT is signed.
+-- The most that a sponsored xT can cost the relayer on one rollup. The row exists before that xT is signed.
 CREATE TABLE sponsored_cost (
   chain    bigint NOT NULL,
-  -- Two processes that have seen the same costs pick the same number, so only one of them can add its own.
+  -- An optimistic lock: two processes that read the same costs pick the same number, so one insert fails.
   number   bigint NOT NULL,
   wei      numeric(78) NOT NULL,
   spent_at timestamptz NOT NULL,

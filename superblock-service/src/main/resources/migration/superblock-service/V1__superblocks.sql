@@ -1,8 +1,8 @@
--- Where the leader resumes in the slot topic, in front of the start of a slot. Every transaction that
+-- Where the leader resumes in the slot topic, just before a slot's opening. Every transaction that
 -- writes locks this row first, so that a deposed leader fails and event ids grow in the order of commits.
 CREATE TABLE topic_position (reader text PRIMARY KEY, epoch bigint NOT NULL, position jsonb NOT NULL);
 
--- Every superblock that a slot ever closed with. A slot has at most one.
+-- Every superblock ever built. A slot has at most one.
 CREATE TABLE superblock (
   slot bigint PRIMARY KEY,
   number bigint NOT NULL,
@@ -10,19 +10,19 @@ CREATE TABLE superblock (
   parent_hash bytea NOT NULL,
   blocks_root bytea NOT NULL,
   xts_hash bytea NOT NULL,
-  -- How many settlement rollbacks had been applied before it.
+  -- How many settlement rollbacks had been applied before this superblock.
   roll_backs bigint NOT NULL,
   status text NOT NULL CHECK (
     status IN ('QUEUED', 'SENT', 'INCLUDED', 'FINALIZED', 'ROLLED_BACK', 'REFUSED')),
   refusal text,
   -- The SlotClosed record as it is on the wire; kept as long as settlement may roll back to it.
   slot_closed bytea,
-  -- The state of settlement after it, kept as long.
+  -- The settlement state after this superblock; pruned together with slot_closed.
   settled bytea,
-  -- Why it is not what it was published as: a superblock on L1 is verified again and again.
+  -- Why the published superblock failed its periodic verification, if it did.
   fault text,
-  -- Whether L1 has included it or made it final since it was verified last: a look that is cut short
-  -- by an outage must not pass over it.
+  -- Whether L1 has included or finalized the superblock since its last verification. Persisted so that
+  -- an outage cannot cause the verification to be skipped.
   unverified boolean NOT NULL DEFAULT false,
   l1_transaction bytea,
   l1_block_number bigint,
@@ -37,7 +37,7 @@ CREATE UNIQUE INDEX superblock_chain ON superblock (number)
   WHERE status NOT IN ('ROLLED_BACK', 'REFUSED');
 CREATE INDEX superblock_number ON superblock (number, slot);
 CREATE INDEX superblock_hash ON superblock (hash);
--- What still has to become final, and what was refused.
+-- Superblocks that are not final yet, or were refused.
 CREATE INDEX superblock_open ON superblock (number)
   WHERE status IN ('QUEUED', 'SENT', 'INCLUDED', 'REFUSED');
 
@@ -60,7 +60,7 @@ CREATE TABLE superblock_xt (
   PRIMARY KEY (slot, position)
 );
 
--- Every L1 transaction, signed and stored before it is sent: the publisher's one nonce lane.
+-- Every L1 transaction, signed and stored before it is sent. All use the publisher's nonce sequence.
 CREATE TABLE publish_attempt (
   nonce bigint NOT NULL,
   ordinal integer NOT NULL,
@@ -77,7 +77,7 @@ CREATE TABLE publish_attempt (
 );
 CREATE INDEX publish_attempt_superblock ON publish_attempt (superblock);
 
--- One row: how far L1 was followed and what it did to the chain of superblocks as a whole.
+-- One row: the L1 sync position and the state of settlement rollbacks.
 CREATE TABLE settlement (
   one smallint PRIMARY KEY DEFAULT 1 CHECK (one = 1),
   roll_backs bigint NOT NULL,
@@ -86,7 +86,7 @@ CREATE TABLE settlement (
   -- The highest L1 block that was seen. A node whose head is lower is behind, also after a restart.
   seen bigint NOT NULL DEFAULT 0,
   announced bigint NOT NULL,
-  -- Up to which event none is kept any more.
+  -- The id of the last pruned event.
   events_gone bigint NOT NULL DEFAULT 0
 );
 
@@ -100,7 +100,7 @@ CREATE TABLE roll_back (
   applied_at timestamptz NOT NULL
 );
 
--- All that happened, in order: what the topic is written from and what SSE streams read.
+-- Superblock events in order. Feeds the superblock topic and the SSE streams.
 CREATE TABLE superblock_event (
   id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
   type text NOT NULL,

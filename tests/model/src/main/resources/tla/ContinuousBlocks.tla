@@ -4,12 +4,12 @@
 (* P rows are the publisher's, Q rows the sequencer's.                       *)
 (*                                                                           *)
 (* Time is left out: a timer, a cutover, a due block or the end of a         *)
-(* rollup's patience may come at any moment. So are the EVM, the pool part   *)
-(* of a block, and settlement rollbacks (P10), which move no block.          *)
+(* rollup's timeout may come at any moment. So are the EVM, the mempool      *)
+(* section of a block, and settlement rollbacks (P10), which move no block.  *)
 (*                                                                           *)
 (* Instances are numbered in the order of the log. An xT that runs again is  *)
 (* another instance with the same participants. Records of a leader that     *)
-(* lost its place are dropped by every reader, so they are no steps here.    *)
+(* lost its role are dropped by every reader, so they are no steps here.     *)
 (* An instance runs a bundle, which commits as a whole like one large xT.    *)
 (* The module Bundles follows the single xTs. The publisher is honest here;  *)
 (* the module DishonestPublisher has one that is not.                        *)
@@ -28,7 +28,7 @@ CONSTANTS
   a, b, c
 
 VARIABLES
-  \* The slot topic, as it folds.
+  \* The slot topic, with its records applied.
   started,     \* how many instances have started
   decision,    \* of each instance: "none", "0" or "1"
   slotOf,      \* of each instance
@@ -53,7 +53,7 @@ VARIABLES
   refused,     \* the first one that is not accepted: is it rejected?
   known,       \* the last own instance whose decision the sequencer has read
   number,      \* of its last vote
-  mode,        \* "free", "voted", "asked" (withdrawn, no answer yet) or "down"
+  mode,        \* "free", "voted", "asked" (withdrawn, no response yet) or "down"
 
   crashes, rejections,
   absent       \* the rollups that no longer hold up their partners
@@ -146,8 +146,8 @@ Arrive(r, v) ==
   ELSE /\ unread' = [unread EXCEPT ![r] = Append(@, v)]
        /\ UNCHANGED current
 
-(* P3 and P4: the leader reads the next vote or withdrawal. Its answer to a  *)
-(* withdrawal is VoteReleased.                                               *)
+(* P3 and P4: the leader reads the next vote or withdrawal. Its response to  *)
+(* a withdrawal is VoteReleased.                                             *)
 P4_ReadVote(r) ==
   /\ unread[r] # <<>>
   /\ unread' = [unread EXCEPT ![r] = Tail(@)]
@@ -162,8 +162,8 @@ P4_ReadVote(r) ==
   /\ UNCHANGED <<log, late, version, store, blocks, seq, counts>>
 
 (* Whether the candidate block of a vote was accepted. That of an honest     *)
-(* sequencer is judged as soon as its parent is accepted: to judge it later  *)
-(* is the same as to decide later.                                           *)
+(* sequencer is validated as soon as its parent is accepted: to validate it  *)
+(* later is the same as to decide later.                                     *)
 IsAccepted(r, v) ==
   \/ r \notin Liars /\ v.parent = Len(accepted[r])
   \/ v.verdict = "accepted"
@@ -247,7 +247,7 @@ AcceptCandidate(r) ==
      /\ UNCHANGED <<log, released, withdrawn, late, version, store, blocks, seq, counts>>
 
 (* An accepted candidate block has the same parent as the next block, and    *)
-(* the log holds no answer to its vote: the block may have to hold its xT.   *)
+(* the log holds no response to its vote: the block may have to hold its xT. *)
 (* An honest sequencer sends no block then.                                  *)
 MustWait(r) ==
   /\ Fault # "blocks do not wait for the answer to a vote"
@@ -311,7 +311,7 @@ Q7_Withdraw(r) ==
   /\ mode' = [mode EXCEPT ![r] = "asked"]
   /\ UNCHANGED <<log, released, current, withdrawn, late, version, store, blocks, known, number, counts>>
 
-(* Without an answer, or while a restarted sequencer still reads, blocks     *)
+(* Without a response, or while a restarted sequencer still reads, blocks    *)
 (* come, but are not sent.                                                   *)
 Q8_KeepBack(r) ==
   /\ mode[r] \in {"asked", "down"} /\ HasRoom(r)
@@ -321,7 +321,7 @@ Q8_KeepBack(r) ==
 
 ReleaseIsNext(r) == IF released[r] = <<>> THEN FALSE ELSE Head(released[r])[1] = At(r)
 
-(* What was kept back is sent; the xT runs again on the new head.            *)
+(* What was withheld is sent; the xT runs again on the new head.             *)
 Q7_ReadReleased(r) ==
   /\ mode[r] # "down" /\ ReleaseIsNext(r)
   /\ released' = [released EXCEPT ![r] = Tail(@)]
@@ -331,8 +331,8 @@ Q7_ReadReleased(r) ==
      ELSE UNCHANGED <<mode, sent>>
   /\ UNCHANGED <<log, votes, store, chain, refused, known, number, counts>>
 
-(* The candidate block of i takes the place of the blocks that were kept     *)
-(* back on its parent.                                                       *)
+(* The candidate block of i takes the place of the blocks that were withheld *)
+(* on its parent.                                                            *)
 WithCandidate(blocksOf, r, i) ==
   LET parent == basis[i][r].parent
   IN IF parent >= Len(blocksOf) THEN blocksOf

@@ -1,31 +1,31 @@
 ------------------------------- MODULE Credit -------------------------------
-(* The publisher plans an xT's messages beforehand, and credit limits who   *)
-(* may spoil a plan. See docs/policy/credit.md, "Credit".                   *)
+(* The publisher plans an xT's messages beforehand, and reputation limits   *)
+(* who may make a plan fail. See docs/policy/credit.md, "Reputation".       *)
 (*                                                                          *)
 (* An xT that fails pays nothing, and its whole bundle has run in vain.     *)
 (* This model shows how much an attacker can waste in the ways that         *)
 (* PlannedBundles leaves open. Gas and time have one unit: the attacker's   *)
 (* smallest xT. It has a wallet for each xT and drops one that is in debt,  *)
 (* so a fault costs it only what the xT has reserved. Plans are fresh, and  *)
-(* honest xTs with credit always wait.                                      *)
+(* honest xTs with reputation always wait.                                  *)
 EXTENDS Naturals
 
 CONSTANTS
   Size,        \* the gas of a full bundle
-  Cover,       \* how many commits earn the credit for one xT
+  Cover,       \* how many commits earn the reputation for one xT
   Factor,      \* the gas that may run in vain for each paid gas: Size + Size / Cover
-  BackOff,     \* the tail stays out for this multiple of the time that it has wasted
+  BackOff,     \* the low-priority lane stays out for this multiple of the time that it has wasted
   MaxPaid,     \* the attacker pays at most this
   Fault        \* the rule that is left out, or "none"
 
 VARIABLES
   paid,        \* the gas of the attacker's commits
-  credit,      \* its credit that no xT has reserved
-  suspects,    \* how many of its xTs are suspects
+  credit,      \* its reputation that no xT has reserved
+  suspects,    \* how many of its xTs are throttled
   inPrefix,    \* how many of its xTs are in a prefix that is offered again
-  wasted,      \* the gas that its xTs with credit have made run in vain
-  pause,       \* how long the tail stays out
-  excess,      \* BackOff times the tail's waste, less the time that others have had since
+  wasted,      \* the gas that its xTs with reputation have made run in vain
+  pause,       \* how long the low-priority lane stays out
+  excess,      \* BackOff times the low-priority lane's waste, less the time that others have had since
   victim       \* an honest xT: "waiting", "suspect", "committed" or "charged"
 
 vars == <<paid, credit, suspects, inPrefix, wasted, pause, excess, victim>>
@@ -51,8 +51,8 @@ OthersCommit ==
   /\ pause' = Less(pause, Size) /\ excess' = Less(excess, Size)
   /\ UNCHANGED <<paid, credit, suspects, inPrefix, wasted, victim>>
 
-(* An xT without credit cannot change the xTs before it, but they must run  *)
-(* again. So the back-off counts their gas too.                             *)
+(* An xT without reputation cannot change the xTs before it, but they must  *)
+(* run again. So the back-off counts their gas too.                         *)
 TailLeavesPlan ==
   /\ TailWastes(Size, IF Fault = "the back-off counts only the gas of the tail" THEN 1 ELSE Size)
   /\ UNCHANGED <<paid, credit, suspects, inPrefix, wasted, victim>>
@@ -65,8 +65,9 @@ Sabotage ==
   /\ victim' = IF victim = "waiting" THEN "suspect" ELSE victim
   /\ UNCHANGED <<paid, suspects, pause, excess>>
 
-(* Neither a saboteur nor a suspect that behaves when it is alone is ever   *)
-(* at fault. Each has spoiled a bundle for the price of one small xT.       *)
+(* Neither a saboteur nor a throttled xT that behaves when it is alone is   *)
+(* ever at fault. Each has made a bundle fail for the price of one small    *)
+(* xT.                                                                      *)
 PrefixCommits ==
   /\ inPrefix > 0 /\ inPrefix' = inPrefix - 1 /\ Pays(Reserved)
   /\ UNCHANGED <<suspects, wasted, pause, excess, victim>>
@@ -84,8 +85,9 @@ SuspectFails ==
   /\ UNCHANGED <<paid, inPrefix, wasted, victim>>
 
 (* A signer can end its xT at will: by a short deadline, by using the nonce *)
-(* or by a failure in screening. So an xT that was in a spoiled bundle, up  *)
-(* to the one that left the plan, gets its credit back only by a commit.    *)
+(* or by a failure in solo simulation. So an xT that was in a blamed        *)
+(* bundle, up to the one that left the plan, gets its reputation back only  *)
+(* by a commit.                                                             *)
 SuspectEnds ==
   /\ suspects > 0 /\ suspects' = suspects - 1 /\ Forfeits("a suspect may expire for free")
   /\ UNCHANGED <<paid, inPrefix, wasted, pause, excess, victim>>
@@ -94,8 +96,9 @@ PrefixEnds ==
   /\ inPrefix > 0 /\ inPrefix' = inPrefix - 1 /\ Forfeits("an xT of the prefix may expire for free")
   /\ UNCHANGED <<paid, suspects, wasted, pause, excess, victim>>
 
-(* That rule cannot spare a victim whose deadline passes while the tail is  *)
-(* out. So the victim is safe only if it lasts until its turn.              *)
+(* That rule cannot spare a victim whose deadline passes while the          *)
+(* low-priority lane is out. So the victim is safe only if it lasts until   *)
+(* its attempt.                                                             *)
 VictimEnds ==
   /\ victim = "suspect"
   /\ \/ pause = 0 /\ victim' = "committed"
@@ -109,8 +112,8 @@ Spec == Init /\ [][Next]_vars
 
 WasteIsPaid == wasted <= Factor * paid
 
-(* In any stretch of time, the tail wastes one bundle, and a part           *)
-(* 1 / BackOff of the time that the others get.                             *)
+(* In any stretch of time, the low-priority lane wastes one bundle, and a   *)
+(* part 1 / BackOff of the time that the others get.                        *)
 FixedShare == excess <= BackOff * Size
 
 VictimIsFree == victim # "charged"

@@ -30,12 +30,12 @@ UpTo(s, n) == SubSeq(s, 1, n)
 IsPrefix(s, t) == Len(s) <= Len(t) /\ UpTo(t, Len(s)) = s
 
 (* A block of the pool has no top. A candidate block holds one xT and no     *)
-(* pool part.                                                                *)
+(* mempool section.                                                          *)
 PoolBlock == {}
 Candidate(v) == Append(v.base, {[xt |-> v.xt, messages |-> v.messages]})
 VotesOf(r) == {v \in votes : v.by = r}
 
-(* The mailbox's roots fold all xTs of a chain, with their messages.         *)
+(* The mailbox's roots hash all xTs of a chain, with their messages.         *)
 Roots(blocks) == SelectSeq(blocks, LAMBDA block : block # PoolBlock)
 
 Init ==
@@ -50,8 +50,8 @@ MakeBlock(r) ==
   /\ chain' = [chain EXCEPT ![r] = Append(@, PoolBlock)]
   /\ UNCHANGED <<sent, floor, knows, open, votes, accidents>>
 
-(* The thief decides when a vote is answered, so blocks may go out at any    *)
-(* moment.                                                                   *)
+(* The thief decides when a vote gets its response, so blocks may go out at  *)
+(* any moment.                                                               *)
 Send(r) ==
   /\ IsPrefix(sent[r], chain[r]) /\ sent[r] # chain[r]
   /\ sent' = [sent EXCEPT ![r] = chain[r]]

@@ -1,5 +1,5 @@
 ------------------------------ MODULE OpRollup ------------------------------
-(* One OP Stack rollup: holding, doubt, rewinds, putting back, broken xTs and *)
+(* One OP Stack rollup: holding, doubt, rewinds, restoring, broken xTs and   *)
 (* finality, as docs/spec has them. Its partners always vote 1 and include   *)
 (* their legs, and every instance runs another xT. ContinuousBlocks covers   *)
 (* vote numbers and liars, and SuspendedPairs covers settlement. Here a new  *)
@@ -13,7 +13,7 @@ CONSTANTS
   MaxXts, MaxBlocks, MaxRewinds, MaxCrashes,
   MaxBypasses,   \* blocks that op-node makes without the sequencer
   MaxFinal,      \* the highest block that the rollup finalizes
-  MaxTimeouts,   \* holds that end without an answer; 0 is max-block-delay = unlimited
+  MaxTimeouts,   \* holds that end without a response; 0 is max-block-delay = unlimited
   MaxExpiries,   \* how often max-doubt or max-restore runs out
   Fragile,       \* xTs whose leg succeeds only at the block number of its vote
   Fault          \* the rule that is left out, or "none"
@@ -62,8 +62,9 @@ UpTo(s, n) == SubSeq(s, 1, n)
 Common(s, t) == Max({n \in 0..Min({Len(s), Len(t)}) : UpTo(s, n) = UpTo(t, n)})
 Held(blocks) == UNION {blocks[k].top : k \in DOMAIN blocks}
 
-(* A block's pool part spoils a leg if it mines the leg alone, or changes    *)
-(* what the leg has read. The fork keeps blocks of equal content apart.      *)
+(* A block's mempool section invalidates a leg if it mines the leg alone, or *)
+(* changes what the leg has read. The fork keeps blocks of equal content     *)
+(* apart.                                                                    *)
 Block(top, spoils) == [top |-> top, spoils |-> spoils, fork |-> rewinds]
 
 IsRepeatable(x) ==
@@ -153,7 +154,7 @@ Vote ==
   /\ vote' = "sent" /\ place' = [place EXCEPT ![Last] = chain] /\ mode' = "voted"
   /\ UNCHANGED <<decision, store, node, memory, outbox, excused, counts>>
 
-(* op-node asks for the block before the answer has come.                    *)
+(* op-node asks for the block before the response has come.                  *)
 Hold ==
   /\ mode = "voted" /\ mode' = "holding"
   /\ UNCHANGED <<log, store, node, memory, outbox, excused, counts>>
@@ -212,7 +213,7 @@ Tops ==
      /\ Fault # "xTs are put back in any order" => \A x \in top, y \in Owed \ top : x < y
      /\ (\A x \in Owed : place[x] = chain) => top = Owed}
 
-(* The legs that the pool part may spoil.                                    *)
+(* The legs that the mempool section may invalidate.                         *)
 Exposed(top) ==
   (IF Fault = "the mempool is let in while legs are lost" THEN Owed \ top ELSE {})
     \cup (IF mode = "unguarded" \/ Fault = "dependent transactions do not wait" THEN Open ELSE {})
@@ -291,13 +292,15 @@ EachXtOnce ==
   /\ \A j, k \in DOMAIN chain : j < k => \A x \in chain[j].top, y \in chain[k].top : x < y
   /\ IsUp => \A x \in Held(chain), y \in Owed : x < y
 
-(* A committed xT is in the chain, or broken, or the sequencer will put it back. *)
+(* A committed xT is in the chain, or broken, or the sequencer will restore  *)
+(* it.                                                                       *)
 NothingForgotten ==
   IsUp => {x \in Committed : x <= known} \subseteq Held(chain) \cup givenUp \cup Owed
 
 NoNeedlessBreak == broken \subseteq Fragile \cup excused
 
-(* While every block waits for its answer, each xT gets the block of its vote. *)
+(* While every block waits for its response, each xT gets the block of its   *)
+(* vote.                                                                     *)
 HoldingBreaksNothing ==
   timeouts + rewinds + bypasses = 0 =>
     \A x \in Committed : Len(chain) > Len(place[x]) => x \in chain[Len(place[x]) + 1].top

@@ -4,7 +4,7 @@
 (*                                                                          *)
 (* An honest publisher's plan can be stale or wrong. This model shows what  *)
 (* then becomes of each xT of a bundle, and who is at fault. In each xT,    *)
-(* rollup 1 asks and rollup 2 answers. The state of a rollup is one counter *)
+(* rollup 1 asks and rollup 2 responds. The state of a rollup is one counter *)
 (* modulo 2. A plan's rounds are one step. PlannedMessages has the          *)
 (* dishonest publisher, and Credit has what a fault costs.                  *)
 EXTENDS Naturals, Sequences, FiniteSets
@@ -12,7 +12,7 @@ EXTENDS Naturals, Sequences, FiniteSets
 CONSTANTS
   Count,       \* the xTs are 1..Count, in the order of their rank
   MaxChanges,  \* how often a rollup gets a new head or new attributes
-  MaxErrors,   \* how many wrong answers the planning node gives
+  MaxErrors,   \* how many wrong responses the planning node gives
   Fault        \* the rule that is left out, or "none"
 
 VARIABLES
@@ -22,7 +22,7 @@ VARIABLES
   draft,       \* draft[r]: the committed xTs that the next block holds, with their messages
   plan,        \* the running xTs with their messages, or <<>>
   stale,       \* the rollups whose state is known to differ from the plan's
-  vote,        \* vote[r]: NoVote, or the place of the first xT that left the plan, and whether r was stale
+  vote,        \* vote[r]: NoVote, or the position of the first xT that left the plan, and whether r was stale
   isPrefix,    \* whether the plan is offered again
   moved,       \* the rollups whose state has changed since their last vote on these messages
   changes,     \* how many of MaxChanges have happened
@@ -91,8 +91,8 @@ Offer(batch, mayErr) ==
 
 PlanBatch == \E batch \in SUBSET With("waiting") : Offer(batch, TRUE)
 
-(* A suspect runs alone and first in a block. No vote tells a wrong node    *)
-(* from a liar, so here the planning node must be right.                    *)
+(* A throttled xT runs alone and first in a block. No vote tells a wrong     *)
+(* node from a liar, so here the planning node must be right.                *)
 PlanSuspect ==
   /\ NoDrafts \/ Fault = "a suspect runs behind a draft"
   /\ \E x \in With("suspect") : Offer({x}, Fault = "the planning node errs about a suspect")
@@ -104,7 +104,8 @@ Abort(x) ==
   /\ UNCHANGED <<kind, top, draft, plan, stale, vote, isPrefix, moved, changes, errors>>
 
 (* A simulated draft may be wrong, and an xT may need what the draft does.  *)
-(* So screening aborts an xT only when blocks hold all that has committed.  *)
+(* So solo simulation aborts an xT only when blocks hold all that has       *)
+(* committed.                                                               *)
 Screen ==
   \E x \in Xts :
     /\ CASE Fault = "screening simulates the draft" -> FailsAlone(x, Behind("plan"))
@@ -159,7 +160,7 @@ Commit ==
      /\ UNCHANGED <<kind, top, changes, errors>>
 
 (* Each rollup sees only its own legs, so the prefix ends at the earliest   *)
-(* place that any vote names. Each vote is stale or fresh by itself.        *)
+(* position that any vote names. Each vote is stale or fresh by itself.     *)
 OfferPrefix ==
   LET first == Min({vote[r].first : r \in Against})
       IsFresh(r) ==
@@ -190,7 +191,7 @@ OwnDecision == ~misjudged
 (* On the same state, the prefix gets a vote 1 when it is offered again.    *)
 PrefixCommits == isPrefix => \A r \in Rollups \ moved : vote[r] = NoVote => FirstToLeave(r) > Len(plan)
 
-(* New heads alone make no suspect, so they cost nobody credit.             *)
+(* New heads alone make no throttled xT, so they cost nobody reputation.     *)
 StaleIsFree == (\A x \in Xts : kind[x] \in Honest) /\ errors = 0 => With("suspect") \cup With("at fault") = {}
 
 OnlyLiarsPay == \A x \in With("at fault") : kind[x] \in {Liar[1], Liar[2]}

@@ -31,7 +31,7 @@ Read(peer) == [does |-> "read", peer |-> peer, label |-> 1]
 Look(peer) == [does |-> "look", peer |-> peer, label |-> 1]
 
 Examples ==
-  {<< <<Write(2), Read(2)>>, <<Read(1), Write(1)>> >>,                        \* a question and its answer
+  {<< <<Write(2), Read(2)>>, <<Read(1), Write(1)>> >>,                        \* a request and its response
    << <<Write(2), Read(2)>>, <<Write(1), Read(1)>> >>,                        \* both write first
    << <<Read(2), Write(2)>>, <<Read(1), Write(1)>> >>,                        \* both wait
    << <<Read(3), Write(2)>>, <<Read(1)>> >>,                                  \* chain 3 takes no part
@@ -43,7 +43,7 @@ Examples ==
 
 LegsFor(peer) == Lists([does : {"write", "read"}, peer : {peer}, label : 1..2], MaxSteps)
 
-(* No check of events can see a look. So a leg that looks at its answer     *)
+(* No check of events can see a look. So a leg that looks at its response    *)
 (* before it asks lets the publisher choose both messages.                  *)
 Setups ==
   IF Fault = "a leg looks at its answer before it asks"
@@ -65,7 +65,8 @@ Plans ==
             : list \in Lists(headers, Cardinality(headers))}
 
 (* What the leg of r does if `begin` delivers the plan's messages. It stops *)
-(* at a miss. It writes the data that it got last, and 0 before that.       *)
+(* at a missing message. It writes the data that it got last, and 0 before  *)
+(* that.                                                                    *)
 RECURSIVE RunOn(_, _, _, _)
 RunOn(r, plan, i, data) ==
   IF i > Len(legs[r]) THEN <<>>

@@ -56,7 +56,7 @@ Init ==
   /\ losses = 0
 
 -----------------------------------------------------------------------------
-(* The record before a reader's place is still the one that it read last.     *)
+(* The record before a reader's offset is still the one that it read last.   *)
 HasItsPlace(x) ==
   IF reader[x].place \in DOMAIN log THEN log[reader[x].place] = reader[x].last ELSE reader[x].place = 0
 

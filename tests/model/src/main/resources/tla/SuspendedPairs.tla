@@ -3,7 +3,7 @@
 (* their mailbox roots, each whenever it likes. If their settled roots ever  *)
 (* differed without a suspension, no rollup of the network could settle.     *)
 (*                                                                           *)
-(* A chain lists what changed the mailbox: xTs by their place in the log,    *)
+(* A chain lists what changed the mailbox: xTs by their position in the log, *)
 (* and 0 for a reset. OpRollup shows how blocks become accepted.             *)
 EXTENDS Naturals, Sequences, FiniteSets
 
@@ -35,7 +35,7 @@ Range(s) == {s[k] : k \in DOMAIN s}
 Min(S) == CHOOSE x \in S : \A y \in S : x <= y
 Max(S) == CHOOSE x \in S : \A y \in S : x >= y
 
-(* The roots are a fold of the xTs since the last reset.                     *)
+(* The roots are a hash of the xTs since the last reset.                     *)
 Root(s) == SubSeq(s, Max({0} \cup {k \in DOMAIN s : s[k] = 0}) + 1, Len(s))
 
 HoldsUp(r) ==

@@ -1,4 +1,4 @@
--- The queue itself. Whoever writes anything locks this row first: so there is one writer at a time,
+-- The queue itself. Every writer locks this row first, so there is one writer at a time,
 -- the bounds hold exactly, and the ids of events grow in the order in which they become visible.
 CREATE TABLE queue (
   single boolean PRIMARY KEY DEFAULT true CHECK (single),
@@ -15,10 +15,10 @@ CREATE TABLE queue (
 INSERT INTO queue DEFAULT VALUES;
 
 -- The leader tells the other replicas which groups of rollups are overloaded, in JSON. The text holds
--- its time and soon lapses, so it needs neither the queue's lock nor the leader's epoch.
+-- a timestamp and soon expires, so it needs neither the queue's lock nor the leader's epoch.
 CREATE TABLE overload (single boolean PRIMARY KEY DEFAULT true CHECK (single), backlogs text NOT NULL);
 
--- How far the log was folded. The epoch counts the leaders, so a deposed one writes nothing.
+-- The applied Kafka offsets. The epoch increases with each leader, and fences off deposed leaders.
 CREATE TABLE topic_position (reader text PRIMARY KEY, epoch bigint NOT NULL, position jsonb NOT NULL);
 
 -- No foreign key refers to this table, because it would lock the xT's row for each insert. Pruning
@@ -28,43 +28,43 @@ CREATE TABLE xt (
   id bytea NOT NULL UNIQUE,
   -- The binding hash. A copy of an xT with other signatures has the same one, and so the same row.
   binding bytea NOT NULL UNIQUE,
-  -- A withdrawn xT never enters the queue again. Its row stays at least until its deadline.
+  -- A cancelled xT never enters the queue again. Its row stays at least until its deadline.
   withdrawn boolean NOT NULL DEFAULT false,
-  -- The canonical XTRequest. Not public before the xT is decided 1.
+  -- The canonical XTRequest. Not public before the xT commits.
   request bytea NOT NULL,
   chains bigint[] NOT NULL,
   signers bytea[] NOT NULL,
-  -- Whose credit and strikes count for it: its signers, or the user that a known relayer has named.
-  -- There are none if a stranger may have sent it.
+  -- The accounts whose reputation and penalties apply: the signers, or the user named by a trusted relayer.
+  -- Empty if a third party may have submitted the xT.
   owners bytea[] NOT NULL,
-  -- The IP address or API key that has sent it. Never public, and emptied when it commits or fails.
+  -- The IP address or API key that submitted the xT. Never public, and emptied when it commits or fails.
   caller text NOT NULL,
   rank bigint NOT NULL,
   queued_at timestamptz NOT NULL,
-  -- The deadline of its binding.
+  -- The deadline of the xT's binding.
   expires_at timestamptz NOT NULL,
   status text NOT NULL,
   attempts integer NOT NULL,
-  -- Its last instance.
+  -- The xT's last two-phase commit instance.
   slot bigint,
   sequence bigint,
   superblock bigint,
   l1_transaction bytea,
-  -- Why it was aborted or queued again last, in JSON.
+  -- Why the xT was last aborted or requeued, in JSON.
   reason text,
-  -- The gas limits of all its legs, and the gas that it has taken from each owner and not forfeited.
+  -- The total gas limit of all legs, and the refundable reputation staked by each owner.
   gas_limits bigint NOT NULL,
   stake bigint NOT NULL,
-  -- Whether that credit covers it. With NULL it is held back, and checked again at check_at.
+  -- Whether reputation covers the xT. NULL means that it is blocked until a recheck at check_at.
   covered boolean,
   check_at timestamptz,
-  -- Whether it is held back for a nonce that no xT holds.
+  -- Whether the xT waits for a nonce that no xT holds.
   behind_gap boolean NOT NULL DEFAULT false,
-  -- Whether it has ended before, and was submitted again.
+  -- Whether the xT was resubmitted after it had ended.
   resent boolean NOT NULL DEFAULT false,
-  -- The xT that has taken one of its nonces. A replaced xT is also withdrawn.
+  -- The xT that has taken one of this xT's nonces. A replaced xT is also cancelled.
   replaced_by bytea,
-  -- The slot for which the leader plans and offers it, until that slot decides it or is over.
+  -- The slot for which the leader plans and offers the xT, until that slot decides it or is over.
   offered_slot bigint,
   ended_at timestamptz
 );
@@ -91,13 +91,13 @@ CREATE TABLE inclusion (
 );
 CREATE INDEX inclusion_by_block ON inclusion (chain, number);
 
--- The latest run of each leg, from the block store's verdicts. It is secret until an event has it.
+-- The latest run of each leg, from the block store's verdicts. Private until an event publishes it.
 CREATE TABLE leg_result (
   xt bigint NOT NULL,
   chain bigint NOT NULL,
   slot bigint NOT NULL,
   sequence bigint NOT NULL,
-  -- Orders the runs within the instance: first its votes, then the blocks that held it.
+  -- Orders a leg's executions within one instance: first for votes, then in accepted blocks.
   run bigint NOT NULL,
   gas_used bigint NOT NULL,
   -- A LegReport in JSON.
@@ -137,7 +137,7 @@ CREATE TABLE xt_nonce (
   signer bytea NOT NULL,
   nonce bigint NOT NULL,
   xt bigint NOT NULL,
-  -- In wei: for each gas, and the most that all its gas can cost.
+  -- In wei: the tip and fee cap per gas, and the transaction's maximum gas cost.
   tip numeric NOT NULL,
   fee_cap numeric NOT NULL,
   gas_cost numeric NOT NULL,
@@ -150,7 +150,7 @@ CREATE INDEX xt_nonce_of_xt ON xt_nonce (xt);
 CREATE TABLE xt_chain (
   chain bigint NOT NULL,
   xt bigint NOT NULL,
-  -- The addresses of the network's other contracts follow from it.
+  -- The addresses of the network's other contracts are derived from the mailbox's.
   mailbox bytea NOT NULL,
   PRIMARY KEY (chain, xt)
 );
@@ -177,7 +177,7 @@ CREATE INDEX xt_account_by_account ON xt_account (account, xt);
 CREATE TABLE xt_transaction (
   xt bigint NOT NULL,
   chain bigint NOT NULL,
-  -- Its place in the leg, from 0.
+  -- The transaction's zero-based position in the leg.
   index integer NOT NULL,
   hash bytea NOT NULL,
   sender bytea NOT NULL,
@@ -190,7 +190,7 @@ CREATE TABLE xt_transaction (
 
 CREATE INDEX xt_transaction_by_hash ON xt_transaction (hash);
 
--- A signer has one credit for each set of rollups. The stakes of its xTs are taken from it already.
+-- A signer's reputation per set of rollups, net of the amounts staked on its xTs.
 CREATE TABLE credit (
   signer bytea NOT NULL,
   chains bigint[] NOT NULL,
@@ -221,7 +221,7 @@ CREATE INDEX event_of_xt ON event (xt, id);
 -- Finds the xTs of one bundle.
 CREATE INDEX event_bundle ON event (slot, sequence) WHERE name = 'STARTED';
 
--- What the slot topic built and what L1 made of it, whichever is read first.
+-- Superblocks and their L1 status. Either may be read from Kafka first.
 CREATE TABLE superblock (
   hash bytea PRIMARY KEY,
   number bigint NOT NULL,
@@ -242,7 +242,7 @@ $$;
 
 CREATE TRIGGER notify_new_event AFTER INSERT ON event FOR EACH STATEMENT EXECUTE FUNCTION notify_news();
 
--- These tell the leader of new work, by the names of StoredWork. A transaction sends each name once.
+-- These triggers notify the leader of new work, by the names of StoredWork. A transaction sends each name once.
 CREATE TRIGGER notify_candidate AFTER INSERT ON candidate FOR EACH ROW EXECUTE FUNCTION notify_news('CANDIDATE');
 CREATE TRIGGER notify_withdrawn AFTER UPDATE OF withdrawn ON xt FOR EACH ROW EXECUTE FUNCTION notify_news('WITHDRAWN');
 CREATE TRIGGER notify_held_back AFTER INSERT OR UPDATE ON xt FOR EACH ROW

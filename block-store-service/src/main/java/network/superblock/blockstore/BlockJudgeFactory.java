@@ -24,7 +24,7 @@ import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.settings.NetworkProperties;
 import org.springframework.stereotype.Component;
 
-/** Makes the judge of a rollup's blocks from the settings and the registry. */
+/** Creates each rollup's block validator from the settings and the registry. */
 @Component
 final class BlockJudgeFactory {
 
@@ -51,7 +51,8 @@ final class BlockJudgeFactory {
   }
 
   BlockJudge of(ChainId chain) {
-    // A waiver comes before the rollup's entry, so only a registry with that entry has both.
+    // Look up the rollup first: its verification waiver is registered before the rollup, so a
+    // registry view that has the rollup also has the waiver.
     var isRegistered = registered(chain).isPresent();
     var checkedBy = clients.isRequiredFor(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
     return new BlockJudge(
@@ -70,7 +71,7 @@ final class BlockJudgeFactory {
     return registered(chain).map(RegisteredRollup::kind).orElse(RollupKind.OWN_CLOCK);
   }
 
-  /** Checks each block with what the registry says at that moment. */
+  /** Checks each block against the registry's current state. */
   private final class RegisteredCheck implements BlockCheck {
 
     @Override
@@ -98,7 +99,7 @@ final class BlockJudgeFactory {
   }
 
   private Optional<RegisteredRollup> registered(ChainId chain) {
-    // The publisher may have read more of L1 than this service.
+    // Refresh the registry: the slot service may have seen a newer L1 block.
     if (registry.finalized().rollup(chain).isEmpty()) {
       registry.refresh();
     }

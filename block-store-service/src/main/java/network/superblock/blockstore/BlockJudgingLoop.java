@@ -41,10 +41,10 @@ import org.springframework.context.annotation.Scope;
 import org.springframework.stereotype.Component;
 
 /**
- * Judges every rollup's blocks on the leading replica, a batch of records at a time. {@link
- * InputRouter} sorts the batch by rollup, {@link ChainStates} judges it, and {@link VerdictOutbox}
- * stores and sends the verdicts. Changes without a verdict may stay unstored, because the next
- * leader reads their records again.
+ * Validates all rollups' blocks on the leader replica, one batch of records at a time. {@link
+ * InputRouter} splits the batch by rollup, {@link ChainStates} validates it, and {@link
+ * VerdictOutbox} persists and sends the verdicts. State changes without a verdict need not be
+ * persisted, because the next leader replays their records.
  */
 @Component
 @Scope("prototype")
@@ -60,16 +60,16 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
 
   private record TopicRead(ReceivedRecord record) implements Input {}
 
-  /** The answer to an effect of a rollup's judge. */
+  /** The result of an effect that a rollup's validator requested. */
   private record Answered(ChainId chain, ChainInput answer) implements Input {}
 
-  /** The block store acts on the record once it has read the block topic up to {@code end}. */
+  /** Defers an {@code XtsOverdue} record until the block topic is read up to {@code end}. */
   private record AwaitingTopicEnd(XtsOverdue record, InputOffsets end) implements Input {}
 
-  /** A trusted node has named its finalized block. */
+  /** A trusted node has reported its finalized block. */
   private record NodeAnswered(FinalityReport report) implements Input {}
 
-  /** The inputs before this one hold all blocks that were sent before the loop was opened. */
+  /** Marks the end of the backlog: all blocks sent before the loop started have been read. */
   private record BacklogRead() implements Input {}
 
   private record Ticked() implements Input {}
@@ -124,8 +124,8 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   }
 
   /**
-   * Starts the readers and the timer. The slot topic says what blocks must hold, so it is read to
-   * its end before any block.
+   * Starts the readers and the timer. The slot topic determines which xTs a block must contain, so
+   * it is read to its end before any block.
    */
   @Override
   protected void open() {
@@ -186,9 +186,9 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
         case NodeAnswered(var report) ->
             finality(batch, report).ifPresent(each -> batch.of(each.chain(), each.answer()));
         case Answered(var chain, var answer) -> batch.of(chain, answer);
-        // The records that were read by now are in the inbox ahead of the answer.
+        // Go through the inbox, so that all records read so far are processed first.
         case AwaitingTopicEnd(var record, var end) when hasRead(end) ->
-            answer(record.chain(), new ReadUpTo(record));
+            postResult(record.chain(), new ReadUpTo(record));
         case AwaitingTopicEnd _ -> inbox().at(clock.instant().plus(BETWEEN_LOOKS), input);
         case BacklogRead _ -> isBacklogRead = true;
         case Ticked _ -> {
@@ -207,7 +207,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
     }
   }
 
-  /** Turns a sequencer's report into its judge's input, with the stored facts that this needs. */
+  /** Converts a sequencer's rewind or finality report to validator input, using stored data. */
   private Optional<Answered> lookedUp(InputRouter batch, ReceivedRecord record)
       throws InterruptedException {
     if (record.message() instanceof FinalityReport report
@@ -226,8 +226,8 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
   }
 
   /**
-   * Turns a report of finality into the judge's input, if it is new and names an accepted block.
-   * Finality goes by hash: a block of the same number may be one that the rollup has abandoned.
+   * Converts a finality report to validator input if it is new and refers to an accepted block.
+   * Blocks are matched by hash, because a reorg may have replaced the block at that height.
    */
   private Optional<Answered> finality(InputRouter batch, FinalityReport report)
       throws InterruptedException {
@@ -245,7 +245,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
         : Optional.empty();
   }
 
-  /** Judges and stores the batch so far, so that the database shows all earlier verdicts. */
+  /** Validates and persists the batch so far, so that the database has all earlier verdicts. */
   private void store(InputRouter batch) throws InterruptedException {
     finish(batch);
     outbox.flush(chains, position, clock.instant());
@@ -267,12 +267,12 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
 
   private void finish(List<ChainStep> steps, List<BlockRequest> requests)
       throws InterruptedException {
-    // The verifying clients work while the verdicts are stored. Their answers wait in the inbox.
+    // Start the effects first, so the verifying clients run while the verdicts are persisted.
     for (var step : steps) {
       step.effects().forEach(effect -> carryOut(step.chain(), effect));
       metrics.stepped(step);
     }
-    // A request may name a block whose verdict is still in the outbox.
+    // Flush before serving block requests: a requested block may still be in the outbox.
     if (!requests.isEmpty() || !outbox.mayGather(chains)) {
       outbox.flush(chains, position, clock.instant());
       responder.answer(requests);
@@ -287,9 +287,9 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
           outbox.add(new BlockWithVerdict(block, verdict));
       case ChainEffect.Announce(var verdict) -> outbox.add(verdict);
       case ChainEffect.Keep(var placement) -> outbox.add(placement);
-      case Execute(var block) -> clients.execute(block, result -> answer(chain, result));
+      case Execute(var block) -> clients.execute(block, result -> postResult(chain, result));
       case Adopt(var block) -> {
-        // One fork choice adopts all earlier blocks too, so catching up needs only a few.
+        // A fork choice update also adopts all ancestors, so most are skipped while catching up.
         if (!chains.isCatchingUp(chain) || block.number().value() % BLOCKS_PER_FORK_CHOICE == 0) {
           clients.adopt(block);
         }
@@ -310,7 +310,7 @@ final class BlockJudgingLoop extends LeaderLoop<BlockJudgingLoop.Input> {
         .allMatch(end -> next.getOrDefault(end.getKey(), 0L) >= end.getValue());
   }
 
-  private void answer(ChainId chain, ChainInput answer) {
+  private void postResult(ChainId chain, ChainInput answer) {
     inbox().at(clock.instant(), new Answered(chain, answer));
   }
 }

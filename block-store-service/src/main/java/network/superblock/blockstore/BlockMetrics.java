@@ -18,11 +18,11 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.service.postgres.LeaderElection;
 import org.springframework.stereotype.Component;
 
-/** The block store's metrics. Safe for many threads. */
+/** The block store's metrics. Thread-safe. */
 @Component
 final class BlockMetrics {
 
-  /** A rollup can exceed these limits. The names are labels of a metric. */
+  /** The per-rollup limits that make the block store ignore a record. Used as metric labels. */
   enum Limit {
     WINDOW,
     REQUESTS,
@@ -52,22 +52,22 @@ final class BlockMetrics {
         Counter.builder("superblock.blocks.stored").baseUnit("bytes").register(meters);
     this.recovered = meters.counter("superblock.blocks.recovered", "found", "true");
     this.unrecoverable = meters.counter("superblock.blocks.recovered", "found", "false");
-    // Prometheus sees no increase in a counter that starts at 1.
+    // Register rare counters at 0: Prometheus sees no increase in a counter that starts at 1.
     for (var rare : List.of("rewound", "broken")) {
       meters.counter("superblock.blocks.verdicts", "verdict", rare, "reason", "none").increment(0);
     }
     this.pruned = meters.counter("superblock.blocks.pruned");
     Gauge.builder("superblock.blocks.leads", () -> election.isLeader() ? 1 : 0)
-        .description("1 at the replica that judges blocks")
+        .description("1 on the replica that validates blocks")
         .register(meters);
   }
 
-  /** Runs a check by evidence. */
+  /** Runs a block check and records its duration. */
   <T> T timed(Supplier<T> check) {
     return validation.record(check);
   }
 
-  /** Measures how long each verdict of the step took, from the reading of its block. */
+  /** Records the latency from reading each block to its verdict. */
   void stepped(ChainStep step) {
     var readAt = step.readAt();
     for (var effect : step.effects()) {

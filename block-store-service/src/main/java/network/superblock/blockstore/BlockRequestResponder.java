@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Gives sequencers the stored blocks that they ask for. It has its own thread, so no verdict waits
- * for it, and the rollups take turns. A sequencer that gets no answer asks again after a second.
+ * Serves sequencers' requests for stored blocks, round-robin by rollup. Runs on its own thread so
+ * that it never delays a verdict. A sequencer that gets no response retries after a second.
  */
 @Component
 final class BlockRequestResponder implements AutoCloseable {
@@ -34,7 +34,7 @@ final class BlockRequestResponder implements AutoCloseable {
   private final ExecutorService turns =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("block-requests").factory());
 
-  /** A sequencer asks for one block at a time, so only its last request counts. */
+  /** The latest request of each rollup. A sequencer requests only one block at a time. */
   private final Map<ChainId, BlockRequest> waiting = new ConcurrentHashMap<>();
 
   BlockRequestResponder(
@@ -45,7 +45,7 @@ final class BlockRequestResponder implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Has the blocks sent to the verdict topic. A request for an unknown block gets no answer. */
+  /** Sends the requested blocks to the verdict topic asynchronously. Skips unknown blocks. */
   void answer(List<BlockRequest> requests) {
     for (var request : requests) {
       var chain = request.chain();
@@ -72,7 +72,7 @@ final class BlockRequestResponder implements AutoCloseable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      log.warn("cannot answer the request {}: {}", request, Failures.describe(e));
+      log.warn("cannot respond to the request {}: {}", request, Failures.describe(e));
     }
   }
 

@@ -17,12 +17,12 @@ import org.springframework.validation.annotation.Validated;
  * The block store's settings.
  *
  * @param retention how long a block is kept after its superblock became final on L1; 0 keeps all
- *     blocks. A sequencer that was away for longer must get its older blocks elsewhere
- * @param clockTolerance how long before its timestamp a block may be sent. A candidate block is
- *     sent up to a block time before, so no rollup may have a longer one
- * @param verifyingClients the second execution client of each rollup that has one, by chain id
- * @param trustedNodes the JSON-RPC address of a node of each OP rollup that has one, by chain id.
- *     It says which block the rollup has finalized. Without one the sequencer's word counts
+ *     blocks. A sequencer that was down for longer must get its older blocks elsewhere
+ * @param clockTolerance how long before its timestamp a block may be sent. Must be at least the
+ *     longest block time, because a candidate block is sent up to one block time early
+ * @param verifyingClients the execution clients that re-execute each rollup's blocks, by chain id
+ * @param trustedNodes the JSON-RPC URLs of nodes that report each OP rollup's finalized block, by
+ *     chain id. For a rollup without such a node, the sequencer's report is trusted
  */
 @Validated
 @ConfigurationProperties("block-store")
@@ -38,11 +38,11 @@ public record BlockStoreProperties(
   }
 
   /**
-   * An execution client that nobody else drives: no sequencer, and no beacon node.
+   * An execution client driven only by the block store, not by a sequencer or beacon node.
    *
-   * @param engine its Engine API
-   * @param jwtSecretFile the secret that the Engine API asks for
-   * @param timeout how long it may take for an answer
+   * @param engine the URL of its Engine API
+   * @param jwtSecretFile the file with the Engine API's JWT secret
+   * @param timeout how long to wait for a response
    */
   public record VerifyingClientProperties(
       @NotNull URI engine,

@@ -13,8 +13,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Step;
 
 /**
- * Holds the state of every rollup's chain, and steps it with the rollup's judge. It stores and
- * sends nothing. Confined to the loop's thread.
+ * Holds each rollup's chain state and advances it with the rollup's validator. Persists and sends
+ * nothing. Confined to the loop's thread.
  */
 final class ChainStates {
 
@@ -38,12 +38,12 @@ final class ChainStates {
     return states.values();
   }
 
-  /** Says whether the rollup's verifying client is executing a block, not a candidate block. */
+  /** Returns true if the rollup's verifying client is executing a non-candidate block. */
   boolean isCatchingUp(ChainId chain) {
     return states.get(chain) instanceof ChainState.Executing(_, ChainInput.BlockSent _, _, _);
   }
 
-  /** Continues what the previous leader's judges had begun. */
+  /** Resumes the validation that the previous leader left unfinished. */
   List<ChainStep> resume() {
     return apply(
         states.values().stream()
@@ -51,9 +51,9 @@ final class ChainStates {
             .toList());
   }
 
-  /** Gives each rollup's judge its inputs, in order. */
+  /** Passes each rollup's inputs to its validator, in order. */
   List<ChainStep> judge(SortedMap<ChainId, List<ChainInput>> inputs) {
-    // A block takes milliseconds to check, and rollups do not depend on each other.
+    // Validate rollups in parallel: they are independent, and each block takes milliseconds.
     return apply(
         inputs.entrySet().parallelStream()
             .map(each -> step(each.getKey(), each.getValue()))
@@ -61,11 +61,11 @@ final class ChainStates {
   }
 
   private ChainStep step(ChainId chain, List<ChainInput> inputs) {
-    var judge = judges.of(chain);
+    var validator = judges.of(chain);
     var before = of(chain);
     var step = Step.<ChainState, ChainEffect>to(before);
     for (var input : inputs) {
-      step = step.then(state -> judge.on(state, input));
+      step = step.then(state -> validator.on(state, input));
     }
     return new ChainStep(before, inputs, step);
   }

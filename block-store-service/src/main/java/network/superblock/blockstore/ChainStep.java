@@ -12,7 +12,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Step;
 
-/** What one rollup's judge made of a batch of inputs. */
+/** The result of passing a batch of inputs to one rollup's validator. */
 record ChainStep(ChainState before, List<ChainInput> inputs, Step<ChainState, ChainEffect> step) {
 
   ChainId chain() {
@@ -23,7 +23,7 @@ record ChainStep(ChainState before, List<ChainInput> inputs, Step<ChainState, Ch
     return step.effects();
   }
 
-  /** Returns when each block was read that waited before this step or came with it, by its hash. */
+  /** Returns the time at which each pending or newly received block was read, by block hash. */
   Map<Hash32, Instant> readAt() {
     var readAt = new HashMap<Hash32, Instant>();
     for (var sent : before.waiting()) {

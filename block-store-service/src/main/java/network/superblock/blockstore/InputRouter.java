@@ -68,7 +68,7 @@ final class InputRouter {
     return position;
   }
 
-  /** Forgets what was routed so far, and keeps the position. */
+  /** Clears the routed inputs but keeps the position in the topics. */
   void clear() {
     inputs.clear();
     settlements.clear();
@@ -108,7 +108,7 @@ final class InputRouter {
     return switch (record) {
       case Opens opens -> union(known, opens.opening().ledger().rollups().keySet());
       case StartSc start -> start.bundle().chains();
-      // A decision names no rollups, so all get it. Those that took no part ignore it.
+      // A decision does not list its rollups, so route it to all. Non-participants ignore it.
       case Decided _ -> union(known, inputs.keySet());
       case VoteReleased released -> List.of(released.chain());
       case XtsOverdue overdue -> List.of(overdue.chain());

@@ -5,10 +5,10 @@ import network.superblock.blockstore.domain.Placement;
 import network.superblock.protocol.message.BlockVerdict;
 
 /**
- * The results of the judges that one transaction stores.
+ * The validation results that one database transaction persists.
  *
- * @param verdicts all of them, in the order in which they are sent
- * @param blocks those of the verdicts that judge a block, with that block
+ * @param verdicts all verdicts, in sending order
+ * @param blocks the newly validated blocks, each with its verdict
  */
 public record Judgements(
     List<BlockVerdict> verdicts, List<BlockWithVerdict> blocks, List<Placement> placements) {

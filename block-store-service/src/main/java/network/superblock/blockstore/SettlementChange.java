@@ -5,10 +5,10 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.block.ChainHead;
 
-/** A change of the superblocks that settle the stored blocks. */
+/** A change in the settlement status of stored blocks. */
 public sealed interface SettlementChange {
 
-  /** A superblock settles each of these rollups up to its head. */
+  /** A new superblock settles each listed rollup up to the given head. */
   record Built(SuperblockNumber superblock, SortedMap<ChainId, ChainHead> heads)
       implements SettlementChange {}
 

@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Makes verdicts durable: it stores them, with all state before them and the position in the
- * topics, and only then sends them. It holds the store's lease for one leadership. Confined to the
- * loop's thread.
+ * A transactional outbox: persists verdicts together with the chain states and topic offsets, and
+ * only then sends them. Holds the database lease for one leader term. Confined to the loop's
+ * thread.
  */
 final class VerdictOutbox {
 
@@ -48,7 +48,7 @@ final class VerdictOutbox {
   private final List<SettlementChange> settlements = new ArrayList<>();
   private boolean isStoringDue;
 
-  /** Makes an empty outbox. {@code stored} is what the store held when the lease began. */
+  /** Creates an empty outbox. {@code stored} is the persisted state at the start of the lease. */
   VerdictOutbox(
       ChainStore store,
       TopicPositions.Lease lease,
@@ -79,7 +79,7 @@ final class VerdictOutbox {
             });
   }
 
-  /** Adds a verdict that judges no new block. */
+  /** Adds a verdict that has no new block to store, such as a rewind or a finalization. */
   void add(BlockVerdict verdict) {
     verdicts.add(verdict);
   }
@@ -92,14 +92,15 @@ final class VerdictOutbox {
     settlements.add(settlement);
   }
 
-  /** Makes the next flush store the chains and the position, even if there is no verdict. */
+  /** Forces the next flush to persist chain states and offsets, even without a verdict. */
   void requireStoring() {
     isStoringDue = true;
   }
 
   /**
-   * Says whether to gather more verdicts before a flush. After an outage a verifying client answers
-   * block by block, and one transaction for each would be slow. The next tick stores the rest.
+   * Returns true if the flush may wait for more verdicts. After an outage a verifying client
+   * catches up block by block, and one database transaction per block would be slow. The next tick
+   * flushes any remaining verdicts.
    */
   boolean mayGather(ChainStates chains) {
     return !isStoringDue
@@ -112,7 +113,7 @@ final class VerdictOutbox {
                 each.verdict() instanceof Accepted && chains.isCatchingUp(each.block().chain()));
   }
 
-  /** Stores what was added, in one transaction, and then sends the verdicts. */
+  /** Persists the outbox in one transaction, then sends the verdicts. */
   void flush(ChainStates chains, LogPosition position, Instant now) throws InterruptedException {
     if (isStoringDue || !verdicts.isEmpty() || !settlements.isEmpty()) {
       store.save(
@@ -141,9 +142,7 @@ final class VerdictOutbox {
     isStoringDue = false;
   }
 
-  /**
-   * Finds the earlier acceptance of a repeated block, which is sent again in place of a rejection.
-   */
+  /** Finds the verdict that accepted a duplicate block, to resend instead of a rejection. */
   private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict) {
     if (!(verdict instanceof Rejected rejected)
         || !rejected.reason().equals(BlockFault.HEIGHT_TAKEN.label())) {
@@ -177,7 +176,7 @@ final class VerdictOutbox {
               accepted.instance());
       case BlockVerdict.Rewound rewound ->
           log.warn(
-              "chain {}: rewound to block {}, {} bundles must be put back",
+              "chain {}: rewound to block {}, {} bundles must be restored",
               rewound.chain(),
               rewound.head().number(),
               rewound.lost().size());

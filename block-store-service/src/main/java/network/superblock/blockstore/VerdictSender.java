@@ -20,9 +20,9 @@ final class VerdictSender {
   }
 
   /**
-   * Returns when Kafka has acknowledged all messages.
+   * Sends the messages and waits for Kafka's acknowledgement.
    *
-   * @throws UnavailableException if it has not; some of them may be in the topic
+   * @throws UnavailableException if the write fails; some messages may still be in the topic
    */
   void send(List<? extends ProtocolMessage> messages) throws InterruptedException {
     if (messages.isEmpty()) {

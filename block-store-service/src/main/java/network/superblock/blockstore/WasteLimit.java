@@ -13,8 +13,8 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 
 /**
- * Ignores a rollup's blocks and reports for as long as too many of them have led to nothing.
- * Confined to the loop's thread. See docs/policy/budgets.md, "Limits for each rollup".
+ * Rate-limits wasted work: ignores a rollup's blocks and reports while too many recent ones were
+ * useless. Confined to the loop's thread. See docs/policy/budgets.md, "Limits for each rollup".
  */
 final class WasteLimit {
 
@@ -31,21 +31,21 @@ final class WasteLimit {
   }
 
   /**
-   * Turns the limit on. The backlog of an outage is free: it holds all that an honest rollup has
-   * sent again.
+   * Enables the rate limit. The backlog after an outage is exempt, because it contains the retries
+   * of honest rollups.
    */
   void backlogRead() {
     isOn = true;
   }
 
-  /** Says whether the store acts on the message, and charges for it if it is a report. */
+  /** Returns true if the message is within its rollup's rate limit. Charges for reports. */
   boolean admits(ProtocolMessage message) {
     return !isOn
         || switch (message) {
           case L2Block block -> admits(block.chain());
           case CandidateBlock candidate -> admits(candidate.block().chain());
           case FinalityReport report -> admitsReport(report.chain(), Optional.empty());
-          // A rewind interrupts the verifying client, so the judge checks that block again.
+          // A rewind interrupts the block being executed, so charge for validating it again.
           case RewindReport report ->
               admitsReport(
                   report.chain(),

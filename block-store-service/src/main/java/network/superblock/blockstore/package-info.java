@@ -1,29 +1,29 @@
 /**
- * The block store checks each L2 block, gives a verdict on it, and stores and serves the accepted
- * ones. See docs/spec/block-store.md, "Verdicts".
+ * The block store validates each L2 block, issues a verdict, and stores and serves the accepted
+ * blocks. See docs/spec/block-store.md, "Verdicts".
  *
- * <p>It commits a verdict to Postgres, with its block and the offsets that it has read, before it
- * writes the verdict to Kafka.
+ * <p>It commits each verdict to Postgres, with the block and the consumed offsets, before it writes
+ * the verdict to Kafka.
  *
- * <p>{@code BlockJudgingLoop} runs the protocol's {@code BlockJudge} for each rollup, and judges
- * the rollups of a batch in parallel. Beside it run a thread for each verifying client, one that
- * answers requests for blocks and one that copies the slot topic. After an outage of Postgres a new
- * loop starts from what is stored, and sends the unacknowledged verdicts again.
+ * <p>{@code BlockValidationLoop} runs a {@code ChainValidator} for each rollup, in parallel within
+ * a batch. Separate threads call each verifying client, serve block requests and back up the slot
+ * topic. After a Postgres outage a new loop starts from the persisted state and resends the
+ * unacknowledged verdicts.
  *
  * <h2>A rewind of an OP rollup</h2>
  *
  * <ol>
- *   <li>The sequencer sends a {@code RewindReport} in order with its blocks. The loop stores all
- *       earlier verdicts and looks up the {@code Placement} of each later block. {@code
- *       ChainRewinder} drops these blocks and makes their xTs owed again.
+ *   <li>The sequencer sends a {@code RewindReport} in order with its blocks. The loop persists all
+ *       earlier verdicts and looks up the {@code Placement} of each abandoned block. {@code
+ *       ChainRewinder} drops these blocks and marks their xTs as awaiting inclusion again.
  *   <li>The publisher's {@code LedgerVerdicts} moves the rollup's head back. The lost xTs are
- *       outstanding, so the usual rules hold the rollup up.
- *   <li>{@code Delivery} says which owed xTs each later block holds, and which it breaks. A broken
- *       xT puts its pairs into {@code Suspensions}. Each superblock names these pairs, and {@code
- *       PrePublishCheck} does not compare their roots.
+ *       outstanding again, so the usual rules for a late rollup apply.
+ *   <li>{@code Delivery} determines which outstanding xTs each later block includes, and which it
+ *       breaks. A broken xT adds its rollup pairs to {@code Suspensions}. Each superblock lists
+ *       these pairs, and {@code PrePublishCheck} does not compare their mailbox roots.
  *   <li>The queue shows {@code REWOUND} or {@code BROKEN}. It shows {@code FINALIZED} only after
- *       this service has named the block as finalized. The service learns that from {@code
- *       TrustedNodes}, or else from the sequencer's {@code FinalityReport}.
+ *       the block store has reported the block as finalized, based on {@code TrustedNodes} or else
+ *       on the sequencer's {@code FinalityReport}.
  * </ol>
  */
 package network.superblock.blockstore;

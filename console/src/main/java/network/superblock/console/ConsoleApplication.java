@@ -20,7 +20,7 @@ public class ConsoleApplication {
     var _ = ServiceApplication.run(ConsoleApplication.class, NAME, args);
   }
 
-  /** Limits the gateway's wait for a service, unless the operator has set a limit. */
+  /** Sets the gateway's response timeout, unless the operator has configured one. */
   @Bean
   static BeanPostProcessor defaultResponseTimeout() {
     return new BeanPostProcessor() {

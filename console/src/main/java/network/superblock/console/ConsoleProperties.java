@@ -24,7 +24,7 @@ import org.springframework.validation.annotation.Validated;
  * @param sequencers addresses to use in place of the endpoints in the registry
  * @param gateways the p2p-gateways, if the network has any
  * @param relayerService absent if the network has no relayer
- * @param gateways the preconfirmation gateways; the first one answers below {@code /api/v1}
+ * @param gateways the preconfirmation gateways; the first one is routed under {@code /api/v1}
  * @param demos the signer of demo xTs, which only the devnet has
  * @param maxStreams how many clients may read the merged event stream at once
  */
@@ -106,7 +106,7 @@ public record ConsoleProperties(
     return all;
   }
 
-  /** Adds the relayer, which has routes but no events. The network is ready without it. */
+  /** Returns the services plus the relayer, which emits no events and is ignored for readiness. */
   List<Upstream> routed() {
     var all = new ArrayList<>(services());
     if (relayerService != null) {

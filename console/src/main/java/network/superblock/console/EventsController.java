@@ -113,7 +113,7 @@ class EventsController implements DeclaresProblems {
    * name=12,other=7}.
    */
   private static ServerSentEvent<Event> frame(Event event, Map<String, String> ids) {
-    // Another team's sequencer must not give readers an id with which they cannot come back.
+    // Ignore malformed ids from a third-party sequencer: clients could not resume from them.
     if (event.id() != null && event.id().matches("\\d{1,18}")) {
       ids.put(event.service(), event.id());
     }

@@ -17,15 +17,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Collects all that the live page needs to tell of the newest xTs. It reads the queue's public API
- * without a key, so it learns no secret. Safe for many threads.
+ * Collects the live page's data on the newest xTs. Reads the queue's API without a key, so it sees
+ * only public data. Thread-safe.
  */
 @Component
 final class LiveXts {
 
   static final int ROWS = 12;
 
-  /** In a busy network all of the newest xTs still wait, and nobody may know yet what they do. */
+  /** Rows reserved for decided xTs. Under load, the newest xTs are all pending and private. */
   private static final int ROWS_FOR_DECIDED = 8;
 
   private static final int SEARCHED_FOR_DECIDED = 100;
@@ -34,7 +34,7 @@ final class LiveXts {
   private static final int PARALLEL_READS = 4;
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  /** The xTs, newest first, and what their tokens say of themselves. */
+  /** The xTs, newest first, and the self-reported metadata of their tokens. */
   record Answer(List<Row> xts, List<TokenNames.Name> tokens) {}
 
   /**
@@ -46,7 +46,7 @@ final class LiveXts {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Row(JsonNode report, @Nullable JsonNode legs) {
 
-    /** Results can arrive after the commit, and a read can fail. The list shows neither. */
+    /** Returns whether the row needs no refetch. The list shows no late results or failed reads. */
     private boolean lacksNothing() {
       return legs != null || (report.has("timeline") && report.path("final").asBoolean(false));
     }
@@ -56,7 +56,7 @@ final class LiveXts {
   private final WebClient client;
   private final TokenNames names;
 
-  /** The last rows, by their entries in the list. An xT is read again when its entry changes. */
+  /** Caches the last rows by list entry, so an xT is refetched when its entry changes. */
   private volatile Map<JsonNode, Row> known = Map.of();
 
   LiveXts(ConsoleProperties properties, WebClient client, TokenNames names) {
@@ -66,7 +66,7 @@ final class LiveXts {
     this.names = names;
   }
 
-  /** Reads the rows. It fails only if the queue does not give its list. */
+  /** Fetches the rows. Fails only if the request for the queue's list of xTs fails. */
   Mono<Answer> read() {
     return newest(ROWS)
         .filter(xts -> xts.size() < ROWS || decided(xts).count() == ROWS_FOR_DECIDED)
@@ -114,7 +114,7 @@ final class LiveXts {
         .onErrorComplete();
   }
 
-  /** Removes the large parts that no row needs. */
+  /** Strips the large fields of an xT's report that the live page does not display. */
   private static void trim(JsonNode report) {
     ((ObjectNode) report).remove(List.of("transactions", "bundles"));
     report.path("timeline").forEach(event -> ((ObjectNode) event).remove("results"));

@@ -40,10 +40,7 @@ class NetworkController {
     return new ClassPathResource("page/index.html");
   }
 
-  /**
-   * Serves the same page for all of the explorer's paths. The page reads its own address to choose
-   * the view.
-   */
+  /** Serves one page for all explorer paths. The page selects the view from its URL. */
   @Hidden
   @GetMapping(
       path = {
@@ -85,7 +82,7 @@ class NetworkController {
   @ApiResponse(responseCode = "200", description = "All are ready")
   @ApiResponse(responseCode = "503", description = "Some are not ready", useReturnTypeSchema = true)
   Mono<ResponseEntity<Map<String, Boolean>>> readiness() {
-    // A rollup that only the registry names must not make the whole network look unready.
+    // Only configured services count for readiness, not sequencers found in the registry.
     return Flux.fromIterable(properties.services())
         .flatMap(service -> isReady(service).map(ready -> Map.entry(service.name(), ready)))
         .collectMap(Map.Entry::getKey, Map.Entry::getValue, TreeMap::new)

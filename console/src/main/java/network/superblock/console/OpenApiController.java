@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Merges the OpenAPI documents of the console and of the services that answer. */
+/** Merges the OpenAPI documents of the console and of all reachable services. */
 @Hidden
 @RestController
 class OpenApiController {
@@ -45,7 +45,7 @@ class OpenApiController {
   Mono<JsonNode> document(ServerHttpRequest request) {
     var self =
         URI.create("http://127.0.0.1:" + requireNonNull(request.getLocalAddress()).getPort());
-    // Another team may run a sequencer, so its document comes last and replaces nothing.
+    // A sequencer may be third-party, so its document is merged last and overrides nothing.
     var others =
         Flux.fromIterable(upstreams.routed())
             .distinct(Upstream::kind)
@@ -89,7 +89,7 @@ class OpenApiController {
     }
   }
 
-  /** Puts the tag in front of the operations' ids too, because services reuse them. */
+  /** Fetches an OpenAPI document. Prefixes its operation ids with the tag to make them unique. */
   private Mono<ObjectNode> read(String tag, URI url) {
     return client
         .get()
@@ -106,7 +106,7 @@ class OpenApiController {
         });
   }
 
-  /** Gives each path the form that it has at the console, for all services of this kind. */
+  /** Rewrites a service's OpenAPI paths to the console's routes for all services of its kind. */
   private ObjectNode routed(Upstream service, ObjectNode part) {
     var alike = upstreams.routed().stream().filter(each -> each.kind() == service.kind()).toList();
     var paths = part.objectNode();
@@ -128,7 +128,7 @@ class OpenApiController {
     return part.set("paths", paths);
   }
 
-  /** Adds a parameter to a path, and returns the empty list of its values. */
+  /** Adds a path parameter, and returns its empty enum array for the caller to fill. */
   private static ArrayNode addParameter(JsonNode item, String name, String type) {
     return item.withArrayProperty("parameters")
         .addObject()
@@ -141,8 +141,8 @@ class OpenApiController {
   }
 
   /**
-   * Adds the paths, schemas and responses that the whole still lacks. A schema or a response has
-   * the same name in every service that uses it.
+   * Adds missing paths, schemas and responses to the merged document. A schema or response has the
+   * same name in every service that uses it.
    */
   private static void add(JsonNode whole, JsonNode part) {
     for (var section : List.of("/paths", "/components/schemas", "/components/responses")) {

@@ -10,7 +10,7 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-/** Lets the page load only its own files and call only its own address. */
+/** Sets security headers that restrict the page to same-origin resources and requests. */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class PageHeaders implements WebFilter {
@@ -22,10 +22,11 @@ final class PageHeaders implements WebFilter {
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
     var response = exchange.getResponse();
-    // This runs last, because the handler of static files sets its own caching.
+    // Set the headers last, to override the static file handler's Cache-Control.
     response.beforeCommit(() ->
         Mono.fromRunnable(() -> {
-          // Another team may run the sequencer that answers, so no script of an answer may run.
+          // Sandbox proxied responses: a third-party sequencer must not be able to run
+          // scripts.
           var isForwarded =
               exchange.getAttribute(ServerWebExchangeUtils.GATEWAY_ROUTE_ATTR) != null;
           var headers = response.getHeaders();
@@ -33,7 +34,8 @@ final class PageHeaders implements WebFilter {
           headers.set("X-Content-Type-Options", "nosniff");
           headers.set("X-Frame-Options", "DENY");
           headers.set("Referrer-Policy", "no-referrer");
-          // The files are small, and a new version must not meet a part of the old one.
+          // Always revalidate, so that browsers never mix files of two versions. They are
+          // small.
           headers.setCacheControl(CacheControl.noCache());
         }));
     return chain.filter(exchange);

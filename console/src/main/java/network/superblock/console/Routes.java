@@ -23,7 +23,7 @@ import reactor.core.publisher.Mono;
 import reactor.netty.channel.AbortedException;
 import reactor.netty.http.client.HttpClient;
 
-/** Tells Spring Cloud Gateway which service answers each path. */
+/** Configures the Spring Cloud Gateway routes from paths to services. */
 @Configuration(proxyBeanMethods = false)
 class Routes {
 
@@ -31,8 +31,7 @@ class Routes {
   private static final List<String> CREDENTIALS = List.of("Authorization", "Cookie");
 
   /**
-   * Routes each path to its service. The first route that matches wins, so the first p2p-gateway
-   * answers the shared paths.
+   * Routes paths to services. The first match wins, so shared paths go to the first p2p-gateway.
    */
   @Bean
   RouteLocator serviceRoutes(
@@ -40,7 +39,7 @@ class Routes {
       Upstreams upstreams,
       ConsoleProperties properties,
       HttpClient client) {
-    // The gateway asks again when the rollups have changed.
+    // The gateway calls this locator again when the set of rollups changes.
     return () -> routesTo(upstreams.routed(), builder.routes(), properties, client).getRoutes();
   }
 
@@ -117,7 +116,7 @@ class Routes {
   }
 
   private static GatewayFilter unreachable(String name) {
-    var advice = name + " does not answer. Try again, or run 'superblock doctor'.";
+    var advice = name + " does not respond. Try again, or run 'superblock doctor'.";
     return (exchange, chain) ->
         chain
             .filter(exchange)
@@ -152,9 +151,8 @@ class Routes {
   }
 
   /**
-   * Adds the caller's address for the services' rate limits. The gateway's own filter does that
-   * only for known proxies. Also removes the origin, because the console has applied the CORS
-   * rules.
+   * Adds X-Forwarded-For for the services' rate limits; the gateway's own filter does so only for
+   * known proxies. Removes Origin, because the console has already applied CORS.
    */
   @Bean
   HttpHeadersFilter callerHeaders() {

@@ -22,15 +22,15 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Follows one service's events with one stream, for all readers. Each reader takes them from a
- * short history at its own pace, so a slow one holds up nobody. Safe for many threads.
+ * Shares one service's event stream among all readers. Each reader has its own offset in a bounded
+ * history, so a slow reader blocks no others. Thread-safe.
  */
 final class ServiceFeed {
 
-  /** The stream outlasts its last reader by this time, so one who reconnects misses nothing. */
+  /** How long the stream stays open without readers, so that a reconnect loses no events. */
   private static final Duration LINGER = Duration.ofMinutes(1);
 
-  /** The history holds events of this many characters. */
+  /** Capacity of the event history, in characters. */
   private static final int HISTORY = 1 << 20;
 
   private static final ParameterizedTypeReference<ServerSentEvent<JsonNode>> FRAME =
@@ -56,17 +56,14 @@ final class ServiceFeed {
             .refCount(1, LINGER);
   }
 
-  /**
-   * Says whether the service is connected. Then come the events after this one if it is still
-   * known, or else new ones.
-   */
+  /** Emits the connection state, then the events after the id (only new ones if it is unknown). */
   Flux<Event> after(@Nullable String id) {
     return Flux.defer(() -> {
       var read = new AtomicLong();
       var greeting = begin(id, read);
       var unread =
           Flux.<Event>generate(sink -> next(read).ifPresentOrElse(sink::next, sink::complete));
-      // The reader subscribes to the news before it first reads, so it misses nothing in between.
+      // Subscribe to notifications before the first read, so that no event is lost.
       return Flux.merge(news, Mono.just(true))
           .onBackpressureLatest()
           .concatMap(_ -> unread)
@@ -85,8 +82,8 @@ final class ServiceFeed {
   }
 
   /**
-   * Returns the reader's next event, if there is one. A reader who has fallen out of the history is
-   * told to read the service's state anew.
+   * Returns the reader's next event, if any. If that event was evicted, returns the connection
+   * event instead, which prompts the reader to reload the service's state.
    */
   private synchronized Optional<Event> next(AtomicLong read) {
     if (read.get() == newest) {
@@ -114,7 +111,7 @@ final class ServiceFeed {
     connection = Optional.empty();
   }
 
-  /** Follows one service for ever, and reports each time that it comes or goes. */
+  /** Streams a service's events with endless retries, reporting each connect and disconnect. */
   private static Flux<Event> follow(Upstream service, WebClient client, Duration keepAlive) {
     var last = new AtomicReference<>("");
     var connected = new Event(service.name(), "connected", null, null);
@@ -136,7 +133,7 @@ final class ServiceFeed {
           if (frame.id() != null) {
             last.set(frame.id());
           }
-          // Every service begins its stream with a comment.
+          // Every service opens its stream with an SSE comment, which signals the connection.
           if (indexed.index() == 0) {
             sink.next(connected);
           } else if (frame.event() != null) {

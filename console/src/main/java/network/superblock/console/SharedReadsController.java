@@ -17,9 +17,8 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Answers the questions that every open live page asks. It gathers equal ones for a moment, and
- * then asks the service once. A cache would not do: a page asks after an event, and needs an answer
- * that is newer than the event.
+ * Coalesces the live pages' identical requests: collects them briefly, then calls the service once.
+ * A cache would be stale: a page reloads after an event and needs newer data.
  */
 @Hidden
 @RestController
@@ -28,13 +27,13 @@ class SharedReadsController {
   private static final Duration GATHERING = Duration.ofMillis(250);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** The rows of xTs cost the queue up to 26 reads. */
+  /** A longer coalescing window for the xT rows, which cost the queue up to 26 requests. */
   private static final Duration GATHERING_XTS = Duration.ofSeconds(1);
 
-  /** Another team may run a sequencer, and the console holds each answer in memory. */
+  /** Limits response size: responses are buffered, and a sequencer may be third-party. */
   private static final int LARGEST_ANSWER = 1 << 20;
 
-  /** The page's lists are this long. */
+  /** Limits each list to the number of rows that the live page shows. */
   private static final String QUERY = "?limit=" + LiveXts.ROWS;
 
   private final Upstreams upstreams;
@@ -58,7 +57,7 @@ class SharedReadsController {
             .filter(it -> it.name().equals(name) && isAskedOf(it, path))
             .findFirst()
             .orElseThrow(
-                () -> ProblemType.NOT_FOUND.exception("The live page asks no such question"));
+                () -> ProblemType.NOT_FOUND.exception("The live page makes no such request"));
     return share(name, path, GATHERING, () -> ask(service.url().resolve(path + QUERY)));
   }
 
@@ -83,7 +82,7 @@ class SharedReadsController {
                 .doOnNext(_ -> gathering.remove(question))
                 .then(Mono.defer(ask).timeout(TIMEOUT))
                 .onErrorMap(
-                    _ -> ProblemType.SERVICE_UNREACHABLE.exception(name + " does not answer"))
+                    _ -> ProblemType.SERVICE_UNREACHABLE.exception(name + " does not respond"))
                 .cache());
   }
 

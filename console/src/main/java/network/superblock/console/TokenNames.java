@@ -13,9 +13,8 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Asks tokens for their symbols and decimals, once for all live pages. Strangers make the tokens,
- * and another team may run the rollup, so every count, size and wait has a bound. Safe for many
- * threads.
+ * Fetches and caches token symbols and decimals for all live pages. Tokens and third-party rollups
+ * are untrusted, so every count, size and wait is bounded. Thread-safe.
  */
 @Component
 final class TokenNames {
@@ -34,10 +33,10 @@ final class TokenNames {
   private static final Duration FAILURE_KEPT = Duration.ofSeconds(10);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** The rows wait this long. A later answer is kept for the next read. */
+  /** How long xT rows wait for token metadata. A late response is cached for the next read. */
   private static final Duration PATIENCE = Duration.ofMillis(500);
 
-  /** A token's answers, in hex and unchecked. The page decides what it believes. */
+  /** A token's metadata as raw hex return data. The page validates it. */
   record Name(String chain, String address, String symbol, String decimals) {}
 
   private record Token(long chain, String address) {}
@@ -53,7 +52,9 @@ final class TokenNames {
     this.names = new ConcurrentLruCache<>(TOKENS_KEPT, this::ask);
   }
 
-  /** Names the tokens that have moved in these reports of xTs, as far as they answer in time. */
+  /**
+   * Returns metadata for the tokens that these xTs transferred, omitting failed or slow lookups.
+   */
   Mono<List<Name>> in(List<JsonNode> reports) {
     return Flux.fromIterable(reports)
         .flatMapIterable(report ->

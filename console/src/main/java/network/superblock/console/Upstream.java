@@ -37,7 +37,7 @@ record Upstream(Kind kind, String name, @Nullable Long chainId, URI url) {
     return (kind == Kind.RELAYER ? Stream.concat(paths, Stream.of("/wallet/*")) : paths).toList();
   }
 
-  /** Returns the path below which the console offers the whole API of this one service. */
+  /** Returns the path prefix under which the console exposes this service's whole API. */
   String prefix() {
     return "/services/" + name;
   }

@@ -20,8 +20,8 @@ import reactor.core.Disposables;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Lists the services behind the console: those of its settings, and the sequencer of each other
- * active rollup, at the endpoint that the network's owner has registered. Safe for many threads.
+ * Lists the services that the console proxies: the configured ones, and the sequencer of every
+ * other active rollup at its endpoint in the registry. Thread-safe.
  */
 @Component
 final class Upstreams implements AutoCloseable {
@@ -52,14 +52,12 @@ final class Upstreams implements AutoCloseable {
     return Stream.concat(properties.services().stream(), registered.stream()).toList();
   }
 
-  /** Adds the relayer to {@link #services}. */
+  /** Returns {@link #services} plus the relayer. */
   List<Upstream> routed() {
     return Stream.concat(properties.routed().stream(), registered.stream()).toList();
   }
 
-  /**
-   * Follows slot-service's copy of the registry. While that service is away, its last answer stays.
-   */
+  /** Polls slot-service's copy of the registry. Keeps the last response during an outage. */
   @EventListener(ApplicationStartedEvent.class)
   void start() {
     reading.update(
@@ -74,7 +72,7 @@ final class Upstreams implements AutoCloseable {
             .onErrorComplete()
             .repeatWhen(ends -> ends.delayElements(INTERVAL))
             .filter(found -> !found.equals(registered))
-            // The gateway blocks while it refreshes its routes.
+            // Leave the event loop, because the gateway blocks while it refreshes its routes.
             .publishOn(Schedulers.boundedElastic())
             .subscribe(found -> {
               registered = found;
@@ -91,10 +89,7 @@ final class Upstreams implements AutoCloseable {
         .toList();
   }
 
-  /**
-   * Passes over an endpoint that no setting could have. One with a path may lead back to the
-   * console.
-   */
+  /** Skips endpoints that would be invalid as settings: a path could loop back to the console. */
   private static Stream<Upstream> sequencerOf(Entry entry) {
     try {
       return Stream.of(

@@ -22,13 +22,13 @@ import reactor.netty.http.websocket.WebsocketInbound;
 import reactor.netty.http.websocket.WebsocketOutbound;
 
 /**
- * Connects a caller's WebSocket to a sequencer. The gateway's own filter joins each message and
- * holds up to 128 of them. This passes an answer on frame by frame, and reads the next frame only
- * when the last one is sent. So an answer can have any size, and a slow reader costs little memory.
+ * Proxies a caller's WebSocket to a sequencer. The gateway's own filter aggregates messages and
+ * buffers up to 128. This relay forwards responses frame by frame with backpressure, so they can
+ * have any size and a slow reader costs little memory.
  */
 final class WebSocketRelay {
 
-  /** A sequencer takes requests of this size, and cuts its answers into smaller frames. */
+  /** A sequencer's maximum request size. It splits its responses into smaller frames. */
   private static final int LARGEST_FRAME = 1 << 20;
 
   private final HandshakeWebSocketService handshakes =
@@ -78,12 +78,12 @@ final class WebSocketRelay {
   private static Mono<Void> answers(WebsocketInbound from, WebSocketSession caller) {
     var frames =
         from.receiveFrames()
-            // Reactor Netty releases a frame when this step returns.
+            // Copy the frame, because Reactor Netty releases it when this operator returns.
             .map(frame -> frame.replace(Unpooled.wrappedBuffer(bytesOf(frame))))
             .concatMap(frame -> caller.send(Mono.just(message(caller, frame))), 0)
             .then(from.receiveCloseStatus())
             .flatMap(status -> caller.close(closeStatus(status)));
-    // Reactor Netty answers the sequencer's pings itself, so the caller needs its own.
+    // Reactor Netty consumes the sequencer's pings, so ping the caller separately.
     return Mono.firstWithSignal(frames, JsonRpcSockets.pings(caller));
   }
 

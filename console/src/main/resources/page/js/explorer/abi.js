@@ -1,17 +1,15 @@
-// Decodes errors, events and calls. Strangers choose the bytes, so anything that does not fit its
-// declaration counts as unknown.
+// Decodes errors, events and calls. The bytes are untrusted, so data that does not match its ABI counts as unknown.
 
 import { bytesOfHex, decodeParameters, hexOfNumber } from '../../lib/ox.js';
 
 export const isHex = (value) => typeof value === 'string' && /^0x[0-9a-f]*$/i.test(value) && value.length % 2 === 0;
 
 /**
- * Returns the inputs with their values, or null. It leaves out tuples and arrays, and all that follows them: the items
- * of an array can all point to the same bytes, so a small input could fill the memory.
- *
- * @param inputs those of an entry of an ABI
+ * Returns the inputs with their values, or null. Stops at the first tuple or array: array items can all point to the
+ * same bytes, so a small input could exhaust memory.
+ * @param inputs the inputs of an ABI entry
  * @param digits the encoded values in hex, without 0x
- * @param topics those of a log, after the first
+ * @param topics a log's topics, without the first
  */
 export function decode(inputs, digits, topics = []) {
   if (topics.length !== inputs.filter((input) => input.indexed).length) return null;
@@ -20,14 +18,14 @@ export function decode(inputs, digits, topics = []) {
   try {
     const inData = read(shown.filter((input) => !input.indexed), digits);
     const inTopics = read(shown.filter((input) => input.indexed), topics.map((topic) => topic.slice(2)).join(''));
-    return shown.map(({ name, type, indexed }, place) => (
-      { name: name || `#${place}`, type, value: valueOf(type, (indexed ? inTopics : inData).shift()) }));
+    return shown.map(({ name, type, indexed }, index) => (
+      { name: name || `#${index}`, type, value: valueOf(type, (indexed ? inTopics : inData).shift()) }));
   } catch {
     return null;
   }
 }
 
-// ox would drop the bytes in front of an address, and the zeros in front of a text.
+// Decode these as raw types: the ox library would drop an address's padding and a string's leading zero bytes.
 const READ_AS = { address: 'uint256', string: 'bytes' };
 
 const read = (inputs, digits) => decodeParameters(inputs.map(({ type }) => ({ type: READ_AS[type] ?? type })), `0x${digits}`);
@@ -38,7 +36,7 @@ function valueOf(type, value) {
   return typeof value === 'number' ? BigInt(value) : value;
 }
 
-/** Says whether the number with this name identifies something, so that its digits are not grouped. */
+/** Returns whether a numeric field is an identifier, which is shown without thousands separators. */
 export const isIdentifier = (name) => /Id$|^chain|Chain$|^partner$|^nonce$/.test(name);
 
 export const selectorIn = (input) => (input.length >= 10 ? input.slice(0, 10) : null);

@@ -18,7 +18,7 @@ const cut = (hex, from, to = sizeOf(hex)) => `0x${hex.slice(2 + 2 * from, 2 + 2 
 const eventsOf = (logs, contract, name) => logs.filter((log) => log.address === contract).map(decodeLog)
   .filter((event) => event?.name === name).map((event) => valuesOf(event.fields));
 
-/** Returns the call between the real ends. It has `sent` if tokens go with it, and their contract as `carrier`. */
+/** Unwraps a bridge or adapter call to its real sender and receiver. Sets `sent` and `carrier` if it moves tokens. */
 export function openCall(call, contracts) {
   const isBetween = (contract) => call.sender === contract && call.receiver === contract;
   if (isBetween(contracts.bridge)) return ofBridge(call, contracts);
@@ -30,14 +30,14 @@ function ofBridge(call, contracts) {
   const name = functionName(call.selector);
   if (name === 'createWrapper') return { ...call, createsWrapper: true };
   if (!(sizeOf(data) >= { receiveTokens: 85, receiveCall: 126 }[name])) return call;
-  const assetAt = (place) => {
-    const [home, chain] = cut(data, place, place + 1) === '0x00' ? [source, destination] : [destination, source];
-    return heldOn(source, { home, address: cut(data, place + 1, place + 21), chain });
+  const assetAt = (offset) => {
+    const [home, chain] = cut(data, offset, offset + 1) === '0x00' ? [source, destination] : [destination, source];
+    return heldOn(source, { home, address: cut(data, offset + 1, offset + 21), chain });
   };
   const [carrier, input, amount, account] = [call.sender, assetAt(12), BigInt(cut(data, 33, 65)), cut(data, 65, 85)];
   const sent = { amount, token: input };
   if (name === 'receiveTokens') {
-    // The message does not name the sender. The bridge logs it just before, unless the amount is zero.
+    // The bridge's message omits the sender. Take it from the preceding event, which is absent for a zero amount.
     const taken = eventsOf(call.logsBefore ?? [], carrier, 'TokensSent').at(-1);
     return { ...call, carrier, sent, isTransfer: true, sender: taken?.amount === amount ? taken.from : carrier, receiver: account };
   }
@@ -46,19 +46,19 @@ function ofBridge(call, contracts) {
   return { ...call, ...inner, route, carrier, sent: amount > 0n ? sent : null, input, output: assetAt(85) };
 }
 
-/** Returns the reserves of a call of Route, with the `receiver` and `selector` of the call between them. */
+/** Decodes a call to the Route contract: its two reserve contracts, and the inner call's `receiver` and `selector`. */
 function routeIn(input) {
   const start = sizeOf(input) >= 36 ? 4 + Number(cut(input, 4, 36)) : sizeOf(input);
   const { reserveIn, target, data, reserveOut } = valuesOf(decode(ROUTE, cut(input, start).slice(2)) ?? []);
   return data ? { reserveIn, reserveOut, receiver: BigInt(target) === 0n ? null : target, selector: selectorIn(data) } : null;
 }
 
-/** Lists what the reserves that a call names have logged during it. Anybody can make a contract that logs the same. */
-function exchangesIn(call, answer) {
+/** Returns the Exchanged events that a call's reserve contracts emitted during it. Any contract can imitate them. */
+function exchangesIn(call, response) {
   const reserves = call.selector === EXCHANGE ? [call.receiver] : [call.route?.reserveIn, call.route?.reserveOut];
-  return (call.logsAfter ?? []).filter((log) => reserves.includes(log.address) && answer.logsBefore?.includes(log))
+  return (call.logsAfter ?? []).filter((log) => reserves.includes(log.address) && response.logsBefore?.includes(log))
     .flatMap((log) => eventsOf([log], log.address, 'Exchanged').map((event) => ({ ...event, reserve: log.address })))
-    // A route exchanges the input, the proceeds, and what is left of the input. More would push out the later steps.
+    // A route has at most three exchanges (input, proceeds, unspent input). Extra events would crowd out later steps.
     .slice(0, call.route ? 3 : 1);
 }
 
@@ -73,13 +73,13 @@ function ofAdapter(call) {
   return { ...inner, carrier: sender, sent: { amount, token }, isTransfer: true, sender: cut(from, sizeOf(from) - 20), receiver: to };
 }
 
-/** Adds what a bridge's answer has `returned`, the account that it has `paid`, what was `unspent`, and the `exchanges`. */
-export function openReturn(answer, call) {
-  if (!call.output || sizeOf(answer.data) < 64) return { ...answer, isTransfer: call.isTransfer };
-  const [returned, unspent] = [[0, call.output], [32, call.input]].map(([place, token]) => {
-    const amount = BigInt(cut(answer.data, place, place + 32));
+/** Decodes a bridge response, adding the `returned` and `unspent` tokens, the `paid` account, and the `exchanges`. */
+export function openReturn(response, call) {
+  if (!call.output || sizeOf(response.data) < 64) return { ...response, isTransfer: call.isTransfer };
+  const [returned, unspent] = [[0, call.output], [32, call.input]].map(([offset, token]) => {
+    const amount = BigInt(cut(response.data, offset, offset + 32));
     return amount > 0n ? { amount, token } : null;
   });
-  const paid = returned && eventsOf(answer.logsAfter ?? [], call.carrier, 'TokensReceived')[0]?.to;
-  return { ...answer, call, returned, unspent, paid, exchanges: exchangesIn(call, answer), data: cut(answer.data, 64) };
+  const paid = returned && eventsOf(response.logsAfter ?? [], call.carrier, 'TokensReceived')[0]?.to;
+  return { ...response, call, returned, unspent, paid, exchanges: exchangesIn(call, response), data: cut(response.data, 64) };
 }

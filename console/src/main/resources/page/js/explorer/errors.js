@@ -18,12 +18,12 @@ const PANICS = new Map([
   [0x51n, 'The contract called a function variable that is not set.'],
 ]);
 
-// A name in braces stands for that argument.
+// Message templates by error name. `{name}` is replaced with the error's argument of that name.
 export const WORDS = {
   Error: 'The contract says: “{reason}”',
   Panic: 'The contract panicked with the code {code}.',
 
-  // Orders and Permit2.
+  // Errors of Orders and Permit2.
   ReceivedTooLittle: 'The receiver would get {received}, but the order demands at least {atLeast}.',
   CallersDiffer: 'The rollup that checks an order’s minimum can serve only one rollup, not {first} and {other}.',
   FeeAboveAmount: 'The fee of {fee} is more than the permitted amount of {amount}.',
@@ -37,25 +37,25 @@ export const WORDS = {
   InvalidAmount: 'The signature permits only {maxAmount}.',
   SignatureExpired: 'The signature has expired.',
 
-  // The router and the adapter.
+  // Errors of the router and the adapter.
   ViewMissing: 'A contract reads a view of another rollup that the xT has not fetched.',
   ViewAfterMessage: 'A view crosses rollups only before the xT’s first message. Declare the function without “view”.',
   ViewCrossesAgain: 'A view that another rollup has asked for cannot read a further rollup.',
   ViewTooLarge: 'A view’s call data or its result has {size} bytes, but the limit is {limit}.',
   TooManyViews: 'An xT can fetch at most eight views for a rollup.',
-  InvalidQuestion: 'The question of a view is cut short, or is meant for another rollup.',
-  TooLittleGasForView: 'The transaction that answers the views has too low a gas limit.',
+  InvalidQuestion: 'A view request is truncated, or is meant for another rollup.',
+  TooLittleGasForView: 'The transaction that serves the views has too low a gas limit.',
   ValueNotSupported: 'Ether cannot travel with a call to another rollup. Use the token bridge instead.',
   OneTransactionPerRollup: 'Two transactions of one leg call rollup {chainId}. Make all calls in one transaction.',
   NotAnotherRollup: 'A proxy must stand for an account of another rollup, and {chainId} is none.',
   RouterIsNoTarget: 'The router of another rollup cannot be called.',
   NotAProxy: 'Only a proxy may forward a call, and {caller} is none.',
-  UnexpectedMessage: 'Message {number} from rollup {chainId} is neither a call nor the awaited answer.',
+  UnexpectedMessage: 'Message {number} from rollup {chainId} is neither a call nor the expected response.',
   NotTheAdapterOf: 'The caller {caller} is not the adapter of rollup {chainId}.',
   NotAccepted: 'The recipient {recipient} did not accept the message.',
   UnsupportedAttribute: 'The adapter does not support the attribute {selector}.',
 
-  // The token bridge.
+  // Errors of the token bridge.
   ReturnedTooLittle: 'The call would bring back {returned}, but its minimum is {minimum}.',
   WrapperGoesOnlyHome: 'The token {token} has its home on rollup {home}. Send it there first.',
   MoreThanLocked: 'Rollup {chainId} asks for {amount}, but only {locked} was sent to it.',
@@ -66,20 +66,20 @@ export const WORDS = {
   NoWrapper: 'The token {token} has no wrapper here. Call the bridge’s “introduce” on rollup {home}.',
   NotTheBridgeOf: 'The caller {caller} is not the bridge of rollup {chainId}.',
 
-  // Reserves.
+  // Errors of reserve contracts.
   TooLittleStock: 'The reserve {reserve} would have to pay {needed} units of {token}, but has only {stock}.',
   NotInReserve: 'The reserve {reserve} does not exchange {token}.',
   NotTheFunder: 'Only the reserve’s funder may withdraw, and {caller} is not it.',
   BadTerms: 'A reserve needs a funder, two different tokens, and a fee below the whole amount.',
   DecimalsDiffer: 'The wrapper has {ofWrapper} decimals, but the local token has {ofLocal}.',
 
-  // The cross-chain token.
+  // Errors of the cross-chain token.
   NoPeer: 'The token has no peer on rollup {chainId}.',
   HourlyLimitExceeded: 'The token’s hourly limit lets only {available} come from rollup {chainId} now, not {amount}.',
   MintLimitExceeded: 'Transfers from rollup {chainId} would mint {netMinted} in all, but the token’s limit is {limit}.',
   InvalidReceiver: 'The receiver has no address, or the zero address.',
 
-  // The mailbox.
+  // Errors of the mailbox.
   MessageNotFound:
     'The contract {receiver} waits for a message that {sender} on rollup {chainMessageSender} did not send.',
   MessageAlreadyRead: 'The xT reads the same message twice.',
@@ -97,7 +97,7 @@ export const WORDS = {
   DeliveryTooLarge: 'The messages have {size} bytes, which is more than the mailbox holds.',
   NotStored: 'The rollup could not store a large message.',
 
-  // OpenZeppelin.
+  // Errors of OpenZeppelin contracts.
   ERC20InsufficientBalance: 'The account {sender} has {balance} of the token, but needs {needed}.',
   ERC20InsufficientAllowance: 'The spender {spender} may take {allowance} of the token, but needs {needed}.',
   ERC20InvalidSender: 'Tokens cannot come from {sender}.',
@@ -141,16 +141,16 @@ export const WORDS = {
   LinkAlreadyRegistered: 'The contract already has a peer on that chain.',
 };
 
-// No artifact has the language's own errors, and Uniswap publishes none with these two of Permit2.
+// Declared by hand: no artifact contains Solidity's built-in errors or these two Permit2 errors.
 const OF_SOLIDITY = [parseItem('error Error(string reason)'), parseItem('error Panic(uint256 code)')];
 const OF_PERMIT2 = [parseItem('error InvalidNonce()'), parseItem('error SignatureExpired(uint256 deadline)')];
 
-/** The errors that have words, by their selectors. */
+/** The errors that have a message template, by selector. */
 export const ERRORS = new Map([...OF_SOLIDITY, ...OF_PERMIT2, ...abi]
   .filter(({ type, name }) => type === 'error' && Object.hasOwn(WORDS, name))
   .map((error) => [getSelector(error), { ...error, words: WORDS[error.name] }]));
 
-/** Returns the `words` for revert data, with the error's `name` and `fields` if it is known. */
+/** Returns a readable message (`words`) for revert data, plus the error's `name` and `fields` if it is known. */
 export function explainRevert(data) {
   if (!isHex(data) || data.length < 10) return { words: 'The contract gave no reason, or ran out of gas.', fields: [] };
   const selector = data.slice(0, 10).toLowerCase();
@@ -171,13 +171,13 @@ export function isBareRevert({ cause, transaction, revertData, detail = '' } = {
   return revertData ? explainRevert(revertData).name === 'FailedCall' : /^(execution reverted)?(;|$)/.test(detail);
 }
 
-/** Returns the calls from other rollups that the queue has named in the words of a bare revert. */
+/** Parses the incoming cross-rollup calls that the queue lists in the `detail` of a revert without a reason. */
 export function servedCalls({ detail = '' }) {
   const named = detail.split('; the leg serves ')[1] ?? '';
   return [...named.matchAll(/(0x[0-9a-f]{0,8}) on (0x[0-9a-f]{40})/g)].map(([, input, to]) => ({ selector: selectorIn(input), to }));
 }
 
-/** Says why an xT was aborted or queued again. A revert reads better decoded than in the rollup's own words. */
+/** Explains why an xT was aborted or requeued. Prefers decoded revert data to the rollup's error message. */
 export const explainReason = (reason) => (reason?.revertData
   ? `It failed on rollup ${reason.chains[0]}. ${explainRevert(reason.revertData).words}`
   : reasonText(reason));

@@ -1,28 +1,28 @@
-// Asks the services for what the reader has typed into the search box.
+// Queries the services for the term in the search box.
 
 import { ask, askRollup } from '../ask.js';
 import { count } from '../text.js';
 import { pathOf } from './paths.js';
 import { wasCommitted } from './view/xts.js';
 
-/** The search asks this many rollups for a transaction that belongs to no xT. */
+/** The maximum number of rollups searched for a transaction that belongs to no xT. */
 export const MOST_ROLLUPS = 32;
 
 export const chainsOf = (network) => network.services.flatMap((service) => service.chainId ?? []);
 
 /**
- * Returns the `hits`, the `failures` of the services that did not answer, and the cursor of the `next` blocks.
+ * Returns the `hits`, the `failures` of the services that did not respond, and the cursor of the `next` blocks.
  *
  * @param term a hash or a number
  */
 export async function find(term, network, cursor) {
   const failures = [];
   const collect = async (searches) => {
-    const answers = await Promise.all(searches.map(([source, hits]) => hits.catch((failure) => {
+    const responses = await Promise.all(searches.map(([source, hits]) => hits.catch((failure) => {
       if (failure.status !== 404) failures.push(`${source}: ${failure.message}`);
       return [];
     })));
-    return answers.flat();
+    return responses.flat();
   };
   let next;
   const blocks = ask(`/api/v1/blocks/${term.value}${cursor ? `?cursor=${encodeURIComponent(cursor)}` : ''}`).then((page) => {
@@ -36,7 +36,7 @@ export async function find(term, network, cursor) {
     ...(cursor ? [] : [['Superblocks', superblocks(term.value)]]),
     ['Blocks', blocks],
   ]);
-  // Anybody can wrap a plain transaction in an xT that fails. So such an attempt counts only if nothing else is known.
+  // Anybody can wrap another user's transaction in a failing xT, so list such xTs only if there is no other hit.
   let found = hits.filter((hit) => !hit.isAttempt);
   if (found.length === 0 && term.kind === 'hash') {
     const relayed = askRelayer(network, term.value).then((known) => (known ? [transactionHit(known.chainId, term.value)] : []));
@@ -49,7 +49,7 @@ export async function find(term, network, cursor) {
   return { hits: found.length > 0 ? found : hits, failures, next };
 }
 
-/** Returns what the relayer knows of a plain transaction; null if it knows nothing, or the network has none. */
+/** Returns the relayer's report on a sponsored transaction; null if it is unknown or the network has no relayer. */
 export async function askRelayer(network, hash) {
   if (!network.relayer) return null;
   return ask(`/api/v1/relayer/transactions/${hash}`).catch((failure) => {

@@ -1,4 +1,4 @@
-// Says in one sentence who sent what where, for a row of the live page. It asks nobody. summary.js describes the parts.
+// Builds an xT's one-sentence summary for the live page, without any request. summary.js describes the parts.
 
 import { plural } from '../text.js';
 import { wordOf } from './abi.js';
@@ -9,15 +9,15 @@ import { heldOn, isEther, nameOf } from './tokens.js';
 const LIST = new Intl.ListFormat('en-GB');
 
 /**
- * @param legs the answer of /calls, if the xT has results
- * @param names what tokens have told the console
+ * @param legs the response of /calls, if the xT has results
+ * @param names the token metadata that the console fetched
  */
 export function headlineOf(report, legs, names) {
   const parts = legs && report.results && report.status !== 'BROKEN' ? ofResults(report, legs) : ofSigners(report);
   return parts.map((part) => {
     const { token } = part;
-    const told = token && names.find(({ chain, address }) => chain === token.home && address === token.address);
-    return token ? { ...part, token: { ...token, ...nameOf(token, told?.symbol, told?.decimals) } } : part;
+    const metadata = token && names.find(({ chain, address }) => chain === token.home && address === token.address);
+    return token ? { ...part, token: { ...token, ...nameOf(token, metadata?.symbol, metadata?.decimals) } } : part;
   });
 }
 
@@ -35,9 +35,9 @@ function ofResults(report, legs) {
   const transactions = transactionsOf(report, legs);
   if (!step) return withoutSteps(report, transactions, messages.filter(({ kind }) => kind === 'view'));
   const { subject, actor } = whoSent(step, steps, transactions);
-  const answer = messages.find(({ call }) => call?.key === step.key);
+  const response = messages.find(({ call }) => call?.key === step.key);
   const more = steps.length > 1 ? ` It has ${plural(steps.length - 1, 'more step')}.` : '';
-  return say`${subject} ${deed(step, answer, actor)}${proceeds(answer, actor)}.${more}`;
+  return say`${subject} ${deed(step, response, actor)}${proceeds(response, actor)}.${more}`;
 }
 
 function withoutSteps(report, transactions, [view, ...others]) {
@@ -49,7 +49,7 @@ function withoutSteps(report, transactions, [view, ...others]) {
   return say`${start} It fetched ${{ selector }} from ${{ account: sender, chain: source }} on ${source}${more}.`;
 }
 
-/** The `actor` has signed the order or the transaction. An app that sends for it is named too. */
+/** Returns the `actor` who signed the order or transaction, and a `subject` that also names an intermediary app. */
 function whoSent(step, steps, transactions) {
   const at = (account) => ({ account, chain: step.source });
   const transaction = transactions.find(({ chain, index }) => chain === step.source && index === step.writtenIn);
@@ -57,33 +57,33 @@ function whoSent(step, steps, transactions) {
   if (!transaction || transaction.logsCut || orders.length > 1 || onlyCarries(transaction, transaction.contracts)) {
     return { subject: at(step.sender), actor: step.sender };
   }
-  // Another contract can run a stranger's order beside its own calls.
+  // Trust the order only in a direct call to Orders: another contract could mix anyone's order with its own calls.
   const order = transaction.to === transaction.contracts.orders ? orders[0] : undefined;
   const actor = order?.user ?? transaction.from;
   const isExecutor = order && order.app === step.carrier && steps.length === 1;
   return { subject: isExecutor || actor === step.sender ? at(actor) : say`For ${at(actor)}, ${at(step.sender)}`, actor };
 }
 
-function deed(step, answer, actor) {
+function deed(step, response, actor) {
   const { kind, source, destination, sent, label } = step;
   const { receiver, selector } = step.route?.receiver ? step.route : step;
   const to = (account) => (account === actor ? 'itself' : { account, chain: destination });
   const way = say`from ${source} to ${to(receiver)} on ${destination}`;
-  // An app chooses the label, which must not pass for a part of the sentence.
+  // The label is untrusted, so show only a single quoted word, which cannot spoof the sentence.
   if (kind === 'message') return say`sent a message${/^\w{1,24}$/.test(wordOf(label) ?? '') ? ` “${wordOf(label)}”` : ''} ${way}`;
   if (!sent) return say`sent a call of ${{ selector }} ${way}`;
   if (step.route?.receiver) return say`sent ${sent} from ${source} through Route to ${{ selector }} at ${to(receiver)} on ${destination}`;
   const arrival = say`, as ${{ token: heldOn(destination, sent.token) }}`;
   if (step.isTransfer) return say`sent ${sent} ${way}${sent.token.movesItself ? '' : arrival}`;
-  const exchange = !step.route && answer?.exchanges?.[0];
+  const exchange = !step.route && response?.exchanges?.[0];
   if (!exchange) return say`sent ${sent} ${way} for ${{ selector }}${isEther(sent.token) ? arrival : ''}`;
   const paid = { amount: exchange.paid, token: { home: destination, address: exchange.paidToken } };
   return say`sent ${sent} from ${source} to a reserve on ${destination}, which reports paying ${paid} to ${{ account: exchange.to }}`;
 }
 
-function proceeds(answer, actor) {
-  if (!answer?.returned) return '';
-  const { returned, paid, destination } = answer;
+function proceeds(response, actor) {
+  if (!response?.returned) return '';
+  const { returned, paid, destination } = response;
   if (paid === actor) return say`, and ${returned} came back`;
   return say`, and ${returned} went to ${paid ? say`${{ account: paid }} on ` : ''}${destination}`;
 }

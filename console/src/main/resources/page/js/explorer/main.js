@@ -1,4 +1,4 @@
-// Shows the view that the page's address names. Each link loads a new page, so every view can be reloaded.
+// Renders the view for the page's URL. Each link loads a new page, so every view can be reloaded.
 
 import { ask } from '../ask.js';
 import { byId, text } from '../dom.js';

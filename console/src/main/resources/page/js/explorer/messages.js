@@ -1,4 +1,4 @@
-// Turns the mailbox's logs into the arrows between an xT's rollups.
+// Extracts the messages between an xT's rollups from the mailbox's logs.
 
 import { hexOfNumber, keccak256, parseParameters } from '../../lib/ox.js';
 import { decode, selectorIn, valuesOf } from './abi.js';
@@ -9,44 +9,43 @@ import { decodeLog } from './signatures.js';
 const MINIMUM = parseParameters('address account, address token, uint256 atLeast');
 const CALL_HEAD = 2 + 2 * 41;
 const RETURN_HEAD = 2 + 2 * 33;
-const QUESTION_HEAD = 2 + 2 * 48;
+const VIEW_REQUEST_HEAD = 2 + 2 * 48;
 const VIEW_LABEL = '0x76696577';
 
 const isBetween = (each, contract, label = '0x') => each.sender === contract && each.receiver === contract && each.label === label;
 const sessionOf = (message) => hexOfNumber(message.sessionId, { size: 32 });
 
 /**
- * Returns the messages, each after those that its sender had read before.
- * Each has the `kind` call, return, view, minimum or message. It also has the `logsBefore` its write and the
- * `logsAfter` its read, within those transactions. `writtenIn` is the writing transaction's place in its leg.
- *
- * @param results those of the xT's report
- * @param legs the answer of /calls, which names each rollup's contracts
+ * Returns an xT's messages in causal order. Each has the `kind` call, return, view, minimum or message, and the
+ * `logsBefore` its write and `logsAfter` its read within those transactions. `writtenIn` is the writing transaction's
+ * index in its leg.
+ * @param results the results in the xT's report
+ * @param legs the response of /calls, which lists each rollup's contracts
  */
 export function messagesOf(results, legs) {
   const contracts = new Map(legs.map((leg) => [String(leg.chainId), leg.contracts]));
   const steps = results.map((leg) => stepsOf(leg, contracts));
-  // The empty message that ends an order's calls tells a reader nothing.
+  // Hide the empty message that only marks the end of an order's calls.
   const endsOrder = (message) => isBetween(message, contracts.get(message.source)?.orders) && message.data === '0x';
   const ordered = inOrder(steps).filter((message) => !endsOrder(message));
-  // A Return names its Call by this hash.
+  // Index the router's Call messages by hash, which is how a Return message refers to its Call.
   const calls = new Map(ordered.filter(({ data }) => data.startsWith('0x00'))
     .filter((each) => isBetween(each, contracts.get(each.source)?.router))
     .map((each) => [`${each.source}>${each.destination}:${keccak256(sessionOf(each) + each.data.slice(2))}`, each]));
-  const questions = new Map(results.flatMap((leg) => questionsOf(leg, contracts)).map((each) => [keccak256(each), each]));
-  return ordered.map((message) => interpret(message, contracts.get(message.source), calls, questions));
+  const viewRequests = new Map(results.flatMap((leg) => viewRequestsOf(leg, contracts)).map((each) => [keccak256(each), each]));
+  return ordered.map((message) => interpret(message, contracts.get(message.source), calls, viewRequests));
 }
 
-/** Lists the questions that a leg's router has answered. An answer has only the hash of its question. */
-function questionsOf({ chainId, transactions }, contracts) {
+/** Lists the view requests that a leg's router served. A view response contains only its request's hash. */
+function viewRequestsOf({ chainId, transactions }, contracts) {
   return transactions.flatMap(({ logs }) => logs).filter((log) => log.address === contracts.get(String(chainId))?.router)
     .map(decodeLog).filter((event) => event?.name === 'ViewAnswered').map((event) => valuesOf(event.fields).question);
 }
 
-/** Lists a leg's reads and writes. Any contract can emit these events, so only the mailbox's count. */
+/** Lists a leg's mailbox reads and writes, ignoring lookalike events from other contracts. */
 function stepsOf(leg, contracts) {
   const own = String(leg.chainId);
-  return leg.transactions.flatMap(({ logs }, index) => logs.flatMap((log, place) => {
+  return leg.transactions.flatMap(({ logs }, index) => logs.flatMap((log, logIndex) => {
     const event = log.address === contracts.get(own)?.mailbox ? decodeLog(log) : null;
     const writes = event?.name === 'MessageWritten';
     if (!writes && event?.name !== 'MessageConsumed') return [];
@@ -54,7 +53,7 @@ function stepsOf(leg, contracts) {
     const other = String(writes ? chainMessageRecipient : chainMessageSender);
     if (other === own || !contracts.has(other)) return [];
     const [source, destination] = writes ? [own, other] : [other, own];
-    const around = writes ? { logsBefore: logs.slice(0, place), writtenIn: index } : { logsAfter: logs.slice(place + 1) };
+    const around = writes ? { logsBefore: logs.slice(0, logIndex), writtenIn: index } : { logsAfter: logs.slice(logIndex + 1) };
     return [{ writes, message: { ...message, ...around, source, destination, key: `${source}>${destination}:${key}` } }];
   }));
 }
@@ -62,17 +61,17 @@ function stepsOf(leg, contracts) {
 function inOrder(legs) {
   const sent = new Map();
   const written = new Set(legs.flat().filter((step) => step.writes).map((step) => step.message.key));
-  // If a leg's logs are cut, the read stands in for the write.
+  // If the sender's logs were truncated, a message's read event substitutes for its write event.
   const canRun = ({ writes, message }) => writes || sent.has(message.key) || !written.has(message.key);
   for (let left = legs; (left = left.filter((steps) => steps.length > 0)).length > 0; ) {
-    // Only forged logs can make every leg wait.
+    // Fall back to the first leg if all legs are blocked, which only forged logs can cause.
     const { message } = (left.find((steps) => canRun(steps[0])) ?? left[0]).shift();
     sent.set(message.key, { ...message, ...sent.get(message.key) });
   }
   return [...sent.values()];
 }
 
-function interpret(message, contracts, calls, questions) {
+function interpret(message, contracts, calls, viewRequests) {
   const callOf = (each) => (isBetween(each, contracts?.router) ? asCall(each, contracts) : null);
   const { data } = message;
   if (isBetween(message, contracts?.router) && data.startsWith('0x01') && data.length >= RETURN_HEAD) {
@@ -84,10 +83,10 @@ function interpret(message, contracts, calls, questions) {
       return openReturn({ ...message, ...ends, kind: 'return', selector: call.selector, data: result }, call);
     }
   }
-  const question = isBetween(message, contracts?.router, VIEW_LABEL) ? questions.get(sessionOf(message)) : undefined;
-  if (question?.length >= QUESTION_HEAD) {
-    const [caller, target] = [`0x${question.slice(18, 58)}`, `0x${question.slice(58, QUESTION_HEAD)}`];
-    const asked = `0x${question.slice(QUESTION_HEAD)}`;
+  const viewRequest = isBetween(message, contracts?.router, VIEW_LABEL) ? viewRequests.get(sessionOf(message)) : undefined;
+  if (viewRequest?.length >= VIEW_REQUEST_HEAD) {
+    const [caller, target] = [`0x${viewRequest.slice(18, 58)}`, `0x${viewRequest.slice(58, VIEW_REQUEST_HEAD)}`];
+    const asked = `0x${viewRequest.slice(VIEW_REQUEST_HEAD)}`;
     return { ...message, kind: 'view', sender: target, receiver: caller, selector: selectorIn(asked), asked };
   }
   const minimum = isBetween(message, contracts?.orders) && decode(MINIMUM, data.slice(2));
@@ -97,7 +96,7 @@ function interpret(message, contracts, calls, questions) {
 
 function asCall(message, contracts) {
   const { data } = message;
-  // A Post is a call without a return.
+  // Accept the message types Call (0x00) and Post (0x02), a one-way call.
   if (!/^0x0[02]/.test(data) || data.length < CALL_HEAD) return null;
   const input = `0x${data.slice(CALL_HEAD)}`;
   const [sender, receiver] = [`0x${data.slice(4, 44)}`, `0x${data.slice(44, CALL_HEAD)}`];

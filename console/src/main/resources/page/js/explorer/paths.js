@@ -1,4 +1,4 @@
-// Reads and makes the explorer's addresses.
+// Parses and builds the explorer's URLs.
 
 const HASH = '0x[0-9a-f]{64}';
 const ADDRESS = '0x[0-9a-f]{40}';
@@ -18,7 +18,7 @@ const ROUTES = Object.entries({
   superblock: `/superblock/(${NUMBER}|${HASH})`,
 });
 
-/** Returns the `view` of a path and its `names`, or null. The names are safe inside the paths of the API. */
+/** Returns a path's `view` and parameters (`names`), or null. The parameters are safe to embed in API paths. */
 export function routeOf(path) {
   for (const [view, pattern] of ROUTES) {
     const found = path.toLowerCase().match(`^${pattern}$`);
@@ -27,10 +27,10 @@ export function routeOf(path) {
   return null;
 }
 
-/** Makes a path on this site, whatever the names hold. */
+/** Builds a same-origin path, escaping each segment. */
 export const pathOf = (view, ...names) => `/${[view, ...names].map(encodeURIComponent).join('/')}`;
 
-/** Returns the `kind` and the `value` of what the reader has typed, or null. */
+/** Parses search input into its `kind` and `value`, or returns null. */
 export function termOf(typed) {
   const text = typed.trim().toLowerCase();
   const hex = text.startsWith('0x') ? text : `0x${text}`;
@@ -52,7 +52,7 @@ export function queryOf(parameters) {
   return query && `?${query}`;
 }
 
-/** Cuts one page out of a list that came whole. A wrong page number gives the nearest page. */
+/** Returns one page of an in-memory list. An out-of-range page number is clamped. */
 export function sliceOf(items, page, size) {
   const pages = Math.max(1, Math.ceil(items.length / size));
   const number = Math.min(pages, Math.max(1, Math.trunc(Number(page)) || 1));

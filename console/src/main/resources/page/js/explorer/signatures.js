@@ -9,7 +9,7 @@ const FUNCTIONS = new Map(abi.filter(({ type }) => type === 'function').map((eac
 
 export const selectorOf = (signature) => getSelector(parseItem(`function ${signature}`));
 
-// These belong to Uniswap's routers, WETH, ERC-4626 and Safe.
+// Function names of Uniswap's routers, WETH, ERC-4626 and Safe, by selector.
 const COMMON = new Map([
   ...['exactInput', 'exactOutput'].flatMap((name) => ['', 'uint256,'].flatMap((deadline) => [
     `${name}Single((address,address,uint24,address,${deadline}uint256,uint256,uint160))`,

@@ -1,7 +1,6 @@
-// Says in sentences what a committed xT did. A sentence is a list of texts and of these parts:
-// { account, chain }, { selector }, { token }, and { amount, token }.
-// A token has its `home`, its `address` there, and the `chain` of its wrapper, or else its home again.
-// `isWrapper` says which of the two a sentence means.
+// Summarizes a committed xT. A sentence is a list of strings and of these parts: { account, chain }, { selector }, {
+// token }, and { amount, token }. A token has its `home` rollup, its `address` there, and the `chain` of its wrapped
+// token (or else its home). `isWrapper` is true if the sentence refers to the wrapped token.
 
 import { decodeParameters, decodeRlp, parseParameters } from '../../lib/ox.js';
 import { plural } from '../text.js';
@@ -24,10 +23,9 @@ const ether = (amount) => ({ amount, token: { address: ETHER } });
 const withArgument = (selector, address) => selector + address.slice(2).padStart(64, '0');
 
 /**
- * Returns the `sentences`, and the `notes` that belong below them.
- *
- * @param legs the answer of /calls
- * @param rpc asks a rollup, and gives null for a failure
+ * Returns an xT summary's `sentences` and footnotes (`notes`).
+ * @param legs the response of /calls
+ * @param rpc calls a rollup's JSON-RPC, and returns null on failure
  */
 export async function summarize(report, legs, rpc) {
   const call = (chain, to, data) => rpc(chain, 'eth_call', { to, data }, 'latest');
@@ -56,7 +54,7 @@ export async function summarize(report, legs, rpc) {
   return { sentences, notes };
 }
 
-/** Joins what the API says of each transaction. */
+/** Merges the API's call, receipt and raw bytes of each transaction. */
 export function transactionsOf(report, legs) {
   return legs.flatMap(({ chainId, contracts = {}, calls }) => {
     const [result, signed] = [report.results, report.transactions].map((all) => all?.find((leg) => leg.chainId === chainId));
@@ -83,7 +81,7 @@ function termsIn(raw) {
   }
 }
 
-/** Adds the account that acts for the user, and the token of the fee. */
+/** Fetches an order's executor (the contract that acts for the user) and its fee token. */
 async function lookUp(order, call) {
   const { chain, contracts, user, terms } = order;
   const [executor, token] = await Promise.all([
@@ -93,21 +91,21 @@ async function lookUp(order, call) {
   return { ...order, executor: answerOf(executor, 'address')[0], token };
 }
 
-/** Asks a rollup's bridge whether an address there is a wrapper, and returns the token. */
+/** Resolves a token address, asking the rollup's bridge whether it is a wrapped token. */
 async function tokenAt(local, chain, contracts, call) {
   const origin = local === ETHER ? null : await call(chain, contracts?.bridge, withArgument(ORIGIN_OF, local));
   const [home, address] = answerOf(origin, 'uint64', 'address');
   return heldOn(chain, home && String(home) !== chain ? { home: String(home), address, chain } : { home: chain, address: local, chain });
 }
 
-/** Says whether a transaction only carries calls or views between rollups. */
+/** Returns whether a transaction only relays calls or views between rollups. */
 export const onlyCarries = ({ to, selector }, contracts = {}) =>
   ['serve', 'take', 'answer'].includes(functionName(selector)) && [contracts.router, contracts.orders].includes(to);
 
-/** Finds the plain transaction around which a sponsor has signed the xT. Its sender is none of the signers. */
+/** Finds the xT's sponsored transaction, whose sender is not among the xT's signers. */
 export const guestOf = ({ signers }, transactions) => transactions.find(({ from }) => !signers.includes(from));
 
-/** Leaves out the relayer's own calls, and those that the sentence about their tokens covers. */
+/** Describes a transaction, omitting the relayer's own calls and calls already described as token transfers. */
 function ofTransaction(transaction, orders, messages) {
   const { chain, contracts, from, to, selector, hash } = transaction;
   const at = (account) => ({ account, chain });
@@ -136,12 +134,12 @@ function ofMessage(message, who) {
       unspent && say`${unspent} was not spent, and came back to ${to}.`,
     ].filter(Boolean);
   }
-  // The xT's signer chooses the questions, so the account need not have asked.
-  if (kind === 'view') return [say`${from} on rollup ${source} answered the view ${{ selector }} for ${to} on rollup ${destination}.`];
+  // The xT's signer chooses the view requests, so do not claim that the receiver made this request.
+  if (kind === 'view') return [say`${from} on rollup ${source} served the view ${{ selector }} for ${to} on rollup ${destination}.`];
   if (kind !== 'call' || message.createsWrapper) return [];
   if (!sent) return [say`${from} on rollup ${source} called ${{ selector }} on ${to} on rollup ${destination}.`];
   const called = message.isTransfer || message.route ? '' : say`, and called ${{ selector }} on it`;
-  // Tokens that arrive at an executor are not the user's yet.
+  // Show the actual receiver: tokens sent to a user's executor contract do not belong to the user yet.
   const receiver = { account: message.receiver, chain: destination };
   return [say`${from} sent ${sent} from rollup ${source} to ${receiver} on rollup ${destination}${called}.${arrival(message)}`];
 }
@@ -153,7 +151,7 @@ function arrival({ sent, destination }) {
   return token.movesItself ? '' : say` It arrived as ${isEther(token) ? 'real ether' : { token }}.`;
 }
 
-/** Tells what happened between a call's arrival and its answer, if it went to Route or to a reserve. */
+/** Describes the token exchanges during a cross-rollup call to the Route contract or a reserve contract. */
 function ofReserves({ call, exchanges = [], source: chain }) {
   const at = (account) => ({ account, chain });
   const route = call?.route;
@@ -165,8 +163,8 @@ function ofReserves({ call, exchanges = [], source: chain }) {
       : say`The reserve reports paying ${payment} to ${at(to)} on rollup ${chain}${realEther(paidToken)}.`;
   });
   if (route?.receiver) {
-    const place = call.sent && exchanges[0]?.reserve === route.reserveIn ? 1 : 0;
-    steps.splice(place, 0, say`${at(call.receiver)} called ${{ selector: route.selector }} on ${at(route.receiver)}.`);
+    const position = call.sent && exchanges[0]?.reserve === route.reserveIn ? 1 : 0;
+    steps.splice(position, 0, say`${at(call.receiver)} called ${{ selector: route.selector }} on ${at(route.receiver)}.`);
   }
   return steps;
 }

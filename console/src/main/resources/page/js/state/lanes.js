@@ -1,4 +1,4 @@
-// One lane for each rollup: where its sequencer stands, and marks of what happened.
+// State of the timeline's row (lane) for each rollup: its sequencer's status and event markers.
 
 const MARKS_KEPT = 160;
 
@@ -43,10 +43,10 @@ function markOf(kind, news) {
   }
 }
 
-/** Whether a sequencer's vote is for the xT. */
+/** Returns whether a sequencer voted to commit. */
 export const isFor = (news) => news.detail === 'votes commit';
 
-// The publisher's own word, which every lane of the xT shows even if its sequencer is silent.
+// Marks the publisher's starts and decisions on each participant's row, even if its sequencer is unresponsive.
 function publisher(state, kind, news) {
   if (kind === 'StartSc') return news.chains.reduce((all, chain) => mark(all, chain, news, 'start'), state);
   if (kind !== 'Decided') return state;

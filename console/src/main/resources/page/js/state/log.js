@@ -1,4 +1,4 @@
-// The last things that happened, in words.
+// State of the page's log of recent events.
 
 import { plural, reasonText, short } from '../text.js';
 import { isFor } from './lanes.js';
@@ -10,7 +10,7 @@ export function log(state, action) {
   const line = lineOf(action);
   if (!line || state.some((each) => each.key === line.key)) return state;
   const lines = [line, ...state];
-  // Several services tell, each at its own pace.
+  // Sort by timestamp, because events from different services arrive out of order.
   lines.sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
   return lines.slice(0, KEPT);
 }
@@ -66,16 +66,16 @@ function sequencerLine(chain, kind, news) {
     return said(news.at, `vote ${chain} ${news.xts[0]}`,
       `${chain} votes ${isFor(news) ? 'for' : 'against'} xT ${short(news.xts[0])}`, isFor(news) ? 'plain' : 'bad');
   if (kind === 'withdrawal') return said(news.at, `withdrawal ${chain}`, `${chain} ${news.detail}`);
-  // A rollup makes a block a second: those with an xT are worth a line.
+  // Log only blocks that contain an xT: a rollup produces a block every second.
   if (kind === 'block' && news.xts.length > 0)
     return said(news.at, `block ${chain}`, `${chain} makes a block with ${plural(news.xts.length, 'xT')}`, 'good');
   if (kind === 'alarm') return said(news.at, `alarm ${chain}`, `${chain} raises an alarm: ${news.detail}`, 'bad');
   return null;
 }
 
-// An xT came back to a status that it had before, or has lost a leg.
+// Log texts for events that return an xT to an earlier status or lose one of its legs.
 const BACK = { REQUEUED: 'is queued again', PUT_OFF: 'will run again', REORGED: 'has lost its L1 block', ROLLED_BACK: 'must settle again',
-  REWOUND: 'must be put back', BROKEN: 'is broken, and its rollups stop trading' };
+  REWOUND: 'must be restored', BROKEN: 'is broken, and its rollups stop trading' };
 
 function xtLine(news) {
   if (news.event === 'QUEUED') return said(news.at, `queued ${news.xtId}`, `xT ${short(news.xtId)} is queued`);

@@ -1,20 +1,20 @@
-// What the services' health checks say about the network's progress.
+// State of the services' progress health checks.
 
-/** Keeps each service's last answer. An action without `health` means that none came. */
+/** Stores each service's last health response. An action without `health` means no response. */
 export function progress(state, action) {
   if (action.type === 'configured') return {};
   if (action.type !== 'progress') return state;
   const checks = action.health?.components;
   const reasons = checks
     ? Object.values(checks).filter((check) => check?.status === 'DOWN').map(reasonOf)
-    : ['its health check does not answer'];
+    : ['its health check does not respond'];
   return { ...state, [action.id]: { reasons, broken: checks?.brokenXts?.details?.count ?? 0 } };
 }
 
-// Another team may run a sequencer, and its words must not fill the page.
+// Truncate the reason, so that a third-party sequencer cannot flood the page.
 const reasonOf = (check) => String(check.details?.reason ?? 'a check fails').slice(0, 500);
 
-/** Says in sentences what keeps users from trading. */
+/** Lists the health problems that keep users from trading. */
 export const troubles = (state) =>
   Object.entries(state).flatMap(([id, { reasons }]) => reasons.slice(0, 5).map((reason) => `${id}: ${reason}`));
 

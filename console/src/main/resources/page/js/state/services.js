@@ -1,6 +1,6 @@
-// Whether each service can be heard.
+// Connection state of each service.
 
-/** Lists the services of an answer of /api/v1/network, which tells of the relayer apart. */
+/** Lists the services in a /api/v1/network response, including the separately reported relayer. */
 export function servicesOf(network) {
   const relayer = network.relayer ? [{ name: 'relayer-service', kind: 'RELAYER' }] : [];
   return [...network.services, ...relayer]
@@ -12,19 +12,19 @@ export function services(state, action) {
     case 'configured':
       return Object.fromEntries(action.services.map((each) => [each.id, { ...each, status: 'connecting', since: action.at }]));
     case 'service/state':
-      return heard(state, action);
+      return withStatus(state, action);
     default:
       return state;
   }
 }
 
-function heard(state, { id, status, at }) {
+function withStatus(state, { id, status, at }) {
   const known = state[id];
   if (!known || known.status === status) return state;
   return { ...state, [id]: { ...known, status, since: at } };
 }
 
-/** In a word for the top of the page. */
+/** Summarizes the services' status for the page header. */
 export function summary(state, troubles = []) {
   const all = Object.values(state);
   const lost = all.filter((each) => each.status === 'lost');
@@ -39,7 +39,7 @@ export function summary(state, troubles = []) {
   return { tone: 'wait', text: `connecting, ${live.length} of ${all.length}` };
 }
 
-/** What a screen reader should hear when it changed from one state to the next; null for nothing. */
+/** Returns the screen reader announcement for a change in connection state, or null. */
 export function announcement(before, after) {
   for (const service of Object.values(after)) {
     const was = before[service.id]?.status;

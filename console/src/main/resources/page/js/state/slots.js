@@ -1,4 +1,4 @@
-// The last slots, and where the present one stands. Applying an event twice changes nothing.
+// State of the recent slots and the current slot. Applying an event is idempotent.
 
 const KEPT = 24;
 const OPENINGS = new Set(['StartSlot', 'RollBackAndStartSlot']);
@@ -21,7 +21,7 @@ export function slots(state, action) {
 }
 
 function current(state, { report, askedAt, answeredAt }) {
-  // The answer was made about half-way between question and answer.
+  // Estimate the clock offset, assuming the server responded halfway through the round trip.
   const offset = Date.parse(report.now) - (askedAt + answeredAt) / 2;
   const next = { ...state, offset, leader: report.leader, term: report.term };
   return report.slot ? put(next, report.slot) : next;
@@ -41,7 +41,7 @@ function event(state, kind, news) {
   return put(state, { ...known, state: news.state, instances: instances(known.instances, kind, news) });
 }
 
-// Until the whole report has come: its seal is as far from the last one as that was from its start.
+// Creates a placeholder until the slot's report arrives, extrapolating its seal time from the previous slot.
 function opened(state, news) {
   const before = state.byNumber[state.latest];
   const apart = before ? (news.slot - before.slot) * (Date.parse(before.sealsAt) - Date.parse(before.startedAt)) : 0;
@@ -67,7 +67,7 @@ function instances(known, kind, news) {
   return known;
 }
 
-/** Where the last slot of the log stands at a time of the network's clock, in milliseconds. */
+/** Returns the latest slot's progress at `now`, the network's time in milliseconds. */
 export function clockOf(state, now) {
   const slot = state.latest === null ? null : state.byNumber[state.latest];
   if (!slot) return null;
@@ -80,12 +80,12 @@ export function clockOf(state, now) {
     elapsed: Math.min(length, Math.max(0, now - begins)),
     fraction: Math.min(1, Math.max(0, (now - begins) / length)),
     untilSeal: seals - now,
-    // A slot that is not sealed long after its time is worth a word.
+    // Flag a slot whose scheduled seal is more than a quarter of a slot ago.
     overdue: now > seals + length / 4,
   };
 }
 
-/** Where in a slot something happened, 0 to 1. */
+/** Returns a timestamp's relative position within a slot, from 0 to 1. */
 export function placeIn(slot, at) {
   const begins = Date.parse(slot.startedAt);
   const length = Math.max(1, Date.parse(slot.sealsAt) - begins);

@@ -1,4 +1,4 @@
-// All that the page knows; one action at a time makes the next state from it.
+// The page's state store. Reducers compute the next state from each action.
 
 import { lanes } from './lanes.js';
 import { log } from './log.js';

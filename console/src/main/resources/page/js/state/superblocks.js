@@ -1,4 +1,4 @@
-// The newest superblocks, by slot: a number may come twice, when settlement took one back.
+// State of the newest superblocks, keyed by slot because a settlement rollback reuses numbers.
 
 const KEPT = 12;
 
@@ -36,10 +36,10 @@ export function superblocks(state, action) {
 function event(state, kind, news) {
   const status = STATUS_OF[kind];
   if (!status || news.slot === undefined) return state;
-  const told = { number: news.number, slot: news.slot, status };
-  for (const fact of ['hash', 'l1Transaction', 'l1BlockNumber']) if (news[fact] !== undefined) told[fact] = news[fact];
-  if (kind === 'superblock-queued') told.closedAt = news.at;
-  return keep(put(state, news.slot, told));
+  const update = { number: news.number, slot: news.slot, status };
+  for (const fact of ['hash', 'l1Transaction', 'l1BlockNumber']) if (news[fact] !== undefined) update[fact] = news[fact];
+  if (kind === 'superblock-queued') update.closedAt = news.at;
+  return keep(put(state, news.slot, update));
 }
 
 const put = (state, slot, facts) => ({ ...state, [slot]: { ...(state[slot] ?? {}), ...facts } });

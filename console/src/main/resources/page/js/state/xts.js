@@ -5,7 +5,7 @@ import { duration } from '../text.js';
 export const STEPS = ['QUEUED', 'STARTED', 'COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'];
 const FAILURES = new Set(['ABORTED', 'EXPIRED', 'WITHDRAWN', 'REPLACED', 'BROKEN']);
 
-/** `rows` and `tokens` are the console's last answer. `own` has the labels of the xTs that the reader has sent. */
+/** `rows` and `tokens` are the console's last response. `own` labels the xTs sent from this page. */
 export const noXts = { rows: [], tokens: [], own: {} };
 
 export function xts(state, action) {
@@ -19,7 +19,7 @@ export function xts(state, action) {
   }
 }
 
-/** Says how long an xT took from its last submission to its commit or its end; empty until then. */
+/** Formats the time from an xT's last submission to its commit or failure; empty until then. */
 export function timeTaken({ timeline = [] }) {
   const events = timeline.slice(timeline.findLastIndex(({ event }) => event === 'QUEUED'));
   const end = events.find(({ status }) => status === 'COMMITTED') ?? events.findLast(({ status }) => FAILURES.has(status));
@@ -28,7 +28,7 @@ export function timeTaken({ timeline = [] }) {
   return end.status === 'COMMITTED' ? `committed in ${time}` : `ended after ${time}`;
 }
 
-/** How far an xT is: for each step 'done', 'now', 'next' or 'failed', and the whole in a word. */
+/** Returns an xT's progress: 'done', 'now', 'next' or 'failed' for each step, and an overall label. */
 export function progressOf(xt) {
   const failed = FAILURES.has(xt.status);
   const reached = failed ? lastStep(xt) : STEPS.indexOf(xt.status === 'WITHDRAWING' ? 'QUEUED' : xt.status);
@@ -49,22 +49,22 @@ function placeOf(index, reached, failed, status) {
 function lastStep(xt) {
   const places = (xt.timeline ?? []).map((each) => STEPS.indexOf(each.status));
   if (xt.status === 'BROKEN') return STEPS.indexOf('COMMITTED');
-  // A list tells no events. An aborted xT has failed at the vote, or in the queue's simulation of it.
+  // List entries have no timeline. An aborted xT failed at the vote, or in the queue's simulation.
   return Math.max(xt.status === 'ABORTED' ? 1 : 0, ...places);
 }
 
 const LABELS = {
   QUEUED: 'queued',
-  WITHDRAWING: 'being withdrawn',
+  WITHDRAWING: 'being cancelled',
   STARTED: 'being voted on',
   COMMITTED: 'committed',
   INCLUDED: 'in a block of each rollup',
   SETTLED: 'in a superblock',
   PUBLISHED: 'on L1',
   FINALIZED: 'final on L1',
-  BROKEN: 'broken: a rollup could not put it back',
+  BROKEN: 'broken: a rollup could not restore it',
   ABORTED: 'aborted',
   EXPIRED: 'expired',
-  WITHDRAWN: 'withdrawn',
+  WITHDRAWN: 'cancelled',
   REPLACED: 'replaced by an xT with a higher tip',
 };

@@ -1,4 +1,4 @@
-// The slot's number, state, countdown and the hand that moves over all lanes.
+// Renders the slot's number, state and countdown, and the timeline's playhead.
 
 import { byId, set, text } from '../dom.js';
 import { clockOf } from '../state/slots.js';

@@ -1,5 +1,4 @@
-// Submits a demo xT, in the devnet alone: the devnet's own process signs it with a key that
-// everybody knows, and this page sends it to the queue as any user would.
+// Submits a demo xT (devnet only). The devnet signs it with a well-known key, and this page sends it to the queue.
 
 import { ask } from '../ask.js';
 import { byId, el, set, text } from '../dom.js';
@@ -15,7 +14,7 @@ export async function offerDemos(store) {
   form.addEventListener('submit', async (event) => {
     event.preventDefault();
     const button = byId('demo-send');
-    // Not disabled, which would take the focus away from who uses the keyboard.
+    // Use aria-disabled, because a disabled button loses keyboard focus.
     if (button.getAttribute('aria-disabled') === 'true') return;
     set(button, 'aria-disabled', 'true');
     try {

@@ -1,4 +1,4 @@
-// A lane for each rollup under the slot's clock, and the slots before.
+// Renders each rollup's row on the current slot's timeline, and the previous slots.
 
 import { byId, el, hidden, keyed, set, text } from '../dom.js';
 import { placeIn } from '../state/slots.js';
@@ -45,7 +45,7 @@ function fill(row, lane, slot, { services, progress, slots }) {
 
 /** @param now the network's time, in milliseconds */
 export function statusTextOf({ chain, report }, slot, now, isHeldUp) {
-  if (!report) return 'no answer yet';
+  if (!report) return 'no response yet';
   const words = [isHeldUp ? 'held up' : sequencerState(report.state)];
   if (report.head) words.push(`block #${count(report.head.number)}`);
   if (report.headAt) words.push(`${wholeSeconds(now - Date.parse(report.headAt))} old`);
@@ -53,10 +53,10 @@ export function statusTextOf({ chain, report }, slot, now, isHeldUp) {
   if (report.maxBlockDelayMs !== undefined)
     words.push(`waits only ${report.maxBlockDelayMs / 1000} s for a decision, so an outage can break its xTs`);
   if (report.outstandingXts?.length > 0) words.push(`${plural(report.outstandingXts.length, 'xT')} outstanding`);
-  if (report.blocksKeptBack > 0) words.push(`${plural(report.blocksKeptBack, 'block')} kept back`);
+  if (report.blocksKeptBack > 0) words.push(`${plural(report.blocksKeptBack, 'block')} withheld`);
   if (slot && slot.rollups.length > 0 && !slot.rollups.includes(chain)) words.push('not in this slot');
   else if (report.outOfStep) words.push(report.outOfStep);
-  // Another team may run the sequencer, and its words must not fill the page.
+  // Truncate the status, so that a third-party sequencer cannot flood the page.
   return words.join(', ').slice(0, 400);
 }
 
@@ -80,7 +80,7 @@ export function drawPast(slots) {
 function fillPast(item, slot) {
   const { superblock, leftOut } = slot.closing ?? {};
   const words = [superblock ? `superblock #${count(superblock.number)}` : slot.closing ? 'nothing to settle' : 'settles'];
-  // Most slots have none: those that have some stand out.
+  // Show the xT count only if it is non-zero, so that slots with xTs stand out.
   if (superblock?.xts.length) words.push(plural(superblock.xts.length, 'xT'));
   if (leftOut?.length) words.push(`without ${leftOut.join(', ')}`);
   set(item, 'data-outcome', leftOut?.length ? 'left-out' : superblock ? 'built' : 'none');

@@ -1,4 +1,4 @@
-// Who is there: services and peers; and the log.
+// Renders the services, the peers and the event log.
 
 import { byId, el, keyed, set, text } from '../dom.js';
 import { brokenXts, troubles } from '../state/progress.js';
@@ -63,7 +63,7 @@ function fillGateway(table, service, peers) {
 
 function captionOf(service, peers) {
   if (service.status === 'lost') return `${service.label}: unreachable; these were its last peers`;
-  if (!peers) return `${service.label}: no answer yet`;
+  if (!peers) return `${service.label}: no response yet`;
   return `${service.label}: ${peers.length === 0 ? 'no peers' : peers.length === 1 ? '1 peer' : `${peers.length} peers`}`;
 }
 

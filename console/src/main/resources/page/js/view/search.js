@@ -1,4 +1,4 @@
-// Sends the search box to /search. The content security policy lets no form submit itself.
+// Navigates to /search by script, because the content security policy blocks form submission.
 
 import { byId } from '../dom.js';
 

@@ -1,4 +1,4 @@
-// The chain of superblocks, newest first, each with what L1 made of it.
+// Renders the superblocks, newest first, each with its L1 status.
 
 import { byId, el, keyed, set, text } from '../dom.js';
 import { pathOf } from '../explorer/paths.js';

@@ -1,4 +1,4 @@
-// Light, dark, or as the system says; remembered in this browser.
+// Applies the light, dark or system theme, and persists the choice in localStorage.
 
 import { byId } from '../dom.js';
 
@@ -20,7 +20,7 @@ function apply(name) {
   else document.documentElement.dataset.theme = name;
 }
 
-// Storage may be forbidden, and the page works without it.
+// localStorage may be blocked, and the page works without it.
 function remembered() {
   try {
     const name = localStorage.getItem(KEY);
@@ -34,6 +34,6 @@ function remember(name) {
   try {
     localStorage.setItem(KEY, name);
   } catch {
-    // It holds until the page is closed.
+    // Without localStorage, the theme lasts until the page is closed.
   }
 }

@@ -1,4 +1,4 @@
-// Each xT as a row that says who sent what where, and how far it has come. It opens to show its history.
+// Renders each xT as a row with its summary and progress, which expands to show its history.
 
 import { byId, el, hidden, keyed, set, text } from '../dom.js';
 import { explainReason } from '../explorer/errors.js';

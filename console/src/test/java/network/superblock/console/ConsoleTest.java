@@ -309,7 +309,7 @@ class ConsoleTest {
     for (var path : List.of("slots", "superblocks", "chains/1/blocks", "network/readiness")) {
       assertThat(get("/api/v1/" + path).status()).as(path).isEqualTo(503);
     }
-    assertThat(get("/api/v1/slots").text()).contains("slot-service does not answer");
+    assertThat(get("/api/v1/slots").text()).contains("slot-service does not respond");
     assertThat(get("/api/v1/network/readiness").text())
         .contains("\"slot-service\":false", "\"xt-queue-service\":true");
     assertThat(get("/api/v1/openapi.json").text()).contains("/api/v1/events");

@@ -32,7 +32,7 @@ final class GatewayHealth implements HealthIndicator {
       chains.put(chain.getKey().toString(), status.text());
       var isLive = status instanceof HeadSyncStatus.Live;
       var hasPeer = connected.stream().anyMatch(peer -> mayCarry(peer, chain.getValue()));
-      // A gateway without a peer can work, but cannot know whether it has missed something.
+      // Without peers the gateway can run, but cannot know whether it is in sync.
       synced &= hasPeer && isLive;
       isBehind |= hasPeer && !isLive;
     }

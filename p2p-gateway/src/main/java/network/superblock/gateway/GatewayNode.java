@@ -31,7 +31,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Runs the libp2p host and one node for each chain. */
+/** Runs the libp2p host and one preconfirmation node per chain. */
 @Component
 @Order(0)
 public final class GatewayNode implements ServiceTask {
@@ -70,7 +70,7 @@ public final class GatewayNode implements ServiceTask {
     return node;
   }
 
-  /** Returns the chains that are carried; none before the start. */
+  /** Returns the preconfirmation node of each configured chain; empty before startup. */
   public SortedMap<ChainId, PreconfirmationSdk> chains() {
     return chains;
   }

@@ -29,12 +29,13 @@ import org.springframework.validation.annotation.Validated;
  * The gateway's settings.
  *
  * @param listen TCP addresses to listen on
- * @param announce what peers are told instead, as behind a load balancer
+ * @param announce addresses to advertise to peers instead, as behind a load balancer
  * @param peers static peers and bootnodes, as multiaddrs; {@code /p2p/} pins the identity
- * @param identityFile holds the libp2p identity; made at the first start, one for each replica
- * @param ban how long a ban lasts
- * @param readyPeers how many connected peers readiness asks for; one by default if any are named
- * @param chains whose preconfirmations are carried
+ * @param identityFile the libp2p private key file; created at first start, one per replica
+ * @param ban how long a peer stays banned
+ * @param readyPeers the connected peers required for readiness; by default 1 if peers are
+ *     configured
+ * @param chains the chains whose preconfirmations the gateway relays
  */
 @Validated
 @ConfigurationProperties("gateway")
@@ -50,17 +51,17 @@ public record GatewayProperties(
   /**
    * The settings of one chain. It needs either {@code signers} or a {@code schedule}.
    *
-   * @param id its chain ID
-   * @param slasher the slashing contract that its commitments name
-   * @param domain what signatures cover before the commitment, 32 characters
-   * @param storage where its commitments and lists are stored
-   * @param genesis when its first slot begins, seconds since 1970; needed with {@code signers}
-   * @param slotSeconds a slot's length
-   * @param signers the signers, who take turns slot by slot
-   * @param schedule where a schedule is published instead; libs/preconfirmation/README.md has its
-   *     form
-   * @param confirmed the last block that is settled when the chain is first joined
-   * @param publish whether what the chain's sequencers write to Kafka is published from here
+   * @param id the chain ID
+   * @param slasher the slashing contract that commitments must reference
+   * @param domain the domain separator for signatures, 32 characters
+   * @param storage where commitments and transaction lists are stored
+   * @param genesis the start of the first slot, in Unix seconds; required with {@code signers}
+   * @param slotSeconds the length of a slot
+   * @param signers the signers, assigned to slots round-robin
+   * @param schedule the URL of a signer schedule; libs/preconfirmation/README.md describes its
+   *     format
+   * @param confirmed the last settled block when the gateway first joins the chain
+   * @param publish whether this gateway gossips the Kafka records of the chain's sequencers
    */
   public record Chain(
       long id,

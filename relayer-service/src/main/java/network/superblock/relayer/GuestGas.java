@@ -10,19 +10,19 @@ import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.scp.LegBudget;
 
 /**
- * The gas limits with which a call can cross. A guest's limit is also that of each call on the
- * other rollups. See docs/spec/xt.md, "Guests".
+ * The range of gas limits for a sponsored transaction. Its limit also applies to each call on the
+ * other rollups. See docs/spec/xt.md, "Sponsored transactions".
  *
- * @param least what the hungriest of those calls and the guest needs
- * @param wanted the same with the queue's margin
- * @param most what still fits each leg's budget
+ * @param least the highest gas requirement of the transaction and those calls
+ * @param wanted that requirement plus the queue's margin
+ * @param most the highest limit that fits each leg's budget
  */
 record GuestGas(long least, long wanted, long most) {
 
-  /** No guest may have more. It leaves room for the relayer's {@code serve([])} at home. */
+  /** The highest sponsored gas limit. Reserves gas for the relayer's {@code serve([])} call. */
   static final long HIGHEST = LegBudget.GAS_LIMITS - 100_000;
 
-  /** Reads a quote, in which the guest is the last transaction of the first leg. */
+  /** Derives the gas range from a quote whose first leg ends with the sponsored transaction. */
   static GuestGas of(List<PreparedLeg> legs) {
     var home = legs.getFirst();
     var least = home.results().getLast().gasUsed();
@@ -40,18 +40,16 @@ record GuestGas(long least, long wanted, long most) {
     return new GuestGas(least, wanted, most);
   }
 
-  /** Returns a limit that {@link #require} accepts, or refuses the call. */
+  /** Returns a gas estimate that {@link #require} accepts, or throws if there is none. */
   long estimate() {
     return require(Math.min(Math.max(wanted, least), most));
   }
 
-  /**
-   * Returns a guest's limit, or refuses it with a {@link JsonRpcException} that says what to do.
-   */
+  /** Returns the gas limit if in range, or throws a {@link JsonRpcException} with advice. */
   long require(long limit) {
     if (least > most) {
       throw JsonRpcException.refused(
-          "this call needs too much gas to cross as a plain transaction; use an order or the SDK");
+          "this call needs too much gas for a sponsored transaction; use an order or the SDK");
     }
     if (limit < least || limit > most) {
       throw JsonRpcException.refused(

@@ -46,14 +46,15 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Brings a wallet's transaction into a block: as a guest if it crosses, and otherwise through the
- * mempool. {@link OrderFollower} moves each held one on from its stored state, so a restart needs
- * no recovery of its own. Its methods block. Safe for many threads. See docs/apps/wallets.md.
+ * Gets a wallet's transaction mined: in a sponsored xT if it calls another rollup, otherwise
+ * through the mempool. {@link OrderFollower} advances each pending transaction from its persisted
+ * state, so a restart needs no separate recovery. Blocking and thread-safe. See
+ * docs/apps/wallets.md.
  */
 @Component
 final class GuestRelay {
 
-  /** A guest gets no new xT after this time, but goes to the mempool. */
+  /** After this time, a sponsored transaction gets no new xT and goes to the mempool. */
   private static final Duration TIME_TO_CROSS = Duration.ofMinutes(1);
 
   private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
@@ -99,7 +100,7 @@ final class GuestRelay {
     alone(new Nonce(chain, signed.sender(), signed.nonce()), () -> take(caller, chain, signed));
   }
 
-  /** Takes a held transaction's next step. */
+  /** Advances a pending sponsored transaction by one step. */
   void follow(GuestNonce due) {
     alone(
         new Nonce(due.chain(), due.account(), due.nonce()),
@@ -112,11 +113,11 @@ final class GuestRelay {
   }
 
   /**
-   * Raises a node's pending nonce beyond the held transactions, and those in its mempool behind
-   * them.
+   * Returns the node's pending nonce, advanced past the transactions that the relayer holds and
+   * those queued after them in the mempool.
    */
   long pendingNonce(ChainId chain, Address account, LongSupplier ofNode) {
-    // In this order, a transaction that moves from here to the node is seen at least once.
+    // Read Postgres before the node, so a transaction moving between them is not overlooked.
     var first = guests.from(chain, account, 0).filter(GuestNonce::isHeld).blockFirst();
     var next = ofNode.getAsLong();
     if (first != null && first.nonce() <= next) {
@@ -139,7 +140,7 @@ final class GuestRelay {
   }
 
   private void take(Caller caller, ChainId chain, SignedTransaction signed) {
-    // The nonce comes before the execution, or an approval could be mined between the two.
+    // Read the nonce before simulating, or a token approval could be mined in between.
     var mined = nodes.minedNonce(chain, signed.sender());
     var known = guests.from(chain, signed.sender(), mined).toStream().toList();
     var same = known.stream().filter(it -> it.hash().equals(signed.hash())).findFirst();
@@ -152,7 +153,7 @@ final class GuestRelay {
             .flatMap(it -> held(it.hash()).stream())
             .toList();
     rivals.forEach(it -> requireOutbid(it, signed.body()));
-    // Wallets send a transaction again even after its cancel, so one that has ended never crosses.
+    // Wallets rebroadcast even cancelled transactions, so an ended one is never sponsored again.
     var alone =
         same.isPresent() || signed.nonce() < mined ? Alone.SUCCEEDS : nodes.run(chain, signed);
     var mayCrossLater =
@@ -197,16 +198,13 @@ final class GuestRelay {
     }
   }
 
-  /** Rounds down as geth does, because wallets add just so much. */
+  /** Checks the replacement fee bump. Rounds down like geth, since wallets add the minimum. */
   private static boolean outbids(Wei price, Wei old) {
     var least = old.times(REPLACEMENT_PERCENT).amount().divide(BigInteger.valueOf(100));
     return price.compareTo(old) > 0 && price.amount().compareTo(least) >= 0;
   }
 
-  /**
-   * Makes a mempool's checks, and stores a transaction that stands {@code gap} nonces from its
-   * turn.
-   */
+  /** Runs the usual mempool checks, and stores a transaction with a nonce gap of {@code gap}. */
   private Optional<Sponsor.Wrapped> hold(
       String caller, ChainId chain, SignedTransaction signed, long gap) {
     var body = signed.body();
@@ -219,7 +217,7 @@ final class GuestRelay {
     require(!body.tipCap().equals(Wei.ZERO), "transaction underpriced: a mempool wants a tip");
     var balance = nodes.balance(chain, signed.sender());
     Sponsor.requireFunds(balance, body.maxCost());
-    // A transaction behind a gap costs its sender nothing, so those get only half of the places.
+    // Transactions after a nonce gap cost their senders nothing, so they get half the capacity.
     if (!guests.hasRoomFor(caller, gap > 0 ? PLACES / 2 : PLACES).blockOptional().orElse(false)) {
       throw JsonRpcException.limitExceeded(
           "the relayer holds too many of your transactions; wait for them");
@@ -248,8 +246,8 @@ final class GuestRelay {
   }
 
   /**
-   * Gives a guest an xT. {@code add} runs only once that is signed, so a refused guest is never
-   * stored.
+   * Wraps a transaction in an xT. {@code add} runs only after the xT is signed, so a rejected
+   * transaction is never stored.
    */
   private Optional<Sponsor.Wrapped> wrap(
       String caller, ChainId chain, SignedTransaction guest, Wei balance, Mono<Void> add) {
@@ -284,8 +282,8 @@ final class GuestRelay {
   }
 
   /**
-   * Ends a transaction, and withdraws its xT. That may still commit, so a replacement can come too
-   * late.
+   * Ends a sponsored transaction and cancels its xT. The xT may still commit, so a replacement can
+   * come too late.
    */
   private void end(GuestRow row) {
     if (row.status() == Status.RELAYING) {
@@ -295,14 +293,14 @@ final class GuestRelay {
             .ifPresent(it ->
                 network.xts().withdraw(requireNonNull(row.xt()), new SignedWithdrawal(it.bytes())));
       } catch (ApiException e) {
-        log.debug("the xT of {} is not withdrawn: {}", row.hash(), e.getMessage());
+        log.debug("the xT of {} was not cancelled: {}", row.hash(), e.getMessage());
       }
     }
     change(row, guests.end(row.hash()));
   }
 
   private void advance(GuestRow row) {
-    // The time comes before the nonce, or the xT's block could come between the two.
+    // Check the deadline before reading the nonce, or the xT could be mined in between.
     var deadline = row.status() == Status.WAITING ? Instant.MAX : requireNonNull(row.deadline());
     var isOverdue = clock.instant().isAfter(deadline) && nodes.hasBlockAfter(row.chain(), deadline);
     var mined = nodes.minedNonce(row.chain(), row.account());
@@ -342,7 +340,7 @@ final class GuestRelay {
     }
   }
 
-  /** Gives a transaction whose nonce is next an xT, or gives it to the mempool. */
+  /** Wraps a transaction whose nonce is next in an xT, or forwards it to the mempool. */
   private void judge(GuestRow row) {
     var signed = decode(row);
     var isLate =
@@ -368,10 +366,7 @@ final class GuestRelay {
     }
   }
 
-  /**
-   * Gives a transaction to the mempool. One that is refused there is offered again for up to an
-   * hour.
-   */
+  /** Forwards a transaction to the mempool, retrying a rejection for up to an hour. */
   private void release(GuestRow row) {
     try {
       nodes.giveToMempool(row.chain(), decode(row));
@@ -408,7 +403,7 @@ final class GuestRelay {
             clock.instant()));
   }
 
-  /** Stores a new status, and frees the key that the old one has held. */
+  /** Persists a status change, and releases the relayer key if the transaction held one. */
   private void change(GuestRow row, Mono<Void> update) {
     update.block();
     if (row.status() == Status.RELAYING) {

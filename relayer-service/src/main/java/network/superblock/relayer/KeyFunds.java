@@ -19,13 +19,12 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 
 /**
- * Knows each key's ether, as of the last reading. A balance that is not known counts as enough.
- * Safe for many threads.
+ * Caches the balances of the relayer's keys. An unknown balance counts as sufficient. Thread-safe.
  */
 @Component
 final class KeyFunds {
 
-  /** A rollup has no entry while its readings fail, so that an old balance hides no empty key. */
+  /** A rollup's balances are dropped when a read fails, so stale data hides no drained key. */
   private final Map<ChainId, Map<Address, Wei>> balances = new ConcurrentHashMap<>();
 
   private final List<Address> keys;
@@ -61,7 +60,7 @@ final class KeyFunds {
     }
   }
 
-  /** Reads all keys' balances on a rollup. It blocks, and throws if the rollup does not answer. */
+  /** Reads all keys' balances on a rollup. Blocks, and throws if the rollup does not respond. */
   void read(ChainId chain) {
     try {
       var amounts = reading.apply(chain, keys);
@@ -88,7 +87,7 @@ final class KeyFunds {
                 .orElse(true));
   }
 
-  /** Refuses an order for which no key has the ether, be it free or busy. */
+  /** Rejects an order if no relayer key, free or busy, has enough ether for it. */
   Optional<RelayResult> refusalOf(Map<ChainId, Wei> needs) {
     return keys.stream().anyMatch(key -> canPay(key, needs))
         ? Optional.empty()
@@ -98,9 +97,7 @@ final class KeyFunds {
                     + new TreeSet<>(needs.keySet())));
   }
 
-  /**
-   * Says how often a key's balances must double until it can pay for the dearest order everywhere.
-   */
+  /** Returns how many balance doublings, over all rollups, a key needs for the costliest order. */
   int shortageOf(Address key) {
     return balances.keySet().stream()
         .flatMap(chain -> balanceOf(chain, key).stream())

@@ -6,25 +6,25 @@ import network.superblock.client.ApiException;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.service.lifecycle.FailureClassifier;
 
-/** Tells the network's outages from its answers about one request. */
+/** Distinguishes outages of the network's API from rejections of a single request. */
 final class NetworkFailures implements FailureClassifier {
 
-  /** These statuses are about the relayer's API key. */
+  /** The HTTP statuses with which the network rejects the relayer's API key. */
   private static final Set<Integer> NOT_LET_IN = Set.of(401, 403);
 
   private static final Set<String> OF_A_ROLLUP =
       Set.of("sequencer-silent", "sequencer-declined", "planning-node-unavailable");
 
   /**
-   * Counts every failed API call as an outage. The relayer deals with the refusals that it expects,
-   * and an order waits after any other.
+   * Treats every failed API call as an outage, so the order is retried. Expected rejections are
+   * handled earlier.
    */
   @Override
   public boolean isOutage(Throwable failure) {
     return failure instanceof ApiException || failure instanceof NodeException;
   }
 
-  /** Returns the problem if it is about the request itself, and throws the refusal otherwise. */
+  /** Returns the error details if the request itself was at fault, and rethrows otherwise. */
   static Problem ofRequest(ApiException.Refused refusal) {
     if (refusal.isTemporary() || NOT_LET_IN.contains(refusal.problem().status())) {
       throw refusal;
@@ -32,10 +32,7 @@ final class NetworkFailures implements FailureClassifier {
     return refusal.problem();
   }
 
-  /**
-   * Returns the answer to an order that the network does not prepare, or throws as {@link
-   * #ofRequest} does.
-   */
+  /** Maps a rejected prepare request to the order's result, or throws like {@link #ofRequest}. */
   static RelayResult ofPreparation(ApiException.Refused refusal) {
     if (refusal.is("overloaded")) {
       return new RelayResult.Overloaded(refusal.problem().detail());

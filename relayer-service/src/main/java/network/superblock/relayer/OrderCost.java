@@ -12,17 +12,17 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
 
 /**
- * What the relayer pays for an xT, with the L1 fees. It counts gas limits, because an app can burn
+ * The relayer's cost for an xT, including L1 fees. Based on gas limits, because an app can burn
  * more gas in a block than in its simulation.
  *
- * @param now on all rollups together, at their present prices
- * @param most on each rollup, at the fee caps; a key must hold this much
+ * @param now the total over all rollups at current prices
+ * @param most the cost per rollup at the fee caps, which a key's balance must cover
  */
 record OrderCost(Wei now, Map<ChainId, Wei> most) {
 
   private static final BigInteger ETHER = BigInteger.TEN.pow(18);
 
-  /** Sums up prepared legs. It throws an IllegalArgumentException for absurd numbers. */
+  /** Sums the costs of prepared legs. Throws IllegalArgumentException for out-of-range values. */
   static OrderCost of(List<PreparedLeg> legs) {
     var cost = new OrderCost(Wei.ZERO, Map.of());
     for (var leg : legs) {
@@ -68,7 +68,7 @@ record OrderCost(Wei now, Map<ChainId, Wei> most) {
     return most.values().stream().reduce(Wei.ZERO, Wei::plus);
   }
 
-  /** Converts {@link #now} into a token's smallest units, and rounds up. */
+  /** Converts the current cost ({@link #now}) into a token's smallest units, rounding up. */
   BigInteger feeAt(BigInteger perEther) {
     return now.amount().multiply(perEther).add(ETHER).subtract(BigInteger.ONE).divide(ETHER);
   }

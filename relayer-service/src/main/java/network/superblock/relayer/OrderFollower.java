@@ -20,18 +20,20 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Follows the stored xTs, tries failed orders and guests again, and watches the keys' ether. */
+/**
+ * Polls stored xTs, retries failed orders and sponsored transactions, and monitors key balances.
+ */
 @Component
 final class OrderFollower implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(OrderFollower.class);
 
-  /** A key is free this soon after its commit. No user waits for that. */
+  /** The status polling interval. It delays only the reuse of a key, not any user. */
   private static final Duration POLL = Duration.ofMillis(500);
 
   private static final Duration BETWEEN_BALANCES = Duration.ofSeconds(5);
 
-  /** Permit2 still refuses an older order, because its nonce is used. */
+  /** How long finished orders are kept. Permit2 rejects a later replay by its used nonce. */
   private static final Duration RETENTION = Duration.ofDays(1);
 
   private static final int AT_A_TIME = 8;
@@ -70,11 +72,14 @@ final class OrderFollower implements ServiceTask {
     repeat("deleting old orders", Duration.ofHours(1), () -> orders.prune(ago(RETENTION)));
 
     repeat(
-        "deleting old guests",
+        "deleting old sponsored transactions",
         Duration.ofHours(1),
         () -> guests.prune(ago(RETENTION), clock.instant()));
     for (var chain : settings.chains()) {
-      repeat("following guests on rollup " + chain, POLL, () -> followGuests(new ChainId(chain)));
+      repeat(
+          "following sponsored transactions on rollup " + chain,
+          POLL,
+          () -> followGuests(new ChainId(chain)));
       repeat(
           "reading balances on rollup " + chain,
           BETWEEN_BALANCES,

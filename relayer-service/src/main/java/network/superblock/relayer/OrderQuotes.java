@@ -24,19 +24,19 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Quotes orders, and takes no key for that. Without a signature {@code Orders} would refuse, so the
- * simulation takes its steps in the name of each account. Safe for many threads.
+ * Quotes orders without reserving a relayer key. The {@code Orders} contract would reject an
+ * unsigned order, so the simulation performs its steps by impersonating each account. Thread-safe.
  */
 @Component
 public final class OrderQuotes {
 
   /**
-   * A signed order's gas limit is higher by up to this, for Permit2, the fee, the minimum, and a
-   * new user's executor and approval.
+   * The most extra gas that a signed order needs on its source rollup: for Permit2, the fee, the
+   * minimum-output check, and a new user's executor contract and approval.
    */
   private static final long GAS_AT_HOME = 200_000;
 
-  /** Each other rollup may have to check the minimum. */
+  /** Extra gas on each other rollup, which may have to check the order's minimum output. */
   private static final long GAS_ELSEWHERE = 90_000;
 
   private final OrderTerms terms;
@@ -80,7 +80,7 @@ public final class OrderQuotes {
   private UnsignedXt stepsOf(UnsignedOrder order) {
     var executor =
         network.rollup(order.chainId()).read(orders, OrdersContract.executorOf(order.user()));
-    // Some tokens refuse to move nothing, which an order with a fee never asks of them.
+    // Transfer at least one unit if there is a fee, since some tokens revert on zero transfers.
     var rate = terms.settings().rateOf(order.chainId(), order.token()).orElseThrow();
     var taken = order.amount().max(rate.min(BigInteger.ONE));
     var calls =
@@ -93,7 +93,7 @@ public final class OrderQuotes {
   }
 
   private RelayResult price(UnsignedOrder order, List<PreparedLeg> legs) {
-    // A gas limit is half as much again as the gas that is used.
+    // A gas limit is 1.5 times the gas used.
     var atHome = GAS_AT_HOME + Objects.requireNonNullElse(order.signatureGas(), 0L) * 3 / 2;
     var cost = OrderCost.of(legs);
     for (var leg : legs) {

@@ -59,18 +59,18 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Moves an order on from its stored state. A user's request and {@link OrderFollower} take the same
- * steps, so a restart needs no recovery of its own. Safe for many threads.
+ * Advances an order from its persisted state. User requests and {@link OrderFollower} run the same
+ * steps, so a restart needs no separate recovery. Thread-safe.
  */
 @Component
 public final class OrderRelay {
 
-  /** A simulation runs on the newest blocks, which soon hold whatever made the last xT fail. */
+  /** The retry delay, which lets the state change that made the last xT fail reach a block. */
   static final Duration PAUSE = Duration.ofSeconds(3);
 
   /**
-   * A stuck or underpriced xT holds its key for this long. The order then gets a new xT at new
-   * prices. Unlike a withdrawal, an expiry costs the user no stake.
+   * How long a stuck or underpriced xT holds its key before the order gets a repriced xT. Unlike a
+   * cancellation, an expiry costs the user no reputation.
    */
   static final Duration XT_LIFETIME = Duration.ofSeconds(20);
 
@@ -79,7 +79,7 @@ public final class OrderRelay {
 
   static final Wei ANY_ETHER = Wei.of(1);
 
-  /** An app can pass every simulation and fail in every block. */
+  /** Limits retries after aborts, since an app can pass every simulation yet fail in blocks. */
   static final int MAX_ABORTS = 2;
 
   static final Duration LONGEST_RELAY = Duration.ofHours(1);
@@ -92,7 +92,7 @@ public final class OrderRelay {
   private static final Logger log = LoggerFactory.getLogger(OrderRelay.class);
 
   /**
-   * One try to give an order an xT.
+   * One attempt to create an xT for an order.
    *
    * @param ifNotTaken the order's status if the queue is overloaded
    */
@@ -132,20 +132,20 @@ public final class OrderRelay {
   }
 
   /**
-   * Relays an order, or finds its xT. The relayer has no line: an order gets a key at once or is
-   * refused, and callers take turns in the queue.
+   * Relays an order, or returns its existing xT. The relayer does not queue: an order gets a key
+   * immediately or is rejected. Fairness among callers is left to the xT queue.
    */
   public Mono<RelayResult> relay(String caller, SignedOrder signed) {
     var id = signed.id();
     return alone(id, () -> advance(id, caller, signed))
         .timeout(
             ApiLimits.RELAYER_TIMEOUT,
-            Mono.just(new Busy("The relayer has no answer yet. Ask again")));
+            Mono.just(new Busy("The relayer has no response yet. Ask again")));
   }
 
   /**
-   * Asks for all stored xTs together, and frees the keys of those that have committed. It returns
-   * the orders to {@link #follow}, whose xTs have failed or are not known. It blocks.
+   * Fetches the statuses of all open orders' xTs, and releases the keys of committed ones. Returns
+   * the orders to {@link #follow}, whose xTs have failed or are unknown. Blocks.
    */
   List<Hash32> recordCommits() {
     var open =
@@ -167,7 +167,7 @@ public final class OrderRelay {
     return toFollow;
   }
 
-  /** Learns the fate of an order's xT, and submits it if the queue does not know it. */
+  /** Checks the status of an order's xT, and submits the xT if the queue does not know it. */
   Mono<RelayResult> follow(Hash32 id) {
     return alone(id, () -> stored(id).map(this::check).orElse(WILL_TRY_AGAIN));
   }
@@ -183,7 +183,7 @@ public final class OrderRelay {
                 .orElse(WILL_TRY_AGAIN));
   }
 
-  /** Runs a step on a virtual thread, or shares the answer of the step that this order is in. */
+  /** Runs an order's step on a virtual thread, or shares the result of its step in flight. */
   private Mono<RelayResult> alone(Hash32 id, Supplier<RelayResult> step) {
     return Mono.fromFuture(() -> {
       var answer = new CompletableFuture<RelayResult>();
@@ -237,7 +237,7 @@ public final class OrderRelay {
     return new Relayed(row.xt(), false);
   }
 
-  /** Leaves out the xTs that the queue does not know. */
+  /** Fetches the statuses of xTs, omitting those unknown to the queue. */
   private Map<XtId, StatusName> statusesOf(List<XtId> ids) {
     var statuses = new HashMap<XtId, StatusName>();
     for (var some : ids.stream().gather(Gatherers.windowFixed(ApiLimits.STATUSES)).toList()) {
@@ -255,8 +255,8 @@ public final class OrderRelay {
   }
 
   /**
-   * Tries a waiting order again once its pause is over, or gives it up. A new simulation decides
-   * whether the fault was the order's.
+   * Retries a waiting order after its backoff, or abandons it. A new simulation determines whether
+   * the order itself was at fault.
    */
   private RelayResult afterWaiting(OrderRow row) {
     var now = clock.instant();
@@ -277,14 +277,14 @@ public final class OrderRelay {
     if (result instanceof Refused || result instanceof WouldFail) {
       orders.afterWaiting(row.id(), Status.REFUSED, now).block();
     }
-    // This order was taken earlier, so its user must not hear that it was not.
+    // The order was already accepted, so report it as pending rather than rejected.
     if (result instanceof Unavailable(var detail)) {
       return new Busy("The order waits. " + detail);
     }
     return result instanceof Overloaded ? WILL_TRY_AGAIN : result;
   }
 
-  /** Says whether a waiting order's pause is over. An old order pauses for a tenth of its age. */
+  /** Returns whether a waiting order's backoff has passed: a tenth of its age, at least 3 s. */
   static boolean isDue(OrderRow row, Instant now) {
     var tenth = Duration.between(row.receivedAt(), row.changedAt()).dividedBy(10);
     return !now.isBefore(row.changedAt().plus(Collections.max(List.of(PAUSE, tenth))));
@@ -304,8 +304,8 @@ public final class OrderRelay {
         return lastAbortOf(row);
       }
     }
-    // Anybody can read an aborted order from the log, and post it again under another id by
-    // reshaping its signature. That must not cost its user anything.
+    // Anyone can replay an aborted order from the log under a new id, using signature malleability.
+    // That must not cost the user any reputation.
     var namesUser = sameNonce.stream().allMatch(row -> row.aborts() == 0);
     var needs = new TreeMap<>(Map.of(signed.chainId(), ANY_ETHER));
     if (signed.order().receiveAtLeast().signum() > 0
@@ -336,8 +336,8 @@ public final class OrderRelay {
   }
 
   /**
-   * Sets a key aside that cannot send on a rollup, and returns the least that the next must hold
-   * there.
+   * Deprioritizes a key that cannot send on a rollup, and returns the minimum balance that the next
+   * key needs there.
    */
   private Wei passOver(Address key, ChainId chain) {
     keys.useLast(key);
@@ -352,7 +352,7 @@ public final class OrderRelay {
         return new WouldFail(reason);
       }
     } catch (ApiException.Refused e) {
-      // The queue may have forgotten the xT.
+      // The queue may have pruned the xT.
       var _ = NetworkFailures.ofRequest(e);
     }
     return new Refused(Refusal.REFUSED_BY_NETWORK, "The order keeps aborting. Sign a new one");
@@ -401,7 +401,8 @@ public final class OrderRelay {
   private static Refused refusalOf(XtException.NotSigned refusal) {
     if (refusal.objection() == XtException.NotSigned.Objection.FEE_TOO_HIGH) {
       return new Refused(
-          Refusal.TOO_MUCH_GAS, "The order is too dear for the relayer: " + refusal.getMessage());
+          Refusal.TOO_MUCH_GAS,
+          "The order is too expensive for the relayer: " + refusal.getMessage());
     }
     log.warn("the relayer does not sign what the network has prepared: {}", refusal.getMessage());
     return new Refused(Refusal.REFUSED_BY_NETWORK, "The network prepared a wrong xT");
@@ -433,7 +434,7 @@ public final class OrderRelay {
     }
     keys.keep(sender, new Borrower.Order(attempt.caller()), xt.chains());
     Failpoints.reach("relayer.xt-stored");
-    // The simulation has checked the user's signature, so a forged order never names a user.
+    // The simulation verified the signature, so a forged order is never attributed to a user.
     var user = attempt.namesUser() ? signed.user() : null;
     return submit(attempt.caller(), user, xt.id(), body, attempt.ifNotTaken());
   }

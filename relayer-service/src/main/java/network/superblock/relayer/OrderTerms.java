@@ -13,7 +13,7 @@ import network.superblock.relayer.RelayResult.Refused;
 /** Decides whether the relayer takes an order. Quotes and signed orders pass the same checks. */
 record OrderTerms(RelayerProperties settings) {
 
-  /** Checks where an order begins, and with which token it pays. */
+  /** Checks that the relayer supports an order's source rollup and fee token. */
   Optional<Refused> refusalOf(ChainId chain, Address token) {
     if (!serves(chain)) {
       return Optional.of(notServed(chain));

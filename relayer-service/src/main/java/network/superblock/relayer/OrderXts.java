@@ -16,7 +16,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
 
-/** Turns orders into xTs that the relayer's keys sign and pay for. Safe for many threads. */
+/** Turns orders into xTs that the relayer's keys sign and pay for. Thread-safe. */
 final class OrderXts {
 
   private final Address orders;
@@ -38,9 +38,9 @@ final class OrderXts {
   }
 
   /**
-   * Returns an order's calls with a tip that is a third above the prepared one. That tip allows the
-   * gas to fall by a third, and this one by half. An order with an approval needs that, because
-   * another order may pay for the permit and the executor first.
+   * Returns an order's calls with the prepared tip raised by a third, so tips still suffice if gas
+   * use drops by half instead of by a third. An order with an approval needs this, because another
+   * order may pay for the permit and the executor contract first.
    */
   static UnsignedXt withHigherTip(UnsignedXt calls, PreparedXt prepared) {
     var home = calls.legs().getFirst();
@@ -56,7 +56,6 @@ final class OrderXts {
         calls.serveFrom());
   }
 
-  /** Signs as {@link XtSigner#sign} does. */
   XtRequest sign(UnsignedXt calls, PreparedXt prepared) {
     return signer.sign(calls, prepared);
   }

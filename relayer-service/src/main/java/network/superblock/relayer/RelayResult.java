@@ -4,13 +4,13 @@ import network.superblock.api.order.OrderQuote;
 import network.superblock.api.xt.XtReason;
 import network.superblock.protocol.XtId;
 
-/** The relayer's answer to an order. */
+/** The relayer's response to an order. */
 public sealed interface RelayResult {
 
   /** The order's xT is in the queue, or has committed. */
   record Relayed(XtId xt, boolean isNew) implements RelayResult {}
 
-  /** The relayer would take the order now. Only a request for a quote gets this answer. */
+  /** The relayer would accept the order now. Returned only for quote requests. */
   record Quoted(OrderQuote quote) implements RelayResult {}
 
   /** The order would revert. The reason is the network's: docs/apps/submit.md, "Reasons". */
@@ -19,18 +19,16 @@ public sealed interface RelayResult {
   /** The relayer sends no further xT for the order, unless it is posted again. */
   record Refused(Refusal refusal, String detail) implements RelayResult {}
 
-  /** The relayer has no answer yet. It may still relay the order. */
+  /** The relayer has no result yet, and may still relay the order. */
   record Busy(String detail) implements RelayResult {}
 
-  /** The order is not taken, and nothing counts against it. It may come again after a pause. */
+  /** The order is rejected for overload, without a penalty, and may be retried after a delay. */
   record Overloaded(String detail) implements RelayResult {}
 
-  /**
-   * The order is not taken, because one of its rollups takes no xT or the keys lack ether there.
-   */
+  /** The order is rejected because a rollup is unavailable or the relayer lacks ether there. */
   record Unavailable(String detail) implements RelayResult {}
 
-  /** Clients see these names as the types of problems. */
+  /** The reasons for rejecting an order. Clients see these names as HTTP problem types. */
   enum Refusal {
     CHAIN_NOT_SERVED,
     TOKEN_NOT_ACCEPTED,

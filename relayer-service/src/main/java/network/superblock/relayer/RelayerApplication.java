@@ -16,7 +16,7 @@ public class RelayerApplication {
 
   public static final String NAME = "relayer-service";
 
-  /** The relayer does not trust the network with its memory. This is in bytes. */
+  /** The maximum response size in bytes, so the untrusted network cannot exhaust the heap. */
   private static final int MAX_ANSWER = 4 << 20;
 
   public static void main(String[] args) {
@@ -26,7 +26,7 @@ public class RelayerApplication {
   @Bean
   AccessRules relayerAccessRules() {
     return AccessRules.of(
-        // Only a call that crosses needs the right to submit.
+        // Only a cross-rollup call needs the submit role.
         AccessRule.open(HttpMethod.POST, "/wallet/*"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/orders"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/orders/quote"));

@@ -21,14 +21,14 @@ import org.springframework.validation.annotation.Validated;
 /**
  * The relayer's settings.
  *
- * @param network the network's one address
+ * @param network the network's base URL
  * @param apiKey needed if the network's submission is not public
  * @param mailbox the network's mailbox, from which the addresses of the router and Orders follow
  * @param keys private keys in hex; each pays for one xT at a time, on all of {@code chains}
  * @param chains the rollups on which the keys have ether
  * @param feeRecipient gets the fees; it needs no ether, and its key can stay offline
  * @param fees the tokens that the relayer accepts
- * @param otherTokensFree whether it relays orders in all other tokens for nothing
+ * @param otherTokensFree whether it relays orders in all other tokens free of charge
  * @param maxCost the most wei that the gas and L1 fees of one order may cost, on all rollups
  *     together
  */
@@ -74,7 +74,7 @@ public record RelayerProperties(
     return keys.stream().map(hex -> SigningKey.fromHex(hex.strip())).toList();
   }
 
-  /** Leaves out the keys. */
+  /** Omits the private keys and the API key. */
   @Override
   public String toString() {
     return "the relayer's settings for " + network;

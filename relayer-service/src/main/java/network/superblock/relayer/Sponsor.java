@@ -44,19 +44,19 @@ import network.superblock.service.postgres.JsonRows;
 import org.springframework.stereotype.Component;
 
 /**
- * Quotes calls that cross, and signs the rest of a guest's xT within the operator's budget. Its
- * methods block, and refuse with a {@link JsonRpcException} for the wallet. Safe for many threads.
+ * Quotes cross-rollup calls, and wraps sponsored transactions in xTs within the operator's budget.
+ * Methods block, and reject with a {@link JsonRpcException} for the wallet. Thread-safe.
  */
 @Component
 final class Sponsor {
 
-  /** Wallets decode the data of an error with this code. */
+  /** The JSON-RPC error code for a revert, whose data wallets decode. */
   private static final int REVERTED = 3;
 
-  /** A queue that hangs must leave room for the calls that do not cross. */
+  /** Limits concurrent quotes, so that a hung xT queue cannot block single-rollup calls. */
   private final Semaphore quoting = new Semaphore(WalletRpc.AT_A_TIME / 2);
 
-  /** A signed xT around a guest, and the key that pays for it. */
+  /** A signed xT that wraps a sponsored transaction, and the key that pays for it. */
   record Wrapped(Address sender, XtRequest xt, XtBinding binding) {}
 
   private record CostRow(ChainId chain, BigInteger wei) {}
@@ -91,14 +91,14 @@ final class Sponsor {
     this.meters = meters;
   }
 
-  /** Runs a call across the rollups. It is the last transaction of the first leg. */
+  /** Simulates a cross-rollup call. The call is the last transaction of the first leg returned. */
   List<PreparedLeg> quote(String caller, ChainId home, UnsignedCall call) {
     var legs = List.of(new UnsignedLeg(home, List.of(call)));
     return requireNonNull(
         prepare(caller, new UnsignedXt(legs, null, keys.addresses().getFirst())).legs());
   }
 
-  /** Says whether the sponsor would take a transaction of this type, recipient and gas limit. */
+  /** Returns whether the sponsor would take a transaction of this type, recipient and gas limit. */
   boolean covers(Transaction body) {
     return GuestForm.mayBeGuest(body, mailbox)
         && sponsored.covers(body.recipient())
@@ -109,7 +109,7 @@ final class Sponsor {
   void requireSponsored(Transaction body) {
     if (!GuestForm.mayBeGuest(body, mailbox)) {
       throw JsonRpcException.refused(
-          "a transaction crosses only with type 0, 1 or 2, and without the mailbox in its access list");
+          "a transaction can be sponsored only with type 0, 1 or 2, and without the mailbox in its access list");
     }
     if (!sponsored.covers(body.recipient())) {
       throw JsonRpcException.refused(
@@ -117,15 +117,15 @@ final class Sponsor {
     }
     if (body.gasLimit() > GuestGas.HIGHEST) {
       throw JsonRpcException.refused(
-          "this gas limit is too high for a call that crosses; use the estimate");
+          "this gas limit is too high for a cross-rollup call; use the estimate");
     }
   }
 
   /**
-   * Signs an xT around a guest whose nonce is next.
+   * Wraps a sponsored transaction whose nonce is next in a signed xT.
    *
-   * @param balance the ether of the guest's sender
-   * @param store runs while no other xT can get the key, and says whether the key stays busy
+   * @param balance the balance of the transaction's sender
+   * @param store persists the xT while the key is reserved; the key stays busy if it returns true
    * @return the xT, if it was stored
    */
   Optional<Wrapped> wrap(
@@ -147,7 +147,7 @@ final class Sponsor {
     }
   }
 
-  /** Refuses in geth's words, which wallets know. */
+  /** Throws geth's insufficient-funds error, which wallets recognize, if the balance is too low. */
   static void requireFunds(Wei balance, Wei cost) {
     if (balance.compareTo(cost) < 0) {
       throw JsonRpcException.refused(
@@ -175,7 +175,8 @@ final class Sponsor {
 
   private PreparedXt prepare(String caller, UnsignedXt calls) {
     if (!quoting.tryAcquire()) {
-      throw JsonRpcException.limitExceeded("too many calls are crossing; try again");
+      throw JsonRpcException.limitExceeded(
+          "too many cross-rollup calls are in progress; try again");
     }
     try {
       var prepared = network.xts().prepareFor(caller, /* checkFunds= */ false, calls);
@@ -189,13 +190,13 @@ final class Sponsor {
           : JsonRpcException.refused(e.problem().detail());
     } catch (ApiException _) {
       throw JsonRpcException.limitExceeded(
-          "this call crosses rollups, and the publisher does not answer; try again");
+          "this call crosses rollups, and the publisher does not respond; try again");
     } finally {
       quoting.release();
     }
   }
 
-  /** Turns a revert on any rollup into the error that a node gives for its own. */
+  /** Converts a revert on any rollup into a node's standard "execution reverted" error. */
   static JsonRpcException failureOf(XtReason reason) {
     var data = requireNonNullElse(reason.revertData(), Bytes.EMPTY);
     var message =
@@ -218,8 +219,8 @@ final class Sponsor {
   }
 
   /**
-   * Takes only nonces, gas, fees and the router's input from the network, and lets only an xT of
-   * the right form out.
+   * Signs a sponsored xT and verifies its format. Trusts the network only for nonces, gas, fees and
+   * the router's calldata.
    */
   private Wrapped sign(PreparedXt prepared, SignedTransaction guest, SigningKey key) {
     var legs = requireNonNull(prepared.legs());
@@ -229,10 +230,10 @@ final class Sponsor {
     var first = home.transactions().getFirst();
     var baseFee = Wei.of((first.maxFeePerGas() - first.maxPriorityFeePerGas()) / 2);
     if (guest.body().feeCap().compareTo(baseFee) < 0) {
-      // Its xT would wait, and hold a key for free.
+      // An xT below the base fee would wait, and tie up a relayer key at no cost to the sender.
       throw JsonRpcException.limitExceeded("max fee per gas less than block base fee: " + baseFee);
     }
-    // The guest's tip may be next to nothing, so the first call pays what both were to pay.
+    // The wallet's tip may be near zero, so the sponsor's call pays the tips of both.
     var gasOfBoth = home.results().stream().mapToLong(PreparedXt.PredictedResult::gasUsed).sum();
     var tip =
         Math.multiplyExact(
@@ -255,7 +256,7 @@ final class Sponsor {
         long estimate = requireNonNull(each.gas());
         var body = bodyOf(each, gas, each.maxPriorityFeePerGas());
         xt.add(leg.chainId(), key, body);
-        // An OP rollup's operator fee is part of this, and grows with the gas.
+        // Scale the L1 fee, since it includes the OP operator fee, which grows with the gas.
         var l1Fee = OrderCost.l1FeeOf(leg, i).times(Math.ceilDiv(gas, estimate));
         costs.merge(leg.chainId(), body.maxCost().plus(l1Fee), Wei::plus);
       }
@@ -280,7 +281,7 @@ final class Sponsor {
         prepared.data());
   }
 
-  /** Stores the most that an xT can cost on each rollup, or refuses it. */
+  /** Charges an xT's maximum cost on each rollup to the sponsor's budget, or rejects the xT. */
   private synchronized void spend(Address key, Map<ChainId, Wei> costs) {
     var refusal = terms.refusalOf(new OrderCost(Wei.ZERO, costs));
     if (refusal.isPresent()) {

@@ -11,12 +11,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * Says for which plain transactions the relayer pays the rest of the xT.
+ * Configures which transactions the relayer sponsors.
  *
- * @param hourlyBudget the most wei that it signs for on each rollup within any hour, with the L1
+ * @param hourlyBudget the most wei that the relayer commits per rollup in any hour, including L1
  *     fees
- * @param contracts the addresses to which such a transaction may go
- * @param anyContract whether it may go to any address, or create a contract
+ * @param contracts the addresses that a sponsored transaction may call
+ * @param anyContract whether a sponsored transaction may call any address, or create a contract
  */
 @Validated
 @ConfigurationProperties("relayer.sponsor")

@@ -27,8 +27,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Answers a wallet in front of a rollup's own JSON-RPC. It steps in where a call has met the closed
- * mailbox, and passes all else on. See docs/apps/wallets.md.
+ * A JSON-RPC proxy between wallets and a rollup. Handles calls that fail because the mailbox is
+ * closed outside xTs, and forwards everything else. See docs/apps/wallets.md.
  */
 @Component
 public final class WalletRpc {
@@ -49,7 +49,7 @@ public final class WalletRpc {
 
   /** Returns the methods for one of the relayer's rollups. */
   public JsonRpcMethods on(ChainId chain) {
-    // A rollup that hangs must not take the places of the others.
+    // Each rollup has its own concurrency limit, so a hung rollup cannot block the others.
     var line =
         new FairCalls("wallets-" + chain, AT_A_TIME, PER_CALLER, ChronoUnit.FOREVER.getDuration());
     return (caller, method, given) ->
@@ -85,14 +85,14 @@ public final class WalletRpc {
                       first(given, Address::fromHex),
                       () -> RollupNodes.quantity(node.get()).longValue()))
               : node.get();
-      // These would pass us by. Without them, libraries take the steps one by one.
+      // These methods would skip sponsoring. Without them, libraries fall back to separate calls.
       case "eth_fillTransaction", "eth_sendRawTransactionSync" ->
           throw JsonRpcException.methodNotFound(method);
       default -> node.get();
     };
   }
 
-  /** Returns the hash, or nothing if we cannot read the transaction. The node then judges it. */
+  /** Sends a transaction and returns its hash. Empty if undecodable; the node then validates it. */
   private Optional<JsonNode> send(Caller caller, ChainId chain, Bytes raw) {
     if (!(new TransactionDecoder(chain).decode(raw)
         instanceof TransactionDecoding.Decoded(var signed))) {
@@ -103,8 +103,8 @@ public final class WalletRpc {
   }
 
   /**
-   * Returns the node's answer, unless that shows a closed mailbox. A success stands if the quote
-   * fails.
+   * Returns the node's response, or a cross-rollup simulation's if the node hit the closed mailbox.
+   * If the simulation fails, a successful node response is kept.
    */
   private static JsonNode crossing(Supplier<JsonNode> node, Supplier<Optional<JsonNode>> quote) {
     JsonNode local;
@@ -124,7 +124,8 @@ public final class WalletRpc {
   }
 
   /**
-   * Quotes a call; empty for an old block or with overrides, which the other rollups cannot follow.
+   * Simulates a call across rollups. Returns empty for a historical block or state overrides, which
+   * cannot be applied to the other rollups.
    */
   private Optional<List<PreparedLeg>> quote(Caller caller, ChainId chain, ArrayNode given) {
     if (given.valueStream().skip(2).anyMatch(it -> !it.isEmpty())
@@ -165,7 +166,7 @@ public final class WalletRpc {
   private static JsonNode resultOf(List<PreparedLeg> legs) {
     var result = legs.getFirst().results().getLast();
     if (result.cut()) {
-      throw JsonRpcException.refused("a call that crosses may return and log 32 KiB together");
+      throw JsonRpcException.refused("a cross-rollup call may return and log 32 KiB together");
     }
     return NODES.stringNode(result.returnData().toString());
   }

@@ -7,13 +7,13 @@
  * <p>An app gets a fee from {@code OrderQuotes}, has a wallet sign an order, and posts it to {@code
  * OrderController}. {@code OrderTerms} checks the token and the deadline, and {@code KeyPool} lends
  * a key that has ether. The queue prepares the call of {@code Orders.execute}. {@code XtSigner}
- * takes only nonces, gas, fees and calls of {@code serve} from that answer, and signs. If the fee
+ * takes only nonces, gas, fees and calls of {@code serve} from that response, and signs. If the fee
  * covers the {@code OrderCost}, {@code OrderRelay} stores the xT and then submits it. {@code
  * OrderFollower} takes the same steps for stored orders, so a restart needs no recovery of its own.
  *
- * <p>A wallet's plain transaction comes through {@code WalletRpc}. If it crosses, {@code Sponsor}
- * stores its cost and signs an xT around it, and {@code GuestRelay} stores both before the wallet
- * gets its answer.
+ * <p>A wallet's transaction comes through {@code WalletRpc}. If it calls another rollup, {@code
+ * Sponsor} stores its cost and signs an xT around it, and {@code GuestRelay} stores both before the
+ * wallet gets its response.
  *
  * <p>The relayer has no inbox and no leader: one thread at a time works on an order, and unique
  * indexes in the schema {@code relayer_service} give each key one xT. It runs as one process,

@@ -9,30 +9,30 @@ import network.superblock.sequencer.domain.api.SequencerInput;
 import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
 
 /**
- * Tells one run of the sequencer when blocks are due and what their attributes are. It is our own
- * clock, or op-node. Only {@link #writeNote} may block.
+ * Tells one run of the sequencer when blocks are due and what their attributes are. The source is a
+ * timer on a standalone rollup, and op-node otherwise. Only {@link #writeNote} may block.
  */
 public interface BlockSource {
 
-  /** Hears that the sequencer runs from this head on. {@code inputs} takes one at a given time. */
+  /** Called when the sequencer starts at this head. {@code inputs} schedules an input. */
   void begin(HeadIs head, BiConsumer<Instant, SequencerInput> inputs);
 
   void headMoved(BlockRef head, Instant timestamp, Instant now);
 
   void answer(long request, PayloadAnswer answer);
 
-  /** Hears after each step whether op-node may get the client's own block next. */
+  /** Called after each step with whether op-node may next get the client's own block. */
   default void needsClientsBlock(boolean isNeeded) {}
 
-  /** Opens or closes the restart note. It throws if an open note does not reach the disk. */
+  /** Opens or closes the restart note. Throws if an open note cannot be persisted. */
   void writeNote(boolean isOpen);
 
-  /** Hears that the sequencer was asked to leave, and owes nothing any more. */
+  /** Called when a sequencer that was asked to leave has no pending votes or xTs left. */
   void mayLeave();
 
-  /** Hears that another process has claimed the rollup. This run does nothing from now on. */
+  /** Called when another process has taken over the rollup. This run is inactive afterwards. */
   void replaced(SequencerAlert.Replaced alarm);
 
-  /** Hears that this run has failed. {@code what} is the start of a sentence. */
+  /** Called when this run has failed. {@code what} starts the error message. */
   void failed(String what, Throwable cause);
 }

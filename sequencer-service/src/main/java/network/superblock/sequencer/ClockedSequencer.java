@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
-/** Runs the sequencer of a rollup on our own clock, for as long as the service runs. */
+/** Runs a standalone rollup's sequencer for the lifetime of the service. */
 final class ClockedSequencer implements BlockSource, SmartLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger(ClockedSequencer.class);
@@ -68,7 +68,7 @@ final class ClockedSequencer implements BlockSource, SmartLifecycle {
 
   @Override
   public void writeNote(boolean isOpen) {
-    throw new IllegalStateException("only an OP rollup keeps a note");
+    throw new IllegalStateException("only an OP rollup has a restart note");
   }
 
   @Override
@@ -77,8 +77,8 @@ final class ClockedSequencer implements BlockSource, SmartLifecycle {
   }
 
   /**
-   * Raises the alarm and stops the process. A restarted process takes over again, so the rollup
-   * goes on if the other one has ended.
+   * Raises an alert and stops the process. After a restart it takes over again, so the rollup
+   * continues if the other process has exited.
    */
   @Override
   public void replaced(SequencerAlert.Replaced alarm) {

@@ -29,7 +29,7 @@ class PublicClientConfiguration {
 
   private static final String SECOND_CLIENT = "superblock.sequencer.second-client.node";
 
-  /** Geth works on after we hang up, so a user's call keeps its place until geth answers. */
+  /** Geth keeps working after a disconnect, so a user's call holds its permit until it returns. */
   private static final Duration UNTIL_GETH_ANSWERS = Duration.ofSeconds(40);
 
   private final SequencerProperties settings;
@@ -46,8 +46,8 @@ class PublicClientConfiguration {
   }
 
   /**
-   * Chooses the clients that answer users. An anvil holds trial blocks on its chain, so only the
-   * builder's own object may call it.
+   * Chooses the execution clients that serve users. Anvil mines trial blocks onto its chain, so all
+   * calls to it must go through the block builder's client object.
    */
   @Bean
   PublicClient publicClient(ExecutionClient builders, Optional<SecondClient> second) {

@@ -58,8 +58,8 @@ final class SequencerLoop {
   }
 
   /**
-   * Stops the voting, and waits until the sequencer has delivered what it owes. Call it from
-   * another thread than the inbox's.
+   * Stops voting, and waits until all committed xTs are in accepted blocks. Must not be called from
+   * the inbox's thread.
    *
    * @return false if that takes longer than {@code patience}, or if the loop has failed
    */

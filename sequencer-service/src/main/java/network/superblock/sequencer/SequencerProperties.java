@@ -24,26 +24,26 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * A sequencer's settings. The rollup is the one of the service's identity.
+ * A sequencer's settings. The service's identity determines the rollup.
  *
  * @param node the execution client's JSON-RPC over HTTP; may hold a secret and is never logged.
  *     geth needs {@code --http.api eth,debug,txpool,testing}
  * @param engine its Engine API; without it the client is an anvil
- * @param jwtSecretFile the secret that the Engine API asks for
+ * @param jwtSecretFile the file with the Engine API's JWT secret
  * @param mailbox the mailbox contract's address
- * @param dataDir a folder on a lasting disk, for the recent heads and an OP rollup's mode
+ * @param dataDir a directory on a persistent disk, for the recent heads and an OP rollup's mode
  * @param coordinatorKey the private key of the mailbox's coordinator in hex, from the environment
  *     alone; else {@code coordinatorKeyFile}
- * @param coordinatorKeyFile a file that holds it
- * @param coordinatorSigner an outside signer that holds it
+ * @param coordinatorKeyFile a file that contains the coordinator's key
+ * @param coordinatorSigner a remote signer that holds the coordinator's key
  * @param blockTime how often the rollup makes a block, in whole seconds
- * @param feeRecipient who gets the tips; the coordinator if nobody is named
+ * @param feeRecipient the account that receives the tips; the coordinator by default
  * @param requireTips whether a leg's tips must cover what the coordinator pays for it; if not,
  *     anybody can drain the coordinator
  * @param minTip the lowest tip of a leg's transactions, in wei per gas. Legs run first in a block
- * @param blockShare how many percent of a block's gas all xTs may have together
- * @param nodeTimeout how long the client may take for an answer
- * @param publisher the network's HTTP address, which the sequencer asks on behalf of wallets
+ * @param blockShare the percentage of a block's gas that all xTs together may use
+ * @param nodeTimeout the timeout for requests to the execution client
+ * @param publisher the network's URL, which the sequencer calls on behalf of wallets
  * @param secondClient executes users' calls and simulations in place of {@code node}
  * @param extraMethods more methods of the client that users may call, such as {@code txpool_status}
  * @param opStack makes the sequencer a proxy between op-node and {@code engine}
@@ -71,7 +71,7 @@ public record SequencerProperties(
     @Nullable OpStackProperties opStack) {
 
   /**
-   * A second geth of the rollup. The sequencer gives it the blocks.
+   * A second geth of the rollup. The sequencer copies each block to it.
    *
    * @param node its JSON-RPC over HTTP
    * @param engine its Engine API

@@ -13,8 +13,8 @@ public class SequencerServiceApplication {
   public static final String NAME = "sequencer-service";
 
   /**
-   * Starts the sequencer of a rollup on our own clock. Spring creates this bean first, so the
-   * rollup has blocks while HTTP and the rest still load.
+   * Starts a standalone rollup's sequencer. Spring creates this bean first, so blocks are produced
+   * while HTTP and the other beans are still loading.
    */
   SequencerServiceApplication(Optional<ClockedSequencer> sequencer) {
     sequencer.ifPresent(ClockedSequencer::start);

@@ -45,7 +45,7 @@ import org.springframework.http.HttpMethod;
 @Configuration(proxyBeanMethods = false)
 class SequencerServiceConfiguration {
 
-  /** This fits a full block with its call traces. */
+  /** The response size limit, large enough for a full block with its call traces. */
   static final long LARGEST_ANSWER = 64 << 20;
 
   @Bean
@@ -89,8 +89,8 @@ class SequencerServiceConfiguration {
   }
 
   /**
-   * Makes the sequencer of a rollup on our own clock. Spring stops it even if the rest of the start
-   * fails. Behind op-node there is no such bean, because the mode decides when the sequencer runs.
+   * Creates a standalone rollup's sequencer. Spring stops it even if startup fails later. An OP
+   * rollup has no such bean, because its mode decides when the sequencer runs.
    */
   @Bean(destroyMethod = "stop")
   @ConditionalOnMissingBean(EngineProxy.class)
@@ -114,7 +114,7 @@ class SequencerServiceConfiguration {
         new ExecutionClientHealthCheck(client, coordinator.address(), account, monitor::probed));
   }
 
-  /** Writes preconfirmations, which are of no use when they come late. */
+  /** Creates the preconfirmation writer, with a short timeout because late ones are useless. */
   @Bean
   TopicWriter topicWriter(TopicClients topics) {
     return topics.writer("promises", Duration.ofSeconds(10));
@@ -159,7 +159,7 @@ class SequencerServiceConfiguration {
     return new DataDirectory(sequencer.dataDir());
   }
 
-  /** Tells the policy as it is now. Only the batcher changes it while the service runs. */
+  /** Supplies the current leg policy. Only the batcher's throttle changes it at runtime. */
   @Bean
   Supplier<LegPolicy> legPolicy(SequencerProperties sequencer, Optional<EngineProxy> proxy) {
     var own = sequencer.policy();

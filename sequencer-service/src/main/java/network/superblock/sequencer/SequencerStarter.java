@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Starts runs of the sequencer. A run begins as soon as the execution client answers, and makes
- * blocks even while Kafka is away. Only the recent heads outlive it.
+ * Starts runs of the sequencer. A run begins as soon as the execution client responds, and produces
+ * blocks even while Kafka is down. Only the file of recently sent heads outlives a run.
  */
 @Component
 public final class SequencerStarter {
@@ -105,12 +105,11 @@ public final class SequencerStarter {
       return resource;
     }
 
-    /**
-     * Takes no further xT, and waits some seconds at most until accepted blocks hold all others.
-     */
+    /** Refuses new xTs, and waits a few seconds until all committed xTs are in accepted blocks. */
     public void drain() {
       if (loop.isDone() && !loop.join().drain(patience)) {
-        log.warn("the sequencer stops although it may owe an xT; the next process delivers it");
+        log.warn(
+            "the sequencer is stopping although an xT may be outstanding; the next process includes it");
       }
     }
 
@@ -123,7 +122,7 @@ public final class SequencerStarter {
         try {
           resource.close();
         } catch (Exception e) {
-          log.warn("{} did not close in good order", resource.getClass().getSimpleName(), e);
+          log.warn("{} did not close cleanly", resource.getClass().getSimpleName(), e);
         }
       }
     }
@@ -131,7 +130,7 @@ public final class SequencerStarter {
 
   /** Starts a run in the background, and returns at once. */
   public Run start(BlockSource source) {
-    // An open vote gets its decision within the timer, and its xT is in the next block.
+    // Drain timeout: the decision timeout for a pending vote, plus one block to include its xT.
     var run = new Run(it -> begin(it, source), rules.schedule().scpTimer().plus(blockTime));
     run.starter.start();
     return run;
@@ -157,7 +156,7 @@ public final class SequencerStarter {
                   (number, answer) ->
                       inbox.at(
                           clock.instant(), new SequencerInput.ClientAnswered(number, answer))));
-      // The inbox closes before the other two, because its last step still uses them.
+      // The inbox closes before the writer and the client threads, which its last step still uses.
       run.opened(inbox);
       var sequencer = new Sequencer(rules, head.head(), head.timestamp(), recent.stored());
       loop.complete(
@@ -172,8 +171,8 @@ public final class SequencerStarter {
   }
 
   /**
-   * Throws if the client runs an OP Stack rollup. On our own clock we would build blocks beside
-   * op-node, and so fork a live rollup.
+   * Throws if the client runs an OP Stack rollup. A standalone sequencer would build blocks in
+   * parallel with op-node, and so fork a live rollup.
    */
   private void requireNoOpNode() {
     var code = client.read("eth_getCode", Deposit.L1_BLOCK.toString(), "latest");
@@ -197,7 +196,7 @@ public final class SequencerStarter {
           } catch (UnavailableException e) {
             var reason = String.valueOf(e.getMessage());
             monitor.waiting(reason);
-            // Each attempt raises the alarm, so the alert lasts until a person has acted.
+            // Each retry raises the alert again, so that it stays active until an operator acts.
             if (e instanceof WrongClientException) {
               monitor.alarmed(new SequencerAlert.ClientFailed(reason), clock.instant());
             }

@@ -6,9 +6,9 @@
  * work runs beside it: there is a thread for blocks, one for trials and one for writes to Kafka.
  * The Kafka reader's thread checks that each xT was signed as a whole.
  *
- * <p>A {@code BlockSource} says when blocks are due: {@code ClockedSequencer} on our own clock, and
- * {@code OpNodeSequencer} on an OP Stack rollup. The package {@code proxy} describes the second
- * case.
+ * <p>A {@code BlockSource} says when blocks are due: {@code ClockedSequencer} on a standalone
+ * rollup, and {@code OpNodeSequencer} on an OP Stack rollup. The package {@code proxy} describes
+ * the second case.
  */
 @NullMarked
 package network.superblock.sequencer;

@@ -82,7 +82,7 @@ class ClientFaultsIT {
       publisher.open(rollup);
       sequencer.awaitInStep();
       rollup.process().pause();
-      awaitAlarm(sequencer, "does not answer");
+      awaitAlarm(sequencer, "does not respond");
       rollup.process().resume();
 
       rollup.awaitBlocks(2);

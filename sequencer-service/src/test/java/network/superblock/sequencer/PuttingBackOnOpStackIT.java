@@ -244,7 +244,7 @@ class PuttingBackOnOpStackIT {
     seal(build(List.of(), List.of(), List.of()).block());
 
     assertUnrepeatable(
-        putBack(lost, lost.includedXts()), lost, "other messages now (0, at first 1)");
+        putBack(lost, lost.includedXts()), lost, "different messages now (0, at first 1)");
   }
 
   @Test

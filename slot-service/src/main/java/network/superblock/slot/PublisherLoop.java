@@ -19,14 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds the publisher one input at a time and carries out its effects. The loop goes on during an
- * append, and the records made meanwhile form the next batch. Confined to the inbox's thread.
+ * Feeds the publisher one input at a time and runs its effects. Appends are asynchronous; records
+ * produced during one form the next batch. Confined to the inbox's thread.
  */
 final class PublisherLoop {
 
   private static final Logger log = LoggerFactory.getLogger(PublisherLoop.class);
 
-  /** Gives the loop an input when its time has come; never blocks. */
+  /** Schedules an input for the loop at the given time. Never blocks. */
   interface InputScheduler {
     void at(Instant instant, SlotInput input);
   }
@@ -66,7 +66,7 @@ final class PublisherLoop {
           take(new PublisherInput.Appended());
         }
         case SlotInput.TimerFired(var at) -> {
-          // The inbox cannot cancel a timer, so an alarm that was replaced is ignored here.
+          // The inbox cannot cancel timers, so ignore a timer that has been superseded.
           if (at.equals(alarm)) {
             take(new PublisherInput.TimePassed());
           }
@@ -122,7 +122,7 @@ final class PublisherLoop {
         });
   }
 
-  /** Tells the publisher how an append has ended. */
+  /** Reports the result of a log append to the publisher once it completes. */
   private void answer(Term term, CompletableFuture<?> appended, Supplier<SlotInput> success) {
     var _ =
         appended.whenComplete((_, failure) -> {

@@ -10,13 +10,13 @@ import network.superblock.slot.domain.PublisherInput;
 /** An input in the replica's inbox. */
 public sealed interface SlotInput {
 
-  /** A record that counts was read in the slot topic. */
+  /** A record from the current leader was read from the slot topic. */
   record EntryRead(SlotEntry entry) implements SlotInput {}
 
   /** The leader's records were acknowledged after {@code took}. */
   record Acknowledged(List<SlotRecord> records, Duration took) implements SlotInput {}
 
-  /** The alarm rings that was set to {@code at}. */
+  /** The timer scheduled for {@code at} has fired. */
   record TimerFired(Instant at) implements SlotInput {}
 
   /** Any other input of the publisher. */

@@ -8,18 +8,18 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.slot.domain.SlotState;
 import network.superblock.slot.domain.leadership.LeadershipState;
 
-/** Watches a replica at work, from the replica's own thread. */
+/** A listener for a replica's events. Called on the replica's own thread. */
 public interface SlotObserver {
 
-  /** Hears that a record of the log was read. Every replica calls it. */
+  /** Called on every replica after it reads a slot log record. */
   default void read(SlotEntry entry, SlotState state) {}
 
-  /** Hears that Kafka has acknowledged the leader's records, after {@code took}. */
+  /** Called when Kafka acknowledges the leader's records; {@code took} is the latency. */
   default void written(List<SlotRecord> records, Duration took) {}
 
-  /** Hears that the leader has read a message from a rollup, the queue or L1. */
+  /** Called when the leader reads a message from a rollup, the queue or L1. */
   default void received(ProtocolMessage message) {}
 
-  /** Hears that this replica's role has changed. */
+  /** Called when this replica's role in the leader election changes. */
   default void leadershipChanged(LeadershipState leadershipState) {}
 }

@@ -10,14 +10,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The publisher's settings.
  *
- * @param sealGrace how long before a slot's seal no xT starts any more
- * @param maxUnsettled above how many unsettled xTs none starts for the rollups that can't settle
- * @param settleAfter how old the last superblock becomes before one is built without an xT
- * @param patience at how many seals in a row a rollup may miss blocks that its partners wait for,
- *     before they settle without it
- * @param heartbeat how long the leader is silent at most
- * @param silence how long it may be silent before another replica claims the lead
- * @param appendTimeout how long an acknowledgement may take before the leadership ends
+ * @param sealGrace how long before a slot's seal new xTs stop starting
+ * @param maxUnsettled the number of unsettled xTs at which rollups that cannot settle get no new
+ *     xTs
+ * @param settleAfter the time after which a superblock is built even without xTs
+ * @param patience for how many consecutive slots a rollup may fail to include committed xTs before
+ *     its partners settle without it
+ * @param heartbeat the maximum interval between the leader's writes
+ * @param silence how long the leader may be unresponsive before another replica claims leadership
+ * @param appendTimeout how long the leader waits for Kafka's acknowledgement before it steps down
  */
 @ConfigurationProperties("superblock.slot")
 public record SlotProperties(

@@ -16,8 +16,8 @@ import org.springframework.context.annotation.Scope;
 import org.springframework.stereotype.Component;
 
 /**
- * Writes the stored announcements to Kafka, in order. After a crash it may write some again, and
- * readers ignore the repeats. Confined to one thread.
+ * Writes the outbox's superblock status messages to Kafka, in order. Delivery is at least once, and
+ * consumers ignore duplicates. Confined to one thread.
  */
 @Component
 @Scope("prototype")
@@ -36,7 +36,7 @@ final class Announcer {
     this.retry = new OutageRetry("announcer", monitors);
   }
 
-  /** Returns when the topic has all stored announcements; it waits out an outage. */
+  /** Blocks until the whole outbox is written to Kafka, retrying during outages. */
   void announce(Lease lease) throws InterruptedException {
     retry.run(() -> drainOutbox(lease));
   }
@@ -56,7 +56,7 @@ final class Announcer {
     try {
       var _ = topic.append(messages).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      throw new UnavailableException("the superblock topic does not take announcements", e);
+      throw new UnavailableException("cannot write announcements to the superblock topic", e);
     }
   }
 }

@@ -13,7 +13,7 @@ public final class DamagedSuperblockException extends RuntimeException {
     super("superblock " + number + " cannot be read", cause);
     this.number = number.value();
     this.reason =
-        "what is kept of it does not read: "
+        "its stored data cannot be read: "
             + NestedExceptionUtils.getMostSpecificCause(cause).getMessage();
   }
 

@@ -1,15 +1,15 @@
 package network.superblock.superblock;
 
 /**
- * How much gas a publication may take.
+ * Gas limits for the L1 transactions that publish superblocks.
  *
- * @param max for each superblock of a transaction
- * @param bufferPercent how much more than estimated is allowed, since the state may change before
- *     the transaction is mined
+ * @param max the maximum gas per superblock
+ * @param bufferPercent the margin added to the estimate, since the state may change before the
+ *     transaction is mined
  */
 record GasRules(long max, int bufferPercent) {
 
-  /** L1 takes no transaction with a higher gas limit (EIP-7825). */
+  /** L1's maximum gas limit per transaction (EIP-7825). */
   private static final long MAX_OF_TRANSACTION = 1 << 24;
 
   GasRules {
@@ -21,7 +21,7 @@ record GasRules(long max, int bufferPercent) {
     }
   }
 
-  /** Returns the most gas that a transaction with so many superblocks may take. */
+  /** Returns the maximum gas for a transaction with this many superblocks. */
   long maxFor(int superblocks) {
     return Math.min(MAX_OF_TRANSACTION, Math.min(MAX_OF_TRANSACTION, max) * superblocks);
   }

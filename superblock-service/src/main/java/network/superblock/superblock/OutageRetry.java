@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.health.contributor.Status;
 
 /**
- * Repeats a call through an outage, and warns only of one that no {@link DependencyMonitor} has
- * reported, such as a locked signer. Confined to one thread.
+ * Retries a call during an outage. Logs a warning only for outages that no {@link
+ * DependencyMonitor} has reported, such as a locked signer. Confined to one thread.
  */
 final class OutageRetry {
 
@@ -37,7 +37,7 @@ final class OutageRetry {
     this.outage = new OutageLog(log, name + " works again");
   }
 
-  /** Returns when the call has succeeded, and throws any failure that is no outage. */
+  /** Retries the call until it succeeds. Rethrows any failure that is not an outage. */
   void run(Call call) throws InterruptedException {
     BackOff.DEFAULT.retry(
         name,

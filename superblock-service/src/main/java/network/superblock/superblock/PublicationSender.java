@@ -28,13 +28,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Carries out the actions of the planner. Every transaction is stored before it is sent. */
+/** Sends the planned L1 transactions. Every transaction is persisted before it is sent. */
 @Component
 final class PublicationSender {
 
   private static final Logger log = LoggerFactory.getLogger(PublicationSender.class);
 
-  /** Nodes relay no transaction above 128 KiB, and a head takes 224 bytes. */
+  /** Caps the rollup heads per transaction: each takes 224 bytes; nodes relay up to 128 KiB. */
   private static final int MAX_HEADS = 500;
 
   private final SettlementStore store;
@@ -54,10 +54,10 @@ final class PublicationSender {
   }
 
   /**
-   * Carries out the action.
+   * Executes a publishing action.
    *
    * @param stored the last transaction with the account's next nonce
-   * @return why L1 does not take it, if so
+   * @return the status if publishing is stuck; empty on success
    */
   Optional<PublishingStatus> carryOut(
       Lease lease, PublishingAction action, Optional<StoredAttempt> stored, L1View view) {
@@ -74,7 +74,7 @@ final class PublicationSender {
     };
   }
 
-  /** Says who must act when the account has a transaction that this service did not send. */
+  /** Returns operator instructions for when another sender uses the publisher's L1 account. */
   String keyIsShared() {
     return "Somebody else uses the key of "
         + l1.publisher()
@@ -125,7 +125,7 @@ final class PublicationSender {
           publish.ordinal() == 1 ? SendOutcome.FIRST : SendOutcome.REPLACEMENT,
           view);
     }
-    // One bad superblock must not hold up those before it.
+    // Retry with only the first superblock, so that a failing later one does not block it.
     if (batch.size() > 1) {
       return publish(lease, publish, batch.subList(0, 1), view);
     }
@@ -172,7 +172,7 @@ final class PublicationSender {
                 gwei(attempt.fee().priority()),
                 nodeMessage);
     var words = nodeMessage.toLowerCase(Locale.ROOT);
-    // Our replacements always outbid our own transactions, so the one in the way is not ours.
+    // Our replacements always outbid our own transactions, so the conflicting one is not ours.
     if (words.contains("replace")) {
       return facts + ". " + keyIsShared();
     }

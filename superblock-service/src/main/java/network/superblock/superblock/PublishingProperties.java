@@ -17,21 +17,21 @@ import org.springframework.validation.annotation.Validated;
 /**
  * How superblocks are published to L1.
  *
- * @param key the private key in hex of the L1 account that may publish, from the environment alone;
- *     else {@code keyFile}. No other process may send from that account
- * @param keyFile a file that holds it
- * @param signer an outside signer that holds it
- * @param poll how often L1 is looked at
- * @param maxBatch how many waiting superblocks go into one transaction
- * @param replaceAfter after how many L1 blocks a transaction gets a higher fee
- * @param bumpPercent how much higher; nodes refuse less than 10
- * @param maxFeeGwei never more for a unit of gas, in gwei
- * @param maxPriorityFeeGwei the most of it for the block's producer, in gwei. A replacement may
- *     pass it by one bump if the base fee has overtaken the offer
- * @param maxGas never more gas for one superblock; each of its heads takes about 17,000
- * @param gasBufferPercent how much more gas than estimated is allowed
- * @param retention how long a superblock can be gone back to after it became final; no shorter than
- *     settlement may roll back
+ * @param key the publishing L1 account's private key in hex, only from the environment; otherwise
+ *     use {@code keyFile}. No other process may send from that account
+ * @param keyFile a file that contains the private key
+ * @param signer a remote signer that holds the private key
+ * @param poll the L1 polling interval
+ * @param maxBatch the maximum number of superblocks per transaction
+ * @param replaceAfter how many L1 blocks a transaction may be pending before a fee bump
+ * @param bumpPercent the size of a fee bump in percent; nodes reject less than 10
+ * @param maxFeeGwei the cap on the total fee per gas, in gwei
+ * @param maxPriorityFeeGwei the cap on the priority fee, in gwei. A replacement may exceed it by
+ *     one bump if the base fee has reached the previous max fee
+ * @param maxGas the maximum gas per superblock; each rollup head takes about 17,000
+ * @param gasBufferPercent the margin added to the gas estimate, in percent
+ * @param retention how long a final superblock's rollback data is kept; must cover the settlement
+ *     contract's rollback window
  */
 @Validated
 @ConfigurationProperties("superblock.publishing")

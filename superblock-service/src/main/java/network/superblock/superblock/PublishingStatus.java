@@ -5,14 +5,14 @@ import network.superblock.protocol.SuperblockNumber;
 /** The state of publishing to L1. */
 public sealed interface PublishingStatus {
 
-  /** This replica does not lead, or has not looked at L1 yet. */
+  /** This replica is not the leader, or has not polled L1 yet. */
   record Starting() implements PublishingStatus {}
 
   /**
-   * Everything that can be published is on its way.
+   * Publishing works normally.
    *
    * @param published the highest superblock on L1
-   * @param missing how many superblocks L1 lacks
+   * @param missing how many superblocks are not on L1 yet
    */
   record Working(SuperblockNumber published, int missing) implements PublishingStatus {}
 
@@ -22,13 +22,13 @@ public sealed interface PublishingStatus {
   /** L1 holds superblocks that were not read from the slot topic yet. */
   record Behind(SuperblockNumber unknown) implements PublishingStatus {}
 
-  /** L1 does not take the next superblock now. */
+  /** The next superblock cannot currently be published to L1. */
   record Stuck(SuperblockNumber next, String reason) implements PublishingStatus {}
 
   /** Publishing has stopped until an operator acts. */
   record Halted(SuperblockNumber at, SuperblockNumber lastValid, String reason)
       implements PublishingStatus {}
 
-  /** L1 or the database does not answer. */
+  /** L1 or the database does not respond. */
   record Away(String reason) implements PublishingStatus {}
 }

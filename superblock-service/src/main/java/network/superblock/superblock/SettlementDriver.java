@@ -38,8 +38,8 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Keeps L1 and the stored superblocks in step. Each poll stores what changed on L1, then sends what
- * is due. Confined to one thread.
+ * Keeps L1 and the stored superblocks in sync. Each poll persists the changes on L1, then sends any
+ * pending superblocks. Confined to one thread.
  */
 @Component
 @Scope("prototype")
@@ -47,7 +47,7 @@ final class SettlementDriver {
 
   private static final Logger log = LoggerFactory.getLogger(SettlementDriver.class);
 
-  // While nothing changes, only one in this many polls compares everything.
+  // While idle, only one in this many polls fully compares L1 with the database.
   private static final int POLLS_PER_IDLE_LOOK = 10;
 
   private final SettlementStore store;
@@ -83,12 +83,12 @@ final class SettlementDriver {
     this.planner = new PublishingPlanner(settings.rules());
   }
 
-  /** Makes the next poll compare everything. */
+  /** Forces the next poll to fully compare L1 with the database. */
   void superblockStored() {
     pollsToSkip = 0;
   }
 
-  /** Polls L1 and acts on the result; it waits out an outage. */
+  /** Polls L1 and acts on the result, retrying during outages. */
   void poll(Lease lease) throws InterruptedException {
     retry.run(() -> {
       try {
@@ -105,7 +105,7 @@ final class SettlementDriver {
    * leading again. Call it after the last poll has ended.
    */
   void leadershipEnded() {
-    report(new PublishingStatus.Away("this replica has lost the lead; its log says why"));
+    report(new PublishingStatus.Away("this replica is no longer the leader; its log says why"));
   }
 
   private void look(Lease lease) {
@@ -121,7 +121,7 @@ final class SettlementDriver {
     }
   }
 
-  /** Finds out with at most one call that there is nothing to send and that L1 has no news. */
+  /** Returns true if there is nothing to send and L1 is unchanged. Makes at most one RPC call. */
   private boolean isIdle() {
     if (!(health.status() instanceof Working working) || working.missing() > 0) {
       return false;
@@ -130,7 +130,8 @@ final class SettlementDriver {
     if (!isAllFinal) {
       return l1.latestBlock().equals(view.latest());
     }
-    // All is final, so only a rollback can change L1. That takes minutes, so check it seldom.
+    // All superblocks are final, so only a rollback can change them. It takes minutes to finalize,
+    // so poll rarely.
     var isHeadCheckDue = pollsToSkip == POLLS_PER_IDLE_LOOK / 2;
     return !isHeadCheckDue || l1.head().equals(view.head());
   }
@@ -154,7 +155,7 @@ final class SettlementDriver {
     }
   }
 
-  /** Reads L1 up to three times, because the next node may have the events that one lacks. */
+  /** Reads L1, trying up to three times if a lagging node's response lacks events. */
   private L1View view(StoredSettlement settlement) {
     var known = seen < 0 ? await(store.seen()) : seen;
     return Stream.generate(() -> l1.look(settlement, known))
@@ -186,7 +187,7 @@ final class SettlementDriver {
       return;
     }
     var fault = auditor.audit(lease, view);
-    // A superblock on top of a faulty one would have to be rolled back.
+    // Do not publish on top of a faulty superblock: the new one would need a rollback too.
     if (fault.isPresent()) {
       report(refused(fault.get()));
     } else {
@@ -306,7 +307,7 @@ final class SettlementDriver {
       }
     }
     metrics.status(now);
-    // The health changes last, so that the meters already explain it.
+    // Update the health status last, so that the metrics already reflect its cause.
     health.status(now);
   }
 

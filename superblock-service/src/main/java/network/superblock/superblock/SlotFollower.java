@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores each slot's outcome during one leadership. It stores the position before the last slot's
- * start, whose ledger gives the next leader the state of settlement. Confined to one thread.
+ * Persists each slot's outcome during one leader term. Saves the log position before the latest
+ * slot opening, from which the next leader recovers the settlement state. Confined to one thread.
  */
 final class SlotFollower {
 
@@ -41,9 +41,9 @@ final class SlotFollower {
             : ClosedSlotChecker.resuming();
   }
 
-  /** Reads the next record, and says whether it closed a slot with a superblock. */
+  /** Processes the next record. Returns true if it closes a slot with a superblock. */
   boolean read(SlotEntry entry) {
-    // The reader may deliver records again.
+    // Skip records that the reader has redelivered.
     if (entry.offset() < position.next()) {
       return false;
     }
@@ -68,9 +68,9 @@ final class SlotFollower {
     var number = slot.closed().slot();
     switch (kept) {
       case SlotResult.Queued(var superblock) ->
-          log.info("slot {}: superblock {} is found valid", number, superblock);
+          log.info("slot {}: superblock {} is valid", number, superblock);
       case SlotResult.Outdated(var superblock) ->
-          log.info("slot {}: superblock {} was rolled back before it came", number, superblock);
+          log.info("slot {}: superblock {} was rolled back before it was read", number, superblock);
       case SlotResult.Refused(var superblock, var reason, var lastValid) ->
           log.error(
               "slot {}: superblock {} is refused: {}. Nothing after superblock {} is published",

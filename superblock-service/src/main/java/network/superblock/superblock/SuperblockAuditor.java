@@ -20,9 +20,9 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Verifies the superblocks on L1 again, a few at each poll: new ones, faulty ones, and all others
- * in turn from the head downwards. A fault stays until the superblock passes or is rolled back. The
- * database records what is due, so a restart skips nothing. Confined to one thread.
+ * Re-verifies published superblocks, a few per poll: new ones, faulty ones, and all others in
+ * rotation from the head downwards. A fault remains until the superblock passes or is rolled back.
+ * Pending checks are persisted, so a restart skips none. Confined to one thread.
  */
 @Component
 @Scope("prototype")
@@ -50,9 +50,9 @@ final class SuperblockAuditor {
   }
 
   /**
-   * Verifies what is due.
+   * Verifies the superblocks that are due for a check.
    *
-   * @return the lowest superblock at fault; empty if none is known
+   * @return the lowest faulty superblock; empty if none is known
    */
   Optional<SuperblockFault> audit(Lease lease, L1View view) {
     for (var number : due(view.head().number())) {
@@ -63,7 +63,7 @@ final class SuperblockAuditor {
 
   private SortedSet<SuperblockNumber> due(SuperblockNumber head) {
     var due = new TreeSet<>(await(superblocks.unverified(NEW_AT_ONCE).collectList()));
-    // Always check the lowest fault, which gives the last valid superblock, and one other.
+    // Recheck the lowest faulty superblock, which determines the last valid one, and one other.
     superblocks.faultAbove(GENESIS).blockOptional().ifPresent(lowest -> due.add(lowest.number()));
     lastFaulty =
         superblocks
@@ -88,7 +88,7 @@ final class SuperblockAuditor {
       case Lookup.Nothing _ -> {}
       case Lookup.Damaged(var reason) -> found(lease, number, Optional.of(reason));
       case Lookup.Found kept -> {
-        // The contract no longer holds superblocks above a rollback that is not final.
+        // Skip superblocks that a pending rollback has removed from the contract.
         if (!kept.onL1() || number.compareTo(view.head().number()) <= 0) {
           found(lease, number, faultOf(kept, view));
         }

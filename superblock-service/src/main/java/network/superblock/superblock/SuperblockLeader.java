@@ -21,11 +21,11 @@ import org.springframework.stereotype.Component;
 import reactor.core.Exceptions;
 
 /**
- * Stores closed slots, settles them on L1 and announces the results, on the leading replica.
+ * The leader replica's loop: stores closed slots, settles them on L1 and announces the results.
  *
- * <p>Calls to L1 and writes to Kafka each have an inbox of their own and wait out an outage there.
- * So slots are stored without L1, and L1 is followed without Kafka. The three threads share their
- * data through Postgres.
+ * <p>L1 calls and Kafka writes each run on their own worker, which retries during outages. An L1
+ * outage therefore does not stop storing slots, nor a Kafka outage following L1. The three threads
+ * share their data through Postgres.
  */
 @Component
 @Scope("prototype")
@@ -37,12 +37,12 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
 
   private record SlotRead(SlotEntry entry) implements Input {}
 
-  /** All records that the slot topic held at the takeover have been read. */
+  /** The new leader has caught up with the slot topic. */
   private record CaughtUp() implements Input {}
 
   private record PruningDue() implements Input {}
 
-  /** One of the other two inboxes has failed, which ends the leadership. */
+  /** The L1 worker or the Kafka worker has failed, so the leader steps down. */
   private record WorkerFailed(Throwable failure) implements Input {}
 
   private enum WorkerInput {
@@ -88,7 +88,7 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
   }
 
   private Inbox<WorkerInput> startWorker(String name, Inbox.BatchConsumer<WorkerInput> work) {
-    // All inputs are timers, which need no capacity. One batch takes all that an outage has left.
+    // Worker inputs are timers, which use no inbox capacity. One batch drains any backlog.
     var options = new InboxOptions(name, /* capacity= */ 1, /* maxBatch= */ Integer.MAX_VALUE);
     var worker = Inbox.start(options, clock, work);
     onClose(worker::abort);
@@ -101,7 +101,7 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
 
   @Override
   protected void open() {
-    // The previous leader may have left announcements.
+    // Send any announcements that the previous leader left in the outbox.
     storeChanged();
     var slots =
         new SlotReceiver() {
@@ -135,7 +135,7 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
             settlementInbox.at(Instant.EPOCH, WorkerInput.SUPERBLOCK_STORED);
           }
         }
-        // L1 must be compared with the whole log, so polling starts only now.
+        // Start polling L1 only after catching up, because L1 is compared with the whole slot log.
         case CaughtUp _ -> {
           isCaughtUp = true;
           settlementInbox.at(Instant.EPOCH, WorkerInput.POLL_DUE);

@@ -7,7 +7,7 @@
  *
  * <p>{@code SuperblockLeader} is the main loop. L1 and the writes to Kafka each have an inbox of
  * their own, so that an outage of one does not stop the other. {@code SettlementDriver} asks the
- * protocol's {@code SettlementReview} and {@code PublishingPlanner} what to send to L1.
+ * classes {@code SettlementReview} and {@code PublishingPlanner} what to send to L1.
  *
  * <p>The service recomputes each superblock before and after publishing, and checks that the
  * rollups' mailbox roots match. After a mismatch it stops publishing until the superblock passes

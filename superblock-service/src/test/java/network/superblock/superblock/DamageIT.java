@@ -28,7 +28,7 @@ class DamageIT {
     fixture.mineUntil(number(damaged), FINALIZED);
     corrupt(damaged);
 
-    awaitHalt(damaged, "does not read");
+    awaitHalt(damaged, "stored data cannot be read");
     var next = fixture.build();
     fixture.awaitStatus(number(next), QUEUED);
     mend(damaged);
@@ -43,10 +43,10 @@ class DamageIT {
     fixture.l1.mine(1);
     fixture.awaitStatus(number(damaged), INCLUDED);
     corrupt(damaged);
-    awaitHalt(damaged, "does not read");
+    awaitHalt(damaged, "stored data cannot be read");
     fixture.l1.reorg(1);
     fixture.awaitStatus(number(damaged), SENT);
-    awaitHalt(damaged, "does not read");
+    awaitHalt(damaged, "stored data cannot be read");
     mend(damaged);
 
     fixture.mineUntil(number(damaged), FINALIZED);
@@ -62,7 +62,7 @@ class DamageIT {
         .execute(
             "UPDATE superblock SET blocks_root = blocks_root || '\\x00'::bytea WHERE slot = "
                 + damaged.closed().slot());
-    awaitHalt(damaged, "does not read");
+    awaitHalt(damaged, "stored data cannot be read");
     fixture
         .schema()
         .execute(

@@ -29,7 +29,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Validates submissions and stores them in batches. The next batch gathers while one is being
- * written, so many requests share a transaction. Safe for many threads.
+ * written, so many requests share a transaction. Thread-safe.
  */
 @Component
 public final class AdmissionBatcher implements AutoCloseable {
@@ -69,8 +69,8 @@ public final class AdmissionBatcher implements AutoCloseable {
   }
 
   /**
-   * Queues an xT durably, or says why not. It fails if too many requests wait or Postgres does not
-   * answer. The xT may then be queued or not, and submitting it again is safe.
+   * Queues an xT durably, or returns why it was rejected. Fails if too many requests are pending or
+   * Postgres does not respond. The xT may then be queued or not, and resubmitting is safe.
    */
   public Mono<AdmissionResult> submit(XtOrigin origin, XtSubmission submission) {
     return validator
@@ -87,16 +87,15 @@ public final class AdmissionBatcher implements AutoCloseable {
         .doOnNext(meters::answered);
   }
 
-  /** Answers the waiting requests, and takes no more. */
+  /** Completes the pending requests and stops accepting new ones. */
   @Override
   public void close() {
     inbox.close();
   }
 
   /**
-   * Refuses a new xT for an overloaded group, before it costs a call to a sequencer or the queue's
-   * lock. An xT that the queue holds passes, because its user must not believe that it cannot
-   * commit.
+   * Rejects a new xT for overloaded rollups early, before any sequencer call or queue lock. An xT
+   * already in the queue passes, so that its user is not misled into thinking it cannot commit.
    */
   private Mono<XtValidation> unlessOverloaded(XtValidation validation, XtOrigin origin) {
     if (validation instanceof Passed xt
@@ -109,8 +108,8 @@ public final class AdmissionBatcher implements AutoCloseable {
   }
 
   /**
-   * Adds the nonces and balances of the xT's signers. An xT with an objection may name any chain,
-   * so no sequencer is asked about it.
+   * Fetches the nonces and balances of the xT's signers. Skipped for an xT that already violates a
+   * rule, since it may name unknown chains.
    */
   private Mono<BatchAdmission.Request> withAccounts(Passed xt, XtOrigin origin) {
     var states =

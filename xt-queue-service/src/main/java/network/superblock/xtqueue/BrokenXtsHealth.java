@@ -8,8 +8,9 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Shows how many broken xTs the queue still keeps. It stays up, because an xT stays broken after
- * its pair is resumed. slot-service's check {@code pairs} is down until then.
+ * Reports the number of broken xTs (committed, but not executed on every rollup). Stays UP, since
+ * an xT remains broken after its rollup pair is resumed; slot-service's {@code pairs} check is DOWN
+ * until then.
  */
 @Component("brokenXtsHealthIndicator")
 final class BrokenXtsHealth implements ReactiveHealthIndicator {
@@ -18,7 +19,7 @@ final class BrokenXtsHealth implements ReactiveHealthIndicator {
   private final Mono<Health> health;
 
   BrokenXtsHealth(ReportRepository reports) {
-    // Anybody may ask, so the answer is kept. The check "postgres" reports an outage.
+    // The endpoint is public, so the result is cached. The "postgres" check reports outages.
     this.health =
         reports
             .countBroken()

@@ -15,9 +15,9 @@ import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.protocol.message.vote.Decision;
 
 /**
- * Lets the verdicts on candidate blocks reach the leader before the decision that rests on them, so
- * that the event COMMITTED has the results. Kafka held them before the decision was made, but they
- * come by another topic. The readers of both topics use this class.
+ * Delays a commit decision until the leader has the verdicts on its candidate blocks, so that the
+ * COMMITTED event has the execution results. The verdicts are written first, but to another topic.
+ * Shared by both topics' consumers.
  */
 final class CandidateWait {
 
@@ -30,12 +30,12 @@ final class CandidateWait {
   private final Supplier<InputOffsets> verdictsEnd;
   private final SequencedSet<CountedVote> delivered = new LinkedHashSet<>();
 
-  /** Creates a wait that asks {@code verdictsEnd} for the end of the verdict topic in Kafka. */
+  /** Creates the barrier. {@code verdictsEnd} supplies the verdict topic's end offsets. */
   CandidateWait(Supplier<InputOffsets> verdictsEnd) {
     this.verdictsEnd = verdictsEnd;
   }
 
-  /** Notes a message of the verdict topic that is in the leader's inbox. */
+  /** Records that a message of the verdict topic has reached the leader's inbox. */
   synchronized void delivered(ProtocolMessage message) {
     if (message instanceof BlockVerdict.CandidateAccepted verdict) {
       delivered.add(new CountedVote(verdict.instance(), verdict.chain(), verdict.vote()));
@@ -46,10 +46,10 @@ final class CandidateWait {
   }
 
   /**
-   * Waits until the verdicts behind these records' commits are delivered, but for about a second at
-   * most. An earlier leader may have read them, so the end of their topic ends the wait too.
+   * Waits up to about a second for the verdicts on which these records' commits are based. Also
+   * returns at the verdict topic's end, since a previous leader may have consumed them.
    *
-   * @param verdictsRead says how far the verdict topic is delivered
+   * @param verdictsRead supplies the delivered offsets of the verdict topic
    */
   void await(List<? extends SlotRecord> records, Supplier<InputOffsets> verdictsRead)
       throws InterruptedException {

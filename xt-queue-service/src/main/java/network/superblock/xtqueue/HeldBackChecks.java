@@ -15,13 +15,13 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Checks the xTs that are held back, with fresh nonces from their sequencers. It runs beside the
- * leader's steps, so a slow sequencer delays no offer. See docs/policy/order.md, "Nonces".
+ * Rechecks xTs that wait for an earlier nonce, using fresh nonces from the sequencers. Runs off the
+ * leader's thread, so a slow sequencer delays no offer. See docs/policy/order.md, "Nonces".
  */
 @Component
 final class HeldBackChecks {
 
-  /** With the pause this bounds what xTs that never get their nonces can cost. */
+  /** The batch size and pause bound the load from xTs whose nonce gaps never close. */
   private static final int PER_ROUND = 128;
 
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -39,7 +39,7 @@ final class HeldBackChecks {
     this.clock = clock;
   }
 
-  /** Pauses, and checks a portion of the xTs that are due. It never fails. */
+  /** Pauses, then rechecks one batch of nonce-blocked xTs that are due. Never fails. */
   Mono<Void> round() {
     return Mono.delay(PAUSE)
         .flatMap(_ -> store.heldBack(clock.instant(), PER_ROUND))

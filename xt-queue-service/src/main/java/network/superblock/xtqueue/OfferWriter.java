@@ -41,7 +41,7 @@ import network.superblock.xtqueue.simulation.PlanningTaskRunner;
 import network.superblock.xtqueue.simulation.PreparedPlans;
 import reactor.core.publisher.Flux;
 
-/** Connects one leadership's {@link OfferScheduler} to Postgres and Kafka. */
+/** Connects the {@link OfferScheduler} of one leader term to Postgres and Kafka. */
 final class OfferWriter {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -53,9 +53,10 @@ final class OfferWriter {
   private final AtomicBoolean hasWriteFailed = new AtomicBoolean();
 
   /**
-   * Makes a writer. It tells {@code aborted} about each xT that fails its screening.
+   * Creates a writer that calls {@code aborted} for each xT that fails its solo simulation.
    *
-   * @param work what the store may hold; the writer asks for nothing else, and updates it
+   * @param work the kinds of work that may be pending in the store; the writer queries only these,
+   *     and updates the set
    */
   OfferWriter(
       OfferRepository rows,
@@ -94,7 +95,7 @@ final class OfferWriter {
     }
   }
 
-  /** Reads from Postgres which xTs may be planned, and which were withdrawn. */
+  /** Reads from Postgres which xTs may be planned, and which were cancelled. */
   void refill(Instant now) {
     scheduler.refill(haltSwitch.traffic(), now);
   }
@@ -104,12 +105,12 @@ final class OfferWriter {
     return scheduler.takeTasks();
   }
 
-  /** Lists the rollups whose planning nodes must serve no user until the next input. */
+  /** Returns the rollups whose planning nodes are currently reserved, and closed to users. */
   Set<ChainId> neededNodes() {
     return scheduler.neededNodes();
   }
 
-  /** Says which groups are overloaded, as of the last {@link #writeDue}. */
+  /** Returns the overloaded rollup groups, as of the last {@link #writeDue}. */
   Overload overload(Instant now) {
     return new Overload(now, scheduler.chains(), scheduler.backlogs(now));
   }
@@ -119,7 +120,7 @@ final class OfferWriter {
     return scheduler.wakeAt();
   }
 
-  /** Writes the offers and withdrawals that are due, and does not wait for Kafka's answer. */
+  /** Publishes due offers and cancellations without waiting for Kafka's acknowledgement. */
   void writeDue(Instant now) {
     if (hasWriteFailed.getAndSet(false)) {
       scheduler.writeFailed();
@@ -191,7 +192,7 @@ final class OfferWriter {
         if (!each.hasMore()) {
           work.remove(StoredWork.CANDIDATE);
         }
-        // This xT may replace a marked one, whose notification is still on its way.
+        // This xT may replace an offered xT whose Postgres notification has not arrived yet.
         if (each.hasWithdrawn()) {
           work.add(StoredWork.WITHDRAWN);
         }

@@ -41,7 +41,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 
-/** Folds the topics into the store, has bundles planned and offers them, and expires xTs. */
+/** Applies Kafka records to the store, plans and offers bundles, and expires xTs. */
 @Component
 @Scope("prototype")
 final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
@@ -57,10 +57,10 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record TopicRead(ReceivedRecord record) implements Input {}
 
-  /** The store has every xT of the backlog, so that no verdict comes before its xT. */
+  /** Signals that all xTs in the unread log are stored, so no verdict can precede its xT. */
   private record Rebuilt(TopicReader reader) implements Input {}
 
-  /** The inputs before this one hold the slot topic as it was at the takeover. */
+  /** Signals that the slot topic has been read up to its end at the time of the takeover. */
   private record BacklogRead() implements Input {}
 
   private record Notified(StoredWork kind) implements Input {}
@@ -69,7 +69,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record HeldBackChecked() implements Input {}
 
-  /** A timer cannot be cancelled, so it says for when it was set. */
+  /** A periodic tick. Timers cannot be cancelled, so the due time identifies stale ticks. */
   private record Ticked(Instant due) implements Input {}
 
   /** The scheduler has asked to run again at this time. */
@@ -93,16 +93,16 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private boolean isChecking;
   private int tasksOfTurns;
   private LogPosition position;
-  // Results wait here for their decision, so that one transaction stores both.
+  // Buffers execution results until their decision, so one transaction persists both.
   private RecordBatch batch = new RecordBatch();
   private List<SlotRecord> slotRecords = new ArrayList<>();
   private Instant wakeAt = Instant.MAX;
   private Instant tickedAt = Instant.MIN;
   private Instant tickAt = Instant.EPOCH;
   private Instant pruneAt = Instant.MIN;
-  // What the store may hold. While this is empty the leader leaves Postgres alone.
+  // The kinds of work that may be pending in the store. While empty, Postgres is not polled.
   private final Set<StoredWork> work = EnumSet.allOf(StoredWork.class);
-  // A step that brings only a task's result or a wake-up does not wait for Postgres.
+  // False when a step has only a task result or a wake-up, so that it can skip Postgres.
   private boolean needsRefill = true;
 
   QueueLeader(
@@ -148,7 +148,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   @Override
   protected void open() {
-    // Postgres may have been restored under a running service.
+    // Recover lost xTs first: Postgres may have been restored while the service was running.
     var reader = rebuilder.open();
     onClose(reader::close);
     reader.caughtUp().thenRun(() -> inbox().at(Instant.EPOCH, new Rebuilt(reader)));
@@ -202,8 +202,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
           slotRecords.add(entry.record());
         }
         case TopicRead(var record) when !position.isPast(record) -> {
-          // A fold writes its corrections first, but they must follow the events of earlier
-          // records.
+          // Flush first: a batch writes result corrections first, but they must follow earlier
+          // events.
           if (record.message() instanceof BlockVerdict.Accepted block
               && !block.results().isEmpty()
               && !batch.isEmpty()) {
@@ -238,7 +238,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         || batch.withResults.size() >= MAX_UNSTORED_VERDICTS) {
       fold();
     }
-    // An xT that still looks queued may have run long ago. It must neither expire nor be planned.
+    // Do not expire or plan xTs before the log is replayed: a queued xT may already have run.
     if (!isBacklogRead) {
       return;
     }
@@ -252,8 +252,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       tick(now);
     }
     schedule();
-    // A block's verdict arrives just when the plan for the next block can begin. That plan has
-    // little time, so the verdict waits for its end, or for the next tick.
+    // A block's verdict arrives just as time-critical planning for the next block begins, so
+    // persisting it is deferred until planning ends or the next tick.
     if (!batch.isEmpty() && tasksOfTurns == 0) {
       fold();
       schedule();
@@ -271,7 +271,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     startTasks();
   }
 
-  /** Starts the work that waits for rollups, and the scheduler's timer. They end as inputs. */
+  /** Starts asynchronous rollup calls and the scheduler's timer. Results arrive in the inbox. */
   private void startTasks() {
     for (var task : offers.takeTasks()) {
       tasksOfTurns += task instanceof PlanningTask.Screen ? 0 : 1;
@@ -295,7 +295,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     offers.folded(slotRecords, changes, clock.instant());
     batch = new RecordBatch();
     slotRecords = new ArrayList<>();
-    // A plan that has met the seal needs its marks again before any notification can arrive.
+    // After a slot change, planned xTs must be marked as offered again before any notification.
     if (changes.stream().anyMatch(change -> change.after().isWaiting())) {
       work.addAll(List.of(StoredWork.CANDIDATE, StoredWork.WITHDRAWN));
     }
@@ -304,7 +304,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   }
 
   private void tick(Instant now) {
-    // Pruning stores the position, which must not pass any unstored record.
+    // Flush first: pruning persists the Kafka offsets, which must not pass an unapplied record.
     if (!batch.isEmpty() || !batch.withResults.isEmpty()) {
       fold();
     }
@@ -331,7 +331,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     inbox().at(tickAt, new Ticked(tickAt));
   }
 
-  /** Reports an xT that has failed its screening, and has its place filled in the next step. */
+  /** Reports an xT that failed its solo simulation, and triggers a refill of the window. */
   private void screenedOut(XtTransition transition) {
     report(transition);
     notice(StoredWork.WAITING);
@@ -339,7 +339,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private void report(XtTransition transition) {
     meters.happened(transition);
-    // A busy queue has thousands of ordinary transitions a second.
+    // Log ordinary transitions at DEBUG: a busy queue has thousands per second.
     log.atLevel(XtReasons.of(transition).isPresent() ? Level.INFO : Level.DEBUG)
         .log("{} {} {}", transition.name(), transition.xt().id(), transition.xt().status());
   }

@@ -16,13 +16,13 @@ import network.superblock.xtqueue.postgres.ReportRepository.Depth;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** The queue's metrics. Safe for many threads. */
+/** The queue's metrics. Thread-safe. */
 @Component
 public final class QueueMeters {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  /** A plan needs several rounds, so with such ones it misses a block of one or two seconds. */
+  /** A plan needs several simulation rounds, so rounds this slow overrun a 1-2 s block time. */
   private static final Duration SLOW_ROUND = Duration.ofSeconds(1);
 
   private final MeterRegistry meters;
@@ -42,11 +42,11 @@ public final class QueueMeters {
         .description("xTs that wait to be started")
         .register(meters);
     Gauge.builder("superblock.queue.oldest", this::ageOfOldest)
-        .description("How long the oldest of them has waited")
+        .description("How long the oldest queued xT has waited")
         .baseUnit("seconds")
         .register(meters);
     Gauge.builder("superblock.queue.leads", () -> election.isLeader() ? 1 : 0)
-        .description("1 at the replica that folds the log and writes offers")
+        .description("1 at the replica that applies the log and writes offers")
         .register(meters);
     meters.counter("superblock.queue.events", "event", "expired");
   }
@@ -73,18 +73,18 @@ public final class QueueMeters {
     meters.counter("superblock.queue.offers", "covered", String.valueOf(covered)).increment();
   }
 
-  /** Counts the screening of one xT: passed, failed, or unanswered. */
+  /** Counts one solo simulation of an xT, by result. */
   public void screened(String result) {
     meters.counter("superblock.queue.screenings", "result", result).increment();
   }
 
-  /** Measures all rounds of one plan. */
+  /** Records the total time taken to plan one bundle. */
   public void planned(Duration time, boolean wasAnswered) {
     var result = wasAnswered ? "answered" : "unanswered";
     meters.timer("superblock.queue.plans", "result", result).record(time);
   }
 
-  /** Counts a round of a plan, which the planning node has answered or has refused as a whole. */
+  /** Counts a bundle simulation that the planning node completed or rejected as a whole. */
   public void roundRan(ChainId chain, boolean wasAnswered, Duration took) {
     var isSlow = took.compareTo(SLOW_ROUND) > 0;
     var result = isSlow ? "slow" : wasAnswered ? "answered" : "refused";
@@ -114,7 +114,7 @@ public final class QueueMeters {
         .increment();
   }
 
-  /** Counts an xT whose accounts on a chain were asked for. */
+  /** Counts a lookup of one xT's accounts on a chain. */
   public void accountsRead(ChainId chain, boolean wasAnswered) {
     var result = wasAnswered ? "answered" : "unanswered";
     meters
@@ -122,7 +122,7 @@ public final class QueueMeters {
         .increment();
   }
 
-  /** Counts a call to a planning node: answered, behind, silent, failed or mailbox_failed. */
+  /** Counts a call to a planning node, by result. */
   public void planningNodeAsked(ChainId chain, String result) {
     meters
         .counter("superblock.queue.planning.calls", "chain", chain.toString(), "result", result)
@@ -133,7 +133,7 @@ public final class QueueMeters {
     meters.counter("superblock.queue.withdrawals").increment((double) offers);
   }
 
-  /** Asks Postgres only when the metrics are read. During an outage the last answer holds. */
+  /** Queries the queue depth when metrics are scraped. Keeps the last value during an outage. */
   private Depth depth() {
     depthQuery.blockOptional().ifPresent(depth -> lastDepth = depth);
     return lastDepth;

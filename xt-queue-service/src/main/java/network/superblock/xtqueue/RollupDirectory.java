@@ -7,16 +7,15 @@ public interface RollupDirectory {
 
   enum Registration {
     ACTIVE,
-    /** Registered, but it takes no part now. */
+    /** The rollup is registered but currently inactive. */
     INACTIVE,
     UNKNOWN
   }
 
   /**
-   * Whether a chain takes part now.
+   * Returns a chain's current registration status.
    *
-   * @throws network.superblock.service.lifecycle.UnavailableException as long as L1 has not been
-   *     read
+   * @throws network.superblock.service.lifecycle.UnavailableException until L1 has been read
    */
   Registration registrationOf(ChainId chain);
 }

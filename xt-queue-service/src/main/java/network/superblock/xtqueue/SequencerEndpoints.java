@@ -4,15 +4,13 @@ import java.net.URI;
 import java.util.Optional;
 import network.superblock.ethereum.ChainId;
 
-/** Where the rollups' sequencers answer JSON-RPC, as of the last finalized L1 block. */
+/** The JSON-RPC URLs of the rollups' sequencers, as of the last finalized L1 block. */
 public interface SequencerEndpoints {
 
   /**
-   * Returns the endpoint of a chain's sequencer; empty when none is registered that is an HTTP
-   * address.
+   * Returns the URL of a chain's sequencer, or empty if no HTTP URL is registered.
    *
-   * @throws network.superblock.service.lifecycle.UnavailableException as long as L1 has not been
-   *     read
+   * @throws network.superblock.service.lifecycle.UnavailableException until L1 has been read
    */
   Optional<URI> endpointOf(ChainId chain);
 }

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Lets every replica know the leader's {@link Overload}. No method waits for Postgres, and a read
- * or write that fails is simply made again a second later. Safe for many threads.
+ * or write that fails is simply made again a second later. Thread-safe.
  */
 @Component
 public final class SharedOverload {
@@ -32,7 +32,7 @@ public final class SharedOverload {
 
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  /** News may wait one period for its write and one for its read, and then serves for a third. */
+  /** An overload snapshot's TTL: one period to be written, one to be read, and one in use. */
   private static final Duration LIFETIME = PERIOD.multipliedBy(3);
 
   /** A Jackson mix-in that uses a caller's text form as a map key. */
@@ -64,7 +64,7 @@ public final class SharedOverload {
     this.clock = clock;
   }
 
-  /** Returns what this replica knows now. Without news from a leader nothing is overloaded. */
+  /** Returns the latest overload snapshot. Without a recent one, nothing counts as overloaded. */
   public Overload current() {
     if (!election.isLeader()) {
       exchangeIfDue(
@@ -74,7 +74,7 @@ public final class SharedOverload {
     return isWithin(LIFETIME, known.at()) ? known : Overload.NONE;
   }
 
-  /** Takes the leader's news, and stores it only while a group is overloaded. */
+  /** Updates the leader's overload snapshot. Persists it only while rollups are overloaded. */
   void publish(Overload overload) {
     newest = overload;
     if (!overload.backlogs().isEmpty()) {
@@ -93,7 +93,7 @@ public final class SharedOverload {
     }
   }
 
-  /** Measures in both directions, because a clock may be set back. */
+  /** Compares the absolute time difference with the limit, since a clock may be set back. */
   private boolean isWithin(Duration limit, Instant time) {
     return Duration.between(time, clock.instant()).abs().compareTo(limit) < 0;
   }

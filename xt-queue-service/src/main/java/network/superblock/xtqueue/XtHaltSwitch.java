@@ -8,6 +8,6 @@ import network.superblock.protocol.queue.XtTraffic;
  */
 public interface XtHaltSwitch {
 
-  /** Says what the switch showed when it was last read, at the latest L1 block. */
+  /** Returns the halt switch's state, as last read from the latest L1 block. */
   XtTraffic traffic();
 }

@@ -37,7 +37,7 @@ public class XtQueueApplication {
         AccessRule.submission(HttpMethod.POST, "/api/v1/xts"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/xts/simulate"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/xts/prepare"),
-        // The signature is the proof. A signer may have no key, since others can submit the xT.
+        // The signature authorizes a cancellation. The signer may have no API key of its own.
         AccessRule.open(HttpMethod.POST, "/api/v1/xts/{xtId}/withdrawal"),
         AccessRule.needs(ApiRole.OPERATE, HttpMethod.DELETE, "/api/v1/xts/{xtId}"),
         AccessRule.needs(ApiRole.OPERATE, HttpMethod.POST, "/api/v1/admission/{command}"));

@@ -11,18 +11,17 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * The limits of the queue. Every replica must have the same.
+ * The limits of the queue, which must be the same on every replica.
  *
- * @param maxWaiting how many xTs wait at most
- * @param maxPerSigner how many of them one signer may have waiting
+ * @param maxWaiting the maximum number of waiting xTs
+ * @param maxPerSigner the maximum number of waiting xTs per signer
  * @param maxHeadStart how far ahead of its arrival the highest tip can move an xT
- * @param retention how long an xT that has ended is kept; beyond what a settlement rollback can
- *     reach back
- * @param maxOffers how many covered xTs the leader holds ready for its plans, and how many others
- * @param maxOffersPerChain how many of these places each rollup has; no bundle is larger
- * @param planningNodes the JSON-RPC address of each rollup's verifying client, by chain id. It
- *     needs the APIs eth and debug. A rollup without one runs the rounds of plans and simulations
- *     itself
+ * @param retention how long an ended xT is kept; must exceed the depth of any settlement rollback
+ * @param maxOffers how many reputation-backed xTs the leader keeps ready for planning, and how many
+ *     others
+ * @param maxOffersPerChain the same capacity per rollup; also limits the size of a bundle
+ * @param planningNodes the JSON-RPC URL of each rollup's verifying client, by chain id. It needs
+ *     the eth and debug APIs. Without one, the rollup's sequencer runs the simulations
  */
 @Validated
 @ConfigurationProperties("superblock.queue")

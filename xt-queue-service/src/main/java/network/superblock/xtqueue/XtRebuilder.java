@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Brings back the xTs that a restore of Postgres has lost, from their starts in the slot topic.
- * They enter as queued, and the leader's fold then gives them their history. Each replica does this
- * before it serves its API, because an app that is told of no such xT would pay again.
+ * Recovers xTs lost in a Postgres restore from their start records in the slot topic. They are
+ * inserted as queued, and the leader then replays their history. Each replica does this before
+ * serving its API, because an app that gets "not found" for its xT would pay again.
  */
 @Component
 public final class XtRebuilder implements ServiceTask {
@@ -36,7 +36,7 @@ public final class XtRebuilder implements ServiceTask {
     this.validator = validator;
   }
 
-  /** Says whether the store has every xT that had run when this process started. */
+  /** Returns whether the store has every xT that had run when this process started. */
   public boolean isDone() {
     return isDone;
   }
@@ -52,7 +52,7 @@ public final class XtRebuilder implements ServiceTask {
   @Override
   public void stop() {}
 
-  /** Reads the part of the log that is not folded yet. Close the reader when it has caught up. */
+  /** Starts reading the unapplied part of the log. Close the reader once it has caught up. */
   TopicReader open() {
     return topics.readSlots(
         "lost-xts", store.position().slot(), entries -> entries.forEach(this::rebuild));

@@ -11,10 +11,10 @@ import network.superblock.blockstore.domain.ChainState.Known;
 import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.L2Block;
 
-/** Says whether a block's parent and number let it become the rollup's next block. */
+/** Whether a block's parent and number allow it to be the rollup's next block. */
 sealed interface BlockEligibility {
 
-  /** The block is next. */
+  /** The block extends the accepted head and can be validated now. */
   record Due() implements BlockEligibility {}
 
   /** The block must wait for an earlier block, or for a record that was not read yet. */
@@ -22,10 +22,10 @@ sealed interface BlockEligibility {
 
   record Refused(BlockFault fault, String detail) implements BlockEligibility {}
 
-  /** The block needs no verdict: its vote no longer counts, or it is older than this store. */
+  /** The block needs no verdict: its vote is obsolete, or it predates the tracked chain. */
   record Past() implements BlockEligibility {}
 
-  /** Places a block on the chain. {@code before} lists the earlier blocks that also wait. */
+  /** Classifies a received block. {@code before} lists earlier blocks that await a verdict. */
   static BlockEligibility of(Sent sent, List<Sent> before, Known chain) {
     return switch (sent) {
       case BlockSent block -> onHead(block.block(), before, chain);

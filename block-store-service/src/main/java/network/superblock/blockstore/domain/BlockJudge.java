@@ -37,8 +37,8 @@ import network.superblock.protocol.message.SlotRecord.Opens;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 
 /**
- * Judges the blocks and candidate blocks of one rollup by the same rules, each as soon as the log
- * says what it must hold. See docs/spec/block-store.md, "Verdicts".
+ * Validates one rollup's blocks and candidate blocks by the same rules, each as soon as the slot
+ * log determines which xTs it must contain. See docs/spec/block-store.md, "Verdicts".
  */
 public final class BlockJudge {
 
@@ -106,8 +106,8 @@ public final class BlockJudge {
   }
 
   /**
-   * Announces an OP rollup's head as its first finalized block. The first finalized block tells the
-   * readers that the rollup's later blocks may be dropped.
+   * Announces an OP rollup's initial head as finalized. This first finality verdict signals to
+   * consumers that the rollup's later blocks may be reorged.
    */
   private Step<ChainState, ChainEffect> start(ChainState state) {
     return isOp() && state instanceof Known chain
@@ -149,7 +149,7 @@ public final class BlockJudge {
     return new ChainEffect.Announce(new BlockVerdict.Finalized(chain.chain(), block));
   }
 
-  /** Breaks the overdue xTs, unless a block with xTs is about to get its verdict. */
+  /** Declares the overdue xTs broken, unless a block with xTs still awaits its verdict. */
   private static Step<ChainState, ChainEffect> giveUp(Known chain, XtsOverdue record) {
     if (chain.waiting().stream()
         .anyMatch(sent -> sent instanceof BlockSent && !sent.block().includedXts().isEmpty())) {
@@ -161,7 +161,7 @@ public final class BlockJudge {
         overdue.broken().stream().<ChainEffect>map(ChainEffect.Announce::new).toList());
   }
 
-  /** Gives every verdict that can be given now. */
+  /** Issues verdicts on all waiting blocks that can be validated now. */
   private Step<ChainState, ChainEffect> judge(ChainState state) {
     var effects = new ArrayList<ChainEffect>();
     var now = state;
@@ -174,7 +174,7 @@ public final class BlockJudge {
     return new Step<>(now, effects);
   }
 
-  /** Handles the first waiting block that can be judged now. */
+  /** Handles the first waiting block that can be validated now. */
   private Optional<Step<ChainState, ChainEffect>> first(ChainState state) {
     if (!(state instanceof Known chain)) {
       return Optional.empty();
@@ -211,7 +211,7 @@ public final class BlockJudge {
     }
     return switch (validity) {
       case Valid valid -> verify(new Executing(chain, sent, valid, Optional.empty()));
-      // Nobody can replace an OP block, so a rejection would shut the rollup out for good.
+      // An OP block cannot be replaced, so rejecting it would exclude the rollup permanently.
       case Invalid invalid
           when isOp() && sent instanceof BlockSent && invalid.fault().breaksAnXt() ->
           switch (rules.check().checkWithoutXts(expected, sent.block())) {
@@ -252,7 +252,7 @@ public final class BlockJudge {
   }
 
   private Step<ChainState, ChainEffect> executed(Executing s) {
-    // The log may have released the candidate block's vote in the meantime.
+    // Recheck eligibility: a candidate block's vote may have been released during execution.
     var place = BlockEligibility.of(s.sent(), List.of(), s.known());
     var step =
         place instanceof BlockEligibility.Due
@@ -270,8 +270,8 @@ public final class BlockJudge {
   }
 
   /**
-   * Accepts a valid block, and announces the xTs that it breaks. The broken xTs come first, so that
-   * their pairs are suspended before the block can settle.
+   * Accepts a valid block. First announces any committed xTs that it leaves broken, so that the
+   * affected rollup pairs are suspended before the block can settle.
    */
   private Step<ChainState, ChainEffect> acceptBlock(
       Known chain, L2Block block, Valid valid, Delivery delivery) {
@@ -331,8 +331,8 @@ public final class BlockJudge {
   }
 
   /**
-   * Appends a block to the waiting ones. A sequencer sends a new candidate block only after its
-   * last vote was answered, so a new one replaces one that still waits.
+   * Queues a block for validation. A new candidate block replaces a queued candidate, because a
+   * sequencer sends one only after its previous vote was resolved.
    */
   private static List<Sent> queued(List<Sent> waiting, Sent sent) {
     var all = new ArrayList<>(waiting);

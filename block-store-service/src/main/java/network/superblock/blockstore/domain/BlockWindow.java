@@ -15,15 +15,15 @@ import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * Bounds the blocks of a rollup that wait for a verdict. An honest sequencer keeps the same window,
- * so it loses only blocks that it no longer waits for. See docs/policy/budgets.md, "Limits for each
- * rollup".
+ * Limits how many of a rollup's blocks may await a verdict. An honest sequencer applies the same
+ * limit, so only blocks that it no longer waits for are discarded. See docs/policy/budgets.md,
+ * "Limits for each rollup".
  */
 final class BlockWindow {
 
   private BlockWindow() {}
 
-  /** Discards waiting blocks until the others fit. The block that is being executed stays. */
+  /** Evicts waiting blocks until within the limits. Never evicts the block being executed. */
   static Step<ChainState, ChainEffect> enforce(ChainState state) {
     var effects = new ArrayList<ChainEffect>();
     var rest = state;
@@ -36,8 +36,8 @@ final class BlockWindow {
   }
 
   /**
-   * Whether the waiting blocks exceed the window in number or in bytes. A sequencer does not count
-   * the bytes of proofs, so they have a limit of their own.
+   * Returns true if the waiting blocks exceed the count or size limit. Proofs have a separate size
+   * limit, because sequencers do not count them.
    */
   private static boolean isOverfull(List<Sent> waiting) {
     var blocks = waiting.stream().filter(BlockSent.class::isInstance).map(Sent::block).toList();
@@ -47,16 +47,15 @@ final class BlockWindow {
   }
 
   /**
-   * Whether the sizes reach the window's limit even without the largest one. That one is left out
-   * because a sequencer's last block may cross the limit, and Q10 can change the order of the
-   * blocks.
+   * Returns true if the block sizes, excluding the largest, reach the window's byte limit. A
+   * sequencer's last block may cross the limit, and resending (spec rule Q10) may reorder blocks.
    */
   private static boolean isTooMuch(LongStream sizes) {
     var all = sizes.summaryStatistics();
     return all.getCount() > 0 && all.getSum() - all.getMax() >= BlockLimits.WINDOW_BYTES;
   }
 
-  /** Counts the bytes beyond {@link L2Block#size}, which only a liar makes large. */
+  /** Counts the bytes that {@link L2Block#size} omits. Only a malicious sender inflates them. */
   static long extraBytesOf(L2Block block) {
     var evidence = block.evidence();
     var nodes =
@@ -68,10 +67,7 @@ final class BlockWindow {
         + block.broken().stream().mapToLong(xt -> xt.detail().length()).sum();
   }
 
-  /**
-   * Chooses the waiting block to drop: one whose height is taken, which was sent again needlessly,
-   * or else the oldest one.
-   */
+  /** Chooses the waiting block to evict: one at an already accepted height, or else the oldest. */
   private static Sent leastNeeded(ChainState state) {
     var queued = state instanceof Executing s ? s.known().waiting() : state.waiting();
     var blocks = queued.stream().filter(BlockSent.class::isInstance).toList();

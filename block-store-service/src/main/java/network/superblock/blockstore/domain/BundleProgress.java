@@ -6,36 +6,32 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.Bundle;
 
-/** The state of a bundle on one rollup, until a block holds it or it is decided 0. */
+/** The state of a bundle on one rollup, until it is included in a block or aborted. */
 public sealed interface BundleProgress {
 
   Bundle bundle();
 
   /**
-   * The bundle runs, and the rollup has no open vote with an accepted candidate block.
+   * The bundle has started, but the rollup has no current vote with an accepted candidate block.
    *
    * @param released the rollup's votes up to this number no longer count
    */
   record Started(Bundle bundle, VoteNumber released) implements BundleProgress {}
 
-  /** The bundle may be decided 1 at any time, so the rollup's next block must wait. */
+  /** The rollup has voted and the bundle may commit at any time, so the next block must wait. */
   record VotedOn(Bundle bundle, Candidate candidate) implements BundleProgress {}
 
-  /**
-   * The bundle is decided 1, so the rollup's next block must hold it. An OP rollup may be later.
-   */
+  /** The bundle is committed and must be in the next block, or a later one on an OP rollup. */
   sealed interface Owed extends BundleProgress {
 
-    /** Returns the messages that the bundle must exchange in that block. */
+    /** Returns the digests of the messages that the bundle must exchange when it is included. */
     Digests digests();
 
-    /**
-     * Returns the hash of the block in which the bundle ran last; zero if the store never saw it.
-     */
+    /** Returns the hash of the block that last executed the bundle; zero if unknown. */
     Hash32 ranIn();
   }
 
-  /** The bundle was decided 1 with this candidate block. */
+  /** The bundle was committed based on this candidate block. */
   record Committed(Bundle bundle, Candidate candidate) implements Owed {
 
     @Override
@@ -49,7 +45,7 @@ public sealed interface BundleProgress {
     }
   }
 
-  /** The bundle was decided 1 before this store saw the rollup's candidate block. */
+  /** The bundle was committed before the block store saw the rollup's candidate block. */
   record Inherited(Bundle bundle, Digests digests) implements Owed {
     @Override
     public Hash32 ranIn() {

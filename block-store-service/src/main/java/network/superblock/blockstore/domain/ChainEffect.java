@@ -4,36 +4,36 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord;
 
-/** What the block store must do next, in this order. */
+/** An action that the validator requests from the block store. Effects run in order. */
 public sealed interface ChainEffect {
 
   /**
-   * Have the verifying client execute the block without moving its head. Ask again until it answers
-   * VALID or INVALID.
+   * Executes the block on the verifying client without changing its head. Retried until the client
+   * returns VALID or INVALID.
    */
   record Execute(L2Block block) implements ChainEffect {}
 
-  /** Store the verdict, and the block if it is accepted; once that is durable, tell the verdict. */
+  /** Persists the verdict, and the block if accepted, then publishes the verdict. */
   record PublishVerdict(L2Block block, BlockVerdict verdict) implements ChainEffect {}
 
   /**
-   * Store a verdict that judges no new block; once that is durable, tell it. With {@code Rewound}
-   * the store drops the later blocks and their placements. With {@code Finalized} it may forget the
-   * placements up to that block.
+   * Persists and then publishes a verdict that has no new block. {@code Rewound} also drops the
+   * later blocks and their {@link Placement} records. {@code Finalized} allows deleting those
+   * records up to the finalized block.
    */
   record Announce(BlockVerdict verdict) implements ChainEffect {}
 
-  /** Note that the block gets no verdict, because the rollup has sent more than its window. */
+  /** Drops a block without a verdict, because too many of the rollup's blocks are waiting. */
   record Discard(L2Block block) implements ChainEffect {}
 
-  /** Store the placement together with the verdict that accepts its block. */
+  /** Persists a block's undo data atomically with the verdict that accepts the block. */
   record Keep(Placement placement) implements ChainEffect {}
 
-  /** The verifying client makes the accepted block its head. */
+  /** Makes the accepted block the verifying client's head. */
   record Adopt(L2Block block) implements ChainEffect {}
 
   /**
-   * Read the rollup's partition of the block topic to its current end, then answer with {@link
+   * Reads the rollup's partition of the block topic to its current end, then responds with {@link
    * ChainInput.ReadUpTo}.
    */
   record ReadToEnd(SlotRecord.XtsOverdue record) implements ChainEffect {}

@@ -12,7 +12,7 @@ import network.superblock.protocol.message.SlotRecord;
 /** The block store's inputs for one rollup. */
 public sealed interface ChainInput {
 
-  /** The current leader wrote this slot record. Records come in order and without gaps. */
+  /** A slot log record from the current leader. Records arrive in order and without gaps. */
   record LogRead(SlotRecord record) implements ChainInput {}
 
   /** A process became the rollup's sequencer, so records with a lower term no longer count. */
@@ -40,22 +40,23 @@ public sealed interface ChainInput {
     }
   }
 
-  /** The rollup's part of the block topic is read as far as {@link ChainEffect.ReadToEnd} asks. */
+  /** The block topic has been read as far as {@link ChainEffect.ReadToEnd} requested. */
   record ReadUpTo(SlotRecord.XtsOverdue record) implements ChainInput {}
 
   /**
-   * The sequencer reports a rewind. The history must reflect all earlier effects of the judge.
+   * The sequencer reports a rewind.
    *
-   * @param history answers the {@link RewindHistory.Query} for the report
+   * @param history the result of the report's {@link RewindHistory.Query}; must reflect all of the
+   *     validator's earlier effects
    */
   record RewindRead(Term term, RewindReport report, RewindHistory history) implements ChainInput {}
 
-  /** The rollup has finalized a block, and the store has found its hash among the accepted ones. */
+  /** The rollup has finalized a block that the block store has accepted. */
   record FinalizedRead(BlockRef block) implements ChainInput {}
 
-  /** The verifying client says VALID. */
+  /** The verifying client executed the block and returned VALID. */
   record FoundValid(Hash32 block) implements ChainInput {}
 
-  /** The verifying client says INVALID, and gives this reason. */
+  /** The verifying client executed the block and returned INVALID. */
   record FoundInvalid(Hash32 block, String reason) implements ChainInput {}
 }

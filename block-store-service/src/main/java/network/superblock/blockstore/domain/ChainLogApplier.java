@@ -34,14 +34,14 @@ import network.superblock.protocol.message.vote.Decision.Abort;
 import network.superblock.protocol.message.vote.Decision.Commit;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
 
-/** Applies the slot topic to one rollup's chain. A repeated record changes nothing. */
+/** Applies slot log records to one rollup's chain state. Idempotent. */
 final class ChainLogApplier {
 
   private ChainLogApplier() {}
 
   /**
-   * Says whether the chain must restart from the ledger. It must if the rollup is new, has a later
-   * anchor, or the store has lost accepted blocks.
+   * Returns true if the chain state must be reinitialized from the settlement ledger: the rollup is
+   * new, has a later anchor block, or the block store has lost accepted blocks.
    */
   static boolean startsAnew(ChainState state, SlotOpening opening) {
     return switch (state) {
@@ -49,7 +49,7 @@ final class ChainLogApplier {
       case Executing s -> startsAnew(s.known(), opening);
       case Known s -> {
         var rollup = opening.ledger().rollups().get(s.chain());
-        // A ledger that lacks the store's last rewind names a head that is gone.
+        // Ignore a ledger that predates the block store's last rewind: its head was dropped.
         yield rollup != null
             && (rollup.rewinds().count() == s.rewinds()
                 ? rollup.head().number().compareTo(s.head().number()) > 0
@@ -154,7 +154,7 @@ final class ChainLogApplier {
       ChainId chain, Bundle bundle, SortedMap<ChainId, CountedVote> votes) {
     var vote = votes.get(chain);
     if (vote == null) {
-      throw new IllegalStateException("a bundle is decided 1 without chain " + chain);
+      throw new IllegalStateException("a bundle is committed without a vote from chain " + chain);
     }
     return new Inherited(bundle, vote.ballot().digests());
   }

@@ -16,13 +16,13 @@ import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.LostBundle;
 
-/** Drops the blocks that an OP rollup has abandoned, and makes their xTs owed again. */
+/** Drops the blocks that an OP rollup has abandoned, and requeues their xTs for inclusion. */
 final class ChainRewinder {
   private ChainRewinder() {}
 
   static Step<ChainState, ChainEffect> rewind(
       ChainState.Known chain, RewindReport report, RewindHistory history) {
-    // A dropped block may have come back, and may be abandoned again before it has a verdict.
+    // Ignore a duplicate rewind report, unless the dropped block was resent and is waiting again.
     if (history.isRepeated() && !isWaiting(chain, report.dropped())) {
       return Step.to(chain);
     }
@@ -30,10 +30,10 @@ final class ChainRewinder {
     var base = RewindHistory.Query.of(chain, report).base();
     var rest = chain.waitingFor(waitingUpTo(chain, common.number()));
     var effects = new ArrayList<ChainEffect>();
-    // An honest report can be too deep: op-node may have returned to the old blocks and finalized
-    // them before the store read the report. So the blocks above the floor still go.
+    // An honest rewind report can reach below the finalized block: op-node may have returned to the
+    // old blocks and finalized them since. Still drop the blocks above the finalized one.
     var isTooDeep = !base.equals(common.number());
-    // After a restore the store begins at the ledger's head, and then reads the old reports again.
+    // After a database restore, the store starts at the ledger's head and replays old reports.
     var isHistory = chain.rewinds() > 0 && chain.head().number().equals(chain.since());
     if (isTooDeep && !isHistory) {
       effects.add(refusal(report, BlockFault.BELOW_FINALIZED, "block " + base + " is finalized"));
@@ -72,7 +72,7 @@ final class ChainRewinder {
     if (!history.isComplete()) {
       disturbed.addAll(now.pairs().keySet());
     }
-    // Readers lay these roots over those that they have, so every peer keeps an entry.
+    // Consumers merge these mailbox roots into their own, so keep an entry for every peer.
     var before = history.placements().isEmpty() ? now : history.placements().getFirst().before();
     var roots = new TreeMap<>(now.pairs());
     roots.replaceAll((peer, _) -> before.towards(peer));
@@ -85,8 +85,8 @@ final class ChainRewinder {
   }
 
   /**
-   * Returns what still waits after a rewind: the blocks up to {@code common}, and all candidate
-   * blocks. Those stay because their rejection ends their instance at once.
+   * Returns the waiting blocks that survive a rewind: those up to {@code common}, and all candidate
+   * blocks. Candidates are kept so that their rejection aborts their bundle promptly.
    */
   static List<ChainInput.Sent> waitingUpTo(ChainState chain, BlockNumber common) {
     return chain.waiting().stream()

@@ -6,10 +6,10 @@ import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 
 /**
- * How a rollup's blocks are judged.
+ * The settings for validating one rollup's blocks.
  *
- * @param checkedBy {@code VERIFYING_CLIENT} if there is one for the rollup: then no block is
- *     accepted before it has executed it
+ * @param checkedBy {@code VERIFYING_CLIENT} if a client must re-execute each block before it is
+ *     accepted
  * @param clockTolerance how long before its timestamp a block may be sent
  */
 public record ChainRules(
@@ -21,7 +21,7 @@ public record ChainRules(
     }
   }
 
-  /** Makes the rules for a rollup on our own clock. */
+  /** Creates the validation rules for a standalone rollup. */
   public ChainRules(BlockCheck check, CheckedBy checkedBy, Duration clockTolerance) {
     this(check, checkedBy, clockTolerance, RollupKind.OWN_CLOCK);
   }

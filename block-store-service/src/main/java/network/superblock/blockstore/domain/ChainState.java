@@ -26,10 +26,10 @@ public sealed interface ChainState {
   /** Returns the term of the rollup's latest sequencer. */
   Term term();
 
-  /** Returns the blocks and candidate blocks without a verdict, in the order in which they came. */
+  /** Returns the blocks and candidate blocks that await a verdict, in arrival order. */
   List<Sent> waiting();
 
-  /** Returns the chain without a running execution; empty until a slot has named the rollup. */
+  /** Returns the chain state without any running execution; empty for an unknown rollup. */
   default Optional<Known> asKnown() {
     return switch (this) {
       case Unknown _ -> Optional.empty();
@@ -42,7 +42,7 @@ public sealed interface ChainState {
     return new Unknown(chain, new Term(0), List.of());
   }
 
-  /** No slot has named the rollup yet. */
+  /** The rollup has not appeared in any slot yet. */
   record Unknown(ChainId chain, Term term, List<Sent> waiting) implements ChainState {
 
     public Unknown {
@@ -53,10 +53,10 @@ public sealed interface ChainState {
   /**
    * The chain is known up to its last accepted block.
    *
-   * @param since the store began at this block, and judges only later ones
-   * @param head the last accepted block, with all of its mailbox's roots
-   * @param next the first instance that the log, as far as it was read, may still start
-   * @param xts the bundles that run, or are decided 1 and in no accepted block yet
+   * @param since the block at which tracking began; only later blocks are validated
+   * @param head the last accepted block, with all of its mailbox roots
+   * @param next the lowest instance id whose start has not been read from the slot log
+   * @param xts the bundles that are undecided, or committed but not yet in an accepted block
    * @param finalized no rewind goes below this block, which is never older than {@code since}
    * @param rewinds how many rewinds have dropped accepted blocks
    */
@@ -77,7 +77,7 @@ public sealed interface ChainState {
       waiting = List.copyOf(waiting);
     }
 
-    /** Returns the xTs that the next block must hold. */
+    /** Returns the committed bundles that the next block must include. */
     public SortedMap<InstanceId, Owed> owed() {
       var owed = new TreeMap<InstanceId, Owed>();
       xts.forEach((instance, progress) -> {
@@ -88,7 +88,7 @@ public sealed interface ChainState {
       return owed;
     }
 
-    /** Says whether a vote awaits its decision, on which the next block's content depends. */
+    /** Returns true if a vote awaits its decision, which determines the next block's content. */
     boolean hasOpenVote() {
       return xts.values().stream().anyMatch(VotedOn.class::isInstance);
     }
@@ -134,10 +134,10 @@ public sealed interface ChainState {
   }
 
   /**
-   * The verifying client is executing a block, and all other blocks wait for its answer.
+   * The verifying client is executing a block, and all other blocks wait for the result.
    *
-   * @param known the chain, whose waiting blocks do not include this one
-   * @param fault the rule about xTs that an OP block breaks; such a block is accepted without xTs
+   * @param known the chain state, whose waiting blocks exclude the executing one
+   * @param fault the xT rule that an OP block violates; such a block is accepted without its xTs
    */
   record Executing(Known known, Sent sent, Valid validity, Optional<BlockValidity.Invalid> fault)
       implements ChainState {
@@ -157,7 +157,7 @@ public sealed interface ChainState {
       return Stream.concat(Stream.of(sent), known.waiting().stream()).toList();
     }
 
-    /** Returns the chain as it was before the client was asked. The service stores this state. */
+    /** Returns the chain state with the executing block requeued. This state is persisted. */
     public Known interrupted() {
       return known.waitingFor(waiting());
     }

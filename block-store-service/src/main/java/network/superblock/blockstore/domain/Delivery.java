@@ -20,18 +20,15 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BrokenXt;
 
 /**
- * Says what a block does with the xTs that its rollup owes.
+ * Which of a rollup's outstanding committed xTs a block includes, and which it abandons.
  *
- * @param held the xTs that the block must hold, with their messages
- * @param broken the verdicts on the xTs that the block gives up
+ * @param held the xTs that the block must include, with their messages
+ * @param broken the verdicts on the abandoned xTs
  */
 record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdict.Broken> broken) {
   private static final String SKIPPED = "the rollup went on without it";
 
-  /**
-   * Counts every owed xT as held by the block. A rollup on our own clock must deliver everything in
-   * its next block.
-   */
+  /** Expects all outstanding committed xTs in the block, as required of a standalone rollup. */
   static Delivery ofAll(ChainState.Known chain, L2Block block) {
     var held = new TreeMap<InstanceId, BundleProgress.Lost>();
     chain
@@ -42,12 +39,12 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
   }
 
   /**
-   * Sorts the owed xTs into those that an OP block holds and those that it breaks. An OP block
-   * reaches up to the last owed bundle that it names. It gives up every xT up to there that it does
-   * not hold, and the later bundles stay owed.
+   * Splits the outstanding xTs into those that an OP block includes and those that it breaks. The
+   * block covers all bundles up to the last one that it lists. Covered xTs that it does not include
+   * are broken; later bundles remain outstanding.
    *
-   * @param holds those of the block's xTs that count as held
-   * @param otherwise the detail for an xT that the block gives up without one
+   * @param holds the xTs that count as included
+   * @param otherwise the reason for a broken xT if the block gives none
    */
   private static Delivery of(
       ChainState.Known chain, L2Block block, Set<XtId> holds, String otherwise) {
@@ -80,19 +77,19 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
     return new Delivery(held, broken);
   }
 
-  /** Takes an OP block's word for the xTs that it holds. */
+  /** Expects exactly the outstanding xTs that an OP block claims to include. */
   static Delivery asNamed(ChainState.Known chain, L2Block block) {
     return of(chain, block, new HashSet<>(block.includedXts()), SKIPPED);
   }
 
-  /** Breaks every xT that an OP block reaches, because the block has run them wrongly. */
+  /** Marks all xTs that an OP block covers as broken, because the block violates an xT rule. */
   static Delivery failed(ChainState.Known chain, L2Block block, BlockValidity.Invalid fault) {
     var detail =
         "block %s is %s: %s".formatted(block.number(), fault.fault().label(), fault.detail());
     return of(chain, block, Set.of(), UntrustedText.clean(detail));
   }
 
-  /** Breaks all that a rollup owes up to an instance, because its time is over. */
+  /** Marks the rollup's outstanding xTs up to {@code last} as broken, after a timeout. */
   static Delivery overdue(ChainState.Known chain, InstanceId last) {
     var broken = new ArrayList<BlockVerdict.Broken>();
     chain
@@ -133,7 +130,7 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
     return bundles;
   }
 
-  /** Lists the instances of which the rollup owes nothing afterwards. */
+  /** Lists the bundle instances that are no longer outstanding after the block. */
   Set<InstanceId> ended() {
     var ended = new TreeSet<>(held.keySet());
     broken.forEach(each -> ended.add(each.instance()));

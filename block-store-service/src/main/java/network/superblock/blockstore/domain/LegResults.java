@@ -25,15 +25,15 @@ import network.superblock.protocol.message.block.LegResult.TransactionResult;
  */
 final class LegResults {
 
-  /** The legs of one xT share this many bytes of logs equally. */
+  /** The byte budget for one xT's logs, split equally among its legs. */
   private static final int BYTES_OF_AN_XT = 32 << 10;
 
-  /** The legs in one verdict share this many bytes of logs equally, so it always fits a record. */
+  /** The byte budget for a verdict's logs, split equally among legs. Fits one Kafka record. */
   private static final int BYTES_OF_A_VERDICT = 1 << 20;
 
   private LegResults() {}
 
-  /** Returns the results of the bundle that a candidate block adds to the owed ones. */
+  /** Returns the leg results of the bundle under vote in a candidate block. */
   static List<LegResult> ofCandidate(
       ChainState.Known chain, L2Block block, InstanceId instance, Bundle bundle) {
     var top = new TreeMap<>(Delivery.ofAll(chain, block).bundles());
@@ -41,7 +41,7 @@ final class LegResults {
     return read(block, top, Set.of(instance));
   }
 
-  /** Returns the results of the block's bundles, except those that ran as in their candidate. */
+  /** Returns a block's leg results, omitting bundles unchanged since their candidate block. */
   static List<LegResult> ofBlock(ChainState.Known chain, L2Block block, Delivery delivery) {
     var rerun = new TreeSet<>(delivery.held().keySet());
     rerun.removeIf(instance ->
@@ -51,8 +51,8 @@ final class LegResults {
   }
 
   /**
-   * Whether the block begins with the candidate's receipts, except the last one. That one belongs
-   * to no leg, and a later bundle takes its place.
+   * Returns true if the block's receipts start with the candidate block's. Ignores the candidate's
+   * last receipt, which belongs to no leg and may be displaced by a later bundle.
    */
   private static boolean repeats(L2Block block, L2Block candidate) {
     var first = candidate.evidence().receipts();
@@ -84,7 +84,7 @@ final class LegResults {
         for (var xt : bundle.getValue().xts()) {
           var leg = xt.transactionsOn(block.chain());
           var end = begin + 1 + leg.size();
-          // The simulator's checks also pass blocks that lack these receipts.
+          // Skip legs without receipts: the simulator's block check accepts such blocks.
           if (wanted.contains(bundle.getKey()) && end <= receipts.size()) {
             var own = results(leg, receipts.subList(begin, end), room);
             results.add(new LegResult(bundle.getKey(), xt.id(), own));
@@ -99,8 +99,8 @@ final class LegResults {
   }
 
   /**
-   * Reads the gas and logs of a leg's transactions from their receipts, and cuts the logs to fit
-   * {@code room}. The first of the receipts is that of the leg's {@code begin}.
+   * Reads the gas and logs of a leg's transactions from their receipts, and truncates the logs to
+   * {@code room} bytes. The first receipt belongs to the leg's {@code begin} call.
    */
   private static List<TransactionResult> results(List<Bytes> leg, List<Bytes> receipts, int room)
       throws MalformedRlpException {
@@ -110,7 +110,7 @@ final class LegResults {
     for (var i = 0; i < leg.size(); i++) {
       var receipt = Receipt.decode(receipts.get(i + 1));
       var logs = left.takeFirst(receipt.logs());
-      // Without a verifying client, nothing checks that a rollup's sums of gas grow.
+      // Clamp to 0: without a verifying client, nothing checks that cumulative gas increases.
       var gas = Math.max(0, receipt.cumulativeGasUsed() - gasBefore);
       var isCut = logs.size() < receipt.logs().size();
       results.add(new TransactionResult(Keccak256.hash(leg.get(i)), gas, logs, isCut));

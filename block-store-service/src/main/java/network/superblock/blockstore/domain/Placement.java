@@ -11,12 +11,12 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.mailbox.MailboxRoots;
 
 /**
- * The effect of an accepted OP block on the mailbox. The store keeps it until the rollup has
- * finalized the block, because a rewind must undo it.
+ * Undo data for an accepted OP block: its effect on the mailbox. Kept until the block is finalized,
+ * in case of a rewind.
  *
- * @param before all mailbox roots of the block's parent
- * @param xts the xTs that the block holds, as the rollup owes them if the block is dropped
- * @param reset the peers towards which the block has reset the roots
+ * @param before all mailbox roots at the block's parent
+ * @param xts the block's xTs, which must be included again if the block is dropped
+ * @param reset the peers whose mailbox roots the block reset
  */
 public record Placement(
     ChainId chain,

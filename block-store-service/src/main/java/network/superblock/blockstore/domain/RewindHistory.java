@@ -8,14 +8,13 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.settlement.Rewinds;
 
 /**
- * The stored facts that the judge needs for a rewind. They are too many to keep in memory.
+ * The stored data that the validator needs for a rewind. Loaded on demand because of its size.
  *
- * @param isRepeated whether the store has dropped the report's last block already, and has not
- *     accepted it again
+ * @param isRepeated whether the report's last block was already dropped and not accepted again
  * @param base the accepted block at {@link Query#base()}, whose mailbox is ignored; empty if the
- *     store no longer has the blocks above it
- * @param placements those of the blocks above the base, oldest first
- * @param isComplete false if later placements are left out, because they exceed the query's limits
+ *     blocks above it are no longer stored
+ * @param placements the undo data of the blocks above the base, oldest first
+ * @param isComplete false if later placements were omitted because of the query's limits
  */
 public record RewindHistory(
     boolean isRepeated, Optional<ChainHead> base, List<Placement> placements, boolean isComplete) {
@@ -25,11 +24,10 @@ public record RewindHistory(
   }
 
   /**
-   * Tells the store what to look up.
+   * Specifies the history to load for a rewind.
    *
-   * @param base the highest block that stays
-   * @param maxXts the store adds no placement once it has more xTs than this; it always adds the
-   *     first one
+   * @param base the highest block that survives the rewind
+   * @param maxXts loading stops once this many xTs are exceeded; the first block is always loaded
    */
   public record Query(BlockNumber base, int maxXts) {
     /** Returns the query for a report. No rewind goes below the finalized block. */

@@ -22,14 +22,15 @@ public final class RollupAllowances {
     this.rate = rate;
   }
 
-  /** Limits the blocks that a rollup asks for: 4 MiB or 256 requests a second. */
+  /** Rate-limits a rollup's block requests to 4 MiB or 256 requests per second. */
   public static RollupAllowances forRequests() {
     return new RollupAllowances(new ByteAllowance.Rate(4 << 20, 64 << 20, 16 << 10));
   }
 
   /**
-   * Limits the records that add no block to a rollup's chain: 4 MiB or 16 records a second. An
-   * honest rollup loses at most a window in a slot (Q10), which is less.
+   * Rate-limits records that do not extend a rollup's chain to 4 MiB or 16 records per second. An
+   * honest rollup stays below that: it resends at most one window of blocks per slot (spec rule
+   * Q10).
    */
   public static RollupAllowances forWaste() {
     return new RollupAllowances(new ByteAllowance.Rate(4 << 20, 128 << 20, 256 << 10));
@@ -39,12 +40,12 @@ public final class RollupAllowances {
     return of(chain).isUsedUp(now);
   }
 
-  /** Charges a rollup for one piece of work, with the block that it concerned, if any. */
+  /** Charges one operation to a rollup's rate limit, by the size of its block, if any. */
   public void charge(ChainId chain, Optional<L2Block> block, Instant now) {
     of(chain).charge(block.map(it -> it.size() + BlockWindow.extraBytesOf(it)).orElse(0L), now);
   }
 
-  /** Charges a rollup for a block that its judge has rejected or discarded. */
+  /** Charges a rejected or discarded block to its rollup's rate limit. */
   public void chargeIfWasted(ChainId chain, ChainEffect effect, Instant now) {
     if (effect instanceof ChainEffect.PublishVerdict(var block, BlockVerdict.Rejected _)) {
       charge(chain, Optional.of(block), now);

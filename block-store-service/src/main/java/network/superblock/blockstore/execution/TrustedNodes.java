@@ -28,15 +28,15 @@ import org.springframework.stereotype.Component;
 import reactor.core.Disposable;
 
 /**
- * Asks the nodes that the publisher trusts which block each OP rollup has finalized. A verifying
- * client cannot say that, because it follows the sequencer and not L1.
+ * Polls trusted nodes for each OP rollup's finalized block. A verifying client cannot report
+ * finality, because it follows the sequencer and not L1.
  */
 @Component
 public final class TrustedNodes implements HealthIndicator {
   private static final Logger log = LoggerFactory.getLogger(TrustedNodes.class);
   private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final String ANSWERS = "answers";
+  private static final String ANSWERS = "responds";
 
   private final SortedMap<ChainId, JsonRpcClient> nodes = new TreeMap<>();
   private final Map<ChainId, String> states = new ConcurrentHashMap<>();
@@ -48,18 +48,16 @@ public final class TrustedNodes implements HealthIndicator {
         .trustedNodes()
         .forEach((id, url) -> nodes.put(new ChainId(id), JsonRpcClient.of(url, TIMEOUT)));
     log.info(
-        "trusted nodes of {}: every other OP rollup has finalized what its sequencer says",
+        "trusted nodes of {}: for other OP rollups, the sequencer's finality reports are trusted",
         nodes.keySet());
   }
 
-  /** Says whether a trusted node speaks for the rollup, so that its sequencer's word is ignored. */
+  /** Returns true if the rollup has a trusted node, which overrides its sequencer on finality. */
   public boolean has(ChainId chain) {
     return nodes.containsKey(chain);
   }
 
-  /**
-   * Reports each node's finalized block every few seconds, on other threads, until it is closed.
-   */
+  /** Polls each node's finalized block in the background until the result is disposed. */
   public Disposable watch(Consumer<FinalityReport> finalized) {
     var threads =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("trusted-node").factory());
@@ -91,16 +89,14 @@ public final class TrustedNodes implements HealthIndicator {
     } catch (RuntimeException e) {
       var trouble = Failures.describe(e);
       if (!trouble.equals(states.put(chain, trouble))) {
-        log.warn("chain {}: the trusted node names no finalized block: {}", chain, trouble);
+        log.warn(
+            "chain {}: cannot get the finalized block from the trusted node: {}", chain, trouble);
       }
       return Optional.empty();
     }
   }
 
-  /**
-   * Reports each node's state. It is always up, because blocks are accepted without these nodes.
-   * Only finality waits.
-   */
+  /** Reports each node's state. Health is always UP: a node outage delays only finality. */
   @Override
   public Health health() {
     var health = Health.up();

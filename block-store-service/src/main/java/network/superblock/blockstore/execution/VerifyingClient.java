@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A rollup's second execution client. Its calls run in order on its own thread, so an outage does
- * not hold up other rollups.
+ * An execution client that re-executes one rollup's blocks. Calls run in order on a dedicated
+ * thread, so an outage does not block other rollups.
  */
 final class VerifyingClient implements AutoCloseable {
 
@@ -45,7 +45,7 @@ final class VerifyingClient implements AutoCloseable {
   private volatile Optional<String> trouble = Optional.empty();
   private volatile boolean hasAnswered;
 
-  /** The judge waits for one answer only, and each rewind makes it ask anew. */
+  /** The latest execution request. The validator awaits only one, and a rewind replaces it. */
   private final AtomicReference<Question> newest = new AtomicReference<>();
 
   VerifyingClient(ChainId chain, ExecutionClient client, StoredBlocks archive) {
@@ -57,7 +57,7 @@ final class VerifyingClient implements AutoCloseable {
             Thread.ofVirtual().name("verifying-client-" + chain).factory());
   }
 
-  /** Returns why the client does not answer, if it does not. */
+  /** Returns why the execution client is failing, or empty if it works. */
   Optional<String> trouble() {
     return trouble;
   }
@@ -67,8 +67,8 @@ final class VerifyingClient implements AutoCloseable {
   }
 
   /**
-   * Has the block executed on the client's thread. It replaces a question that still waits, so a
-   * rollup cannot fill the queue with blocks.
+   * Executes the block asynchronously. Replaces any pending request, so that a rollup cannot flood
+   * the task queue.
    */
   void execute(L2Block block, Consumer<ChainInput> answer) {
     if (newest.getAndSet(new Question(block, answer)) == null) {
@@ -94,7 +94,7 @@ final class VerifyingClient implements AutoCloseable {
     });
   }
 
-  /** Repeats a call until the client answers; empty if the client was closed first. */
+  /** Retries a call until the client responds. Returns empty if the client is closed first. */
   private Optional<PayloadStatus> untilAnswered(
       L2Block block, Function<Payload, PayloadStatus> question) {
     try {
@@ -104,7 +104,7 @@ final class VerifyingClient implements AutoCloseable {
               _ -> !tasks.isShutdown(),
               () -> ask(block, question)));
     } catch (InterruptedException | RuntimeException _) {
-      // Only closing ends the attempts.
+      // The retries end only when this client is closed.
       return Optional.empty();
     }
   }
@@ -127,12 +127,12 @@ final class VerifyingClient implements AutoCloseable {
   }
 
   /**
-   * Gives the client the block's missing ancestors from the store, oldest first and one at a time.
-   * The client may be new, or have lost its last blocks.
+   * Sends the block's missing ancestors to the execution client, oldest first and one at a time.
+   * The client may be new, or may have lost its latest blocks.
    */
   private void giveParentsOf(L2Block block) {
     giveAcceptedBelow(block.number());
-    // The client's head or this block may lie on a branch that the rollup has left.
+    // Also follow parent hashes: the client's head or this block may be on an abandoned fork.
     var missing = new ArrayDeque<Hash32>();
     var parent = archive.find(chain, block.parentHash());
     while (parent.isPresent()
@@ -147,8 +147,8 @@ final class VerifyingClient implements AutoCloseable {
   }
 
   /**
-   * Gives the client the accepted blocks between its head and {@code end}. Each block moves the
-   * client's head, so no work is lost if this is cut short.
+   * Sends the execution client the accepted blocks between its head and {@code end}. Each block
+   * advances the head, so an interruption loses no progress.
    */
   private void giveAcceptedBelow(BlockNumber end) {
     var next = client.head().number().next();
@@ -159,7 +159,9 @@ final class VerifyingClient implements AutoCloseable {
               .formatted(next, oldest));
     }
     for (; next.compareTo(end) < 0 && !tasks.isShutdown(); next = next.next()) {
-      trouble = Optional.of("it gets its blocks back, and is at %s of %s".formatted(next, end));
+      trouble =
+          Optional.of(
+              "it is syncing from the block store, and is at %s of %s".formatted(next, end));
       var status = archive.accepted(chain, next).map(it -> client.adopt(payload(it)));
       if (!(status.orElse(null) instanceof PayloadStatus.Valid)) {
         return;

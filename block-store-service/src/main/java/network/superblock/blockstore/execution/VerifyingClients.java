@@ -34,7 +34,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/** Holds the verifying clients, which execute what the rollups' sequencers built. */
+/** Holds the verifying clients: execution clients that re-execute the sequencers' blocks. */
 @Component
 public final class VerifyingClients implements HealthIndicator, AutoCloseable {
 
@@ -73,18 +73,18 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
     this.meters = meters;
     clients.forEach((chain, client) -> measure(chain, () -> client.trouble().isPresent() ? 1 : 0));
     log.info(
-        "verifying clients of {}: every other rollup's state is what its sequencer says",
+        "verifying clients of {}: for other rollups, the sequencer's state roots are trusted",
         clients.keySet());
   }
 
-  /** Says whether the rollup has a client, or the registry demands one. */
+  /** Returns true if the rollup has a verifying client, or the registry requires one. */
   public boolean isRequiredFor(ChainId chain) {
     return clients.containsKey(chain) || registry.finalized().mustBeVerified(chain);
   }
 
   /**
-   * Has a block executed, and answers on another thread. It asks again while the client is away or
-   * syncing. If a required client is not configured, no answer comes.
+   * Executes a block and invokes the callback on another thread. Retries while the client is down
+   * or syncing. Never invokes the callback if a required client is not configured.
    */
   public void execute(L2Block block, Consumer<ChainInput> answer) {
     var client = clients.get(block.chain());
@@ -96,14 +96,14 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
     }
   }
 
-  /** Makes an accepted block the client's head, after all earlier calls. */
+  /** Makes an accepted block the execution client's head, once earlier calls have finished. */
   public void adopt(L2Block block) {
     Objects.requireNonNull(clients.get(block.chain())).adopt(block);
   }
 
   /**
-   * Reports each rollup's verifying client. It is always up, because the store goes on with the
-   * other rollups.
+   * Reports each verifying client's state. Health is always UP, because one client's outage does
+   * not affect other rollups.
    */
   @Override
   public Health health() {

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Copies the slot topic record by record. Each replica does it, so that the copy has no gap when
- * one of them is away.
+ * Backs up the slot topic to the database. Runs on every replica, so that one replica's outage
+ * leaves no gap in the backup.
  */
 @Component
 final class SlotTopicCopier implements ServiceTask {
@@ -40,7 +40,7 @@ final class SlotTopicCopier implements ServiceTask {
 
   private @Nullable Thread thread;
 
-  /** Only the copier's thread uses it. After a failure it is opened again. */
+  /** The slot topic consumer. Confined to the copier's thread, and reopened after a failure. */
   private @Nullable Consumer<byte[], byte[]> topic;
 
   SlotTopicCopier(TopicClients clients, SlotLogRepository copy, MeterRegistry meters) {
@@ -72,11 +72,11 @@ final class SlotTopicCopier implements ServiceTask {
         BackOff.DEFAULT.retry("copying the slot topic", _ -> true, this::copyNext);
       }
     } catch (InterruptedException _) {
-      // The service stops.
+      // The service is shutting down.
     }
   }
 
-  /** Waits for records and copies them. It fails if the topic ends before the copy does. */
+  /** Waits for records and copies them. Fails if the backup is ahead of the topic. */
   private int copyNext() {
     try {
       if (topic == null) {

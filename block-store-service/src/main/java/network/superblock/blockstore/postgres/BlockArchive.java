@@ -28,7 +28,7 @@ public final class BlockArchive implements StoredBlocks {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration SLOT_LOG_RETENTION = Duration.ofDays(1);
 
-  // The judge holds the lost xTs of a rollup in memory.
+  // Caps the xTs loaded for a rewind, because the validator keeps them in memory.
   private static final long MAX_LOST_BYTES = 64L << 20;
 
   private final BlockQueries queries;
@@ -55,12 +55,12 @@ public final class BlockArchive implements StoredBlocks {
     return queries.body(chain, hash).map(BlockBody::verdict).blockOptional(TIMEOUT);
   }
 
-  /** Says whether the block is in the rollup's accepted chain. */
+  /** Returns true if the block is in the rollup's accepted chain. */
   public boolean isAccepted(ChainId chain, BlockRef block) {
     return requireNonNull(rewinds.isAccepted(chain, block.number(), block.hash()).block(TIMEOUT));
   }
 
-  /** Finds the accepted block of a height. */
+  /** Finds the accepted block at the given height. */
   @Override
   public Optional<L2Block> accepted(ChainId chain, BlockNumber number) {
     return queries.bodyAt(chain, number).map(BlockBody::message).blockOptional(TIMEOUT);
@@ -72,7 +72,7 @@ public final class BlockArchive implements StoredBlocks {
     return queries.oldest(chain).map(BlockNumber::new).blockOptional(TIMEOUT);
   }
 
-  /** Looks up what the judge needs for a rewind. */
+  /** Loads the stored history that the validator needs to process a rewind. */
   public RewindHistory history(RewindReport report, RewindHistory.Query query) {
     var chain = report.chain();
     var isRepeated = requireNonNull(rewinds.isDropped(chain, report.dropped()).block(TIMEOUT));
@@ -84,7 +84,7 @@ public final class BlockArchive implements StoredBlocks {
                     ? new ChainHead(query.base(), row.hash(), Instant.EPOCH, MailboxRoots.EMPTY)
                     : row.verdict().head().with(MailboxRoots.EMPTY))
             .blockOptional(TIMEOUT);
-    // A report that drops nothing costs its sender nothing, so it must not load any xT.
+    // Load no xTs for a rewind report that drops no block: such reports are free to spam.
     if (isRepeated
         || base.filter(head ->
                 head.ref().equals(report.common())
@@ -110,7 +110,7 @@ public final class BlockArchive implements StoredBlocks {
     return new RewindHistory(false, base, placements, isComplete);
   }
 
-  /** Finds an accepted or dropped block, or an accepted candidate block whose xT is still owed. */
+  /** Finds an accepted or dropped block, or an accepted candidate whose xT awaits inclusion. */
   @Override
   public Optional<L2Block> find(ChainId chain, Hash32 hash) {
     var candidates =
@@ -131,7 +131,7 @@ public final class BlockArchive implements StoredBlocks {
    */
   public long prune(Duration retention, Instant now) {
     var isShorter = retention.isPositive() && retention.compareTo(SLOT_LOG_RETENTION) < 0;
-    // There is no timeout: the first call after the retention was lowered may take long.
+    // No timeout: the first pruning after the retention was lowered may be slow.
     slotLog.keepLast((isShorter ? retention : SLOT_LOG_RETENTION).toSeconds()).block();
     return retention.isZero() ? 0 : requireNonNull(blocks.prune(now.minus(retention)).block());
   }

@@ -24,7 +24,7 @@ public interface BlockQueries extends Repository<BlockReport, Hash32> {
       """;
   String OF_CHAIN = REPORTS + "WHERE chain_id = :chain ";
 
-  /** Begins a query that looks for one block in each chain, so that it needs no further index. */
+  /** Prefix of queries that look up one block per chain, which avoids an extra index. */
   String IN_EACH_CHAIN =
       "SELECT b.* FROM chain c, LATERAL (" + REPORTS + "WHERE chain_id = c.chain_id ";
 

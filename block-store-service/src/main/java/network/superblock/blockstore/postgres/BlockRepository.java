@@ -32,8 +32,8 @@ interface BlockRepository extends Repository<BlockRow, Hash32> {
   Mono<Void> add(JsonRows rows);
 
   /**
-   * Records the heads that superblocks settle, and adds their events. A superblock whose head was
-   * dropped settles only the blocks that have stayed.
+   * Records the heads that superblocks settle, and adds their events. If a rewind dropped a head,
+   * the superblock settles only the surviving blocks.
    */
   @Query(
       """
@@ -68,8 +68,8 @@ interface BlockRepository extends Repository<BlockRow, Hash32> {
   Mono<Void> markFinal(SuperblockNumber superblock, Instant at);
 
   /**
-   * Deletes the blocks that were final by {@code before}, and returns how many. A sequencer may ask
-   * for the last settled one, so that stays.
+   * Deletes the blocks finalized by {@code before} and returns their count. Keeps the last settled
+   * block, which a sequencer may request.
    */
   @Query(
       """

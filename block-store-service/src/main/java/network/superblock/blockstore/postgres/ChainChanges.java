@@ -70,8 +70,8 @@ public final class ChainChanges {
   }
 
   /**
-   * Returns the state as it is stored. A running execution is not stored, so the verifying client
-   * is asked again after a restart.
+   * Returns the state in its persisted form. An execution in progress is not persisted, so the
+   * verifying client repeats it after a restart.
    */
   private static ChainState durable(ChainState state) {
     return state instanceof Executing executing ? executing.interrupted() : state;

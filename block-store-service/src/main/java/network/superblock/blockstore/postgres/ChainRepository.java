@@ -9,7 +9,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The statements on what the judges know: chains, instances, waiting blocks, unsent verdicts. */
+/** SQL for the validators' state: chains, instances, waiting blocks and unsent verdicts. */
 interface ChainRepository extends Repository<ChainRow, ChainId> {
 
   record UnsentVerdictRow(BlockVerdict message) {}
@@ -26,7 +26,7 @@ interface ChainRepository extends Repository<ChainRow, ChainId> {
   @Query("SELECT message FROM unsent_verdict ORDER BY id")
   Flux<UnsentVerdictRow> unsentVerdicts();
 
-  /** Stores all small rows of a batch. Its verdicts replace those of the batch before. */
+  /** Stores a batch's small rows, and replaces the previous batch's unsent verdicts. */
   @Query(
       """
       WITH heads AS (
@@ -38,9 +38,9 @@ interface ChainRepository extends Repository<ChainRow, ChainId> {
         DELETE FROM instance WHERE (chain_id, slot, sequence) IN (
           SELECT chain_id, slot, sequence
           FROM jsonb_populate_recordset(NULL::instance, :endedInstances))
-      ), judged AS (
+      ), validated AS (
         DELETE FROM waiting WHERE (chain_id, hash, vote) IN (
-          SELECT chain_id, hash, vote FROM jsonb_populate_recordset(NULL::waiting, :judged))
+          SELECT chain_id, hash, vote FROM jsonb_populate_recordset(NULL::waiting, :validated))
       ),
       sent AS (DELETE FROM unsent_verdict),
       verdicts AS (
@@ -52,7 +52,7 @@ interface ChainRepository extends Repository<ChainRow, ChainId> {
   Mono<Void> save(
       JsonRows chains,
       JsonRows endedInstances,
-      JsonRows judged,
+      JsonRows validated,
       JsonRows verdicts,
       JsonRows events);
 

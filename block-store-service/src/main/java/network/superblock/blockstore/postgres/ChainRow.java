@@ -22,9 +22,9 @@ import network.superblock.protocol.message.block.PairChanges;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the table {@code chain}. The nullable columns are null until a slot names the rollup.
+ * A row of the table {@code chain}. The nullable columns are null until a slot includes the rollup.
  *
- * @param head has the form of a verdict, because the wire format has no message for a head alone
+ * @param head stored as a verdict, because the wire format has no message for just a head
  */
 record ChainRow(
     ChainId chainId,

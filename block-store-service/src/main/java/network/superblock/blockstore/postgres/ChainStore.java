@@ -31,7 +31,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Stores the rollups' chains as the leading replica judges them, and restores them for the next
+ * Persists the chain states that the leader replica has validated, and loads them for the next
  * leader. All calls block.
  */
 @Component
@@ -40,7 +40,7 @@ public final class ChainStore {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   // A block may take 18 MiB as hex, and a jsonb value holds at most 256 MiB.
   private static final int BLOCKS_PER_STATEMENT = 4;
-  // A verdict with results may take 12 MiB as hex.
+  // A verdict that includes xT results may take 12 MiB as hex.
   private static final int VERDICTS_PER_STATEMENT = 16;
 
   private record SettledRow(
@@ -89,9 +89,9 @@ public final class ChainStore {
   }
 
   /**
-   * Stores the effects of some records and the position after them, in one transaction. The
-   * verdicts of the previous call must be in Kafka by now. A rewind must not drop a block of the
-   * same call.
+   * Persists the effects of a batch of records and the new offsets in one transaction. The previous
+   * call's verdicts must already be in Kafka. A rewind must not drop a block that the same call
+   * adds.
    */
   public void save(
       Lease lease,

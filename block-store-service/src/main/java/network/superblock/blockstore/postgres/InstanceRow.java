@@ -19,9 +19,10 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the table {@code instance}: how far one instance has come on one rollup.
+ * A row of the table {@code instance}: the progress of one bundle instance on one rollup.
  *
- * @param verdict carries only the digests of the xT's messages, and the dropped block of a lost one
+ * @param verdict carries only the message digests and, for a bundle lost in a rewind, the dropped
+ *     block's hash
  */
 record InstanceRow(
     ChainId chainId,

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * A row of the table {@code placement}. The wire format has no message for a placement, so its
- * parts take the form of verdicts.
+ * A row of the table {@code placement}, which records the xTs in each block. The data is encoded as
+ * verdicts, because the wire format has no placement message.
  */
 @Table("placement")
 record PlacementRow(
@@ -72,7 +72,7 @@ record PlacementRow(
     return rows;
   }
 
-  /** Puts a block's placement together from its rows, which are in the order of their places. */
+  /** Rebuilds a block's {@link Placement} from its rows, which must be sorted by position. */
   static Placement placement(List<PlacementRow> rows) {
     var block = (BlockVerdict.Accepted) rows.getFirst().verdict;
     var xts = new TreeMap<InstanceId, BundleProgress.Lost>();

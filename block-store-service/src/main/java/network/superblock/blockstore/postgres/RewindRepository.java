@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 /** The statements that prepare and carry out the rewinds of OP rollups. */
 interface RewindRepository extends Repository<PlacementRow, Long> {
 
-  /** The block that stays. It has no verdict if it has no row: it is the anchor, or too old. */
+  /** The block that a rewind returns to. Has no verdict if it is the anchor or was pruned. */
   record BaseRow(Hash32 hash, @Nullable Accepted verdict) {}
 
   record DroppedRow(L2Block message) {}
@@ -26,7 +26,10 @@ interface RewindRepository extends Repository<PlacementRow, Long> {
 
   Mono<Void> deleteByChainIdAndNumberLessThanEqual(ChainId chain, BlockNumber finalized);
 
-  /** Moves the blocks above the base aside. No superblock settles the blocks that replace them. */
+  /**
+   * Moves the blocks above the base to {@code dropped_block}. Lowers the settled heads, so that
+   * existing superblocks do not settle the replacement blocks.
+   */
   @Query(
       """
       WITH gone AS (DELETE FROM block WHERE chain_id = :chain AND number > :base RETURNING *),
@@ -50,7 +53,7 @@ interface RewindRepository extends Repository<PlacementRow, Long> {
       """)
   Mono<BaseRow> base(ChainId chain, BlockNumber base);
 
-  /** Lists the rows of whole blocks, until the earlier blocks exceed one of the limits. */
+  /** Lists the placement rows above the base, in whole blocks, until a limit is exceeded. */
   @Query(
       """
       SELECT * FROM placement WHERE chain_id = :chain AND number > :base AND number <= (

@@ -37,8 +37,8 @@ public interface SlotLogRepository extends Repository<CopiedRecord, Long> {
   Mono<Void> add(JsonRows records);
 
   /**
-   * Deletes the records that are older than {@code seconds}. It counts from the newest record, so
-   * the copy survives an outage of any length.
+   * Deletes records more than {@code seconds} older than the newest record. Ignores the wall clock,
+   * so the backup survives an outage of any length.
    */
   @Query(
       """

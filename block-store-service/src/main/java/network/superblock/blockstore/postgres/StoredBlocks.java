@@ -6,10 +6,10 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.message.L2Block;
 
-/** Gives back the blocks that the store has kept. Every call may block. */
+/** Read access to the stored blocks. Every call may block. */
 public interface StoredBlocks {
 
-  /** Finds the accepted block of a height. */
+  /** Finds the accepted block at the given height. */
   Optional<L2Block> accepted(ChainId chain, BlockNumber number);
 
   /** Returns the height of the oldest accepted block that is still kept. */

@@ -12,7 +12,8 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 
 /**
- * A row of the table {@code waiting}: a candidate block with its vote, or a block with the vote 0.
+ * A row of the table {@code waiting}: a block that awaits its verdict. {@code vote} is a candidate
+ * block's vote number, or 0 for a regular block.
  */
 record WaitingBlockRow(
     ChainId chainId, Hash32 hash, int vote, Term term, Instant at, ProtocolMessage message) {

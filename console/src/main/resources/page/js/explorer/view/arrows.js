@@ -1,4 +1,4 @@
-// Draws calls and messages as arrows between the lines of the rollups.
+// Draws the calls and messages between rollups as a sequence diagram.
 
 import { el, hidden } from '../../dom.js';
 import { count, short } from '../../text.js';
@@ -7,7 +7,7 @@ import { argumentsOf } from '../signatures.js';
 import { ETHER } from '../tokens.js';
 import { addressLink, bytes, details, facts, functionWords, mono, pairsOf } from './parts.js';
 
-/** @param legs the answer of /calls; each leg gets a line */
+/** @param legs the response of /calls; each leg gets a lifeline in the sequence diagram */
 export function arrows(legs, messages) {
   const chains = legs.map((leg) => String(leg.chainId));
   const contractsOn = (chain) => legs[chains.indexOf(chain)].contracts;
@@ -43,7 +43,7 @@ function titleOf(message) {
       if (message.isTransfer) return 'Transfer accepted';
       return ['Return from ', name, message.returned || message.unspent ? ', with tokens' : null];
     case 'view':
-      return ['Answer to the view ', name];
+      return ['Result of the view ', name];
     case 'minimum':
       return [addressLink(message.account), ` must receive at least ${count(message.atLeast)} `,
         ...(message.token === ETHER ? ['wei'] : ['of ', addressLink(message.token)])];
@@ -57,7 +57,7 @@ function titleOf(message) {
 function content(message, index, contracts) {
   if (message.kind === 'minimum' || message.kind === 'missing' || message.data === '0x') return null;
   const pairs = message.kind === 'call' && !message.isPayload ? pairsOf(argumentsOf(message.data), contracts) : [];
-  if (message.kind === 'view') pairs.push(['question', bytes(message.asked)]);
+  if (message.kind === 'view') pairs.push(['request', bytes(message.asked)]);
   if (message.kind === 'message') pairs.push(['session', String(message.sessionId)]);
   return details(`message-${index}`, 'Data', facts([...pairs, ['data', bytes(message.data)]]));
 }

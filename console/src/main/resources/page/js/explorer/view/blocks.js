@@ -1,5 +1,5 @@
-// Shows the rollups' blocks and transactions. The block store has checked a block's header; the
-// transactions come from the rollup's own node, which may answer anything.
+// Shows the rollups' blocks and transactions. The block store has validated a block's header; the transactions come
+// from the rollup's own node, which is untrusted.
 
 import { ask, askRollup } from '../../ask.js';
 import { el } from '../../dom.js';
@@ -22,7 +22,7 @@ const rowOf = (block) =>
   [blockLink(block.chainId, block.number), finality(block), count(block.transactions), count(block.includedXts.length), time(block.timestamp)];
 const pageOf = (path, query) => ask(path + queryOf({ limit: PAGE_SIZE, cursor: query.get('cursor') }));
 
-/** Reads a number of JSON-RPC; null if it is none. */
+/** Parses a JSON-RPC quantity; returns null if it is malformed. */
 const quantity = (hex) => (/^0x[0-9a-f]{1,64}$/i.test(hex) ? BigInt(hex) : null);
 
 export async function rollups({ query }) {
@@ -65,9 +65,9 @@ export async function block({ network, query }, chain, name) {
 }
 
 async function transactionsOf(found, chain, query) {
-  const answer = await askRollup(chain, 'eth_getBlockByHash', found.hash, false).catch(() => null);
-  if (!Array.isArray(answer?.transactions)) return hint('The rollup’s node does not tell this block’s transactions.');
-  return paged(query, 'transactions', answer.transactions, (hashes) =>
+  const response = await askRollup(chain, 'eth_getBlockByHash', found.hash, false).catch(() => null);
+  if (!Array.isArray(response?.transactions)) return hint('The rollup’s node does not tell this block’s transactions.');
+  return paged(query, 'transactions', response.transactions, (hashes) =>
     el('ul', { class: 'hashes' }, hashes.map((hash) => el('li', {}, link(pathOf('tx', chain, hash), mono(String(hash)))))));
 }
 
@@ -110,7 +110,7 @@ export async function transaction({ network, query }, chain, hash) {
     logs.length > 0 ? panel('logs', 'Logs', paged(query, 'logs', logs, logList)) : null);
 }
 
-/** A plain transaction that could not cross runs alone, so its receipt does not have the true reason. */
+/** Shows the relayer's report. If its xT fails, a sponsored transaction runs alone and its receipt hides the cause. */
 function relayerPanel({ held, xtId, reason, revertData }) {
   const revert = revertData ? explainRevert(revertData) : null;
   const state = held ? 'The relayer holds this transaction, and has not given it to the rollup yet.' : 'The relayer has passed this transaction on.';

@@ -1,4 +1,4 @@
-// Holds the parts that the explorer's views share.
+// UI components shared by the explorer's views.
 
 import { byId, el, set } from '../../dom.js';
 import { count, short } from '../../text.js';
@@ -10,7 +10,7 @@ export const PAGE_SIZE = 25;
 const MOST_DIGITS = 8192;
 const DATE = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });
 
-/** Shows the sections. Those that have not changed stay, with the reader's focus and selection. */
+/** Renders the sections. Unchanged sections are reused, which preserves focus and selection. */
 export function show(...sections) {
   const main = byId('main');
   const open = new Set([...main.querySelectorAll('details[open]')].map((each) => each.dataset.key));
@@ -89,7 +89,7 @@ export function table(columns, rows, empty) {
     el('tbody', {}, rows.map((row) => el('tr', {}, row.map(cell)))));
 }
 
-/** Links to this view with other parameters. */
+/** Links to the current view with changed query parameters. */
 export function linkWith(query, changes, words, attributes = {}) {
   const href = location.pathname + queryOf({ ...Object.fromEntries(query), ...changes });
   return el('a', { href, ...attributes }, words);
@@ -104,7 +104,7 @@ export function pager(query, next) {
   return links.some(Boolean) ? el('nav', { class: 'pager', 'aria-label': 'Pages' }, links) : null;
 }
 
-/** Shows one page of a list that came whole. The page's number is the query's parameter `name`. */
+/** Shows one page of an in-memory list. The query parameter `name` holds the page number. */
 export function paged(query, name, all, draw) {
   const { items, number, pages } = sliceOf(all, query.get(name), PAGE_SIZE);
   const links = el('nav', { class: 'pager', 'aria-label': 'Pages' },
@@ -117,7 +117,7 @@ export function paged(query, name, all, draw) {
 export const xtList = (query, ids) => paged(query, 'xts', ids, (shown) =>
   el('ul', { class: 'hashes' }, shown.map((id) => el('li', {}, link(pathOf('xt', id), mono(id))))));
 
-/** Shows bytes in hex, and also as text if they are one. */
+/** Shows bytes in hex, and also as text if they are printable. */
 export function bytes(hex) {
   const digits = String(hex);
   if (digits === '0x') return el('span', { class: 'quiet' }, 'empty');
@@ -126,7 +126,7 @@ export function bytes(hex) {
   return el('span', { class: 'bytes mono' }, word === null ? shown : `“${word}” (${shown})`);
 }
 
-/** Returns the pairs for decoded arguments. */
+/** Converts decoded arguments to name-value pairs for display. */
 export const pairsOf = (fields, contracts) => fields.map((field) => [field.name, valueOf(field, contracts)]);
 
 function valueOf({ name, type, value }, contracts) {

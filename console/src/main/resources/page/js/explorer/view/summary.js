@@ -9,18 +9,18 @@ import { ETHER, exactly, roughly } from '../tokens.js';
 import { addressLink, functionWords, hint, panel } from './parts.js';
 import { wasCommitted } from './xts.js';
 
-const answers = new Map();
+const responses = new Map();
 
-/** Asks each question once, unless it got no answer. */
-async function rpc(...question) {
-  const key = JSON.stringify(question);
-  if (!answers.has(key)) answers.set(key, askRollup(...question).catch(() => null));
-  const answer = await answers.get(key);
-  if (answer === null) answers.delete(key);
-  return answer;
+/** Calls a rollup's JSON-RPC, and caches every non-null result. */
+async function rpc(...request) {
+  const key = JSON.stringify(request);
+  if (!responses.has(key)) responses.set(key, askRollup(...request).catch(() => null));
+  const response = await responses.get(key);
+  if (response === null) responses.delete(key);
+  return response;
 }
 
-/** Returns the whole summary of an xT that has no results to tell of, and null for any other. */
+/** Returns a fixed summary for an xT without usable execution results, and null otherwise. */
 export function withoutResults({ status, final, results }) {
   if (status === 'BROKEN') return 'This xT committed, but a rollup has lost its leg. Only the other legs took effect.';
   if (wasCommitted(status)) return results ? null : 'This xT has committed. Its results have not arrived yet.';

@@ -14,7 +14,7 @@ const statusBadge = ({ status }) => badge(WORDS[status][0].toUpperCase() + WORDS
 
 export async function superblocks({ query }) {
   const page = await ask(`/api/v1/superblocks${queryOf({ limit: PAGE_SIZE, cursor: query.get('cursor') })}`);
-  // The links use hashes, because a number comes again after a rollback.
+  // Link by hash, because superblock numbers are reused after a rollback.
   const rows = page.items.map((each) => [
     link(pathOf('superblock', each.hash), `#${count(each.number)}`),
     statusBadge(each), count(each.blocks), count(each.includedXts), time(each.closedAt),

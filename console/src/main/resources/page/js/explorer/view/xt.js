@@ -1,4 +1,4 @@
-// Shows one xT, and follows it until nothing can change any more.
+// Shows one xT, and polls it until its status can no longer change.
 
 import { ask } from '../../ask.js';
 import { el, hidden } from '../../dom.js';
@@ -33,7 +33,7 @@ const EVENT_WORDS = {
   REORGED: 'L1 dropped its block',
   ROLLED_BACK: 'Settlement rolled back',
   REWOUND: 'A rollup dropped its block',
-  WITHDRAWING: 'Withdrawal requested',
+  WITHDRAWING: 'Cancellation requested',
 };
 
 export async function xt({ network }, id) {
@@ -45,7 +45,7 @@ export async function xt({ network }, id) {
     if (JSON.stringify(next) !== JSON.stringify(report)) {
       const legs = await ask(`/api/v1/xts/${id}/calls`);
       const words = withoutResults(next);
-      // The summary asks the rollups, and a slow one must not hold up the rest of the page.
+      // Render early: the summary queries the rollups, and a slow rollup must not delay the whole page.
       if (!words) show(draw(network, next, legs, summary ?? shortSummary('This xT has committed.')));
       summary = words ? null : await fullSummary(next, legs);
       sections = draw(network, next, legs, summary ?? shortSummary(words));
@@ -61,7 +61,7 @@ export async function xt({ network }, id) {
   }
 }
 
-/** Returns the milliseconds until the next look at the xT, or null if it stays as it is. */
+/** Returns the milliseconds until the xT's next poll, or null if its status can no longer change. */
 export function pauseOf(report, now = Date.now()) {
   if (report.final) return canBeSentAgain(report, now) ? 5000 : null;
   return ['QUEUED', 'STARTED', 'COMMITTED'].includes(report.status) ? 1000 : 3000;
@@ -111,7 +111,7 @@ function failure(report, legs) {
   const call = leg?.calls.find((each) => each.index === reason.transaction.index);
   const words = {
     EXPIRED: 'It did not commit before its deadline.',
-    WITHDRAWN: 'A signer or an operator took it back.',
+    WITHDRAWN: 'A signer or an operator cancelled it.',
     REPLACED: 'An xT with a higher tip took one of its nonces.',
   }[report.status];
   const bare = call?.to && isBareRevert(reason) ? bareWords(reason, call, leg) : null;
@@ -128,11 +128,11 @@ function failure(report, legs) {
     ]),
     missingMessage(reason?.missingMessage, legs),
     canBeSentAgain(report, Date.now())
-      ? hint('Anybody who has its signed transactions can send it again until its deadline, unless a signer withdraws it.')
+      ? hint('Anybody who has its signed transactions can send it again until its deadline, unless a signer cancels it.')
       : null);
 }
 
-/** Without a reason, the call is all that a reader can go by. */
+/** Describes a revert without a reason by naming the call that failed. */
 function bareWords(reason, call, { chainId, contracts }) {
   const served = onlyCarries(call, contracts) ? servedCalls(reason) : [];
   const calls = (served.length > 0 ? served : [call])

@@ -44,7 +44,7 @@ export async function address({ network, query }, account) {
 const pageOf = (query, filter) =>
   ask(`/api/v1/xts${queryOf({ ...filter, limit: PAGE_SIZE, status: query.get('status'), cursor: query.get('cursor') })}`);
 
-/** The signer of an order's xT is only the relayer. */
+/** Links to an xT's users if it has any, because the signer of an order's xT is only the relayer. */
 function senders(xt) {
   const [first, ...others] = xt.users ?? xt.signers;
   return spaced(addressLink(first), others.length > 0 ? `and ${others.length} more` : null);

@@ -16,14 +16,14 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ApiJson {
 
   /**
-   * This mapper skips unknown fields, so that a client outlives an upgrade of its network. It fails
-   * if a required field is missing or null, so that a renamed field never reads as a default.
+   * Ignores unknown fields, for forward compatibility. Fails if a required field is missing or
+   * null, so that a renamed field never reads as a default.
    */
   public static final JsonMapper MAPPER =
       JsonMapper.builder()
           .addModule(new ProtocolJson())
           .annotationIntrospector(new RequiredFields())
-          // RequiredFields covers primitives too, and knows which of them JSON leaves out.
+          // RequiredFields already checks primitives, and exempts those marked @JsonIgnore.
           .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .build();
 

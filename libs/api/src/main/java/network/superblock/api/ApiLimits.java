@@ -3,31 +3,30 @@ package network.superblock.api;
 import java.time.Duration;
 
 /**
- * The limits that the services and their clients must agree on, each derived from the one that it
- * depends on.
+ * Limits and timeouts that the services and their clients must agree on.
  *
- * <p>An order passes from a client through the console and the relayer to the queue. Whoever gives
- * up can only say that the next one is slow. So the outer ones wait longer, and the user gets the
- * answer of the service that knows most.
+ * <p>An order passes from a client through the console and the relayer to the queue. Outer timeouts
+ * are longer than inner ones, so that the user gets the innermost service's specific error rather
+ * than a generic timeout.
  */
 public final class ApiLimits {
 
-  /** The queue gives a simulation of its own this long. */
+  /** Timeout of the queue's own simulations. */
   public static final Duration SIMULATION = Duration.ofSeconds(10);
 
-  /** A user's simulation gets this many times as long, because all users' rounds take turns. */
+  /** Timeout multiplier for users' simulations, which are interleaved with each other. */
   public static final int USER_TIME_FACTOR = 2;
 
-  /** The queue may take this long to prepare or simulate an xT, with the user's wait in line. */
+  /** The longest that the queue may take to prepare or simulate an xT, including queueing time. */
   private static final Duration PREPARATION = SIMULATION.multipliedBy(USER_TIME_FACTOR);
 
-  /** A service gets this long for its own work, on top of the call that it waits for. */
+  /** Time allowed for a service's own work, on top of its downstream call. */
   private static final Duration MARGIN = Duration.ofSeconds(5);
 
-  /** The relayer has the queue prepare an order's xT, and answers "ask again" after this time. */
+  /** How long the relayer waits for the queue to prepare an xT before a retryable error. */
   public static final Duration RELAYER_TIMEOUT = PREPARATION.plus(MARGIN);
 
-  /** The console and the clients wait this long for a service. The relayer is the slowest. */
+  /** Request timeout of the console and clients. It covers the slowest service, the relayer. */
   public static final Duration CALL_TIMEOUT = RELAYER_TIMEOUT.plus(MARGIN);
 
   /** The queue runs at most this many simulations at a time for one caller. */
@@ -37,21 +36,21 @@ public final class ApiLimits {
   public static final int STATUSES = 50;
 
   /**
-   * The relayer refuses an order with less time left, because one that expires while it runs would
-   * cost its user a stake.
+   * The minimum remaining validity of an order that the relayer accepts. An order that expires
+   * during execution would cost its user the reputation staked on it.
    */
   public static final Duration LEAST_ORDER_LIFETIME = Duration.ofSeconds(15);
 
-  /** By default a quiet event stream gets a comment this often. */
+  /** The default interval between keep-alive comments on an idle event stream. */
   public static final int KEEP_ALIVE_SECONDS = 10;
 
-  /** A client gives up a stream that is silent for this long. {@code sdk} has a copy. */
+  /** Clients' idle timeout for event streams. The TypeScript SDK has a copy. */
   public static final Duration STREAM_SILENCE =
       streamSilence(Duration.ofSeconds(KEEP_ALIVE_SECONDS));
 
   private ApiLimits() {}
 
-  /** Returns how long a live stream may be silent: one comment may be dropped, the next late. */
+  /** Returns a stream's idle timeout, which tolerates one lost keep-alive and a late one. */
   public static Duration streamSilence(Duration keepAlive) {
     return keepAlive.multipliedBy(5).dividedBy(2);
   }

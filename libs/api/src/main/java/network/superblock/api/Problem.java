@@ -5,7 +5,7 @@ import network.superblock.api.xt.XtReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of an answer with a status of 400 or more (RFC 9457).
+ * The body of a response with a status of 400 or more (RFC 9457).
  *
  * @param type {@code urn:superblock:problem:} followed by the problem's name, which never changes
  * @param title the kind of problem in a few words, for people
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param detail what is wrong and what would be right, for people
  * @param instance the request's path at the service; absent if the request could not be read
  * @param reason only in the problem {@code would-fail}: why the order would revert
- * @param reference only in the problem {@code internal}: finds the fault in the service's log
+ * @param reference only in the problem {@code internal}: identifies the error in the service's log
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Problem(

@@ -137,7 +137,7 @@ final class Abi {
           new StaticStruct(typed(number.value(), slot.value(), parent, blocks, xts));
       case Publication(var header, var heads) -> new DynamicStruct(typed(header, heads));
       case Publication.SignedHead(var chain, var block, var head) -> {
-        // The contract refuses zeros by name, like any other wrong signature.
+        // Pad a missing signature with zeros, which the contract rejects with its usual error.
         var signature = Arrays.copyOf(head.signature().toArray(), 2 * AbiWord.SIZE);
         yield new StaticStruct(
             typed(

@@ -19,10 +19,10 @@ import network.superblock.ethereum.transaction.Wei;
 public final class BridgeContract {
 
   /**
-   * Takes tokens to another rollup, calls a contract there, and brings back what it pays.
+   * A request to bridge tokens, call a contract with them, and bridge the proceeds back.
    *
    * @param token its address on the caller's rollup
-   * @param returnToken its address at its home
+   * @param returnToken its address on its home rollup
    */
   public record Call(
       ChainId chain,
@@ -36,11 +36,11 @@ public final class BridgeContract {
       Address receiver) {}
 
   /**
-   * A token's book towards one peer. Amounts are in the token's smallest unit.
+   * A token's bridged balance and limits for one peer rollup, in the token's smallest unit.
    *
-   * @param token its address on the rollup that was asked
-   * @param homeToken its address at its home
-   * @param amount what is locked for the peer, or a wrapper's supply
+   * @param token its address on the queried rollup
+   * @param homeToken its address on its home rollup
+   * @param amount the amount locked for the peer, or a wrapper's supply
    * @param limit the hourly limit, or {@link #NO_LIMIT}
    */
   public record Book(
@@ -55,10 +55,10 @@ public final class BridgeContract {
     }
   }
 
-  /** A higher hourly limit, which holds from the first block whose time is {@code at} or later. */
+  /** A scheduled increase of an hourly limit, effective from the block timestamp {@code at}. */
   public record Raise(BigInteger limit, Instant at) {}
 
-  /** The bridge reports this hourly limit for a token that has none. */
+  /** The hourly limit that the bridge reports for an unlimited token. */
   public static final BigInteger NO_LIMIT = BigInteger.TWO.pow(208).subtract(BigInteger.ONE);
 
   private BridgeContract() {}
@@ -68,7 +68,7 @@ public final class BridgeContract {
     return Create2Deployer.addressOf(creation(mailbox));
   }
 
-  /** Moves the caller's tokens. A token at its home needs an allowance. */
+  /** Bridges the caller's tokens. Requires an allowance, except for wrapped tokens. */
   public static Bytes send(ChainId destination, Address token, BigInteger amount, Address to) {
     return TOKEN_BRIDGE.call("send", destination, token, amount, to);
   }
@@ -77,22 +77,22 @@ public final class BridgeContract {
     return TOKEN_BRIDGE.call("sendAndCall", call);
   }
 
-  /** Asks for a wrapper's address, whether or not it exists yet. */
+  /** Reads the address of a wrapped token, whether or not it is deployed yet. */
   public static ContractCall<Address> wrapperOf(ChainId home, Address token) {
     return TOKEN_BRIDGE.query(AbiValues::address, "wrapperOf", home, token);
   }
 
-  /** Asks for the account that targets must pay for a sender of that rollup. */
+  /** Reads the executor contract that makes calls and receives payments for a remote sender. */
   public static ContractCall<Address> executorOf(ChainId chain, Address sender) {
     return TOKEN_BRIDGE.query(AbiValues::address, "executorOf", chain, sender);
   }
 
-  /** Asks a token's home how much of it backs the wrapper on that rollup. */
+  /** Reads how much of a token is locked to back its wrapper on the peer rollup. */
   public static ContractCall<BigInteger> locked(ChainId peer, Address token) {
     return TOKEN_BRIDGE.query(AbiValues::integer, "locked", peer, token);
   }
 
-  /** Locks the caller's tokens for a peer that mints nothing for them. It needs an allowance. */
+  /** Donates tokens to cover unbacked wrappers on a peer rollup. Requires an allowance. */
   public static Bytes fill(ChainId peer, Address token, BigInteger amount) {
     return TOKEN_BRIDGE.call("fill", peer, token, amount);
   }
@@ -102,12 +102,12 @@ public final class BridgeContract {
     return TOKEN_BRIDGE.call("setHourlyLimit", peer, token, limit);
   }
 
-  /** Asks for the book of a token or a wrapper, by its address on the rollup that is asked. */
+  /** Reads the bridged balance and limits of a token, by its address on the queried rollup. */
   public static ContractCall<Book> bookOf(ChainId peer, Address token) {
     return TOKEN_BRIDGE.query(BridgeContract::book, "bookOf", peer, token);
   }
 
-  /** Asks for a page of books, of which the oldest is number 0. A missing bridge has none. */
+  /** Reads a page of token balances and limits, oldest first. Empty if no bridge is deployed. */
   public static ContractCall<List<Book>> books(ChainId peer, long first, long count) {
     return new ContractCall<>(
         TOKEN_BRIDGE.call("books", peer, first, count),
@@ -115,8 +115,8 @@ public final class BridgeContract {
   }
 
   /**
-   * Returns the two calls that the home's bridge makes here when ether moves for the first time.
-   * Only that bridge's proxy may make them.
+   * Returns the two calls that the source rollup's bridge makes on its first ether transfer. Only
+   * that bridge's proxy may make them.
    */
   public static List<Bytes> firstEtherFrom(ChainId home, Wei amount, Address to) {
     var packed = "%016x%042x%064x".formatted(home.value(), 0, amount.amount());

@@ -17,16 +17,16 @@ import network.superblock.ethereum.abi.AbiWord;
 /** Calls of the router, which carries ordinary calls between rollups. See docs/apps/calls.md. */
 public final class CallRouterContract {
 
-  /** One xT may ask this many questions. */
+  /** The maximum number of remote view requests per xT. */
   public static final int MAX_QUESTIONS = 8;
 
-  /** Deriving an address hashes the router's code, and each xT needs it. */
+  /** Caches router addresses: each xT needs one, and deriving it hashes the router's code. */
   private static final Map<Address, Address> BY_MAILBOX = new ConcurrentHashMap<>();
 
   /**
-   * A view that a contract wants from another rollup. See docs/apps/calls.md, "Views".
+   * A request to run a view function on another rollup. See docs/apps/calls.md, "Views".
    *
-   * @param chain the rollup that answers
+   * @param chain the rollup that runs the view
    * @param encoded that rollup's ID (8 bytes), the caller, the target and the call data
    */
   public record Question(ChainId chain, Bytes encoded) {
@@ -46,12 +46,12 @@ public final class CallRouterContract {
     return Create2Deployer.addressOf(ERC7786_ADAPTER.creation(address(mailbox)));
   }
 
-  /** Runs one call from each listed rollup, in order. */
+  /** Encodes a call that executes one incoming call from each listed rollup, in order. */
   public static Bytes serve(List<ChainId> callers) {
     return CALL_ROUTER.call("serve", callers);
   }
 
-  /** Asks for the local address that stands for an account of another rollup. */
+  /** Reads the address of the local proxy for an account of another rollup. */
   public static ContractCall<Address> proxyOf(ChainId chain, Address account) {
     return CALL_ROUTER.query(AbiValues::address, "proxyOf", chain, account);
   }
@@ -60,32 +60,29 @@ public final class CallRouterContract {
     return CALL_ROUTER.isCallOf("serve", input);
   }
 
-  /** Makes the static calls of these questions, and sends their results to {@code home}. */
+  /** Encodes a call that runs the requested views and sends their results to {@code home}. */
   public static Bytes answer(ChainId home, List<Question> questions) {
     return CALL_ROUTER.call("answer", home, questions.stream().map(Question::encoded).toList());
   }
 
-  /** Reads and stores the answers, for the transactions behind it. */
+  /** Encodes a call that reads and caches remote view results for the following transactions. */
   public static Bytes take(List<Question> questions) {
     return CALL_ROUTER.call("take", questions.stream().map(Question::encoded).toList());
   }
 
-  /** Says whether this is a call of {@link #answer} or {@link #take}. */
+  /** Returns true if the input is a router call that runs remote views or reads their results. */
   public static boolean fetchesViews(Bytes input) {
     return CALL_ROUTER.isCallOf("answer", input) || CALL_ROUTER.isCallOf("take", input);
   }
 
-  /**
-   * Returns the gas that a call of the router must have beyond what it uses: each view is offered a
-   * fixed amount.
-   */
+  /** Returns the gas headroom that a router call needs, as each view is given a fixed amount. */
   public static long spareGasOf(Bytes input) {
     return CALL_ROUTER.isCallOf("answer", input) ? 310_000 : 0;
   }
 
   /**
-   * Finds each {@code ViewMissing} in what a call has returned or reverted with. It looks
-   * everywhere, because a contract such as Multicall3 puts failures into its own result.
+   * Finds each {@code ViewMissing} error in return or revert data. Scans every offset, because a
+   * contract such as Multicall3 embeds failures in its own result.
    */
   public static List<Question> missesIn(Bytes data) {
     var head = Abi.selector("ViewMissing(bytes)").concat(Abi.encode((long) AbiWord.SIZE));

@@ -17,7 +17,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The compiled contracts. All signatures come from their ABIs. */
-@SuppressWarnings("ImmutableEnumChecker") // Nothing changes after the constructor.
+@SuppressWarnings(
+    "ImmutableEnumChecker") // The enum's fields are never modified after construction.
 enum ContractArtifact {
   MAILBOX("Mailbox"),
   CALL_ROUTER("CallRouter"),
@@ -32,7 +33,7 @@ enum ContractArtifact {
   REGISTRY("RollupRegistry"),
   SETTLEMENT("SuperblockSettlement");
 
-  /** Permit2 is not compiled here, but most refused orders end with one of its errors. */
+  /** Permit2's errors, which cause most order failures. Permit2 is not compiled here. */
   private static final JsonNode PERMIT2_ERRORS =
       JsonMapper.shared()
           .readTree(
@@ -70,7 +71,7 @@ enum ContractArtifact {
     return Bytes.fromHex(json.required("bytecode").stringValue()).concat(Abi.encode(arguments));
   }
 
-  /** Returns the code that the constructor leaves. Only the mailbox's artifact has it. */
+  /** Returns the runtime bytecode. Only the mailbox's artifact includes it. */
   Bytes code(Address owner) {
     var code =
         ByteBuffer.wrap(Bytes.fromHex(json.required("deployedBytecode").stringValue()).toArray());

@@ -14,7 +14,7 @@ public final class Create2Deployer {
   public static final Address ADDRESS =
       Address.fromHex("0x4e59b44847b379578588920ca78fbf26c0b4956c");
 
-  /** The code at {@link #ADDRESS}. */
+  /** The runtime bytecode of the CREATE2 deployer. */
   public static final Bytes CODE =
       Bytes.fromHex(
           "0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffe036016000816020"

@@ -22,9 +22,7 @@ import network.superblock.protocol.SuperblockNumber;
 public record HeadSettled(
     SuperblockNumber superblock, ChainId chain, BlockRef block, Hash32 mailboxRoots, long rewinds) {
 
-  /**
-   * Returns two filters of topics: for one rollup's heads, and for the rollbacks that void them.
-   */
+  /** Returns two log filters: for a rollup's settled blocks, and for superblock rollbacks. */
   public static List<List<Optional<Hash32>>> filtersOf(ChainId chain) {
     return List.of(
         List.of(
@@ -50,8 +48,8 @@ public record HeadSettled(
   }
 
   /**
-   * Cuts a number down to the largest {@code long}. A sequencer's key can sign any 64 bits, and
-   * such a head must not stop the reader.
+   * Clamps a number to {@code Long.MAX_VALUE}. A sequencer can sign any uint64, which must not
+   * crash the event reader.
    */
   private static long capped(BigInteger number) {
     return number.min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact();

@@ -6,7 +6,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.NetworkId;
 
-/** The contracts on L1. */
+/** The addresses of the registry and the settlement contract on L1. */
 public record L1Deployment(Address registry, Address settlement) {
 
   /**

@@ -22,13 +22,13 @@ import network.superblock.protocol.mailbox.MailboxMessage;
  */
 public final class MailboxContract {
 
-  /** The mailbox reverts with these words outside an xT. */
+  /** The revert reason of a mailbox call outside an xT. */
   public static final String CLOSED =
       "Superblock: this call crosses rollups. Use the network's wallet RPC or its SDK";
 
   private MailboxContract() {}
 
-  /** Returns the init code. It names only the network's owner, and the mailbox starts closed. */
+  /** Returns the mailbox's init code, whose only argument is the owner. It starts closed. */
   public static Bytes creation(Address owner) {
     return MAILBOX.creation(owner);
   }
@@ -46,7 +46,7 @@ public final class MailboxContract {
     return Create2Deployer.addressOf(creation(owner));
   }
 
-  /** Returns the code that {@link #creation} leaves at the mailbox's address. */
+  /** Returns the mailbox's runtime bytecode. */
   public static Bytes code(Address owner) {
     return MAILBOX.code(owner);
   }
@@ -73,17 +73,17 @@ public final class MailboxContract {
     return MAILBOX.call("activate", coordinator, permit);
   }
 
-  /** Names another coordinator, or switches it off with the zero address. Only the admin may. */
+  /** Replaces the coordinator, or disables it with the zero address. Admin only. */
   public static Bytes setCoordinator(Address next) {
     return MAILBOX.call("setCoordinator", next);
   }
 
-  /** Sets both roots for a partner to zero. Only the admin may, and not inside an xT. */
+  /** Zeroes the inbox and outbox roots for a partner rollup. Admin only, and not inside an xT. */
   public static Bytes resetRoots(ChainId partner) {
     return MAILBOX.call("resetRoots", partner);
   }
 
-  /** Counts the resets of the roots for a partner. */
+  /** Reads how often the inbox and outbox roots for a partner rollup were reset. */
   public static ContractCall<Long> resets(ChainId partner) {
     return MAILBOX.query(AbiValues::number, "resets", partner);
   }
@@ -97,8 +97,8 @@ public final class MailboxContract {
    * Delivers an xT's messages and opens the mailbox for its legs, which follow in the same block.
    * Only the coordinator may, and only with a gas price above zero.
    *
-   * @param block the only one in which the call succeeds
-   * @param partners the xT's other rollups; the roots for each take the xT's id
+   * @param block the only block in which the call succeeds
+   * @param partners the xT's other rollups; the xT's id is hashed into the roots for each
    */
   public static Bytes begin(
       BlockNumber block, XtId xt, Set<ChainId> partners, List<MailboxMessage> messages) {
@@ -109,12 +109,12 @@ public final class MailboxContract {
   /** Returns the input of an earlier {@link #begin} with another block's number. */
   public static Bytes beginAgain(BlockNumber block, Bytes input) {
     var patched = ByteBuffer.wrap(input.toArray());
-    // The number is the first word behind the selector.
+    // The block number is the first word after the selector.
     patched.putLong(4 + 32 - Long.BYTES, block.value());
     return Bytes.of(patched.array());
   }
 
-  /** Closes the mailbox behind the last leg of a block. Only the coordinator may. */
+  /** Closes the mailbox after the last leg of a block. Only the coordinator may call it. */
   public static Bytes end() {
     return MAILBOX.call("end");
   }

@@ -28,7 +28,7 @@ public record MailboxView(ChainId chain, Address mailbox) {
   /** The selector of {@code write}. */
   public static final Bytes WRITE = ContractArtifact.MAILBOX.selector("write");
 
-  /** The place of {@code writtenBefore} among the arguments of {@code MessageNotFound}. */
+  /** The index of {@code writtenBefore} among the arguments of {@code MessageNotFound}. */
   private static final int WRITTEN_BEFORE = 6;
 
   /**

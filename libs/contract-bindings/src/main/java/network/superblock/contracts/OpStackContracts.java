@@ -65,7 +65,7 @@ public final class OpStackContracts {
         "initialize(address,address,address,uint32)", Address.ZERO, systemConfig, Address.ZERO, 0L);
   }
 
-  /** Encodes a deposit at the portal, which must get {@code value} with the call. */
+  /** Encodes a deposit at OptimismPortal. The transaction must carry {@code value}. */
   public static Bytes deposit(Address to, Wei value, long gasLimit, Bytes input) {
     return call(
         "depositTransaction(address,uint256,uint64,bool,bytes)",
@@ -76,9 +76,7 @@ public final class OpStackContracts {
         input);
   }
 
-  /**
-   * Asks {@code L1Block} whether gas is paid in another token than ether. An old version reverts.
-   */
+  /** Reads from {@code L1Block} whether the chain uses a custom gas token. Old versions revert. */
   public static ContractCall<Boolean> isCustomGasToken() {
     return new ContractCall<>(
         call("isCustomGasToken()"), returned -> returned.equals(Abi.encode(true)));

@@ -14,7 +14,7 @@ import network.superblock.ethereum.block.ContractLog;
 public final class OrdersContract {
 
   /**
-   * What a user wants done with the permitted tokens. The user signs it as the permit's witness.
+   * A user's instructions for the permitted tokens, signed as the permit's witness.
    *
    * @param app the contract to call; it may spend the permitted amount less the fee
    * @param data the calldata for {@code app}
@@ -23,7 +23,7 @@ public final class OrdersContract {
    * @param receiveToken the token that the receiver must get; the zero address stands for ether
    * @param receiveAtLeast by how much that balance must grow, in the token's smallest unit; zero
    *     turns the check off
-   * @param relayer the account that gets the fee, whoever sends the order
+   * @param relayer the account that gets the fee, regardless of who submits the order
    * @param fee the relayer's part of the permitted amount, in the permitted token's smallest unit
    */
   public record Order(
@@ -48,7 +48,7 @@ public final class OrdersContract {
     return ORDERS.call("execute", user, permit, order, signature, approval);
   }
 
-  /** Asks for the account that calls apps for this user's orders. */
+  /** Reads the executor contract that calls apps for this user's orders. */
   public static ContractCall<Address> executorOf(Address user) {
     return ORDERS.query(AbiValues::address, "executorOf", user);
   }
@@ -62,7 +62,7 @@ public final class OrdersContract {
     return Create2Deployer.addressOf(creation(mailbox));
   }
 
-  /** Serves the calls as the router does, and checks the minimum of the origin's order. */
+  /** Executes an order's incoming calls on the receiving rollup, and checks its minimum output. */
   public static Bytes serve(ChainId origin, List<ChainId> callers) {
     return ORDERS.call("serve", origin, callers);
   }
@@ -75,7 +75,7 @@ public final class OrdersContract {
     return addressInTopic(1, log);
   }
 
-  /** Returns the order's app, as {@link #userOf} returns its user. */
+  /** Returns the app of an {@code OrderExecuted} event; empty for other logs. */
   public static Optional<Address> appOf(ContractLog log) {
     return addressInTopic(3, log);
   }

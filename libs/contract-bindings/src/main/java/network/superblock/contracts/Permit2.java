@@ -25,7 +25,7 @@ public final class Permit2 {
   public record Permit(TokenPermissions permitted, BigInteger nonce, BigInteger deadline) {}
 
   /**
-   * What the spender of a permit may take.
+   * The token and amount that the spender of a permit may transfer.
    *
    * @param token the address of an ERC-20 token
    * @param amount the most that may be taken, in the token's smallest unit; it includes an order's
@@ -47,7 +47,7 @@ public final class Permit2 {
         .concat(asArguments(signature));
   }
 
-  /** Returns the same call for a token with DAI's older {@code permit}, which allows any amount. */
+  /** Encodes a DAI-style {@code permit} that gives Permit2 an unlimited allowance. */
   public static Bytes daiApproval(
       Address owner, BigInteger nonce, BigInteger deadline, Bytes signature) {
     return Abi.selector("permit(address,address,uint256,uint256,bool,uint8,bytes32,bytes32)")

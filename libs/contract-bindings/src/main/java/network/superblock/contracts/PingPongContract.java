@@ -7,7 +7,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 
-/** Calls of the demo PingPong: a true cycle, each side needs the other's message. */
+/** Calls of the demo contract PingPong, in which each side needs the other's message. */
 public final class PingPongContract {
 
   private PingPongContract() {}

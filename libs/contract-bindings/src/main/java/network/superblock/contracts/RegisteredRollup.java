@@ -8,13 +8,13 @@ import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 
 /**
- * A rollup as L1 knows it. See docs/spec/publisher.md, "Joining and leaving".
+ * A rollup's registry entry on L1. See docs/spec/publisher.md, "Joining and leaving".
  *
- * @param admin the only account that changes the keys; it may also take the rollup out
+ * @param admin the only account that changes the keys; it may also deactivate the rollup
  * @param anchor the block after which the network follows the rollup; its mailbox is empty there
  * @param sequencer the address of the sequencer's signing key
  * @param coordinator may deliver messages to the rollup's mailbox
- * @param endpoint where the sequencer answers, as it was registered
+ * @param endpoint the sequencer's URL, as registered
  * @param startingSlot the first slot that the rollup takes part in
  * @param active false once it was deactivated; its entry stays for its past superblocks
  */
@@ -30,7 +30,7 @@ public record RegisteredRollup(
     Slot startingSlot,
     boolean active) {
 
-  /** Returns the same entry, no longer active. */
+  /** Returns a copy of this registry entry that is marked inactive. */
   public RegisteredRollup deactivated() {
     return new RegisteredRollup(
         chain, kind, admin, anchor, sequencer, coordinator, mailbox, endpoint, startingSlot, false);

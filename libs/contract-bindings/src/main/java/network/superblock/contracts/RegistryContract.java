@@ -23,7 +23,7 @@ public final class RegistryContract {
   /** An event that the registry has stored, with the number of its L1 block. */
   public record Change(long block, RegistryLog event) {}
 
-  /** Some changes, oldest first, and the number of the block at which the node has read them. */
+  /** A page of registry changes, oldest first, and the L1 block number at which it was read. */
   public record ChangePage(long head, List<Change> changes) {}
 
   /** Creates a registry that its owner deploys. */
@@ -38,7 +38,7 @@ public final class RegistryContract {
     return REGISTRY.creation(owner, mailboxCode);
   }
 
-  /** Reads up to {@code most} changes after the first {@code skipped} ones, final or not. */
+  /** Reads up to {@code most} registry changes from offset {@code skipped}, finalized or not. */
   public static ContractCall<ChangePage> changes(long skipped, long most) {
     return REGISTRY.query(
         v -> new ChangePage(v.number(), v.list(each -> change(each.nested()))),
@@ -62,9 +62,9 @@ public final class RegistryContract {
   }
 
   /**
-   * Adds a rollup, or brings a deactivated one back, with a new anchor.
+   * Registers or reactivates a rollup, with a new anchor block.
    *
-   * @param rollup its {@code active} is not sent: it becomes active
+   * @param rollup its {@code active} is ignored: the rollup becomes active
    */
   public static Bytes register(RegisteredRollup rollup) {
     return REGISTRY.call("register", rollup);
@@ -75,7 +75,7 @@ public final class RegistryContract {
     return REGISTRY.call("setKeys", chain, sequencer, coordinator);
   }
 
-  /** Changes where an active rollup's sequencer answers. */
+  /** Changes the URL of an active rollup's sequencer. */
   public static Bytes setEndpoint(ChainId chain, String endpoint) {
     return REGISTRY.call("setEndpoint", chain, endpoint);
   }
@@ -85,13 +85,13 @@ public final class RegistryContract {
     return REGISTRY.query(AbiValues::address, "owner");
   }
 
-  /** Takes a rollup out. Its admin may, and so may the owner. */
+  /** Deactivates a rollup. Its admin or the registry's owner may call it. */
   public static Bytes deactivate(ChainId chain) {
     return REGISTRY.call("deactivate", chain);
   }
 
   /**
-   * Lets a rollup go without a verifying client, or demands one again. The rollup need not be
+   * Sets whether a rollup's blocks are accepted without re-execution. The rollup need not be
    * registered yet.
    */
   public static Bytes waiveVerification(ChainId chain, boolean waived) {
@@ -109,13 +109,13 @@ public final class RegistryContract {
     return REGISTRY.query(AbiValues::address, "mailboxOwner");
   }
 
-  /** Halts cross-chain transactions, or lets them go on. */
+  /** Halts or resumes cross-chain transactions. */
   public static Bytes haltXts(boolean halted) {
     return REGISTRY.call("haltXts", halted);
   }
 
   /**
-   * Says whether xTs are halted. Read this at the latest block: a halt must not wait for finality.
+   * Reads whether xTs are halted. Read this at the latest block: a halt must not wait for finality.
    */
   public static ContractCall<Boolean> xtsHalted() {
     return REGISTRY.query(AbiValues::flag, "xtsHalted");

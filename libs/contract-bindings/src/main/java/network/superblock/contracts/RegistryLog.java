@@ -15,7 +15,7 @@ public sealed interface RegistryLog {
 
   record RollupDeactivated(ChainId chain) implements RegistryLog {}
 
-  /** The owner lets a rollup go without a verifying client, or demands one again. */
+  /** The owner has changed whether a rollup's blocks are accepted without re-execution. */
   record VerificationWaived(ChainId chain, boolean waived) implements RegistryLog {}
 
   /** The registry was deployed. Every rollup's mailbox must have the code with this hash. */
@@ -26,7 +26,7 @@ public sealed interface RegistryLog {
   record PublisherKeyRemoved(PublisherKey key) implements RegistryLog {}
 
   /**
-   * Reads a log entry; empty when it is none of these. The caller compares {@link
+   * Decodes a registry event; empty for other logs. The caller compares {@link
    * ContractLog#contract()} with the registry's address.
    */
   static Optional<RegistryLog> of(ContractLog log) {

@@ -9,7 +9,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 
 /**
- * Calls of the demo Relay: any number of hops between two chains, and single halves of a message.
+ * Calls of the demo contract Relay: message hops between two chains, or unpaired reads and writes.
  */
 public final class RelayContract {
 
@@ -19,15 +19,12 @@ public final class RelayContract {
     return RELAY.creation(mailbox);
   }
 
-  /**
-   * Encodes the call of the side that writes the odd hops, the first among them, and reads the even
-   * ones.
-   */
+  /** Encodes the leader's call, which writes messages 1, 3, 5 and so on, and reads the others. */
   public static Bytes lead(ChainId chain, Address peer, Hash32 session, int hops, Bytes data) {
     return RELAY.call("relay", chain, peer, session, (long) hops, true, data);
   }
 
-  /** Encodes the call of the side that reads the odd hops and writes the even ones. */
+  /** Encodes the follower's call, which reads messages 1, 3, 5 and so on, and writes the others. */
   public static Bytes follow(ChainId chain, Address peer, Hash32 session, int hops) {
     return RELAY.call("relay", chain, peer, session, (long) hops, false, Bytes.EMPTY);
   }

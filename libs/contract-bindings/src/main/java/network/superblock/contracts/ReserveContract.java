@@ -14,13 +14,13 @@ import network.superblock.ethereum.block.ContractLog;
  */
 public final class ReserveContract {
 
-  /** What a reserve holds of each of its tokens. */
+  /** A reserve contract's balances of its two tokens. */
   public record Stock(BigInteger wrapper, BigInteger local) {}
 
-  /** A reserve has paid one of its tokens, and has taken the other. */
+  /** The event of a reserve contract exchanging one of its tokens for the other. */
   public record Exchanged(Address paidToken, Address to, BigInteger taken, BigInteger paid) {
 
-    /** The first topic of its logs. */
+    /** The event's signature hash, which is the first topic of its logs. */
     public static final Hash32 TOPIC = RESERVE.topic("Exchanged");
 
     /**
@@ -37,7 +37,7 @@ public final class ReserveContract {
   private ReserveContract() {}
 
   /**
-   * Opens an empty reserve. The wrapper must exist.
+   * Returns the init code of an empty reserve. The wrapped token must be deployed.
    *
    * @param fee in millionths
    */

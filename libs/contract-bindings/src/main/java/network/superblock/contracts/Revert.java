@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 /** The reason for a revert, decoded from the return data. */
 public sealed interface Revert {
 
-  /** Describes it in words that are short and safe to show, whatever the contract returned. */
+  /** Returns a short description that is safe to display, whatever the contract returned. */
   String text();
 
   /** The mailbox has no message with this header. */
@@ -49,14 +49,14 @@ public sealed interface Revert {
   /** A custom error's argument: numbers in decimal, bytes and addresses in 0x-hex. */
   record Argument(String name, String value) {}
 
-  /** {@code require(condition, "reason")}. */
+  /** A revert with a string, as from {@code require(condition, "reason")}. */
   record Reason(String text) implements Revert {
     public Reason {
       text = UntrustedText.clean(text);
     }
   }
 
-  /** A failure of the code itself: 0x11 is an overflow, 0x12 a division by zero, and so on. */
+  /** A Solidity panic: 0x11 is an overflow, 0x12 a division by zero, and so on. */
   record Panic(BigInteger code) implements Revert {
     @Override
     public String text() {

@@ -14,7 +14,7 @@ public record RollupDeployment(
     Address owner, Address mailbox, Address pingPong, Address token, Address relay) {
 
   /**
-   * A transaction of the owner.
+   * A deployment transaction that the network's owner sends.
    *
    * @param to empty if it creates a contract
    */

@@ -15,8 +15,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Builds geth's genesis for a new rollup on our own clock. The chain is on Osaka and has been
- * proof-of-stake from block 0. Later forks would change the header and the Engine API's methods.
+ * Builds geth's genesis for a new standalone rollup. The chain is on Osaka and is proof-of-stake
+ * from block 0. Later forks would change the header and the Engine API's methods.
  */
 public final class RollupGenesis {
 

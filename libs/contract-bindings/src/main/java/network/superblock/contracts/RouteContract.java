@@ -6,15 +6,15 @@ import java.math.BigInteger;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 
-/** Calls of the contract that leads from the bridge through reserves. See docs/apps/routes.md. */
+/** Calls of Route, which swaps bridged tokens before and after a call. See docs/apps/routes.md. */
 public final class RouteContract {
 
-  /** It is the same on every rollup of every network. */
+  /** The Route contract's address, which is the same on every rollup of every network. */
   public static final Address ADDRESS = Create2Deployer.addressOf(creation());
 
   /**
-   * Exchanges the caller's tokens, calls a target, and exchanges what that pays. All addresses are
-   * on the target's rollup. The zero address stands for ether, or for no reserve.
+   * Exchanges the caller's tokens, calls a target, and exchanges the proceeds. All addresses are on
+   * the target's rollup. The zero address stands for ether, or for no reserve.
    *
    * @param minimum of {@code returnToken}, in its smallest unit
    */
@@ -34,7 +34,7 @@ public final class RouteContract {
     return ROUTE.call("run", call);
   }
 
-  /** Asks for the account that targets must pay for this caller. */
+  /** Reads the executor contract that makes calls and receives payments for this caller. */
   public static ContractCall<Address> executorOf(Address caller) {
     return ROUTE.query(AbiValues::address, "executorOf", caller);
   }

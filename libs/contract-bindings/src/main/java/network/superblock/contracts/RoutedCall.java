@@ -26,7 +26,9 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
   private static final int RECIPIENT_END = 100;
   private static final Bytes RECEIVE_MESSAGE = ContractArtifact.TOKEN.selector("receiveMessage");
 
-  /** Reads a Call or a Post; empty for any other message. */
+  /**
+   * Decodes a cross-rollup call (Call or Post) from a mailbox message; empty for other messages.
+   */
   public static Optional<RoutedCall> of(
       MailboxMessage message, Address router, Address bridge, Address adapter) {
     var data = message.data();
@@ -73,7 +75,7 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
     }
     try {
       var values = new AbiValues(input.slice(Abi.SELECTOR_SIZE, input.size())).nested();
-      // The token, the amount and the first reserve stand before the target.
+      // Skip the three fields before the target: token, amount and input reserve.
       for (var skipped = 0; skipped < 3; skipped++) {
         var _ = values.word();
       }

@@ -31,7 +31,7 @@ public final class SettlementContract {
   /** The contract stores these fields of each superblock. */
   public record StoredFields(Hash32 hash, Hash32 blocksRoot, Slot slot) {}
 
-  /** The first topics of the events that {@link #event} reads. Those of the heads are many more. */
+  /** The topics of the events that {@link #event} decodes, without the many per-rollup events. */
   public static final List<Hash32> SUPERBLOCK_TOPICS =
       List.of(
           SETTLEMENT.topic("SuperblockPublished"),
@@ -63,7 +63,7 @@ public final class SettlementContract {
     return SETTLEMENT.call("publish", superblock.header(), superblock.heads());
   }
 
-  /** Appends superblocks in order, all or none. A single one takes the cheaper call. */
+  /** Appends superblocks atomically, in order. Uses a cheaper call for a single superblock. */
   public static Bytes publish(List<Publication> superblocks) {
     if (superblocks.size() == 1) {
       return publish(superblocks.getFirst());
@@ -73,8 +73,7 @@ public final class SettlementContract {
   }
 
   /**
-   * Makes {@code lastValid} the head again. Only the settlement authority may, and only in the
-   * window.
+   * Rolls back to {@code lastValid}. Only the settlement authority may, within the rollback window.
    */
   public static Bytes rollBack(SuperblockNumber lastValid) {
     return SETTLEMENT.call("rollBack", lastValid.value());
@@ -105,7 +104,7 @@ public final class SettlementContract {
     return SETTLEMENT.query(AbiValues::address, "publisher");
   }
 
-  /** Reads the registry whose keys must have signed the heads. */
+  /** Reads the address of the registry that holds the sequencers' signing keys. */
   public static ContractCall<Address> registry() {
     return SETTLEMENT.query(AbiValues::address, "registry");
   }

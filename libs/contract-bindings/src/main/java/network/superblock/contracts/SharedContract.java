@@ -13,7 +13,7 @@ import network.superblock.ethereum.Hash32;
  * A contract for apps that has the same address on every rollup. It has no owner, so anybody may
  * deploy it through the {@link Create2Deployer}.
  *
- * @param name stands for the contract in messages
+ * @param name the contract's display name
  * @param gas an upper bound for its deployment
  * @param children how many contracts its constructor creates
  */
@@ -46,7 +46,7 @@ public record SharedContract(String name, Hash32 salt, Bytes initCode, long gas,
     return Create2Deployer.addressOf(salt, initCode);
   }
 
-  /** Lists all accounts that its deployment creates. */
+  /** Lists the addresses of this contract and of the contracts that its constructor creates. */
   public List<Address> accounts() {
     var own = address();
     return Stream.concat(

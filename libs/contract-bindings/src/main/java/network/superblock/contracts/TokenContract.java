@@ -7,7 +7,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 
-/** Calls of CrosschainToken. See docs/apps/calls.md. The calls of ERC-20 fit any other token. */
+/** Calls of CrosschainToken. See docs/apps/calls.md. The ERC-20 calls work for any token. */
 public final class TokenContract {
 
   private TokenContract() {}
@@ -23,7 +23,7 @@ public final class TokenContract {
   }
 
   /**
-   * Names the token's contract on another rollup. Both limits are in the token's smallest unit.
+   * Sets the token's contract on another rollup. Both limits are in the token's smallest unit.
    *
    * @param mintLimit the most that the peer may mint here, beyond what was sent to it
    * @param hourlyLimit the net amount that may come from it at once, and again in each hour
@@ -33,7 +33,9 @@ public final class TokenContract {
     return TOKEN.call("setPeer", chain, token, mintLimit, hourlyLimit);
   }
 
-  /** Burns the caller's tokens. The destination's leg must serve one call of this rollup. */
+  /**
+   * Burns the caller's tokens. The destination's leg must execute the incoming call to mint them.
+   */
   public static Bytes crosschainTransfer(ChainId destination, Address to, BigInteger amount) {
     return TOKEN.call("crosschainTransfer", erc7930(destination, to), amount);
   }
@@ -60,7 +62,9 @@ public final class TokenContract {
     return TOKEN.query(AbiValues::integer, "allowance", owner, spender);
   }
 
-  /** Writes version 1 and the EVM's chain type, then the chain id and address with their sizes. */
+  /**
+   * Encodes an ERC-7930 address: version 1, EVM type, then length-prefixed chain id and address.
+   */
   private static Bytes erc7930(ChainId chain, Address account) {
     var size = Long.BYTES - Long.numberOfLeadingZeros(chain.value()) / Byte.SIZE;
     var id = "%016x".formatted(chain.value()).substring(2 * (Long.BYTES - size));

@@ -1,2 +1,2 @@
-/** Deploys and calls the contracts on L1 and on the rollups, and decodes their answers. */
+/** Deploys and calls the contracts on L1 and on the rollups, and decodes their results. */
 package network.superblock.contracts;

@@ -3,10 +3,10 @@ package network.superblock.jsonrpc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Decides how often a call is tried, and what is thrown if the node does not answer. */
+/** Decides how often a call is tried, and what is thrown if the node does not respond. */
 public interface CallGuard {
 
-  /** Makes one attempt, and throws an {@link UncheckedIOException} if the node does not answer. */
+  /** Makes one attempt, and throws an {@link UncheckedIOException} if the node does not respond. */
   CallGuard NONE =
       new CallGuard() {
         @Override
@@ -14,21 +14,21 @@ public interface CallGuard {
           try {
             return attempt.run();
           } catch (IOException e) {
-            throw new UncheckedIOException(method + " got no answer", e);
+            throw new UncheckedIOException(method + " got no response", e);
           }
         }
       };
 
   enum Kind {
-    /** The call changes nothing, or nothing more when it is repeated. */
+    /** The call is read-only or idempotent, so it may be retried. */
     REPEATABLE,
-    /** The call must not be repeated. If no answer comes, it may still have run. */
+    /** The call must not be repeated. If no response comes, it may still have run. */
     ONCE,
     /** A user chose the method and its parameters, so a failure says little about the node. */
     FORWARDED
   }
 
-  /** One exchange with the node. */
+  /** One request to the node, without retries. */
   interface Attempt<T> {
     T run() throws IOException;
   }

@@ -6,10 +6,10 @@ import java.io.IOException;
 import okhttp3.HttpUrl;
 import okhttp3.Response;
 
-/** A node has answered with an HTTP error. The message keeps the node's first words. */
+/** A node returned an HTTP error. The message includes the start of the response body. */
 public final class HttpStatusException extends IOException {
 
-  /** A caller need not read more of the body. */
+  /** How many bytes of the response body are used for the error message. */
   public static final int BYTES_READ = 1_024;
 
   private static final long serialVersionUID = 1;

@@ -34,22 +34,21 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Calls one node by JSON-RPC 2.0 over HTTP, and waits on the caller's thread. Making a block takes
- * a dozen calls in a row, and handing each to an event loop would cost more than the call itself.
+ * Calls one node by JSON-RPC 2.0 over HTTP, blocking the caller's thread. Building a block takes a
+ * dozen sequential calls, and handing each to an event loop would cost more than the call itself.
  *
- * <p>web3j supplies the requests and the response types of the standard methods. This class sends
- * them, because web3j's own transport reads a response of any size and matches the answers of a
- * batch by their order.
+ * <p>web3j supplies the request and response types of the standard methods. This class sends them,
+ * because web3j's transport reads responses of any size and matches those of a batch by order.
  *
- * <p>A call fails with a {@link JsonRpcException} for the node's own error, with a {@link
- * MalformedResponseException}, or with what its {@link CallGuard} throws if no answer comes.
+ * <p>A call throws a {@link JsonRpcException} for the node's own error, a {@link
+ * MalformedResponseException}, or its {@link CallGuard}'s exception if no response arrives.
  */
 public final class JsonRpcClient {
 
-  /** The answer to a user's call has at most this many bytes. */
+  /** The maximum size in bytes of the response to a forwarded user request. */
   public static final int LARGEST_FORWARDED = 25_000_000;
 
-  /** Only one answer to a user that is larger than this is read at a time. */
+  /** Responses to users above this size in bytes are read one at a time, to bound memory. */
   private static final int SMALL_FORWARDED = 256 << 10;
 
   private static final JsonMapper JSON = JsonMapper.shared();
@@ -63,7 +62,7 @@ public final class JsonRpcClient {
           .connectionPool(newPool())
           .addNetworkInterceptor(JsonRpcClient::withoutDelay)
           .addNetworkInterceptor(UrlSecrets::logIn)
-          // A timeout closes a connection of HTTP/1.1. One of HTTP/2 would serve the next call too.
+          // Use HTTP/1.1, where a timeout closes the connection. HTTP/2 would reuse a dead one.
           .protocols(List.of(Protocol.HTTP_1_1))
           .followRedirects(false)
           .readTimeout(Duration.ZERO)
@@ -81,13 +80,13 @@ public final class JsonRpcClient {
 
   private record Envelope(String jsonrpc, long id, String method, List<?> params) {}
 
-  /** Holds web3j apart, so that a program loads it only when it makes a typed call. */
+  /** A lazy holder, so that web3j is loaded only when a typed call is made. */
   private static final class Standard {
-    // This instance only makes requests. It has no transport, and its executor starts no thread.
+    // This Web3j only builds requests. It has no transport, and its executor starts no thread.
     static final Web3j REQUESTS = Web3j.build(null, 0, Executors.newScheduledThreadPool(0));
   }
 
-  /** One call of several that are made in one exchange. */
+  /** One call in a JSON-RPC batch. */
   public record Call(String method, List<?> params) {
 
     public Call {
@@ -138,23 +137,23 @@ public final class JsonRpcClient {
         own, Duration.ofMillis(forUsers.callTimeoutMillis()), url, maxResponse, guard);
   }
 
-  /** Returns a client of the same node that waits this long in {@link #forward}. */
+  /** Returns a client of the same node with this timeout for forwarded user requests. */
   public JsonRpcClient withForwardTimeout(Duration timeout) {
     return new JsonRpcClient(http, timeout, url, maxResponse, guard);
   }
 
-  /** Makes a client for a tool or a test: {@link CallGuard#NONE}, and 30 s for each call. */
+  /** Creates a client for tools and tests, without retries and with a timeout of 30 s. */
   public static JsonRpcClient of(URI url) {
     return of(url, DEFAULT_TIMEOUT);
   }
 
-  /** Makes a client with {@link CallGuard#NONE}. */
+  /** Creates a client without retries or a circuit breaker. */
   public static JsonRpcClient of(URI url, Duration timeout) {
     return new JsonRpcClient(url, timeout, DEFAULT_MAX_RESPONSE, CallGuard.NONE);
   }
 
   /**
-   * Calls a standard method that may be repeated, as in {@code call(Web3j::ethChainId)}.
+   * Calls an idempotent standard method, as in {@code call(Web3j::ethChainId)}.
    *
    * @param method makes the request, and does not send it
    */
@@ -163,7 +162,7 @@ public final class JsonRpcClient {
     var result = call(typed.getMethod(), typed.getParams().toArray());
     try {
       var response = JSON.createObjectNode().set("result", result);
-      // web3j shares its reader, but builds a new mapper each time.
+      // Use web3j's shared ObjectReader, because it creates a new ObjectMapper on each request.
       return ObjectMapperFactory.getObjectReader().treeToValue(response, typed.getResponseType());
     } catch (JacksonException _) {
       throw malformed(typed.getMethod(), "a result of another type");
@@ -171,7 +170,7 @@ public final class JsonRpcClient {
   }
 
   /**
-   * Calls a method that changes nothing, or nothing more when it is called again.
+   * Calls a read-only or idempotent method, which may be retried.
    *
    * @param params the elements of the JSON array of parameters
    * @return the result; JSON's null as a null node
@@ -180,15 +179,16 @@ public final class JsonRpcClient {
     return guard.call(Kind.REPEATABLE, method, () -> exchange(http, method, params));
   }
 
-  /** Calls a method at most once. After an outage the call may still have run. */
+  /** Calls a method at most once. The call may have run even if no response arrives. */
   public JsonNode callOnce(String method, Object... params) {
     return guard.call(Kind.ONCE, method, () -> exchange(withoutRetry, method, params));
   }
 
   /**
-   * Passes a user's call on. The user chooses the method's name, so it labels no metric.
+   * Forwards a user's request. The method name is user-controlled, so it is not used as a metric
+   * tag.
    *
-   * @throws JsonRpcException also if the answer is larger than {@link #LARGEST_FORWARDED}
+   * @throws JsonRpcException also if the response is larger than {@link #LARGEST_FORWARDED}
    */
   public JsonNode forward(String method, Object... params) {
     var request = request(Call.of(method, params));
@@ -203,29 +203,29 @@ public final class JsonRpcClient {
   }
 
   /**
-   * Calls a method of ours that runs a user's code. The user chooses how long that takes, so the
-   * guard neither repeats the call nor counts its failure against the node.
+   * Makes a call that executes a user's code. The user controls its duration, so it is not retried,
+   * and its failure does not count toward the circuit breaker.
    */
   public JsonNode callUntrusted(String method, Object... params) {
     return guard.call(Kind.FORWARDED, method, () -> exchange(http, method, params));
   }
 
   /**
-   * Reads the answer to a user's call, up to a limit. A parsed answer takes several times its
-   * bytes, so large ones wait for each other.
+   * Reads the response to a user's request, up to a size limit. Parsing takes several times the
+   * size in memory, so large responses are read one at a time.
    */
   private JsonNode forwardedBody(String method, okhttp3.Response response) throws IOException {
     var source = requireNonNull(response.body()).source();
     if (!source.request(SMALL_FORWARDED)) {
       return body(method, response);
     }
-    // The call's timeout ends each holder's read, so this wait ends too.
+    // This wait is bounded, because each holder of the semaphore has a call timeout.
     largeForwarded.acquireUninterruptibly();
     try {
       var limit = Math.min(maxResponse, LARGEST_FORWARDED);
       if (source.request(limit + 1)) {
         throw JsonRpcException.limitExceeded(
-            "the answer has more than " + limit + " bytes; ask for less");
+            "the response has more than " + limit + " bytes; ask for less");
       }
       return body(method, response);
     } finally {
@@ -234,8 +234,7 @@ public final class JsonRpcClient {
   }
 
   /**
-   * Makes several calls that change nothing in one exchange. The node may run them at the same
-   * time.
+   * Sends read-only calls in one batch. The node may run them concurrently.
    *
    * @return the results in the order of the calls; the first error fails them all
    */
@@ -265,13 +264,13 @@ public final class JsonRpcClient {
     var request =
         new okhttp3.Request.Builder()
             .url(url)
-            // Geth would compress each answer, which takes longer than sending it.
+            // Disable compression: geth takes longer to compress a response than to send it.
             .header("Accept-Encoding", "identity")
             .post(RequestBody.create(JSON.writeValueAsBytes(content), JSON_TYPE));
     try {
       return client.newCall(request.build()).execute();
     } catch (InterruptedIOException e) {
-      // The idle connections may be silent too, and each would cost another timeout.
+      // After a timeout, evict idle connections: each may be dead too, and cost another timeout.
       client.connectionPool().evictAll();
       throw e;
     }
@@ -280,7 +279,7 @@ public final class JsonRpcClient {
   private JsonNode body(String what, okhttp3.Response response) throws IOException {
     var source = requireNonNull(response.body()).source();
     if (source.request(maxResponse + 1)) {
-      throw new ResponseTooLargeException(what + " was answered with too many bytes");
+      throw new ResponseTooLargeException(what + " returned too many bytes");
     }
     if (response.code() == UNAUTHORIZED) {
       throw new UnauthorizedException(
@@ -316,7 +315,7 @@ public final class JsonRpcClient {
 
   private static List<JsonNode> results(List<Envelope> requests, JsonNode responses) {
     var byId = new HashMap<Long, JsonNode>();
-    // A node that refuses the whole batch answers with one error.
+    // A node that rejects the whole batch responds with a single error.
     for (var response : responses.isArray() ? responses : List.of(responses)) {
       byId.put(response.path("id").asLong(-1), response);
     }
@@ -324,7 +323,7 @@ public final class JsonRpcClient {
         .map(request -> {
           var response = byId.getOrDefault(request.id(), byId.get(-1L));
           if (response == null) {
-            throw malformed(request.method(), "answers to other calls");
+            throw malformed(request.method(), "responses to other calls");
           }
           return result(request, response);
         })
@@ -337,7 +336,7 @@ public final class JsonRpcClient {
       throw error(request.method(), error);
     }
     if (response.path("id").asLong(-1) != request.id()) {
-      throw malformed(request.method(), "an answer to another call");
+      throw malformed(request.method(), "a response to another call");
     }
     if (!response.has("result")) {
       throw malformed(request.method(), "neither result nor error");
@@ -363,6 +362,6 @@ public final class JsonRpcClient {
   }
 
   private static MalformedResponseException malformed(String method, String what) {
-    return new MalformedResponseException(method + " was answered with " + what);
+    return new MalformedResponseException(method + " returned " + what);
   }
 }

@@ -7,10 +7,10 @@ import network.superblock.libp2p.peer.Multiaddr;
 import network.superblock.libp2p.swarm.SwarmConfig;
 
 /**
- * The addresses and limits of a host.
+ * The addresses and limits of a libp2p host.
  *
- * @param listen TCP addresses to bind; port 0 takes a free one; none to dial only
- * @param announce what peers are told instead of the bound addresses, as behind a load balancer
+ * @param listen TCP addresses to bind; port 0 picks a free port; empty to only dial
+ * @param announce addresses to advertise instead of the bound ones, as behind a load balancer
  * @param staticPeers peers and bootnodes to stay connected to; {@code /p2p/} pins the identity
  */
 public record HostConfig(
@@ -26,12 +26,12 @@ public record HostConfig(
     staticPeers = List.copyOf(staticPeers);
     for (var address : Stream.concat(listen.stream(), staticPeers.stream()).toList()) {
       if (address.tcpEndpoint().isEmpty()) {
-        throw new IllegalArgumentException("only TCP is spoken here: " + address);
+        throw new IllegalArgumentException("only TCP is supported: " + address);
       }
     }
   }
 
-  /** Returns the preconfirmation network's profile, listening on the given addresses. */
+  /** Returns the preconfirmation network's default config, listening on the given addresses. */
   public static HostConfig listeningOn(String... addresses) {
     return new HostConfig(
         Stream.of(addresses).map(Multiaddr::parse).toList(),

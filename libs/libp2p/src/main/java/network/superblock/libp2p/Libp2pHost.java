@@ -23,8 +23,8 @@ import network.superblock.libp2p.swarm.Connection;
 import network.superblock.libp2p.swarm.Swarm;
 
 /**
- * A libp2p peer: TCP, Noise, yamux, identify, ping, gossipsub and request/response. Everything is
- * safe for any thread and nothing blocks, but {@link #start} and {@link #close}.
+ * A libp2p peer: TCP, Noise, yamux, identify, ping, gossipsub and request/response. All methods are
+ * thread-safe and non-blocking, except {@link #start} and {@link #close}.
  *
  * <pre>{@code
  * var identity = IdentityFile.loadOrCreate(Path.of("identity.key"));
@@ -83,15 +83,15 @@ public final class Libp2pHost implements AutoCloseable {
   }
 
   /**
-   * Connects to a peer; an address with {@code /p2p/} reaches only that one.
+   * Connects to a peer. If the address has a {@code /p2p/} part, the peer id must match.
    *
-   * @return the peer, or fails with {@link network.superblock.libp2p.swarm.DialFailed}
+   * @return the peer id, or fails with {@link network.superblock.libp2p.swarm.DialFailed}
    */
   public CompletionStage<PeerId> dial(Multiaddr address) {
     return swarm.dial(address).thenApply(Connection::peer);
   }
 
-  /** Dials a peer now and again whenever it is lost, with back-off. */
+  /** Dials a peer, and redials with back-off whenever the connection is lost. */
   public void keepConnected(Multiaddr address) {
     swarm.keepConnected(address);
   }
@@ -114,24 +114,24 @@ public final class Libp2pHost implements AutoCloseable {
         .toList();
   }
 
-  /** Measures a round trip; fails when the peer is not there. */
+  /** Measures the round-trip time to a peer. Fails if the peer is unreachable. */
   public CompletionStage<Duration> ping(PeerId peer) {
     return ping.ping(peer);
   }
 
-  /** Answers requests from now on, and tells the connected peers so. */
+  /** Starts serving the protocol, and announces it to the connected peers. */
   public void serve(RequestProtocol protocol, Responder responder) {
     swarm.handle(protocol.name(), new RequestServer(protocol, responder, handlers));
     identify.push();
   }
 
-  /** Answers no more requests, and tells the connected peers so. */
+  /** Stops serving the protocol, and notifies the connected peers. */
   public void unserve(RequestProtocol protocol) {
     swarm.unhandle(protocol.name());
     identify.push();
   }
 
-  /** Asks a connected peer. Never completes exceptionally: failures are answers. */
+  /** Sends a request to a connected peer. Failures are returned as results, not exceptions. */
   public CompletionStage<RequestResult> request(
       PeerId peer, RequestProtocol protocol, ByteString request) {
     if (request.size() > protocol.maxRequest()) {

@@ -12,23 +12,23 @@ import network.superblock.protocol.NetworkId;
  */
 public record KafkaRight(Operation operation, Resource resource, String name) {
 
-  /** These roles keep their place in the slot topic as a consumer group. */
+  /** The roles that store their offset in the slot topic through a consumer group. */
   private static final Set<Role> WITH_GROUPS = Set.of(Role.SLOT_SERVICE, Role.SEQUENCER);
 
-  /** A user may do this to a resource. */
+  /** The operation that a Kafka ACL allows. */
   public enum Operation {
     DESCRIBE,
     READ,
     WRITE
   }
 
-  /** A right applies to this kind of resource. */
+  /** The resource type that a Kafka ACL applies to. */
   public enum Resource {
     TOPIC,
     GROUP
   }
 
-  /** Returns the rights of a user, which is named like its service, as {@code sequencer-77777}. */
+  /** Returns the ACLs of a Kafka user, named after its service, e.g. {@code sequencer-77777}. */
   public static List<KafkaRight> of(Role role, String user, NetworkId network) {
     var rights = new ArrayList<KafkaRight>();
     for (var topic : Topic.values()) {

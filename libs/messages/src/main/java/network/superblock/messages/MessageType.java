@@ -31,7 +31,7 @@ import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 
-/** The kinds of message, one for each arm of the wire's {@code Message}. */
+/** The message types, one per case of the protobuf {@code Message}'s oneof. */
 public enum MessageType {
   XT_REQUEST("xt_request"),
   VOTE("vote"),
@@ -67,7 +67,7 @@ public enum MessageType {
     this.wireName = wireName;
   }
 
-  /** Returns the arm's name in the .proto file, which the record header carries. */
+  /** Returns the oneof field's name in the .proto file, which the Kafka record header carries. */
   public String wireName() {
     return wireName;
   }

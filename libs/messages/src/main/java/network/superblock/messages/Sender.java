@@ -34,10 +34,9 @@ public sealed interface Sender {
   }
 
   /**
-   * One replica of a publisher's service.
+   * One replica of a publisher service.
    *
-   * @param name 1 to 64 letters, digits, dots, hyphens and underscores; the leader's name in its
-   *     claim
+   * @param name 1 to 64 letters, digits, dots, hyphens and underscores; also used in leader claims
    */
   record Publisher(Role role, String name) implements Sender {
 
@@ -45,7 +44,7 @@ public sealed interface Sender {
 
     public Publisher {
       if (role == Role.SEQUENCER) {
-        throw new IllegalArgumentException("a sequencer is no publisher service");
+        throw new IllegalArgumentException("a sequencer is not a publisher service");
       }
       if (!NAME.matcher(name).matches()) {
         throw new IllegalArgumentException("not a sender's name: " + name);

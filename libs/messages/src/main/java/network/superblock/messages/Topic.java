@@ -8,25 +8,25 @@ import java.util.Optional;
 import java.util.Set;
 import network.superblock.protocol.block.BlockLimits;
 
-/** The Kafka topics of the network: what they carry, in how many partitions, how large. */
+/** The network's Kafka topics, with their partition counts and maximum record sizes. */
 public enum Topic {
-  /** The protocol's total order and the publisher's log, written by the leader alone. */
+  /** The totally ordered protocol log. Only the slot-service leader writes to it. */
   SLOT("sbcp.slot", Size.SINGLE, BlockLimits.RECORD_BYTES),
-  /** Carries the idle leader's heartbeats, so that they do not wake the readers of the log. */
+  /** The idle leader's heartbeats, kept separate so they do not wake the slot topic's consumers. */
   HEARTBEAT("sbcp.heartbeat", Size.SINGLE, Size.MIB),
-  /** Keyed by the voting chain. */
+  /** The sequencers' votes, keyed by chain id. */
   VOTE("sbcp.vote", Size.BY_KEY, Size.MIB),
-  /** Keyed by the block's chain. */
+  /** The sequencers' blocks, keyed by chain id. */
   BLOCK("sbcp.block", Size.BY_KEY, BlockLimits.RECORD_BYTES),
-  /** Verdicts and recovered blocks, which may be as large as any, keyed by the block's chain. */
+  /** Verdicts, and full blocks returned to recovering sequencers, keyed by chain id. */
   BLOCK_VERDICT("sbcp.block-verdict", Size.BY_KEY, BlockLimits.RECORD_BYTES),
-  /** Carries offers and withdrawals in one order. One xT with its messages may fill 1 MiB. */
+  /** Bundle offers and cancellations, totally ordered. One xT and its messages may take 1 MiB. */
   XT("sbcp.xt", Size.SINGLE, 2 * Size.MIB),
-  /** Carries the superblocks' statuses and the rollbacks, in one order. */
+  /** Superblock statuses and settlement rollbacks, totally ordered. */
   SUPERBLOCK("sbcp.superblock", Size.SINGLE, Size.MIB),
-  /** Keyed by the preconfirmed chain. */
+  /** Preconfirmation commitments, keyed by chain id. */
   PRECONF_COMMITMENT("preconf.commitment", Size.BY_KEY, Size.MIB),
-  /** Keyed by the preconfirmed chain. */
+  /** The transaction lists of preconfirmed blocks, keyed by chain id. */
   PRECONF_TXLIST("preconf.txlist", Size.BY_KEY, BlockLimits.RECORD_BYTES);
 
   private static final Map<String, Topic> BY_NAME =
@@ -46,7 +46,7 @@ public enum Topic {
     return topicName;
   }
 
-  /** Names the topic for refused records. */
+  /** Returns the name of the dead-letter topic for rejected records. */
   public String deadLetterTopicName() {
     return topicName + ".dlt";
   }
@@ -70,7 +70,7 @@ public enum Topic {
     return maxMessageBytes;
   }
 
-  /** Says whether writers claim terms here. Readers then drop records with an outdated term. */
+  /** Returns whether this topic's records carry a leadership term, used to fence stale writers. */
   public boolean hasTerms() {
     return switch (this) {
       case SLOT, HEARTBEAT, VOTE, BLOCK -> true;
@@ -86,7 +86,7 @@ public enum Topic {
     return ReadRights.readersOf(this);
   }
 
-  /** Whether a sender of {@code role} may write a message of {@code type} here. */
+  /** Returns whether {@code role} may write messages of {@code type} to this topic. */
   public boolean admits(Role role, MessageType type) {
     return WriteRights.of(this, role).contains(type);
   }
@@ -95,7 +95,7 @@ public enum Topic {
     return Optional.ofNullable(BY_NAME.get(topicName));
   }
 
-  /** An enum's constants cannot use its own static fields, so these have their own class. */
+  /** Holds size constants, because enum constants cannot use their own enum's static fields. */
   private static final class Size {
     static final int SINGLE = 1;
     static final int BY_KEY = 8;

@@ -25,7 +25,7 @@ public record TopicLayout(
   /** A dead letter may be larger than its record by this many bytes. */
   public static final int DEAD_LETTER_OVERHEAD = 64 << 10;
 
-  /** One topic, with its settings under Kafka's names. */
+  /** A Kafka topic to create, with its configs keyed by Kafka's property names. */
   public record Definition(
       String name, int partitions, short replicas, SortedMap<String, String> configs) {}
 
@@ -52,11 +52,12 @@ public record TopicLayout(
     var configs = configs(topic.maxMessageBytes(), retention, "delete");
     configs.put("unclean.leader.election.enable", "false");
     if (topic == Topic.SLOT) {
-      // A limit by age would delete the last slot during a long outage.
+      // Retain by size: time-based retention would delete the last slot during a long outage.
       configs.put("retention.ms", "-1");
       configs.put("retention.bytes", Long.toString(slotRetentionBytes));
     } else {
-      // Readers unpack Kafka's compression before any check, and only restore-log uses it.
+      // Consumers decompress batches before any validation, so cap their decompressed size. Only
+      // the restore-log command uses Kafka's compression.
       configs.put("max.decompressed.message.bytes", "1024");
     }
     var count = partitions.getOrDefault(topic.topicName(), topic.defaultPartitions());

@@ -45,7 +45,7 @@ final class CatchUpDriver {
   private final AtomicBoolean headIsNews = new AtomicBoolean();
   private volatile HeadSyncStatus status = new HeadSyncStatus.Idle();
 
-  /** Runs on {@code thread}, and calls {@code afterPage} when a page's lists can be fetched. */
+  /** Runs on {@code thread}. Calls {@code afterPage} after importing each page of commitments. */
   CatchUpDriver(
       SdkConfig config,
       PreconfirmationStorage storage,
@@ -90,7 +90,7 @@ final class CatchUpDriver {
     post(CatchUpEvent.ParentMissing::new);
   }
 
-  /** Queues at most one event, which reads the head when it runs. */
+  /** Notifies catch-up of a new local head. Calls are coalesced into one queued event. */
   void headMoved() {
     if (!headIsNews.compareAndSet(false, true)) {
       return;
@@ -113,7 +113,7 @@ final class CatchUpDriver {
         now.add(peer.id());
       }
     }
-    // Catch-up may fetch lists from a peer as soon as it hears of it.
+    // Update the peer list first, since catch-up may fetch from a peer right after PeerJoined.
     var before = present;
     present = now;
     for (var peer : now) {

@@ -32,7 +32,7 @@ import network.superblock.preconfirmation.validation.ValidationReason;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Validates, stores and links commitments and lists. Runs only on the writer thread. */
+/** Validates and stores commitments and transaction lists. Runs only on the writer thread. */
 final class CommitmentImporter {
 
   private static final Logger log = LoggerFactory.getLogger(CommitmentImporter.class);
@@ -88,8 +88,8 @@ final class CommitmentImporter {
   }
 
   /**
-   * Judges a commitment that is stored already. A valid duplicate is forwarded, because the stored
-   * copy may have come with a malleated signature.
+   * Validates an already stored commitment. A valid duplicate is still forwarded, because the first
+   * copy may have had a malleated signature.
    */
   private ValidationOutcome known(SignerRecovery.Signed recovered, KnownCommitment known) {
     var maySend = !recovered.malleated() && judge(known).equals(ValidationOutcome.valid());
@@ -97,8 +97,8 @@ final class CommitmentImporter {
   }
 
   /**
-   * Stores our own commitment and its list if every peer would accept them. A late commitment is
-   * stored too, because the next one needs it as its parent.
+   * Stores a locally published commitment and its transaction list if all peers would accept them.
+   * A late commitment is stored too, because the next one needs it as its parent.
    */
   ValidationOutcome publish(SignerRecovery.Signed recovered, Optional<RawTxList> list) {
     if (recovered.malleated()) {
@@ -106,7 +106,7 @@ final class CommitmentImporter {
     }
     var known = KnownCommitment.of(recovered.signer(), recovered.canonical());
     var outcome = judge(known);
-    // Its slot is over, so the sender will not retry. Keep it pending: later blocks build on it.
+    // The slot is over, so the sender will not retry. Keep the commitment pending for its children.
     if (outcome.status() == Status.PENDING && isOver(known.preconfirmation())) {
       list.ifPresent(it -> txList(it, Origin.LOCAL));
       waitWith(known, outcome.reason(), Optional.empty());
@@ -132,7 +132,7 @@ final class CommitmentImporter {
     return rules.judge(known, parent, storage.confirmedTip());
   }
 
-  /** Keeps a list that {@link TxListRules} found valid. */
+  /** Stores a transaction list that passed {@link TxListRules}. */
   ValidationOutcome txList(RawTxList list, Origin origin) {
     return switch (storage.storeTxList(list, clock.instant())) {
       case KEPT -> {
@@ -152,19 +152,19 @@ final class CommitmentImporter {
   }
 
   /**
-   * Validates all commitments from a block on again, after a reorg of L1.
+   * Revalidates all commitments from block {@code first} onwards after an L1 reorg.
    *
-   * @return the highest block that still stands
+   * @return the highest block that is still valid
    */
   PreconfHead reorganise(UInt256 first) {
     var rewind = new Reverification(rules, storage).from(first, clock.instant());
     storage.rewind(rewind);
-    log.debug("{} promises gone, {} waiting", rewind.gone().size(), rewind.waiting().size());
+    log.debug("{} commitments removed, {} pending", rewind.gone().size(), rewind.waiting().size());
     announce(rewind.head());
     return rewind.head();
   }
 
-  /** Prunes old data and retries pending commitments. The next run repeats a failed one. */
+  /** Prunes old data and retries pending commitments. After a failure, the next run retries. */
   void housekeep() {
     try {
       prune();
@@ -199,8 +199,8 @@ final class CommitmentImporter {
   }
 
   /**
-   * Retries the next page of the commitments that wait for a schedule. It pages, so that those
-   * still without one cannot hide the others.
+   * Retries the next page of commitments that wait for the signer schedule. Paging prevents
+   * commitments whose signer is still unknown from starving the others.
    */
   private void retrySchedule() {
     var some = storage.pendingSchedule(skipped, REPLAYED_AT_ONCE);
@@ -261,7 +261,7 @@ final class CommitmentImporter {
     events.publish(new SdkEvent.CommitmentPending(known, reason));
   }
 
-  /** Imports the waiting descendants of a commitment. Housekeeping goes on after a failure. */
+  /** Imports a commitment's pending descendants. Housekeeping resumes after a storage failure. */
   private void release(Hash32 parent) {
     var parents = new ArrayDeque<Hash32>();
     parents.add(parent);
@@ -285,7 +285,7 @@ final class CommitmentImporter {
   }
 
   /**
-   * Judges a pending commitment again, and returns whether it is now stored as valid. A storage
+   * Revalidates a pending commitment, and returns whether it is now stored as valid. A storage
    * failure leaves the commitment pending.
    */
   private boolean isKeptNow(PendingCommitment pending) {

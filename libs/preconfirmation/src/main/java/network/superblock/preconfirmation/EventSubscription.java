@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.superblock.preconfirmation.api.SdkEvent;
 import network.superblock.preconfirmation.api.SdkException;
 
-/** One subscriber's events, in order. A slow one is told how many it missed, and goes on. */
+/** One subscriber's ordered event queue. On overflow it drops events and reports how many. */
 public final class EventSubscription implements AutoCloseable {
 
   private final ArrayBlockingQueue<SdkEvent> events;

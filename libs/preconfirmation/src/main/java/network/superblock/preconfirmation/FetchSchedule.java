@@ -14,13 +14,13 @@ import java.util.TreeSet;
 import network.superblock.ethereum.Hash32;
 import network.superblock.preconfirmation.api.SdkConfig;
 
-/** Decides when to ask for each missing list. It backs off, but never gives up. */
+/** Schedules requests for missing transaction lists, retrying indefinitely with back-off. */
 final class FetchSchedule {
 
-  /** It tracks this many lists. The others follow when these are found. */
+  /** The maximum number of missing transaction lists tracked at a time. */
   static final int MOST = 4096;
 
-  /** Lists that no peer has must not starve the others. */
+  /** Orders by fewest attempts, so that unavailable transaction lists do not starve the others. */
   private static final Comparator<FetchAttempt> BY_TRIES =
       Comparator.comparingInt(FetchAttempt::count).thenComparingLong(FetchAttempt::number);
 
@@ -36,9 +36,9 @@ final class FetchSchedule {
   private boolean wasFull;
 
   /**
-   * Counts the requests for a list and holds the time of the next one.
+   * The number of requests made for a transaction list, and the time of the next one.
    *
-   * @param number of the list, in the order in which they were missed
+   * @param number the order in which the list was found to be missing
    */
   private record FetchAttempt(Hash32 hash, long number, int count, Instant next, boolean running) {}
 
@@ -50,16 +50,16 @@ final class FetchSchedule {
   }
 
   /**
-   * Replaces the set of missing lists.
+   * Replaces the set of missing transaction lists.
    *
-   * @param patience before a list is asked for the first time: gossip may be about to bring it
+   * @param patience the delay before the first request, during which gossip may deliver the list
    */
   synchronized void miss(Collection<Hash32> missing, Instant now, Duration patience) {
     var current = new HashSet<>(missing);
     List.copyOf(attempts.keySet()).stream()
         .filter(hash -> !current.contains(hash))
         .forEach(this::found);
-    // Lists that did not fit last time are old, so gossip will not bring them.
+    // Skip the delay after an overflow: the backlog is too old to still arrive by gossip.
     var next = wasFull ? now : now.plus(patience);
     for (var hash : missing) {
       if (!attempts.containsKey(hash)) {
@@ -69,7 +69,9 @@ final class FetchSchedule {
     wasFull = missing.size() >= MOST;
   }
 
-  /** Returns the lists to ask for now, with at most {@code most} requests open. */
+  /**
+   * Returns the transaction lists to request now, keeping up to {@code most} requests in flight.
+   */
   synchronized List<DueList> due(Instant now, int most) {
     while (!waiting.isEmpty() && !now.isBefore(waiting.first().next())) {
       ready.add(waiting.removeFirst());

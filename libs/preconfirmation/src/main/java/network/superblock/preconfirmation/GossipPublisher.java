@@ -82,14 +82,14 @@ final class GossipPublisher {
       return;
     }
     if (reason == ValidationReason.BACKPRESSURE) {
-      throw new SdkException.Backpressure("no room for the list");
+      throw new SdkException.Backpressure("the transaction list storage is full");
     }
     throw new SdkException.Validation(
         reason.label(),
         reason == ValidationReason.TOO_LATE ? "kept, but its slot is over" : "not published");
   }
 
-  /** Sends the list first, because a peer that has the commitment looks for it. */
+  /** Sends the transaction list before its commitment, so that peers need not request the list. */
   private CompletableFuture<PublishReceipt> send(
       Optional<SignedCommitment> signed, Optional<RawTxList> list) {
     var topics = config.protocols();
@@ -104,9 +104,7 @@ final class GossipPublisher {
         n -> new PublishReceipt(first.map(TopicPayload::id), second.map(TopicPayload::id), n));
   }
 
-  /**
-   * Publishes a message until a peer has it or the attempts run out, and returns how many have it.
-   */
+  /** Publishes a message, retrying while it has no recipients. Returns the recipient count. */
   private CompletionStage<Integer> sendToPeers(
       TopicPayload message, Optional<SignedCommitment> signed) {
     var topic = message.topic();
@@ -119,7 +117,7 @@ final class GossipPublisher {
     // resilience4j loses an exception that a later attempt throws, so return a failed future.
     Supplier<CompletionStage<PublishResult>> attempt =
         () -> completedFuture(message).thenCompose(it -> sendOnce(it, signed));
-    // The node's own timer would drop a waiting attempt when the node closes.
+    // Retry on the common pool: the node's own scheduler would drop a pending retry on close.
     return Retry.of(topic, attempts.build())
         .executeCompletionStage(ForkJoinPool.commonPool(), attempt)
         .thenApply(sent -> {
@@ -141,7 +139,7 @@ final class GossipPublisher {
     return gossip
         .publish(topic, message.payload())
         .exceptionally(failure -> {
-          throw new SdkException.Network("gossip is closed to " + topic, failure);
+          throw new SdkException.Network("gossip is closed, cannot publish to " + topic, failure);
         })
         .thenApply(sent -> {
           count(message, sent);

@@ -93,7 +93,10 @@ final class GossipValidator {
     return validate(message, "txlist", id -> readTxList(message.data(), id));
   }
 
-  /** Checks form and signature now. Each call of the result hands the rest to the writer thread. */
+  /**
+   * Checks a commitment's format and signature on the calling thread. The returned supplier submits
+   * the remaining validation to the writer thread.
+   */
   Supplier<CompletableFuture<ValidationOutcome>> prepare(
       SignedCommitment signed, Function<SignerRecovery.Signed, ValidationOutcome> rest) {
     var form = rules.judgeForm(signed);
@@ -107,7 +110,7 @@ final class GossipValidator {
     };
   }
 
-  /** Recovers signers on all cores, then imports in order. Returns whether a block was new. */
+  /** Recovers signers in parallel and imports commitments in order. Returns true if any is new. */
   boolean importPage(PeerId peer, CommitmentsPage page) {
     var from = Optional.of(peer);
     var prepared =

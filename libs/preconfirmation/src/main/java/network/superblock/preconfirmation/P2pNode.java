@@ -21,7 +21,7 @@ import network.superblock.preconfirmation.api.SdkException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A libp2p host that scores and bans peers for any number of chains. Close it after them. */
+/** A libp2p host with peer scoring and bans, shared by many chains. Close their SDKs first. */
 public final class P2pNode implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(P2pNode.class);
@@ -124,8 +124,8 @@ public final class P2pNode implements AutoCloseable {
         ban(peer);
       }
     } catch (RuntimeException e) {
-      // An exception would end the timer.
-      log.warn("cannot look at the peers", e);
+      // An uncaught exception would cancel this periodic task.
+      log.warn("cannot refresh the peers", e);
     }
   }
 

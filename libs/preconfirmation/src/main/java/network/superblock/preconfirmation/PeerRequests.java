@@ -23,8 +23,8 @@ import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.TxListRequest;
 
 /**
- * Sends paced requests to peers and checks that each answer matches its request. It fails with an
- * {@link SdkException}, and a wrong answer lowers the peer's score.
+ * Sends rate-limited requests to peers and checks that each response matches its request. Futures
+ * fail with an {@link SdkException}. An invalid response lowers the peer's score.
  */
 final class PeerRequests {
 
@@ -75,7 +75,7 @@ final class PeerRequests {
   private static RawTxList checked(Hash32 hash, ByteString answer) {
     var list = RawTxList.decode(answer);
     if (!list.hash().equals(hash)) {
-      throw new MalformedSszException("another list's name");
+      throw new MalformedSszException("the response has another list's hash");
     }
     if (list.txList().isEmpty()) {
       throw new SdkException.MissingData("no list " + hash);

@@ -37,10 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node of one chain's preconfirmation network. It is safe for any thread. The module's README has
- * an example. The messages and their rules are those of {@code docs/specification.md} in the
- * package {@code preconfirmation-p2p} of taikoxyz/taiko-mono. Numbers below are the defaults of
- * {@link SdkConfig}.
+ * A node of one chain's preconfirmation network. It is thread-safe. The module's README has an
+ * example. The messages and their rules are those of {@code docs/specification.md} in the package
+ * {@code preconfirmation-p2p} of taikoxyz/taiko-mono. Numbers below are the defaults of {@link
+ * SdkConfig}.
  *
  * <p>Each future fails with an {@link SdkException}, which {@code join} wraps in a {@code
  * CompletionException}.
@@ -51,11 +51,12 @@ import org.slf4j.LoggerFactory;
  * the peers for which it was queued; gossip has no acknowledgement. The future fails with:
  *
  * <ul>
- *   <li>{@link SdkException.Validation} if the message breaks a rule, its parent or its turn is
- *       unknown, or its slot is over. Nothing was sent, and {@code reason()} names the rule.
+ *   <li>{@link SdkException.Validation} if the message breaks a rule, its parent or its slot's
+ *       signer is unknown, or its slot is over. Nothing was sent, and {@code reason()} names the
+ *       rule.
  *   <li>{@link SdkException.MissingPeer} if no peer listened in 3 attempts, 500 ms apart. The
  *       message is stored, and peers can fetch it.
- *   <li>{@link SdkException.Backpressure} if the node's queue, its room for lists or the queues of
+ *   <li>{@link SdkException.Backpressure} if the node's queue, its list storage or the queues of
  *       all peers are full. Publish it again later.
  *   <li>{@link SdkException.Timeout} if the slot ended before a peer got it. It is stored.
  *   <li>{@link SdkException.Storage}, {@link SdkException.Network}, {@link SdkException.Shutdown}
@@ -65,13 +66,13 @@ import org.slf4j.LoggerFactory;
  * <h2>Requests</h2>
  *
  * <p>A request asks one peer once, and stores nothing. The node sends a peer at most 6 requests of
- * one kind in 10 seconds. Further ones wait for their turn. The future fails with:
+ * one kind in 10 seconds. Further ones are delayed. The future fails with:
  *
  * <ul>
  *   <li>{@link SdkException.MissingPeer} if the peer is not connected.
- *   <li>{@link SdkException.Timeout} if no answer came within 10 seconds of sending.
+ *   <li>{@link SdkException.Timeout} if no response came within 10 seconds of sending.
  *   <li>{@link SdkException.Network} if the peer does not carry this chain or drops the request.
- *   <li>{@link SdkException.Decode} if the answer is malformed, too large or does not match the
+ *   <li>{@link SdkException.Decode} if the response is malformed, too large or does not match the
  *       request. This lowers the peer's score.
  * </ul>
  */
@@ -97,7 +98,9 @@ public final class PreconfirmationSdk implements AutoCloseable {
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("catch-up").daemon().factory(), new DiscardPolicy());
 
-  /** Joins the chain's network. {@code links} says what the rollup demands of a block's parent. */
+  /**
+   * Joins the chain's gossip network. {@code links} holds the rollup's parent-child block rules.
+   */
   public PreconfirmationSdk(
       P2pNode node,
       SdkConfig config,
@@ -165,8 +168,8 @@ public final class PreconfirmationSdk implements AutoCloseable {
 
   /**
    * Publishes a commitment alone, on {@code /taiko/<chainId>/0/preconfirmationCommitments}. Use it
-   * for one that only ends a turn, or whose list is already published. The class comment lists the
-   * failures.
+   * for one that only signals end of preconfirmation (EOP), or whose list is already published. The
+   * class comment lists the failures.
    *
    * @param commitment must be signed by the signer of its slot. Its {@code timestamp} and {@code
    *     submissionWindowEnd} are seconds since 1970.
@@ -202,11 +205,11 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   /**
-   * Asks a peer for its highest block, by {@code /taiko/<chainId>/preconf/1/get_head}. The answer
-   * has no signature, so it is only the peer's claim. The class comment lists the failures.
+   * Requests a peer's highest block with {@code /taiko/<chainId>/preconf/1/get_head}. The response
+   * is unsigned, so it is only the peer's claim. The class comment lists the failures.
    *
-   * @return the block's number, and the end of its slot in seconds since 1970. Both are zero if the
-   *     peer knows no block.
+   * @return the block's number, and the end of its slot in Unix seconds. Both are zero if the peer
+   *     knows no block.
    */
   public CompletableFuture<PreconfHead> requestHead(PeerId peer) {
     return execute(new SdkCommand.RequestHead(Optional.of(peer)));
@@ -279,7 +282,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
         subscription.nextEvent(Duration.ofHours(1)).ifPresent(listener);
       }
     } catch (SdkException.Shutdown _) {
-      // The node is closed, and every event was handed over.
+      // The node has closed, and all events were delivered to the listener.
     }
   }
 
@@ -306,8 +309,8 @@ public final class PreconfirmationSdk implements AutoCloseable {
       Optional<PeerId> peer, Function<PeerId, CompletableFuture<R>> question) {
     return peer.or(() -> sources().stream().findFirst())
         .map(question)
-        .orElseGet(
-            () -> CompletableFuture.failedFuture(new SdkException.MissingPeer("nobody to ask")));
+        .orElseGet(() ->
+            CompletableFuture.failedFuture(new SdkException.MissingPeer("no peer is available")));
   }
 
   private CompletableFuture<HeadSyncStatus> beginCatchUp() {
@@ -326,8 +329,8 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   /**
-   * Does the importer's housekeeping, and fetches missing transaction lists. A node without pending
-   * commitments or missing lists skips the storage at most ticks.
+   * Runs the importer's housekeeping, and fetches missing transaction lists. An idle node skips
+   * most ticks to avoid storage queries.
    */
   private void tick() {
     var isQuiet = catchUp.status() instanceof HeadSyncStatus.Live && txLists.isIdle();
@@ -374,7 +377,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     };
   }
 
-  /** Returns the peers to ask, without the badly behaved ones unless there are no others. */
+  /** Returns the peers to send requests to. Low-scoring peers are used only as a last resort. */
   private List<PeerId> sources() {
     var all = catchUp.peers();
     var good = all.stream().filter(peer -> !node.isAvoided(peer)).toList();

@@ -8,14 +8,14 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.wire.LruMap;
 import network.superblock.preconfirmation.api.SdkConfig;
 
-/** Spreads requests so that no peer is asked more often than it allows. */
+/** Delays outbound requests to stay within each peer's rate limit. */
 final class RequestPacer {
 
   private static final int MOST = 4096;
 
   /**
-   * Each window starts a tenth late. Otherwise delayed requests could fall into the same window at
-   * the peer as the next ones.
+   * Extends each rate-limit window by a tenth. Otherwise network delay could make requests from two
+   * windows arrive within one window at the peer.
    */
   private static final int LATER = 10;
 
@@ -28,7 +28,7 @@ final class RequestPacer {
     this.pace = pace;
   }
 
-  /** Books the next free moment; returns how long it is until then. */
+  /** Reserves the earliest send time within the rate limit, and returns the delay until then. */
   synchronized Duration book(PeerId peer, String protocol, long nowNanos) {
     var booked = starts.computeIfAbsent(new PeerProtocol(peer, protocol), _ -> new ArrayDeque<>());
     var start = nowNanos;

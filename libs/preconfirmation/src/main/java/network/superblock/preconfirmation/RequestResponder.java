@@ -24,7 +24,7 @@ import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers peers from the storage. Size and rate limits were checked before. */
+/** Serves peers' requests from storage. The host has already applied size and rate limits. */
 final class RequestResponder {
 
   private static final Logger log = LoggerFactory.getLogger(RequestResponder.class);
@@ -99,7 +99,7 @@ final class RequestResponder {
       node.failed(peer);
       outcome = RequestOutcome.MALFORMED;
     } catch (SdkException.Storage e) {
-      log.debug("{} is not answered: {}", name, e.describe());
+      log.debug("cannot respond to {}: {}", name, e.describe());
     } finally {
       var bytes = response.map(ByteString::size).orElse(0);
       metrics.count(SdkMetrics.REQUESTS, "protocol", name, "outcome", label(outcome));

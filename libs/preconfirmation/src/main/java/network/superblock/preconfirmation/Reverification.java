@@ -18,7 +18,7 @@ import network.superblock.preconfirmation.storage.ReorgChanges;
 import network.superblock.preconfirmation.validation.CommitmentRules;
 import network.superblock.preconfirmation.validation.ValidationReason;
 
-/** Validates stored commitments again after a reorg. It only reads, and returns one write. */
+/** Revalidates stored commitments after a reorg, and returns the changes without applying them. */
 final class Reverification {
 
   private final CommitmentRules rules;
@@ -34,9 +34,7 @@ final class Reverification {
     this.tip = storage.confirmedTip();
   }
 
-  /**
-   * Judges the commitments from block {@code first} on again, except those that L1 has confirmed.
-   */
+  /** Revalidates commitments from block {@code first} onwards, except those confirmed on L1. */
   ReorgChanges from(UInt256 first, Instant now) {
     var lowest =
         tip.map(decided -> decided.blockNumber().next())

@@ -34,7 +34,7 @@ public record SdkMetrics(MeterRegistry meters, ObservationRegistry observations)
 
   private static final Logger log = LoggerFactory.getLogger(SdkMetrics.class);
 
-  /** Replaces an earlier gauge with the same labels, which would read a closed node. */
+  /** Registers a gauge, replacing any with the same labels left over from a closed node. */
   public void watch(String name, Supplier<Number> value, String... labels) {
     meters.find(name).tags(labels).meters().forEach(meters::remove);
     Gauge.builder(name, value).tags(labels).register(meters);
@@ -48,7 +48,7 @@ public record SdkMetrics(MeterRegistry meters, ObservationRegistry observations)
     return Observation.start(name, observations);
   }
 
-  /** Ends a span and logs it. Meters get only the labels, because details have too many values. */
+  /** Ends a span and logs it. The high-cardinality details are left out of the metrics. */
   static void end(Observation span, KeyValues labels, KeyValues details) {
     var line = log.atDebug();
     for (var field : labels.and(details)) {

@@ -15,9 +15,7 @@ import network.superblock.preconfirmation.validation.ValidationOutcome;
 import network.superblock.preconfirmation.validation.ValidationReason;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Fetches the lists that commitments name and gossip did not bring, from one peer after another.
- */
+/** Fetches the transaction lists that gossip did not deliver, trying one peer after another. */
 final class TxListFetcher {
 
   private static final int LEAST_AT_ONCE = 16;
@@ -48,7 +46,9 @@ final class TxListFetcher {
     this.clock = clock;
   }
 
-  /** Asks at once for the lists of old blocks. Gossip may still bring those of new blocks. */
+  /**
+   * Requests missing transaction lists: immediately for old blocks, else after waiting for gossip.
+   */
   void fetch(boolean isOld) {
     if (peers.get().isEmpty()) {
       return;

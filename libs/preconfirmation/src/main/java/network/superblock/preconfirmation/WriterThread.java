@@ -85,7 +85,7 @@ final class WriterThread implements AutoCloseable {
         }
       }
     } catch (InterruptedException _) {
-      // The node was closed.
+      // The interrupt means that the node is closing.
     }
     stopped = true;
     for (var left = tasks.poll(); left != null; left = tasks.poll()) {

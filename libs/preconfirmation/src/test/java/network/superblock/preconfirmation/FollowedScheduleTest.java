@@ -81,7 +81,7 @@ class FollowedScheduleTest {
   @ValueSource(
       strings = {
         "", // status 503
-        "no JSON",
+        "not JSON",
         "{}",
         "{\"turns\": [{\"start\": 1, \"end\": 2}]}",
         "{\"turns\": [{\"start\": 2, \"end\": 2, \"signer\": null}]}",

@@ -4,17 +4,17 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A token bucket of bytes that may run into debt: work is allowed while anything is left, and is
- * charged when its size is known. It starts full. Confined to one thread.
+ * A token bucket of bytes that may go negative: work is allowed while tokens remain, and is charged
+ * once its size is known. Starts full. Confined to one thread.
  */
 public final class ByteAllowance {
 
   /**
-   * The size of an allowance. All numbers are bytes.
+   * The token bucket's parameters, in bytes.
    *
-   * @param perSecond how fast it fills
-   * @param burst how much it holds
-   * @param smallestCharge what a smaller piece of work costs, so that their number is bounded too
+   * @param perSecond the refill rate
+   * @param burst the capacity
+   * @param smallestCharge the minimum cost of an operation, which bounds the number of small ones
    */
   public record Rate(long perSecond, long burst, long smallestCharge) {
 

@@ -3,11 +3,11 @@ package network.superblock.protocol;
 import java.util.Comparator;
 
 /**
- * One attempt at a bundle. An xT that was decided 0 may run again, also in the same slot, under a
- * new sequence number.
+ * Identifies an instance: one two-phase commit of a bundle. An aborted xT may be retried under a
+ * new sequence number, even in the same slot.
  *
- * @param slot the slot of the log in which it started
- * @param sequence its place among the instances of that slot
+ * @param slot the slot in which the instance started
+ * @param sequence the instance's position in that slot
  */
 public record InstanceId(Slot slot, SequenceNumber sequence) implements Comparable<InstanceId> {
 

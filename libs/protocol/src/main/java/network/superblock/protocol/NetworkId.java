@@ -2,7 +2,7 @@ package network.superblock.protocol;
 
 import java.util.regex.Pattern;
 
-/** A network's name; it keeps one network's records and xTs out of another. */
+/** A network's name. Prevents replay of records and xTs on another network. */
 public record NetworkId(String value) {
 
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,63}");

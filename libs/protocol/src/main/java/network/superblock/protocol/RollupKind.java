@@ -1,13 +1,13 @@
 package network.superblock.protocol;
 
 /**
- * Says who decides when a rollup's blocks are due. The network's owner sets it in the registry,
+ * How a rollup's block production is driven. The network's owner sets the kind in the registry,
  * which numbers the kinds in this order.
  */
 public enum RollupKind {
-  /** The sequencer's clock decides. The rollup never takes an accepted block back. */
+  /** The sequencer produces blocks without op-node. Accepted blocks are never reorged. */
   OWN_CLOCK,
 
-  /** The rollup's op-node decides. It may replace blocks that the rollup has not finalized. */
+  /** op-node drives block production, and may reorg blocks that are not finalized. */
   OP_STACK
 }

@@ -1,6 +1,8 @@
 package network.superblock.protocol;
 
-/** An xT instance's place in its slot, 0 first. See docs/spec/publisher.md, "The publisher". */
+/**
+ * A bundle instance's position in its slot, from 0. See docs/spec/publisher.md, "The publisher".
+ */
 public record SequenceNumber(long value) implements Comparable<SequenceNumber> {
 
   public SequenceNumber {

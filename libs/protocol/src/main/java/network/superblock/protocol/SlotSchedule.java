@@ -14,10 +14,10 @@ import java.time.Instant;
 public record SlotSchedule(
     Instant genesis, Duration duration, Duration sealCutover, Duration scpTimer) {
 
-  /** The length of a slot in a network that does not set it. */
+  /** The default slot duration. */
   public static final int DEFAULT_SLOT_SECONDS = 12;
 
-  /** The SCP timer of a network that does not set it. */
+  /** The default timeout for the votes on a bundle (the SCP timer). */
   public static final int DEFAULT_SCP_SECONDS = 3;
 
   public SlotSchedule {
@@ -40,8 +40,8 @@ public record SlotSchedule(
   }
 
   /**
-   * Returns the slot that takes xTs at {@code now}: the first one whose cutover lies ahead. In the
-   * log a slot starts at the cutover of the one before.
+   * Returns the slot that accepts xTs at {@code now}: the first whose cutover has not passed. In
+   * the slot log, each slot opens at the previous slot's cutover.
    */
   public Slot openAt(Instant now) {
     var slot = slotAt(now);

@@ -1,8 +1,6 @@
 package network.superblock.protocol;
 
-/**
- * A publisher leadership's number; it only grows. See docs/spec/log.md, "Leadership and the log".
- */
+/** A monotonically increasing leader epoch. See docs/spec/log.md, "Leadership and the log". */
 public record Term(long value) implements Comparable<Term> {
 
   public Term {

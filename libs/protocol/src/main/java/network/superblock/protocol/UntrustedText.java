@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import network.superblock.ethereum.Bytes;
 
-/** Makes text that a stranger has chosen safe to store, to log and to show on a terminal. */
+/** Sanitizes untrusted text so that it is safe to store, log and print to a terminal. */
 public final class UntrustedText {
 
-  /** The most bytes of UTF-8 that a cleaned text has. */
+  /** The maximum length of sanitized text, in UTF-8 bytes. */
   public static final int MAX_BYTES = 256;
 
   private static final int SHOWN_BYTES = 36;
@@ -15,14 +15,14 @@ public final class UntrustedText {
   private UntrustedText() {}
 
   /**
-   * Cuts a text to {@link #MAX_BYTES}, between two characters. A question mark replaces each
-   * character that could start a new line, command a terminal or reverse the text around it.
+   * Truncates text to {@link #MAX_BYTES} at a character boundary. Replaces line breaks, terminal
+   * control characters and bidirectional overrides with '?'.
    */
   public static String clean(String text) {
     return clean(text, MAX_BYTES);
   }
 
-  /** Cleans a text in the same way, and cuts it to this many bytes of UTF-8. */
+  /** Sanitizes text like {@link #clean(String)}, but truncates it to {@code maxBytes}. */
   public static String clean(String text, int maxBytes) {
     var cleaned = new StringBuilder();
     var bytes = 0;
@@ -37,13 +37,13 @@ public final class UntrustedText {
     return cleaned.toString();
   }
 
-  /** Shows the start of some bytes: as a word if they are printable ASCII, or else in hex. */
+  /** Formats the leading bytes as text if they are printable ASCII, and as hex otherwise. */
   public static String wordOrHex(Bytes bytes) {
     var word = new String(start(bytes).toArray(), US_ASCII);
     return word.matches("\\p{Graph}+") ? word + ellipsis(bytes) : hex(bytes);
   }
 
-  /** Shows the start of some bytes in hex. */
+  /** Formats the leading bytes as hex. */
   public static String hex(Bytes bytes) {
     return start(bytes) + ellipsis(bytes);
   }

@@ -1,12 +1,12 @@
 package network.superblock.protocol;
 
 /**
- * A rollup numbers its votes within an instance, 1 first, because it may withdraw one and vote
- * again. A withdrawal voids every vote up to its number, also one that is read later.
+ * The number of a rollup's vote within a bundle instance, from 1. A rollup may withdraw a vote and
+ * vote again. A withdrawal voids all votes up to its number, even if they arrive later.
  */
 public record VoteNumber(int value) implements Comparable<VoteNumber> {
 
-  /** Before the first vote. */
+  /** The value before a rollup's first vote. */
   public static final VoteNumber NONE = new VoteNumber(0);
 
   public VoteNumber {

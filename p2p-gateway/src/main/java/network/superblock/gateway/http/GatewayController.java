@@ -95,7 +95,7 @@ class GatewayController implements DeclaresProblems {
   }
 
   @GetMapping("/chains/{chainId}/commitments")
-  @Operation(summary = "Commitments by block number, one a block")
+  @Operation(summary = "Commitments by block number, one per block")
   Mono<Page<CommitmentView>> commitments(
       @PathVariable long chainId,
       @RequestParam(required = false) @Nullable Long from,
@@ -143,7 +143,7 @@ class GatewayController implements DeclaresProblems {
 
   @PostMapping("/chains/{chainId}/preconfirmations")
   @ResponseStatus(HttpStatus.ACCEPTED)
-  @Operation(summary = "Checks, keeps and publishes a commitment, its list, or both")
+  @Operation(summary = "Validates, stores and publishes a commitment, its list, or both")
   Mono<PublishResponse> publish(
       @PathVariable long chainId, @RequestBody PublishRequest publication) {
     var sdk = chain(chainId);
@@ -180,15 +180,12 @@ class GatewayController implements DeclaresProblems {
     }
     var sdk = gateway.chains().get(new ChainId(chainId));
     if (sdk == null) {
-      throw ProblemType.NOT_FOUND.exception("Chain " + chainId + " is not carried");
+      throw ProblemType.NOT_FOUND.exception("Chain " + chainId + " is not served here");
     }
     return sdk;
   }
 
-  /**
-   * Asks the node off the event loop, because its storage blocks, and turns failures into HTTP
-   * problems.
-   */
+  /** Runs a blocking query off the event loop, and maps failures to HTTP problem responses. */
   private static <T> Mono<T> asking(Callable<T> question) {
     return Mono.fromCallable(question)
         .subscribeOn(Schedulers.boundedElastic())

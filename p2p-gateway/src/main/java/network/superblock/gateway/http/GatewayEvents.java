@@ -13,7 +13,7 @@ import network.superblock.service.http.StreamEvent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The last events of all chains, for streams. */
+/** Buffers the recent events of all chains for server-sent event streams. */
 @Component
 final class GatewayEvents {
 
@@ -23,7 +23,7 @@ final class GatewayEvents {
   private final NewEventSignal news = new NewEventSignal();
   private final AtomicLong last;
 
-  // Ids keep growing after a restart, because a client may reconnect with an old one.
+  // Seeds event ids from the clock, since a client may reconnect with an id from before a restart.
   GatewayEvents(GatewayNode gateway, InstantSource clock) {
     this.last = new AtomicLong(clock.millis() * 1000);
     gateway.listen(this::add);
@@ -38,7 +38,7 @@ final class GatewayEvents {
   }
 
   private synchronized void add(ChainId chain, SdkEvent event) {
-    // Peers could flood the buffer with these events.
+    // Skip RequestServed events, because peers could flood the buffer with them.
     if (event instanceof SdkEvent.RequestServed) {
       return;
     }

@@ -32,8 +32,8 @@ import network.superblock.service.lifecycle.Outage;
 import network.superblock.service.lifecycle.ServiceStop;
 
 /**
- * Writes each commitment and list that one chain's node accepts to Kafka, once. It finds in the
- * node's storage what it missed during an outage or a crash.
+ * Writes each accepted commitment and transaction list of one chain to Kafka once. After an outage
+ * or a crash, it backfills from the preconfirmation storage.
  */
 final class GossipToKafka {
 
@@ -48,13 +48,12 @@ final class GossipToKafka {
   private final Callable<?> readToEnd;
   private final MeterRegistry meters;
 
-  /** Anyone can gossip a list, so only those that a commitment names are written. */
+  /**
+   * Transaction lists to write on arrival. Anyone can gossip one, so only referenced lists qualify.
+   */
   private final Set<Hash32> awaitedLists = Collections.newSetFromMap(new LruMap<>(MAX_AWAITED));
 
-  /**
-   * Makes the writer for one chain. {@code readToEnd} returns when {@code known} covers all that is
-   * in the topics now.
-   */
+  /** {@code readToEnd} must block until {@code known} covers all records now in the topics. */
   GossipToKafka(
       PreconfirmationSdk sdk,
       KnownRecords known,
@@ -131,7 +130,7 @@ final class GossipToKafka {
     }
   }
 
-  /** Appends a batch of the records that Kafka lacks, and says whether that was all. */
+  /** Writes one batch of the records missing from Kafka. Returns true if none remain. */
   private boolean appendBatch(Set<Hash32> ids, Map<Hash32, SignedCommitment> commitments)
       throws Exception {
     if (known.unknown(ids).isEmpty()) {

@@ -37,7 +37,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Carries preconfirmations between Kafka and the nodes of the chains. */
+/** Relays preconfirmations between Kafka and each chain's gossip node. */
 @Component
 @Order(1)
 @Conditional(OnNetwork.class)
@@ -46,7 +46,7 @@ final class KafkaBridge implements ServiceTask {
   private static final Set<Topic> TOPICS = Set.of(Topic.PRECONF_COMMITMENT, Topic.PRECONF_TXLIST);
   private static final String PURPOSE = "preconfirmations";
 
-  /** After a restart, the gateway reads and publishes the unsaved records again. */
+  /** Offsets are saved after this many records. A restart republishes the records since then. */
   private static final int MAX_UNSAVED_RECORDS = 32;
 
   private final GatewayNode gateway;

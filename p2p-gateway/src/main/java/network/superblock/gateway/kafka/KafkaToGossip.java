@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
-/** Publishes what one chain's sequencer writes to Kafka. Publishing a record twice does no harm. */
+/** Gossips the preconfirmations that one chain's sequencer writes to Kafka. Idempotent. */
 final class KafkaToGossip {
 
   private static final Logger log = LoggerFactory.getLogger(KafkaToGossip.class);
@@ -92,7 +92,7 @@ final class KafkaToGossip {
         count("malformed", 1);
       }
     }
-    // Note them first, or a copy from a peer would be written to Kafka again.
+    // Mark the records as known before gossiping, or a peer's copy would be written to Kafka again.
     known.add(ids);
     for (var signed : commitments) {
       publish(signed, lists.remove(signed.preconfirmation().rawTxListHash()));
@@ -129,7 +129,10 @@ final class KafkaToGossip {
         && left <= LONGEST_WAIT.toSeconds();
   }
 
-  /** Names the outcome. Commitments that were late or reached no peer stay stored for requests. */
+  /**
+   * Waits for a publish and returns its outcome as a metric label. Commitments that were late or
+   * reached no peer remain available on request.
+   */
   private String outcomeOf(String item, Future<?> publishing) throws InterruptedException {
     try {
       publishing.get();

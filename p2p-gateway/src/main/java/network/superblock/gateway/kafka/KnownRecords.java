@@ -18,7 +18,7 @@ import network.superblock.libp2p.wire.LruMap;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.service.postgres.JsonRows;
 
-/** Remembers which commitments and lists of one chain are in Kafka. Its methods block. */
+/** Tracks which of a chain's commitments and transaction lists are in Kafka. Methods block. */
 final class KnownRecords {
 
   private final ChainId chain;
@@ -29,9 +29,7 @@ final class KnownRecords {
   private final Set<Hash32> unsaved = new HashSet<>();
   private Instant nextPruning = Instant.MIN;
 
-  /**
-   * Makes the memory for one chain. Without a table it has only its cache, which is then larger.
-   */
+  /** Without a Postgres table, record ids are tracked only in a larger in-memory cache. */
   KnownRecords(
       ChainId chain,
       Optional<KafkaRecordRepository> table,
@@ -75,7 +73,7 @@ final class KnownRecords {
     nextPruning = now.plus(Duration.ofMinutes(1));
   }
 
-  /** Returns the ids that are not known, in their order. */
+  /** Returns the ids that are not known to be in Kafka, preserving their order. */
   synchronized List<Hash32> unknown(Collection<Hash32> ids) {
     var unknown = new ArrayList<>(uncached(ids));
     if (unknown.isEmpty() || table.isEmpty()) {

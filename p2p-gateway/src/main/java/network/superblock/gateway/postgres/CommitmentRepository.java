@@ -18,7 +18,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Holds valid commitments, the promises that bind their signers, and each chain's head. */
+/** Stores valid commitments, the records for detecting equivocation, and each chain's head. */
 interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
 
   record InsertRow(SignedCommitment boundTo, boolean added, boolean raised, boolean lacksList) {}
@@ -57,8 +57,8 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
   Mono<Void> setTip(ChainId chain, UInt256 number, @Nullable Hash32 hash);
 
   /**
-   * Stores a commitment with its list, unless the signer is bound to another promise. An empty body
-   * stands for none.
+   * Stores a commitment and its transaction list, unless the signer has signed a conflicting one.
+   * An empty {@code body} means no list.
    */
   @Query(
       """
@@ -107,7 +107,7 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
       @Nullable Hash32 list,
       Bytes body);
 
-  /** Removes commitments. Those whose row says what they miss become pending. */
+  /** Removes commitments after a reorg. Rows with a {@code missing} value become pending. */
   @Query(
       """
       WITH leaving AS (SELECT * FROM jsonb_populate_recordset(NULL::pending, :rows)),

@@ -41,8 +41,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Stores one chain in Postgres. Changes that belong together are one statement. Only this object
- * writes the chain, so it caches what every block needs, and reloads that after any failure.
+ * Stores one chain's preconfirmations in Postgres. Related changes use one statement for atomicity.
+ * As the chain's only writer, it caches frequently used state, and reloads it after any failure.
  */
 public final class PostgresStorage implements PreconfirmationStorage {
 
@@ -50,7 +50,9 @@ public final class PostgresStorage implements PreconfirmationStorage {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int MAX_SEEN = 20_000;
 
-  /** A restart forgets fewer messages than this. The node validates them again if they return. */
+  /**
+   * The batch size for persisting seen message ids. Ids lost in a restart only cause revalidation.
+   */
   static final int SEEN_PER_STATEMENT = 16;
 
   private final CommitmentRepository commitments;
@@ -62,7 +64,7 @@ public final class PostgresStorage implements PreconfirmationStorage {
   private final Map<Hash32, CommitmentRepository.SeenRow> unsavedSeen = new HashMap<>();
   private volatile @Nullable ChainCache cache;
 
-  /** The storage's lock guards these fields. */
+  /** The cached state of the chain, guarded by the storage's lock. */
   private final class ChainCache {
     final CommitmentRepository.NodeStateRow loaded = one(commitments.state(chain));
     PreconfHead head = loaded.head();
@@ -195,8 +197,8 @@ public final class PostgresStorage implements PreconfirmationStorage {
   }
 
   /**
-   * Says whether the list is stored. It remembers the last one found, because all empty blocks name
-   * the same list.
+   * Returns whether a transaction list is stored. Caches the last hit, because all empty blocks
+   * reference the same list.
    */
   private boolean hasList(Hash32 hash) {
     var isStored = cache().storedList.equals(hash) || one(lists.hasBody(chain, hash));
@@ -206,7 +208,7 @@ public final class PostgresStorage implements PreconfirmationStorage {
     return isStored;
   }
 
-  /** Evicts lists that no commitment names, but only if that frees enough room for this one. */
+  /** Evicts unreferenced transaction lists, but only if the new list then fits. */
   private boolean makeRoom(RawTxList list) {
     var most = limits.txListBytes() - charge(list);
     if (cache().listBytes <= most) {

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.service.postgres.TopicPositions;
 
-/** A reader's stored position. A gateway without Postgres reads its topics from the start. */
+/** A Kafka consumer's stored offsets. Without Postgres, topics are read from the beginning. */
 public record ReaderPosition(LogPosition start, Consumer<LogPosition> saver) {
 
   public static ReaderPosition open(Optional<TopicPositions> table, String reader) {

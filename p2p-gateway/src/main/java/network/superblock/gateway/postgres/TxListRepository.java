@@ -52,7 +52,7 @@ interface TxListRepository extends Repository<TxListRepository.TxListRow, Hash32
   @Query(TOTALS + "txlist WHERE chain_id = :chain AND refs = 0")
   Mono<ListTotals> unnamed(ChainId chain);
 
-  /** Deletes lists whose commitments are gone, and old lists that no commitment names. */
+  /** Deletes transaction lists whose commitments were pruned, and expired unreferenced lists. */
   @Query(
       """
       WITH gone AS (

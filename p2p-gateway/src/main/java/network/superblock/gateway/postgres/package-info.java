@@ -1,4 +1,4 @@
-/** Stores the gateway's Kafka offsets and the records that it has seen there. */
+/** Stores the gateway's preconfirmations, Kafka offsets and known record ids in Postgres. */
 @NullMarked
 package network.superblock.gateway.postgres;
 

@@ -20,16 +20,16 @@ import network.superblock.protocol.message.slot.InputOffsets;
 /** Tracks each chain's last block that is final on L1. One thread at a time may use it. */
 final class FinalBlocks {
 
-  /** The final blocks have changed. */
+  /** A change of the blocks that are finalized on L1. */
   sealed interface FinalityChange {
 
-    /** Returns the last final block of each chain that is concerned. */
+    /** Returns the last finalized block of each affected chain. */
     SortedMap<ChainId, BlockNumber> heads();
 
     /**
      * A superblock became final.
      *
-     * @param place from where the topics need be read from now on
+     * @param place the Kafka position from which to resume after a restart
      */
     record Advanced(SortedMap<ChainId, BlockNumber> heads, LogPosition place)
         implements FinalityChange {}
@@ -55,7 +55,7 @@ final class FinalBlocks {
       }
       case SlotRecord.RollBackAndStartSlot start -> {
         var ledger = start.opening().ledger();
-        // New superblocks will reuse the numbers of the void ones.
+        // New superblocks will reuse the numbers of the rolled-back ones.
         waiting.tailMap(ledger.number().value(), false).clear();
         var settled = new TreeMap<ChainId, ChainHead>();
         ledger.rollups().forEach((chain, rollup) -> settled.put(chain, rollup.settled()));
@@ -70,7 +70,7 @@ final class FinalBlocks {
     };
   }
 
-  /** Notes that a superblock is final on L1, as the record at {@code offset} tells. */
+  /** Applies the Kafka record at {@code offset}, which reports a superblock as final on L1. */
   Optional<FinalityChange> read(SuperblockStatus.Finalized superblock, long offset) {
     newest =
         Optional.of(new FinalSuperblock(superblock.number().value(), superblock.hash(), offset));
@@ -89,7 +89,7 @@ final class FinalBlocks {
     // A superblock names only the chains that it advances, so merge the earlier ones too.
     var heads = new TreeMap<ChainId, BlockNumber>();
     waiting.headMap(last.number(), true).values().forEach(each -> heads.putAll(each.heads()));
-    // The last entry stays, because the reader repeats the record after a failure.
+    // Keep the latest finalized superblock, because its record is redelivered after a failure.
     waiting.headMap(last.number(), false).clear();
     waiting.put(last.number(), new Closed(last.hash(), heads, closed.after()));
     var place =

@@ -31,7 +31,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Reads from Kafka which blocks are final on L1, and tells the nodes of the chains. */
+/** Reads L1 finality from Kafka, and passes it to each chain's preconfirmation node. */
 @Component
 @Order(2)
 @Conditional(OnNetwork.class)
@@ -111,8 +111,8 @@ final class FinalityFollower implements ServiceTask {
   }
 
   /**
-   * Moves the node's confirmed block forward, or back after a rollback. A call that fails may have
-   * done a part, so the reader repeats it.
+   * Advances the node's confirmed block, or moves it back after a rollback. A failed call may be
+   * partly applied, so the Kafka consumer retries it.
    */
   static void tell(PreconfirmationSdk node, FinalityChange decided) {
     var head = decided.heads().get(node.config().chain());

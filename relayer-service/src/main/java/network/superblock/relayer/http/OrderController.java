@@ -112,7 +112,7 @@ class OrderController implements DeclaresProblems {
   @Operation(
       summary = "Relay a signed order",
       description =
-          "If its xT ends without a commit, post the same order again: the answer is the next xT,"
+          "If its xT ends without a commit, post the same order again: the response is the next xT,"
               + " or the reason why there is none.")
   @ApiResponse(responseCode = "202", description = "Its xT is queued")
   @ApiResponse(responseCode = "200", description = "Its xT is under way or committed already")

@@ -21,11 +21,11 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Serves Ethereum's JSON-RPC to wallets whose transactions may cross. See docs/apps/wallets.md. */
+/** Serves Ethereum JSON-RPC to wallets that may call across rollups. See docs/apps/wallets.md. */
 @RestController
 class WalletController {
 
-  /** A sequencer takes as much, and a contract's creation needs more than an order. */
+  /** The request size limit, equal to a sequencer's: contract creations are larger than orders. */
   private static final int MAX_BODY = 1 << 20;
 
   private final Map<Long, JsonRpcServer> servers = new TreeMap<>();

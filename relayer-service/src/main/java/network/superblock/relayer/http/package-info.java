@@ -1,2 +1,2 @@
-/** Takes orders and wallets' calls over HTTP, and tells the relayer's terms. */
+/** Accepts orders and wallets' calls over HTTP, and publishes the relayer's terms. */
 package network.superblock.relayer.http;

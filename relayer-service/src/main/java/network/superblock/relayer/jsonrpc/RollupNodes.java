@@ -36,8 +36,8 @@ import tools.jackson.databind.JsonNode;
 public final class RollupNodes {
 
   /**
-   * The wallet for which a thread calls. A sequencer that trusts us as a proxy then limits that
-   * wallet.
+   * The wallet on whose behalf the thread calls. A sequencer that trusts the relayer as a proxy
+   * applies its rate limits to that wallet.
    */
   public static final ScopedValue<Caller> WALLET = ScopedValue.newInstance();
 
@@ -46,15 +46,15 @@ public final class RollupNodes {
   private static final String CLOSED = Bytes.of(MailboxContract.CLOSED.getBytes(UTF_8)).toHex();
 
   /**
-   * The clients have no common code for a failed execution, and use its codes for their own faults
-   * too.
+   * Matches execution failures by message, since execution clients share no error code for them and
+   * reuse their codes for internal errors.
    */
   private static final Pattern FAILED =
       Pattern.compile(
           "(?i)revert|out of gas|invalid (opcode|jump)|evm error|insufficient funds"
               + "|stack (underflow|limit)|write protection|out of bounds");
 
-  /** What a transaction would do outside an xT. */
+  /** The outcome of executing a transaction outside an xT. */
   public enum Alone {
     SUCCEEDS,
     CROSSES,
@@ -89,12 +89,12 @@ public final class RollupNodes {
     return call.proceed(request.build());
   }
 
-  /** Says whether hex data holds the closed mailbox's words, which a contract may have wrapped. */
+  /** Returns whether hex data contains the mailbox-closed revert reason, possibly wrapped. */
   public static boolean saysClosed(@Nullable String hex) {
     return hex != null && hex.contains(CLOSED);
   }
 
-  /** Passes any call on, and returns its result. */
+  /** Forwards a JSON-RPC call to the rollup and returns its result. */
   public JsonNode call(ChainId chain, String method, Object... parameters) {
     var client = clients.get(chain);
     if (client == null) {
@@ -104,11 +104,11 @@ public final class RollupNodes {
       return client.forward(method, parameters);
     } catch (UncheckedIOException | MalformedResponseException _) {
       throw JsonRpcException.limitExceeded(
-          "rollup " + chain + " does not answer the relayer; try again");
+          "rollup " + chain + " does not respond to the relayer; try again");
     }
   }
 
-  /** Returns the nonce that follows the account's transactions in blocks. */
+  /** Returns the account's nonce at the latest block. */
   public long minedNonce(ChainId chain, Address account) {
     return quantity(call(chain, "eth_getTransactionCount", account.toString(), "latest"))
         .longValue();
@@ -129,8 +129,8 @@ public final class RollupNodes {
   }
 
   /**
-   * Executes a transaction once on the latest block, unless it is a payment without gas for any
-   * code. It throws if the node cannot tell.
+   * Simulates a transaction on the latest block, unless it is a simple transfer with no gas for
+   * code. Throws if the node gives no definite result.
    */
   public Alone run(ChainId chain, SignedTransaction signed) {
     var body = signed.body();
@@ -152,7 +152,7 @@ public final class RollupNodes {
   /** Reads a number that a node has written in hex. */
   public static BigInteger quantity(JsonNode hex) {
     if (!hex.asString("").matches("0x\\p{XDigit}{1,64}")) {
-      throw JsonRpcException.internal("the rollup's answer is no number");
+      throw JsonRpcException.internal("the rollup's response is not a number");
     }
     return new BigInteger(hex.stringValue().substring(2), 16);
   }

@@ -17,10 +17,7 @@ public final class TransactionJson {
 
   private TransactionJson() {}
 
-  /**
-   * Returns the first parameter of an {@code eth_call}. It names no fees, so no base fee can refuse
-   * it.
-   */
+  /** Returns the call object for {@code eth_call}. Omits fees, to skip the base fee check. */
   static ObjectNode callOf(SignedTransaction signed) {
     var body = signed.body();
     return JsonNodeFactory.instance
@@ -32,7 +29,7 @@ public final class TransactionJson {
         .put("input", body.data().toString());
   }
 
-  /** Returns what {@code eth_getTransactionByHash} shows of a transaction that is in no block. */
+  /** Returns the {@code eth_getTransactionByHash} result for a pending transaction. */
   public static ObjectNode pending(ChainId chain, SignedTransaction signed) {
     var body = signed.body();
     var raw = signed.raw();

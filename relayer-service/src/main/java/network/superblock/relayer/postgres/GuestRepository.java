@@ -17,18 +17,18 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The wallets' transactions that the relayer holds, and what it has spent on them. */
+/** Stores sponsored transactions, and what the relayer has spent on them. */
 public interface GuestRepository extends Repository<GuestRepository.GuestRow, Hash32> {
 
-  /** The relayer holds a transaction in each status but the last. */
+  /** A sponsored transaction's status. It is pending at the relayer until {@code ENDED}. */
   enum Status {
-    /** It has no xT that could commit. */
+    /** The sponsored transaction has no xT that could commit. */
     WAITING,
-    /** Its xT is signed, and may be in the queue. */
+    /** The sponsored transaction's xT is signed, and may be in the queue. */
     RELAYING,
-    /** Its xT has committed, and no block holds it yet. */
+    /** The sponsored transaction's xT has committed, but is not in a block yet. */
     COMMITTED,
-    /** Its nonce is used, the mempool has it, or it was replaced. */
+    /** The transaction was replaced or forwarded to the mempool, or its nonce is used. */
     ENDED
   }
 
@@ -52,7 +52,7 @@ public interface GuestRepository extends Repository<GuestRepository.GuestRow, Ha
       @Nullable Instant deadline,
       @Nullable String signedXt) {}
 
-  /** Names a transaction without loading it. */
+  /** A sponsored transaction's identity and status, without its payload. */
   record GuestNonce(Hash32 hash, ChainId chain, Address account, long nonce, Status status) {
     public boolean isHeld() {
       return status != Status.ENDED;
@@ -61,7 +61,7 @@ public interface GuestRepository extends Repository<GuestRepository.GuestRow, Ha
 
   Mono<GuestRow> findById(Hash32 hash);
 
-  /** Lists an account's transactions from a nonce on, the held ones first. */
+  /** Returns an account's transactions starting at a nonce, pending ones first. */
   @Query(
       """
       SELECT hash, chain, account, nonce, status FROM wallet_transaction
@@ -70,7 +70,7 @@ public interface GuestRepository extends Repository<GuestRepository.GuestRow, Ha
       """)
   Flux<GuestNonce> from(ChainId chain, Address account, long nonce);
 
-  /** Says whether a caller holds less than a sixteenth of the free places. */
+  /** Returns whether a caller uses less than a sixteenth of the free capacity. */
   @Query(
       """
       SELECT 16 * count(*) FILTER (WHERE caller = :caller) < :places - count(*)
@@ -94,8 +94,8 @@ public interface GuestRepository extends Repository<GuestRepository.GuestRow, Ha
       Instant now);
 
   /**
-   * Takes a rollup's held transactions that are due. One that waits is due again after a tenth of
-   * its age.
+   * Claims a rollup's pending transactions that are due for a check. A waiting transaction is due
+   * again after a tenth of its age, at most 30 s.
    */
   @Query(
       """
@@ -107,7 +107,7 @@ public interface GuestRepository extends Repository<GuestRepository.GuestRow, Ha
       """)
   Flux<GuestNonce> takeDue(ChainId chain, Instant now);
 
-  /** Stores a transaction's next xT. It yields false unless the transaction was waiting. */
+  /** Stores a transaction's next xT. Returns false unless the transaction was waiting. */
   @Modifying
   @Query(
       """
@@ -130,8 +130,8 @@ public interface GuestRepository extends Repository<GuestRepository.GuestRow, Ha
   Mono<Void> committed(Hash32 hash);
 
   /**
-   * Records why a try to cross has failed, and lets the transaction wait. A revert stays the reason
-   * until the next xT.
+   * Records why sponsoring failed, and returns the transaction to waiting. A revert reason is not
+   * overwritten until the next xT.
    */
   @Query(
       """
@@ -147,8 +147,8 @@ public interface GuestRepository extends Repository<GuestRepository.GuestRow, Ha
   Mono<Void> end(Hash32 hash);
 
   /**
-   * Stores an xT's costs, all or none. It yields false if the last hour's would then exceed the
-   * budget on any rollup.
+   * Stores an xT's costs atomically. Returns false if that would exceed the hourly budget on any
+   * rollup.
    *
    * @param costs rows of {@code chain} and {@code wei}
    */
@@ -165,7 +165,7 @@ public interface GuestRepository extends Repository<GuestRepository.GuestRow, Ha
       """)
   Mono<Boolean> spend(JsonRows costs, BigDecimal budget, Instant now);
 
-  /** Deletes the costs that no longer count, and the ended transactions from {@code before}. */
+  /** Deletes costs over an hour old, and ended transactions received before {@code before}. */
   @Query(
       """
       WITH costs AS (DELETE FROM sponsored_cost WHERE spent_at + interval '1 hour' < :now)

@@ -16,16 +16,16 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * The orders and their xTs. Each change names the state that it expects, so an old process that
- * still runs beside its successor can do no harm.
+ * Stores orders and their xTs. Each update is conditional on the expected status, so an old process
+ * that overlaps with its successor can do no harm.
  */
 public interface OrderRepository extends Repository<OrderRepository.OrderRow, Hash32> {
 
   /** An order returns from {@code WAITING} to {@code RELAYING} with each new xT. */
   enum Status {
-    /** Its xT is signed, and may be in the queue. */
+    /** The order's xT is signed, and may be in the queue. */
     RELAYING,
-    /** Its xT has ended without a commit, and the relayer will try again. */
+    /** The order's xT has ended without a commit, and the relayer will retry. */
     WAITING,
     COMMITTED,
     REFUSED
@@ -46,7 +46,7 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       Instant receivedAt,
       Instant changedAt) {}
 
-  /** An xT that holds a key. */
+  /** An in-flight xT, which occupies one of the relayer's keys. */
   record OpenXt(Hash32 id, String caller, Address sender, XtId xt, boolean sponsored) {}
 
   Mono<OrderRow> findById(Hash32 id);
@@ -54,7 +54,7 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
   Flux<OrderRow> findTop1000ByStatusAndChangedAtBeforeOrderByChangedAt(
       Status status, Instant before);
 
-  /** Lists the xTs of orders and of guests, because they share the keys. */
+  /** Returns the in-flight xTs of both orders and sponsored transactions, which share the keys. */
   @Query(
       """
       SELECT id, caller, sender, xt, false AS sponsored FROM relayed_order WHERE status = 'RELAYING'
@@ -70,7 +70,7 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       """)
   Flux<OrderRow> withNonce(ChainId chain, Address account, BigDecimal nonce, Hash32 id);
 
-  /** Stores an order's next xT. It yields false if the order has an xT that may still commit. */
+  /** Stores an order's next xT. Returns false if the order has an xT that may still commit. */
   @Modifying
   @Query(
       """
@@ -96,7 +96,7 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       boolean namesUser,
       Instant now);
 
-  /** Records how xTs have ended, and returns those for which that is news. */
+  /** Records how xTs ended, and returns those not already recorded as ended. */
   @Query(
       """
       UPDATE relayed_order SET status = :status, aborts = aborts + :aborts, changed_at = :now,
@@ -106,7 +106,7 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       """)
   Flux<OpenXt> end(JsonRows xts, Status status, int aborts, Instant now);
 
-  /** Gives a waiting order up, or lets it wait anew. */
+  /** Abandons a waiting order, or restarts its backoff. */
   @Modifying
   @Query(
       "UPDATE relayed_order SET status = :status, changed_at = :now,"

@@ -1,2 +1,2 @@
-/** Stores the orders, the guests and their xTs. */
+/** Stores orders, sponsored transactions and their xTs. */
 package network.superblock.relayer.postgres;

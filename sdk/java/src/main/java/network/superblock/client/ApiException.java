@@ -12,10 +12,10 @@ public abstract sealed class ApiException extends RuntimeException {
     super(printable(message), cause);
   }
 
-  /** Says whether the fault is not the request's own, so that the same call may soon succeed. */
+  /** Returns whether the failure is transient, so that a retry may succeed. */
   public abstract boolean isTemporary();
 
-  /** The server has answered with a status of 300 or more. */
+  /** The server responded with a status of 300 or more. */
   public static final class Refused extends ApiException {
     private final transient Problem problem;
     private final Duration retryAfter;
@@ -26,7 +26,7 @@ public abstract sealed class ApiException extends RuntimeException {
       this.retryAfter = retryAfter;
     }
 
-    /** Returns the problem. Its type is {@code about:blank} if the answer held none. */
+    /** Returns the RFC 9457 problem. Its type is {@code about:blank} if the response had none. */
     public Problem problem() {
       return problem;
     }
@@ -43,7 +43,7 @@ public abstract sealed class ApiException extends RuntimeException {
 
     @Override
     public boolean isTemporary() {
-      // A proxy in front of the network has limits of its own, and names no problem.
+      // A reverse proxy's own timeouts and rate limits come without a problem type.
       var isProxysLimit =
           problem.type().equals("about:blank")
               && (problem.status() == 408 || problem.status() == 429);
@@ -51,7 +51,7 @@ public abstract sealed class ApiException extends RuntimeException {
     }
   }
 
-  /** No whole answer has come in time. The request may still have had its effect. */
+  /** No complete response arrived in time. The request may still have taken effect. */
   public static final class Unreachable extends ApiException {
 
     Unreachable(String message, @Nullable Throwable cause) {
@@ -64,7 +64,7 @@ public abstract sealed class ApiException extends RuntimeException {
     }
   }
 
-  /** The answer is too large, or is not the record that the API promises. */
+  /** The response is too large, or does not match the API's schema. */
   public static final class BadAnswer extends ApiException {
 
     BadAnswer(String message, @Nullable Throwable cause) {
@@ -77,7 +77,7 @@ public abstract sealed class ApiException extends RuntimeException {
     }
   }
 
-  /** Cleans a message that quotes a server. A reason with its advice takes some hundred bytes. */
+  /** Sanitizes a message that quotes a server, truncating it well above a normal error's length. */
   static String printable(String message) {
     return UntrustedText.clean(message, 2_000);
   }

@@ -45,7 +45,7 @@ public interface GatewayApi {
   @GetExchange(url = "/chains/{chain}/txlists/{hash}", accept = "application/octet-stream")
   byte[] txList(@PathVariable ChainId chain, @PathVariable Hash32 hash);
 
-  /** Has the gateway check, keep and gossip a commitment, its list, or both. */
+  /** Validates, stores and gossips a preconfirmation commitment, its transaction list, or both. */
   @PostExchange("/chains/{chain}/preconfirmations")
   PublishResponse publish(@PathVariable ChainId chain, @RequestBody PublishRequest publication);
 }

@@ -40,21 +40,20 @@ import reactor.netty.transport.ProxyProvider;
 import tools.jackson.core.JacksonException;
 
 /**
- * Carries out the calls of the HTTP interfaces. It bounds each answer in time and size, and turns
- * each failure into an {@link ApiException}.
+ * Executes the calls of the HTTP interfaces. Limits each response's time and size, and maps each
+ * failure to an {@link ApiException}.
  */
 final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
 
   /**
-   * All clients share these threads and connections, and each waiting caller holds a connection.
-   * Spring's connector for the JDK's own client would never close a stream that its reader has
-   * left.
+   * The threads and connection pool shared by all clients; each waiting caller holds a connection.
+   * Spring's JDK connector is unsuitable, because it never closes a cancelled stream.
    */
   private static final HttpClient HTTP =
       HttpClient.create(
               ConnectionProvider.builder("superblock-client")
                   .maxConnections(10_000)
-                  // After a failover each idle connection may be silent, and would cost one call.
+                  // Evict idle connections early: after a failover, each dead one fails a call.
                   .maxIdleTime(Duration.ofSeconds(5))
                   .build())
           .runOn(
@@ -66,7 +65,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
 
   private HttpExchanges(WebClient web, URI url, Duration timeout) {
     super(WebClientAdapter.create(web));
-    // The rest of the address may hold a password.
+    // Keep only host and port for messages, because the URL may contain a password.
     this.server = url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
     this.timeout = timeout;
   }
@@ -83,7 +82,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
     if (apiKey != null) {
       web.defaultHeaders(headers -> headers.setBearerAuth(apiKey));
     }
-    // The protocol's value types are records whose text is their form in a URL.
+    // The protocol's value types are records whose toString() is their URL form.
     var arguments = new DefaultConversionService();
     arguments.addConverter(Record.class, String.class, Record::toString);
     return HttpServiceProxyFactory.builderFor(new HttpExchanges(web.build(), url, timeout))
@@ -91,7 +90,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
         .build();
   }
 
-  /** Takes the proxy that the JVM names for this address, as the calls of a rollup do. */
+  /** Applies the JVM's proxy settings for this URL, as the JSON-RPC client does. */
   private static HttpClient routeTo(URI url) {
     var proxy = ProxySelector.getDefault().select(url).getFirst();
     if (!(proxy.address() instanceof InetSocketAddress address)) {
@@ -99,7 +98,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
     }
     var type =
         proxy.type() == Proxy.Type.SOCKS ? ProxyProvider.Proxy.SOCKS5 : ProxyProvider.Proxy.HTTP;
-    // Only the proxy may be able to resolve the name.
+    // Leave DNS to the proxy, because the host name may not resolve locally.
     return HTTP.resolver(NoopAddressResolverGroup.INSTANCE)
         .proxy(to -> to.type(type).host(address.getHostString()).port(address.getPort()));
   }
@@ -122,7 +121,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
     return whole(super.exchangeForEntityMono(request, type).filter(ResponseEntity::hasBody));
   }
 
-  /** Limits the silence between two items of a stream, and not the stream's whole time. */
+  /** Applies an idle timeout between a stream's items, rather than a total timeout. */
   @Override
   public <T> Flux<T> exchangeForBodyFlux(
       HttpRequestValues request, ParameterizedTypeReference<T> type) {
@@ -146,7 +145,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
     if (failure instanceof WebClientRequestException
         || cause instanceof IOException
         || cause instanceof TimeoutException) {
-      return new ApiException.Unreachable(server + " does not answer", failure);
+      return new ApiException.Unreachable(server + " does not respond", failure);
     }
     return unreadable(
         cause instanceof JacksonException json ? json.getOriginalMessage() : cause.getMessage(),
@@ -154,10 +153,11 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
   }
 
   private ApiException unreadable(@Nullable String why, @Nullable Throwable cause) {
-    return new ApiException.BadAnswer("the answer of " + server + " cannot be read: " + why, cause);
+    return new ApiException.BadAnswer(
+        "the response of " + server + " cannot be read: " + why, cause);
   }
 
-  /** Reads the problem of an answer. It is empty for a failing health check, which is a result. */
+  /** Parses an error response. Returns empty for a failing health check, a normal result. */
   private static Mono<ApiException.Refused> refusal(ClientResponse response) {
     var status = response.statusCode().value();
     if (status == HttpStatus.SERVICE_UNAVAILABLE.value()

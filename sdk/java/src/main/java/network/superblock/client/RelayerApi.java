@@ -22,13 +22,13 @@ public interface RelayerApi {
   @GetExchange("/relayer")
   RelayerTerms terms();
 
-  /** Says what an order would return and which fee to sign, or refuses as {@link #relay} would. */
+  /** Quotes an order's result and fee, or rejects the order as {@link #relay} would. */
   @PostExchange("/orders/quote")
   OrderQuote quote(@RequestBody UnsignedOrder order);
 
   /**
-   * Relays an order. If its xT ends without a commit, post the order again to learn of the next.
-   * The status is 202 for a new xT, and 200 for one that was under way or committed already.
+   * Relays an order. If its xT ends without a commit, post the order again to get its next xT. The
+   * status is 202 for a new xT, and 200 for one that was under way or committed already.
    */
   @PostExchange("/orders")
   ResponseEntity<RelayedOrder> relay(@RequestBody SignedOrder order);

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
-/** Repeats calls with exponential back-off and full jitter. {@code sdk} has the same numbers. */
+/** Retries with exponential backoff and full jitter, using the TypeScript SDK's parameters. */
 final class Retries {
 
   private static final long FIRST_SPREAD_MILLIS = 1_000;
@@ -12,7 +12,7 @@ final class Retries {
 
   private Retries() {}
 
-  /** See {@link SuperblockClient#withBackOff}. */
+  /** Retries a call during overload; see {@link SuperblockClient#withBackOff}. */
   static <T> T whileOverloaded(Supplier<T> call, Duration limit) {
     var start = System.nanoTime();
     for (var spread = FIRST_SPREAD_MILLIS; ; spread = Math.min(2 * spread, WIDEST_SPREAD_MILLIS)) {

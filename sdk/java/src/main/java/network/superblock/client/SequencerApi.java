@@ -16,11 +16,11 @@ public interface SequencerApi {
   @GetExchange
   SequencerReport report();
 
-  /** Returns the mode. A rollup on the sequencer's own clock answers {@code not-found}. */
+  /** Returns the sequencer's mode. Fails with {@code not-found} on a rollup without op-node. */
   @GetExchange("/mode")
   ModeReport mode();
 
-  /** Asks for a mode. It needs an operator's API key, and so the sequencer's own address. */
+  /** Requests a mode switch. Needs an operator's API key, and thus the sequencer's direct URL. */
   @PostExchange("/mode")
   ModeReport switchMode(@RequestBody ModeRequest request);
 }

@@ -17,7 +17,7 @@ import org.springframework.web.service.annotation.HttpExchange;
 @HttpExchange("/api/v1")
 public interface SlotApi {
 
-  /** Returns the slot in progress, and who leads. */
+  /** Returns the slot in progress and the current leader. */
   @GetExchange("/slots/current")
   CurrentSlot current();
 

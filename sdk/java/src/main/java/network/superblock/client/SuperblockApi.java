@@ -30,7 +30,7 @@ public interface SuperblockApi {
   @GetExchange("/superblocks/{name}/proofs/{chain}")
   BlockProof proof(@PathVariable String name, @PathVariable ChainId chain);
 
-  /** Says how publishing to L1 goes. */
+  /** Returns the status of superblock publishing to L1. */
   @GetExchange("/settlement")
   SettlementReport settlement();
 }

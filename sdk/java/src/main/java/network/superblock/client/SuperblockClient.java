@@ -34,8 +34,8 @@ import reactor.core.publisher.Flux;
 
 /**
  * Calls a Superblock network. Its methods block, many threads may share it, and it needs no
- * closing. A call that fails throws an {@link ApiException}. The waits, {@link #send}, {@link
- * #relay} and {@link #submit} repeat calls; for any other, use {@link #withBackOff}.
+ * closing. A call that fails throws an {@link ApiException}. The wait methods, {@link #send},
+ * {@link #relay} and {@link #submit} retry automatically; for any other, use {@link #withBackOff}.
  *
  * <p>A method that lists takes a {@code limit} from 1 to 500, or null for 50. Its {@code cursor} is
  * the {@code next} of the page before, or null for the first page.
@@ -57,10 +57,10 @@ public final class SuperblockClient {
   private final Map<Class<?>, Object> apis = new ConcurrentHashMap<>();
 
   /**
-   * Makes a client without an API key. It connects at its first call.
+   * Creates a client without an API key. It connects on its first call.
    *
-   * @param url the network's one address, or the own address of one service
-   * @throws IllegalArgumentException if that is no http or https address
+   * @param url the network's base URL, or the direct URL of one service
+   * @throws IllegalArgumentException if the URL is not http or https
    */
   public SuperblockClient(URI url) {
     this(url, null, ApiLimits.CALL_TIMEOUT, MAX_ANSWER);
@@ -85,20 +85,20 @@ public final class SuperblockClient {
   }
 
   /**
-   * Returns a client that waits this long for each whole answer, instead of 30 s. An event stream
-   * may always be silent for 30 s.
+   * Returns a client with this response timeout instead of 30 s. An event stream's idle timeout is
+   * never below {@link ApiLimits#STREAM_SILENCE}.
    */
   public SuperblockClient withTimeout(Duration limit) {
     return new SuperblockClient(url, apiKey, limit, maxAnswer);
   }
 
-  /** Returns a client that reads at most this many bytes of an answer, instead of 32 MiB. */
+  /** Returns a client with this maximum response size in bytes, instead of 32 MiB. */
   public SuperblockClient withMaxAnswer(int bytes) {
     return new SuperblockClient(url, apiKey, timeout, bytes);
   }
 
   /**
-   * Returns a client of one service behind the network's address.
+   * Returns a client of one service under the network's base URL.
    *
    * @param name as {@link #network} lists it, such as {@code sequencer-77777}
    */
@@ -106,19 +106,17 @@ public final class SuperblockClient {
     return new SuperblockClient(below("services", name), apiKey, timeout, maxAnswer);
   }
 
-  /** Returns the address that this client calls. */
+  /** Returns this client's base URL. */
   public URI url() {
     return url;
   }
 
-  /** Returns the address of a rollup's JSON-RPC behind the network's address. */
+  /** Returns a rollup's JSON-RPC URL under the network's base URL. */
   public URI rpcUrl(ChainId rollup) {
     return below("rpc", rollup.toString());
   }
 
-  /**
-   * Returns the address of the relayer's JSON-RPC for wallets, on which plain transactions cross.
-   */
+  /** Returns the relayer's JSON-RPC URL for wallets, which accepts sponsored transactions. */
   public URI walletRpcUrl(ChainId rollup) {
     return below("wallet", rollup.toString());
   }
@@ -145,51 +143,49 @@ public final class SuperblockClient {
     return api(ConsoleApi.class).network();
   }
 
-  /** Returns the calls of the queue. */
+  /** Returns the xT queue's API. */
   public XtApi xts() {
     return api(XtApi.class);
   }
 
-  /** Returns the calls of the relayer, which a network need not have. */
+  /** Returns the API of the relayer, which is optional in a network. */
   public RelayerApi relayer() {
     return api(RelayerApi.class);
   }
 
-  /** Returns the calls of the publisher. */
+  /** Returns slot-service's API. */
   public SlotApi slots() {
     return api(SlotApi.class);
   }
 
-  /** Returns the calls of the block store. */
+  /** Returns the block store's API. */
   public BlockApi blocks() {
     return api(BlockApi.class);
   }
 
-  /** Returns the calls of superblock-service. */
+  /** Returns superblock-service's API. */
   public SuperblockApi superblocks() {
     return api(SuperblockApi.class);
   }
 
-  /** Returns the calls of a gateway. At a network's address, its first gateway answers. */
+  /** Returns a p2p-gateway's API. A network's base URL routes to its first gateway. */
   public GatewayApi gateway() {
     return api(GatewayApi.class);
   }
 
-  /** Returns the calls of the sequencer at this client's address. See {@link #service}. */
+  /** Returns the API of the sequencer at this client's URL. See {@link #service}. */
   public SequencerApi sequencer() {
     return api(SequencerApi.class);
   }
 
-  /**
-   * Returns the health and meters of the service at this client's address. See {@link #service}.
-   */
+  /** Returns the health and metrics API at this client's URL. See {@link #service}. */
   public ActuatorApi actuator() {
     return api(ActuatorApi.class);
   }
 
   /**
-   * Runs a call, and repeats it while the network answers {@code overloaded} or {@code
-   * rate-limited}, which mean that nothing was taken. Each pause lasts as long as {@code
+   * Runs a call, and retries it while the network returns {@code overloaded} or {@code
+   * rate-limited}, which mean that the request had no effect. Each pause lasts as long as {@code
    * Retry-After} asks, plus a random time whose bound doubles from 1 s to 8 s. See
    * docs/apps/admission.md, "Overload".
    *
@@ -209,14 +205,14 @@ public final class SuperblockClient {
     return submit(signer.sign(calls, withBackOff(() -> xts().prepare(calls))));
   }
 
-  /** Submits a signed xT, and returns its id once the queue has stored it. It may be repeated. */
+  /** Submits a signed xT, and returns its id once the queue has stored it. Idempotent. */
   public XtId submit(XtRequest xt) {
     withBackOff(() -> xts().submit(XtSubmission.of(xt)));
     return xt.id();
   }
 
   /**
-   * Gives a signed order to the relayer, and returns its xT. It may be repeated.
+   * Gives a signed order to the relayer, and returns its xT. Idempotent.
    *
    * @throws XtException.NoReceiver if the order's receiver is a smart wallet that the receiving
    *     rollup lacks. No key belongs to that address, so tokens there may be lost for good.
@@ -234,19 +230,19 @@ public final class SuperblockClient {
 
   /**
    * Waits until an xT has the status {@code goal}, or a later one on its way to L1. It follows the
-   * xT's event stream, and reconnects as long as the time lasts.
+   * xT's event stream, and reconnects until the timeout.
    *
    * @return the xT's report at that moment
    * @throws XtException.Ended with the reason, if the xT ends in another way
    * @throws XtException.TimedOut with the last status, if the time runs out first
-   * @throws ApiException if the network does not know the xT, or its answer cannot be read
+   * @throws ApiException if the network does not know the xT, or its response cannot be read
    */
   public XtReport waitFor(XtId xt, StatusName goal, Duration timeout) {
     return waitFor(xt, goal, timeout, _ -> {});
   }
 
   /**
-   * Waits in the same way, and tells each event since the xT's last submission.
+   * Waits until an xT reaches {@code goal}, reporting each event since its last submission.
    *
    * @param onEvent runs on another thread, once for each event and in their order; it may block
    */
@@ -261,7 +257,7 @@ public final class SuperblockClient {
     return report;
   }
 
-  /** Waits as {@link #waitFor} does, for any end: a failed xT is a result here. */
+  /** Waits for any terminal status. Unlike {@link #waitFor}, does not throw if the xT fails. */
   public XtReport waitForEnd(XtId xt, Duration timeout, Consumer<EventReport> onEvent) {
     return follower(xt).until(StatusName::hasEnded, timeout, onEvent);
   }
@@ -274,7 +270,7 @@ public final class SuperblockClient {
     return Flux.defer(() -> follower(xt).events());
   }
 
-  /** An account that delegates by EIP-7702 has code, but still has its key on every rollup. */
+  /** Checks for contract code. An EIP-7702 account is excluded: its key works on every rollup. */
   private boolean isContract(ChainId chain, Address account) {
     var code = rollup(chain).codeAt(account);
     return !code.isEmpty() && !code.toHex().startsWith("ef0100");

@@ -32,7 +32,7 @@ import org.springframework.web.service.annotation.PostExchange;
 @HttpExchange("/api/v1")
 public interface XtApi {
 
-  /** Runs unsigned calls together, and finds their nonces, gas and fees. It reserves nothing. */
+  /** Simulates unsigned calls together, and fills in nonces, gas and fees. Reserves nothing. */
   @PostExchange("/xts/prepare")
   PreparedXt prepare(@RequestBody UnsignedXt calls);
 
@@ -41,14 +41,15 @@ public interface XtApi {
   SimulationReport simulate(@RequestBody XtSubmission xt);
 
   /**
-   * Submits a signed xT, and may be repeated. The status is 202 if this call has queued the xT, and
-   * 200 if it was under way or committed already.
+   * Submits a signed xT idempotently. The status is 202 if this call has queued the xT, and 200 if
+   * it was under way or committed already.
    */
   @PostExchange("/xts")
   ResponseEntity<StatusResponse> submit(@RequestBody XtSubmission xt);
 
   /**
-   * Prepares as a relayer. The name counts only if the API key has the role {@code relay}.
+   * Prepares an xT on behalf of {@code caller}, which is honoured only if the API key has the role
+   * {@code relay}.
    *
    * @param caller who has posted the order; see {@link RelayHeaders#CALLER}
    * @param checkFunds whether the senders must have the ether for their gas
@@ -60,9 +61,9 @@ public interface XtApi {
       @RequestBody UnsignedXt calls);
 
   /**
-   * Submits as a relayer; see {@link #prepareFor}.
+   * Submits an xT as a relayer; see {@link #prepareFor}.
    *
-   * @param user whose credit and strikes count for the xT, or null for nobody's
+   * @param user the account whose reputation and penalties apply to the xT, or null for none
    */
   @PostExchange("/xts")
   StatusResponse submitFor(
@@ -75,7 +76,7 @@ public interface XtApi {
     return statuses(String.join(",", xts.stream().map(XtId::toString).toList()));
   }
 
-  /** Does the same for ids that are separated by commas. */
+  /** Returns the statuses of the xTs with these comma-separated ids. */
   @GetExchange("/xts/statuses")
   List<StatusResponse> statuses(@RequestParam String ids);
 
@@ -93,7 +94,7 @@ public interface XtApi {
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor);
 
-  /** Lists the xTs that have a status now, newest first. */
+  /** Lists the xTs that currently have this status, newest first. */
   @GetExchange("/xts")
   Page<XtReport> withStatus(
       @RequestParam StatusName status,
@@ -139,11 +140,11 @@ public interface XtApi {
   List<Long> nonces(
       @RequestParam ChainId chain, @RequestParam Address signer, @RequestParam long from);
 
-  /** Withdraws an xT as one of its signers. An xT that is {@code STARTED} may still commit. */
+  /** Cancels an xT as one of its signers. An xT that is {@code STARTED} may still commit. */
   @PostExchange("/xts/{xt}/withdrawal")
   StatusResponse withdraw(@PathVariable XtId xt, @RequestBody SignedWithdrawal signature);
 
-  /** Withdraws anybody's xT. It needs an operator's API key. */
+  /** Cancels any user's xT. Needs an operator's API key. */
   @DeleteExchange("/xts/{xt}")
   StatusResponse withdrawAsOperator(@PathVariable XtId xt);
 

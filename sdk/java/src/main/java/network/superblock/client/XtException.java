@@ -9,7 +9,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
 
-/** An xT has not come as far as its caller wanted. The message is safe to show on a terminal. */
+/** An xT did not reach the expected status. The message is safe to show on a terminal. */
 public abstract sealed class XtException extends RuntimeException {
 
   private XtException(String message) {
@@ -33,11 +33,11 @@ public abstract sealed class XtException extends RuntimeException {
   /** The {@link XtSigner} refuses what the network has prepared. */
   public static final class NotSigned extends XtException {
 
-    /** Names the check that has failed. */
+    /** The check that a prepared xT failed before signing. */
     public enum Objection {
-      /** The answer is not about the caller's calls, or adds a call that no signer should sign. */
+      /** The response does not match the requested calls, or adds a call that is unsafe to sign. */
       WRONG_ANSWER,
-      /** The network names another mailbox than the signer's. */
+      /** The network's mailbox address differs from the signer's trusted one. */
       OTHER_MAILBOX,
       /** The deadline is over an hour away by the signer's clock. */
       FAR_DEADLINE,
@@ -69,7 +69,7 @@ public abstract sealed class XtException extends RuntimeException {
     }
   }
 
-  /** The xT has ended in another way than the caller waited for. */
+  /** The xT reached a terminal status other than the awaited one. */
   public static final class Ended extends XtException {
     private final transient XtReport report;
 
@@ -83,7 +83,7 @@ public abstract sealed class XtException extends RuntimeException {
     }
   }
 
-  /** The caller's time has run out. The xT goes on, and may still commit. */
+  /** The wait timed out. The xT is unaffected, and may still commit. */
   public static final class TimedOut extends XtException {
 
     TimedOut(XtId xt, Duration timeout, String lastNews) {

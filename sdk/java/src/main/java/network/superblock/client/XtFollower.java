@@ -26,7 +26,7 @@ final class XtFollower {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
-  /** These calls do not block, so that one timeout can end them all. */
+  /** Non-blocking API calls, so that a single timeout can cancel them all. */
   @HttpExchange("/api/v1/xts/{xt}")
   interface Calls {
 
@@ -50,7 +50,7 @@ final class XtFollower {
     this.xt = xt;
   }
 
-  /** Emits each event once. A server that stops ends its streams, so an end means to reconnect. */
+  /** Emits each event once. Reconnects when the stream ends, as it does on server shutdown. */
   Flux<EventReport> events() {
     return Flux.defer(() -> calls.events(xt, lastEvent))
         .retryWhen(whileTemporary())
@@ -67,12 +67,12 @@ final class XtFollower {
   }
 
   /**
-   * Returns the first report with a wanted status. The stream repeats the past, and a rollback may
-   * have undone it, so an event only tells when to ask for the report.
+   * Returns the first report with a wanted status. The stream replays past events, which a rollback
+   * may have undone, so an event only triggers a fetch of the report.
    */
   XtReport until(Predicate<StatusName> wanted, Duration timeout, Consumer<EventReport> onEvent) {
     return events()
-        // An event may be as large as a whole answer, so only one waits for a slow caller.
+        // Prefetch only one event, since each may be as large as the response limit.
         .publishOn(Schedulers.boundedElastic(), 1)
         .doOnNext(onEvent)
         .filter(event -> wanted.test(event.status()))
@@ -84,7 +84,7 @@ final class XtFollower {
         .orElseThrow(() -> new XtException.TimedOut(xt, timeout, news()));
   }
 
-  /** Says what is known: the outage while one lasts, and else the last status. */
+  /** Describes the current outage, or else the xT's last known status. */
   String news() {
     return requireNonNullElse(outage, lastNews);
   }

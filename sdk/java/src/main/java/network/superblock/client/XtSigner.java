@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Signs the xT that a network has prepared, without trusting that network with its keys. It builds
- * each transaction from the caller's own call, takes only nonces, gas and fees from the answer, and
- * computes the binding itself. It does no I/O, and many threads may share it.
+ * each transaction from the caller's own call, takes only nonces, gas and fees from the response,
+ * and computes the binding itself. It does no I/O, and many threads may share it.
  *
- * <p>It has to take one thing on the network's word: which transactions use the mailbox. Only their
+ * <p>It must trust the network on one point: which transactions use the mailbox. Only their
  * execution shows that. A plain payment counts as unsafe alone whatever the network says. See
  * docs/apps/submit.md, "Prepare".
  */
@@ -44,10 +44,10 @@ public final class XtSigner {
   /** The gas of one xT may cost this much unless the caller says otherwise: 0.1 ether. */
   public static final Wei DEFAULT_MAX_FEE = Wei.of(100_000_000_000_000_000L);
 
-  /** An OP rollup charges for each byte, beside the gas. This is enough for 250 calls. */
+  /** Limits added calldata, for which an OP rollup charges an L1 fee. Enough for 250 calls. */
   private static final int MAX_SERVE_BYTES = 8 << 10;
 
-  /** These addresses are the same on every rollup. Deriving them hashes the contracts' code. */
+  /** Contract addresses, equal on all rollups. Cached, since deriving them hashes bytecode. */
   private record Contracts(Address mailbox, Address router, Address orders) {}
 
   private final Contracts contracts;
@@ -101,11 +101,11 @@ public final class XtSigner {
   }
 
   /**
-   * Checks the network's answer against the calls, and signs the whole xT.
+   * Validates the network's response against the calls, and signs the whole xT.
    *
-   * @param prepared the answer of {@link XtApi#prepare} to {@code calls}
+   * @param prepared the response of {@link XtApi#prepare} to {@code calls}
    * @throws XtException.WouldFail if the calls would not commit
-   * @throws XtException.NotSigned if the answer fails a check
+   * @throws XtException.NotSigned if the response fails a check
    * @throws IllegalArgumentException if this signer lacks the key of a sender
    */
   public XtRequest sign(UnsignedXt calls, PreparedXt prepared) {
@@ -165,7 +165,10 @@ public final class XtSigner {
     return legs;
   }
 
-  /** Any leg may get a first call that fetches views, and an added leg may serve behind that. */
+  /**
+   * Adds the calls that the network may insert: a first call that fetches cross-rollup views and,
+   * in an added leg only, a last call that executes incoming cross-rollup calls.
+   */
   private UnsignedLeg withAddedCalls(
       UnsignedLeg own, List<PreparedTransaction> prepared, @Nullable Address sender) {
     var all = new ArrayList<>(own.calls());
@@ -184,7 +187,7 @@ public final class XtSigner {
     return new UnsignedLeg(own.chainId(), all);
   }
 
-  /** Rebuilds an added call. It may only serve other rollups' calls, and sends no ether. */
+  /** Rebuilds a call that the network added. It must be {@code serve}, and sends no ether. */
   private UnsignedCall serve(Address sender, PreparedTransaction added) {
     checkMailbox(added);
     var data = added.data();
@@ -212,7 +215,7 @@ public final class XtSigner {
     }
   }
 
-  /** Builds a call's transaction. The caller's own nonce and gas go before the network's. */
+  /** Builds a call's transaction. The caller's nonce and gas override the network's. */
   private static Transaction body(UnsignedCall call, PreparedTransaction answer) {
     return new Transaction(
         Transaction.Type.DYNAMIC_FEE,
@@ -237,7 +240,7 @@ public final class XtSigner {
     }
   }
 
-  /** Compares the hashes. They cover every field, so they differ if the network changed a call. */
+  /** Compares the binding hashes, which differ if the network changed any field of a call. */
   private static void checkBinding(XtBinding own, Hash32 named) {
     if (!own.hash().equals(named)) {
       throw wrong("its binding belongs to other transactions");
@@ -276,6 +279,6 @@ public final class XtSigner {
 
   private static NotSigned wrong(String how) {
     return new NotSigned(
-        Objection.WRONG_ANSWER, "the network's answer is not what you asked for: " + how);
+        Objection.WRONG_ANSWER, "the network's response is not what you asked for: " + how);
   }
 }

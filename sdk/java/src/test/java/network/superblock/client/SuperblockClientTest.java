@@ -241,7 +241,7 @@ class SuperblockClientTest {
 
     assertThatExceptionOfType(ApiException.Unreachable.class)
         .isThrownBy(nobody::network)
-        .withMessage("127.0.0.1:1 does not answer");
+        .withMessage("127.0.0.1:1 does not respond");
   }
 
   @Test

@@ -55,8 +55,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Carries out the sequencer's commands with the rollup's execution client. Every call waits for the
- * client. Safe for many threads, as far as the client is.
+ * Executes the sequencer's commands on the rollup's execution client. All calls block. Thread-safe
+ * if the client is.
  */
 @Component
 public final class BlockBuilder {
@@ -68,7 +68,7 @@ public final class BlockBuilder {
 
   private volatile @Nullable Parent lastParent;
 
-  /** What the coordinator's transactions need to know of the block before theirs. */
+  /** The parent block's data that is needed to sign the coordinator's transactions. */
   private record Parent(BlockRef block, BlockHeader header, long nonce) {}
 
   public BlockBuilder(ExecutionClient client, CoordinatorAccount coordinator) {
@@ -78,8 +78,8 @@ public final class BlockBuilder {
   }
 
   /**
-   * Carries out a command other than a trial. A failure becomes an answer, because the next block
-   * must still come.
+   * Executes any command except a trial build. Failures are returned rather than thrown, so that
+   * block production continues.
    */
   public ClientAnswer carryOut(ClientCommand command) {
     try {
@@ -112,7 +112,7 @@ public final class BlockBuilder {
     return new Failed("an internal error; see the sequencer's log");
   }
 
-  /** Cleans up and prefetches after a command, so that its answer need not wait for that. */
+  /** Cleans up and prefetches after a command, so that this work does not delay its response. */
   void followUp(ClientCommand command) {
     try {
       switch (command) {
@@ -124,7 +124,7 @@ public final class BlockBuilder {
             ClientCommand.Trace _ -> {}
       }
     } catch (UnavailableException | JsonRpcException | IllegalArgumentException _) {
-      // The next command fails too, and reports it.
+      // Ignored: the next command hits the same failure and reports it.
     }
   }
 
@@ -191,9 +191,9 @@ public final class BlockBuilder {
   }
 
   /**
-   * Says whether a transaction is bound to an xT. A leg may reach the mempool past our JSON-RPC, or
-   * return there from a replaced block. An OP rollup mines it like any other transaction, or
-   * anybody could empty its blocks for free.
+   * Returns whether a transaction is bound to an xT. A leg may reach the mempool by bypassing our
+   * JSON-RPC, or from a reorged block. An OP rollup includes it like any other transaction;
+   * otherwise anyone could force empty blocks at no cost.
    */
   private boolean isBound(Bytes transaction) {
     return TransactionDecoder.accessListOf(transaction)
@@ -227,7 +227,7 @@ public final class BlockBuilder {
     }
   }
 
-  /** Answers with an executed block whose top has succeeded, and with the evidence for that. */
+  /** Returns an executed block whose top succeeded, with the receipts and proofs that show it. */
   ClientAnswer proven(
       ClientCommand.Build command,
       Payload payload,
@@ -241,8 +241,7 @@ public final class BlockBuilder {
     var slots = List.copyOf(MailboxLayout.provenSlots(peers));
     var topEnd = command.attributes().depositCount() + sizeOf(command.top());
     var block = block(payload, evidence.withTop(payload, receipts, topEnd, slots));
-    // Behind op-node only a vote needs its proofs now. Any other block is read again when it is
-    // adopted.
+    // On an OP rollup only a vote needs proofs now. Other blocks are re-read once canonical.
     if (block.evidence().lacksProofs()
         && (command.isTrial() || command.attributes().op().isEmpty())) {
       return new Failed(
@@ -257,7 +256,7 @@ public final class BlockBuilder {
     return new Built(block, results, logs);
   }
 
-  /** Answers with a trial block that no vote will use, so it needs no evidence. */
+  /** Returns a trial block without receipts or proofs, because no vote will use it. */
   static ClientAnswer unproven(
       Payload payload, List<SimulationResult> results, List<LogsDigest> logs) {
     return new Built(block(payload, BlockEvidence.NONE), results, logs);
@@ -291,7 +290,7 @@ public final class BlockBuilder {
         evidence);
   }
 
-  /** Names the xT whose transaction cannot be in the block. */
+  /** Maps the client's rejection of a transaction to the xT that contains it. */
   private ClientAnswer refused(List<TopXt> top, BuildResult.Refused refused) {
     if (refused.cause() == BuildResult.Cause.BLOCK_FULL && !top.isEmpty()) {
       return full(top, refused.reason());
@@ -319,7 +318,7 @@ public final class BlockBuilder {
     if (blamed.size() == 1) {
       refusal = naming(refusal, suspects.getFirst(), refused.sender().orElseThrow());
     }
-    // Blame the last suspect's bundle: the client has already built a block with the earlier ones.
+    // Blame the last matching leg's bundle: the client already built a block with the earlier legs.
     return new TopRefused(suspects.getLast().instance(), refusal, blamed);
   }
 
@@ -379,8 +378,8 @@ public final class BlockBuilder {
   }
 
   /**
-   * Remembers an adopted block as the next parent. A block without transactions leaves the nonce as
-   * it was, so the client need not be asked.
+   * Caches an adopted block as the next parent. An empty block does not change the coordinator's
+   * nonce, which saves a request to the client.
    */
   private void noteParent(Payload adopted) {
     var header = adopted.header();
@@ -393,17 +392,15 @@ public final class BlockBuilder {
     var _ = parent(header.ref());
   }
 
-  /**
-   * Returns a block's header and the coordinator's nonce after it. It asks the client only once for
-   * each head.
-   */
+  /** Returns a block's header and the coordinator's nonce after it, cached per head. */
   private Parent parent(BlockRef block) {
     var known = lastParent;
     if (known != null && known.block().equals(block)) {
       return known;
     }
     var header = client.block(block.number()).orElseGet(client::head);
-    // Other clients refuse the build and name their head. This one may get the block back first.
+    // Fail early: an OP client may regain the missing parent before the build starts. Other clients
+    // reject the build and report their head.
     if (client instanceof OpClient && !header.ref().equals(block)) {
       throw new UnavailableException("the execution client lacks op-node's head " + block);
     }

@@ -17,7 +17,7 @@ import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientAnswer.BlockRead;
 import network.superblock.sequencer.domain.opstack.ExecutedTop;
 
-/** Finds the xTs in a block that this process has not built. Every call waits for the client. */
+/** Finds the xTs in a block that this process did not build. All calls block on the client. */
 final class BlockReader {
 
   private final ExecutionClient client;
@@ -61,7 +61,9 @@ final class BlockReader {
         coordinator.chain(), coordinator.mailbox(), block.block().transactions(), decoded, start);
   }
 
-  /** Shows the receipts up to the mailbox's last event, and the roots that these have changed. */
+  /**
+   * Collects the receipts up to the last mailbox event, and proofs of the changed mailbox roots.
+   */
   BlockEvidence evidenceOf(Payload block, List<Bytes> receipts) {
     var peers = new TreeSet<ChainId>();
     var end = 0;
@@ -73,7 +75,7 @@ final class BlockReader {
         peers.addAll(event.peers());
       }
     }
-    // Anybody can make the bloom filter show a begin that is not there.
+    // There may be no event: anyone can cause a bloom filter false positive for a begin.
     return end == 0
         ? evidence.withoutTop(block)
         : evidence.withTop(block, receipts, end, MailboxLayout.provenSlots(peers));

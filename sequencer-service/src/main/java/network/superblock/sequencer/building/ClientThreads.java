@@ -8,9 +8,8 @@ import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
 
 /**
- * Gives the execution client its commands. Trials have two threads of their own, so neither a block
- * nor the next trial waits for a slow one. Of the commands that wait for a thread, only the newest
- * counts.
+ * Runs commands on the execution client. Trial builds have two dedicated threads, so a slow trial
+ * delays neither a block nor the next trial. Only the newest queued command is kept.
  */
 public final class ClientThreads implements AutoCloseable {
 
@@ -22,9 +21,9 @@ public final class ClientThreads implements AutoCloseable {
   private volatile long newest;
 
   /**
-   * Makes the threads, which call {@code answered} with each command's number and answer.
+   * Creates the threads, which pass each command's number and response to {@code answered}.
    *
-   * @param isConcurrent false for a client that holds only one block at a time, as anvil does
+   * @param isConcurrent false for a client that holds only one block at a time, such as anvil
    */
   public ClientThreads(
       BlockBuilder builder,
@@ -37,7 +36,7 @@ public final class ClientThreads implements AutoCloseable {
     this.trials = isConcurrent ? threads(2, "execution-client-trials") : blocks;
   }
 
-  /** Takes a command in place of all earlier ones. Call it from one thread only. */
+  /** Submits a command that supersedes all earlier commands. Call from one thread only. */
   public void give(long number, ClientCommand command) {
     newest = number;
     if (command instanceof ClientCommand.Build trial && trial.isTrial()) {

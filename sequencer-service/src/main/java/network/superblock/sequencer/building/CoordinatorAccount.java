@@ -42,7 +42,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class CoordinatorAccount {
 
-  // Users choose the size of messages, and could fill the heap with large ones.
+  // Larger calls are not cached: users choose the size of messages, and could fill the heap.
   private static final int LARGEST_KEPT = 4096;
 
   private final Signer key;
@@ -52,7 +52,7 @@ public final class CoordinatorAccount {
   /** The sequencer casts no vote for a block within this time before its timestamp. */
   private final Duration margin;
 
-  /** Later trials and the block itself repeat most calls, and signing them again is slow. */
+  /** Caches signed calls: signing is slow, and later builds of a block repeat most calls. */
   private final Map<Transaction, Bytes> signed = Collections.synchronizedMap(new LruMap<>(1024));
 
   public CoordinatorAccount(SequencerProperties sequencer, ChainId chain) {
@@ -103,14 +103,14 @@ public final class CoordinatorAccount {
   }
 
   /**
-   * Says whether this account's key has signed a user's transaction, or an authorization in it. No
-   * block may hold such a transaction. See docs/spec/mailbox.md, "A leaked coordinator's key".
+   * Returns whether this account's key has signed a user's transaction, or an authorization in it.
+   * No block may hold such a transaction. See docs/spec/mailbox.md, "A leaked coordinator's key".
    */
   boolean hasSigned(Bytes transaction) {
     return TransactionSender.usesKeyOf(address(), transaction);
   }
 
-  /** Refuses a leg for which {@link #hasSigned} holds. */
+  /** Rejects a leg in which the coordinator's key signed a transaction or an authorization. */
   Optional<VoteRefusal> checkSigners(List<Bytes> leg) {
     return leg.stream()
         .filter(this::hasSigned)
@@ -144,10 +144,10 @@ public final class CoordinatorAccount {
   }
 
   /**
-   * Signs a top whose xTs have run in another block. Each {@code begin} delivers what it did there,
-   * because a leg may depend on a message that no event shows.
+   * Signs a top that re-executes xTs from another block. Each {@code begin} delivers the same
+   * messages as before, because a leg may depend on a message that no event shows.
    *
-   * @param first the transactions of that block
+   * @param first the transactions of the original block
    */
   List<Bytes> again(
       BlockAttributes block,

@@ -18,12 +18,13 @@ import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.block.BlockEvidence;
 
 /**
- * Reads an executed block's evidence from the client. It leaves the pool part's receipts out, since
- * users choose their size. See docs/spec/block-store.md, "Evidence".
+ * Reads an executed block's evidence, its receipts and storage proofs, from the client. Omits the
+ * mempool section's receipts, since users control their size. See docs/spec/block-store.md,
+ * "Evidence".
  */
 record EvidenceReader(ExecutionClient client, Address mailbox) {
 
-  /** Shows that a block without a top has not opened the mailbox. */
+  /** Returns proof that a block without a top has not opened the mailbox. */
   BlockEvidence withoutTop(Payload block) {
     var receipts = mayReset(block) ? client.receipts(block) : List.<Bytes>of();
     var shown = resetsEnd(block, receipts);
@@ -39,18 +40,18 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
       var proof = client.prove(block, mailbox, List.of(MailboxLayout.BEGINS));
       return new BlockEvidence(List.of(), proof.account(), proof.slots());
     } catch (JsonRpcException _) {
-      // Anvil forgets the state of an old block, but it keeps the receipts.
+      // Fall back to receipts: anvil prunes an old block's state, but keeps its receipts.
       return new BlockEvidence(client.receipts(block), List.of(), List.of());
     }
   }
 
   /**
-   * Shows what a block's top has done, and that nothing behind it has opened the mailbox. If the
-   * client gives no proofs, the evidence has all receipts in their place.
+   * Returns proof of the top's effects, and that no later transaction opened the mailbox. If the
+   * client returns no storage proofs, all receipts are included instead.
    *
-   * @param receipts all of the block's
-   * @param topEnd counts the transactions of the deposits and the top
-   * @param roots the storage slots of the mailbox's roots towards the xTs' other rollups
+   * @param receipts all receipts of the block
+   * @param topEnd the number of transactions in the deposits and the top
+   * @param roots the storage slots of the mailbox's roots for the xTs' other rollups
    */
   BlockEvidence withTop(Payload block, List<Bytes> receipts, int topEnd, Collection<Hash32> roots) {
     var shown = Math.max(topEnd, resetsEnd(block, receipts));
@@ -71,7 +72,7 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
       var proof = client.prove(block, mailbox, List.copyOf(slots));
       return new BlockEvidence(receipts.subList(0, shown), later, proof.account(), proof.slots());
     } catch (JsonRpcException _) {
-      // The client has forgotten an old state, or shows this one only when the block is adopted.
+      // No proof: the client has pruned this state, or serves it only once the block is canonical.
       return new BlockEvidence(receipts, List.of(), List.of());
     }
   }
@@ -80,7 +81,7 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
     return block.header().mayHaveLog(mailbox, MailboxLayout.ROOTS_RESET);
   }
 
-  /** Counts the receipts up to the last reset of the roots, which the block store must see. */
+  /** Counts the receipts up to the last reset of the mailbox roots, for the block store. */
   private int resetsEnd(Payload block, List<Bytes> receipts) {
     var end = mayReset(block) ? receipts.size() : 0;
     while (end > 0 && !resets(receipts.get(end - 1))) {

@@ -23,10 +23,7 @@ public final class HeadSigner {
   private final Signer signer;
   private final Optional<MailboxRootsReader> roots;
 
-  /**
-   * Makes a signer. Only L1's registry knows the mailbox's peers, so without it no head names the
-   * roots.
-   */
+  /** Without the L1 registry the peers are unknown, so signed heads omit the mailbox roots. */
   HeadSigner(
       NetworkId network,
       Signer signer,
@@ -47,7 +44,7 @@ public final class HeadSigner {
    * Returns the messages, with the head of each block signed. It waits for the execution client and
    * for a remote signer, so the sequencer's loop must not call it.
    *
-   * @throws network.superblock.service.lifecycle.UnavailableException if a remote signer is away
+   * @throws network.superblock.service.lifecycle.UnavailableException if a remote signer is down
    */
   public List<OutgoingMessage> signed(List<OutgoingMessage> messages) {
     return messages.stream()

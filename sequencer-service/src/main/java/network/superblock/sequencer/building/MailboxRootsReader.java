@@ -30,21 +30,21 @@ import network.superblock.service.lifecycle.OutageLog;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the hash of the mailbox's roots after a block, from the rollup's own client. It asks only
- * if the block may have changed the roots, or if it does not know those of the block's parent. It
- * goes by block hashes, so a rewind or a replaced block cannot mislead it. Safe for many threads.
+ * Reads the hash of the mailbox's roots after a block from the execution client. It queries the
+ * client only if the block may have changed the roots or the parent's roots are not cached. The
+ * cache is keyed by block hash, so it is reorg-safe. Thread-safe.
  */
 public final class MailboxRootsReader {
 
-  /** A block waits this long for a client that hangs, and the blocks behind it do not wait. */
+  /** The read timeout. While a read still hangs, later blocks do not wait at all. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** This is several times the number of blocks that may wait for a verdict. */
+  /** The cache size: several times the number of blocks that may await a verdict. */
   private static final int REMEMBERED_BLOCKS = 512;
 
   /**
-   * This code returns the storage word for each word of its input. In place of the mailbox's code,
-   * it reads all roots in one call, and works also before the mailbox is deployed.
+   * Bytecode that returns the storage value for each input word. As a state override of the
+   * mailbox's code it reads all roots in one call, even before the mailbox is deployed.
    */
   private static final String READ_SLOTS = "0x5f5b80355481526020018036116001575ff3";
 
@@ -55,11 +55,12 @@ public final class MailboxRootsReader {
   private final OutageLog outage =
       new OutageLog(
           LoggerFactory.getLogger(MailboxRootsReader.class),
-          "heads name the mailbox's roots again");
+          "signed heads include the mailbox's roots again");
   private Future<Hash32> lastRead = CompletableFuture.completedFuture(Hash32.ZERO);
 
   /**
-   * Makes a reader. {@code peers} lists every rollup that L1's registry has ever had. It may throw.
+   * Creates a reader. {@code peers} lists every rollup that L1's registry has ever had. It may
+   * throw.
    */
   public MailboxRootsReader(
       ExecutionClient client, Address mailbox, Supplier<List<ChainId>> peers) {
@@ -69,8 +70,8 @@ public final class MailboxRootsReader {
   }
 
   /**
-   * Returns {@link MailboxRoots#hash()} after an adopted block. It is empty if the client is away,
-   * or has forgotten the block's state.
+   * Returns {@link MailboxRoots#hash()} after an adopted block; empty if the client is down or has
+   * pruned the block's state.
    */
   public synchronized Optional<Hash32> after(BlockHeader block) {
     var hash = block.hash();
@@ -84,8 +85,8 @@ public final class MailboxRootsReader {
   }
 
   /**
-   * Says whether the block's bloom filter shows a {@code begin} or a reset. Without one of them the
-   * roots cannot change.
+   * Returns whether the block's bloom filter shows a {@code begin} or a reset. Without one of them
+   * the roots cannot change.
    */
   private boolean mayChangeRoots(BlockHeader block) {
     return block.mayHaveLog(mailbox, MailboxEvent.BEGUN)

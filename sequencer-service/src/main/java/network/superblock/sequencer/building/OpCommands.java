@@ -26,7 +26,7 @@ import network.superblock.sequencer.domain.client.ClientCommand.Around;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 import network.superblock.sequencer.domain.opstack.ExecutedTop;
 
-/** Carries out the commands that only an OP rollup has. Every call waits for the client. */
+/** Executes the commands that are specific to OP rollups. All calls block on the client. */
 final class OpCommands {
 
   private final OpClient client;
@@ -52,7 +52,7 @@ final class OpCommands {
     for (var i = 0; i < all.size(); i++) {
       var index = deposits + i;
       var each = all.get(i);
-      // The top's last call belongs neither to an xT nor to the pool part.
+      // Skip the top's end call, which belongs neither to an xT nor to the mempool section.
       if (top.filter(it -> it.end() == index + 1).isEmpty()) {
         named.add(
             new Footprint(
@@ -75,7 +75,8 @@ final class OpCommands {
     for (var xt : command.xts()) {
       if (first.stream().noneMatch(run -> run.xt().equals(xt))) {
         return new Unrepeatable(
-            xt, "block %s does not show its first run".formatted(command.first().ref()));
+            xt,
+            "block %s does not contain its original execution".formatted(command.first().ref()));
       }
     }
     return switch (command.around()) {
@@ -86,7 +87,7 @@ final class OpCommands {
 
   private ClientAnswer putBack(Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool) {
     var top = signedAgain(command, first, 0);
-    // Later legs may need the old pool part, so at its own height it gets all the time it takes.
+    // No timeout at the original height, because later legs may need the old mempool section.
     var built =
         command.attributes().number().equals(command.first().number())
             ? client.build(command.attributes(), top, pool)
@@ -94,9 +95,9 @@ final class OpCommands {
     if (built instanceof BuildResult.TooSlow) {
       return putBack(command, first, PoolPart.of(pool, top, OpClient.lightly(_ -> true)).raw());
     }
-    // Users' deposits can fill one block, and the next one has room again.
+    // Retry later: user deposits can fill one block, but the next block has capacity again.
     if (isFull(built) && command.attributes().depositCount() > 1) {
-      return new Failed("the block's deposits leave no room for the lost xTs");
+      return new Failed("the block's deposits leave no capacity for the lost xTs");
     }
     return compared(
         command,
@@ -124,7 +125,7 @@ final class OpCommands {
     var drafted = behind.includedXts().size();
     forced.addAll(signedAgain(command, first, drafted == 0 ? 0 : drafted + 1));
     var built = client.build(command.attributes(), forced);
-    // The xTs will get a block of their own, so a full block says nothing against them.
+    // A full block is not a failure of the xTs, since they would get a block of their own.
     return isFull(built)
         ? BlockBuilder.unproven(before, List.of(), List.of())
         : compared(
@@ -140,7 +141,9 @@ final class OpCommands {
         && refused.cause() == BuildResult.Cause.BLOCK_FULL;
   }
 
-  /** Executes the block, and goes on with it only if its top at {@code start} runs as at first. */
+  /**
+   * Executes the block, and continues only if its top at {@code start} has its original results.
+   */
   private ClientAnswer compared(
       Repeat command,
       List<ExecutedTop.Run> first,
@@ -175,7 +178,7 @@ final class OpCommands {
   }
 
   /**
-   * Names the xT for which the client has refused the block, or else reports a failure. If the
+   * Returns the xT for which the client has refused the block, or else reports a failure. If the
    * coordinator cannot pay, an operator can still save the xTs, so none is blamed.
    */
   private ClientAnswer blame(List<ExecutedTop.Run> first, BuildResult.Refused refused) {
@@ -195,7 +198,7 @@ final class OpCommands {
             && refused.sender().equals(TransactionSender.of(transaction));
   }
 
-  /** Returns the top, behind {@code earlierCalls} calls of the coordinator in the same block. */
+  /** Re-signs the top to follow {@code earlierCalls} coordinator calls in the same block. */
   private List<Bytes> signedAgain(Repeat command, List<ExecutedTop.Run> runs, int earlierCalls) {
     if (runs.isEmpty()) {
       return List.of();
@@ -210,8 +213,8 @@ final class OpCommands {
   }
 
   /**
-   * Joins the pool parts of lost blocks, which may have passed unchecked. A message of interop may
-   * be the very reason for their loss.
+   * Concatenates and filters the mempool sections of lost blocks, which may never have been
+   * checked. OP interop transactions are removed, since they may have caused the reorg.
    */
   private List<Bytes> oldPools(L2Block first, List<L2Block> later) {
     var all =

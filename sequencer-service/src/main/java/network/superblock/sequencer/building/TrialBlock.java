@@ -18,8 +18,8 @@ import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A trial's block, which the client has built and imported. Receipts have no revert data, so the
- * first question about a failure costs one trace, if the time allows it.
+ * A block built and imported to test a bundle. Receipts contain no revert data, so the first query
+ * about a failure traces the block, if time allows.
  */
 final class TrialBlock {
 
@@ -43,7 +43,7 @@ final class TrialBlock {
   }
 
   /**
-   * Imports a built block. That leaves it on disk, and no other block is imported meanwhile.
+   * Imports a built block. The client persists it, and imports no other block meanwhile.
    *
    * @param hasTime says whether one more execution of the block may start
    */
@@ -84,7 +84,7 @@ final class TrialBlock {
     return summary(index).map(CallSummary::output);
   }
 
-  /** Says why a transaction has failed, as far as that is known. */
+  /** Returns why a transaction has failed, as far as that is known. */
   VoteRefusal refusal(VoteRefusal.Cause cause, int index) {
     return summary(index)
         .map(it -> it.refusal(cause))
@@ -102,7 +102,7 @@ final class TrialBlock {
     try {
       return client.trace(payload);
     } catch (ResponseTooLargeException | JsonRpcException | UnavailableException _) {
-      // The receipts have decided already, and a leg must not escape its blame by spoiling a trace.
+      // The receipts already show the failure. A leg must not avoid blame by making the trace fail.
       return List.of();
     }
   }

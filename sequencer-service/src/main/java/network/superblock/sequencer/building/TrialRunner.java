@@ -32,9 +32,9 @@ import network.superblock.sequencer.domain.client.TopXt;
 import org.springframework.stereotype.Component;
 
 /**
- * Runs trials, and keeps each leg within its {@link LegBudget}. The client builds the block and
- * imports it once, and the receipts give the legs' results. Safe for many threads, as far as the
- * client is. See docs/policy/budgets.md, "Time for voting".
+ * Runs trial builds, which test a bundle before a vote, and enforces each leg's {@link LegBudget}.
+ * The client builds and imports the block once, and the receipts give the legs' results.
+ * Thread-safe if the client is. See docs/policy/budgets.md, "Time for voting".
  */
 @Component
 public final class TrialRunner {
@@ -71,10 +71,10 @@ public final class TrialRunner {
   }
 
   /**
-   * Runs a trial. A failure of the client becomes an answer.
+   * Runs a trial build. Client failures are returned, not thrown.
    *
-   * @param isWanted says whether the sequencer still waits for the answer
-   * @return {@link ClientAnswer.TooSlow} if the trial was given up, because it was replaced or
+   * @param isWanted whether the sequencer is still waiting for the result
+   * @return {@link ClientAnswer.TooSlow} if the trial was abandoned, because it was superseded or
    *     would end after the block is due
    */
   public ClientAnswer run(Build trial, BooleanSupplier isWanted) {
@@ -96,8 +96,8 @@ public final class TrialRunner {
   }
 
   /**
-   * Judges the bundle, but not the draft. The policy may have changed since the plan, so it blames
-   * nobody.
+   * Checks the bundle, but not the draft, against the rollup's leg policy. No xT is blamed, because
+   * the policy may have changed since planning.
    */
   private Optional<ClientAnswer> refuseByPolicy(Build trial, List<Placed> bundle) {
     var rules = policy.get();
@@ -145,9 +145,9 @@ public final class TrialRunner {
   }
 
   /**
-   * Says whether the trial's build will end in time, and makes a dry run if in doubt. Behind
-   * op-node a build holds the lock that the next block needs, and nothing can stop it. A contract
-   * can tell any simulation from a block, so the dry run gets the very same transactions.
+   * Returns whether the trial build will finish in time, using a dry run if unsure. On an OP rollup
+   * a build cannot be cancelled and holds a lock that the next block needs. A contract can detect a
+   * simulation, so the dry run uses exactly the same transactions.
    */
   private boolean isSafeToBuild(Build trial, List<Bytes> top) {
     var attributes = trial.attributes();
@@ -164,7 +164,7 @@ public final class TrialRunner {
     var header = block.header();
     var gasUsed = gasOfTop(trial, block);
     if (trial.top().size() > 1) {
-      // The share holds for an OP rollup's DA footprint too.
+      // The xTs' share of a block also applies to an OP rollup's DA footprint.
       return Math.max(gasUsed, header.blobGasUsed()) > policy.get().gasOfXts(header.gasLimit())
           ? Optional.of(
               BlockBuilder.full(
@@ -189,7 +189,7 @@ public final class TrialRunner {
   private ClientAnswer examine(
       Build trial, List<Placed> bundle, Payload payload, BooleanSupplier hasTime) {
     var block = TrialBlock.imported(client, payload, hasTime);
-    // A deposit may fail.
+    // Check only the draft's transactions: deposits are allowed to fail.
     if (block
         .firstFailed(trial.attributes().depositCount(), bundle.getFirst().begin())
         .isPresent()) {
@@ -257,8 +257,8 @@ public final class TrialRunner {
   }
 
   /**
-   * Refuses the bundle for its first leg that fails the check, and blames that leg if the cause is
-   * final.
+   * Rejects the bundle at the first leg that fails the check, and blames that leg if the cause is
+   * permanent.
    */
   private static Optional<ClientAnswer> refuse(
       List<Placed> bundle, Function<Placed, Optional<VoteRefusal>> check) {
@@ -273,10 +273,7 @@ public final class TrialRunner {
     return Optional.empty();
   }
 
-  /**
-   * Finds the running bundle's xTs and their places in the block. That bundle is the last instance
-   * of the top, behind the draft.
-   */
+  /** Finds the running bundle's xTs, which follow the draft, and their indexes in the block. */
   private static List<Placed> bundleOf(List<TopXt> top, int deposits) {
     var bundle = new ArrayList<Placed>();
     var begin = deposits;

@@ -9,23 +9,22 @@ import network.superblock.libp2p.wire.LruMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Remembers which reads had a large answer. A client cannot tell the size beforehand, but each
- * large receipt or block costs its maker gas, and only reading it again is free. Safe for many
- * threads.
+ * Tracks which reads returned a large response. The size is unknown in advance, but creating a
+ * large receipt or block costs gas, so only repeated reads are free to an attacker. Thread-safe.
  */
 final class LargeAnswers {
 
-  /** A single transaction has less, so a large answer never comes from the mempool. */
+  /** The size threshold. It exceeds any single transaction, so mempool reads never count. */
   private static final int LARGE = 512 << 10;
 
   private static final int REMEMBERED = 16_384;
   private static final int LONGEST_KEY = 200;
   static final int LIMIT_EXCEEDED = -32_005;
 
-  /** A new note must always get in, which a cache that goes by frequency does not promise. */
+  /** An LRU set, because a frequency-based cache might not admit a new entry. */
   private final Set<String> large = Collections.newSetFromMap(new LruMap<>(REMEMBERED));
 
-  /** Names a read. A client takes hex digits in any case. */
+  /** Returns a read's cache key, in lower case because clients accept hex in any case. */
   static String key(String method, JsonNode parameters) {
     return method + parameters.toString().toLowerCase(Locale.ROOT);
   }
@@ -34,7 +33,7 @@ final class LargeAnswers {
     return large.contains(key);
   }
 
-  /** Makes a read and notes its size. A small answer clears the note: a tag moves on. */
+  /** Runs a read and records whether it was large. A tag such as latest can turn small again. */
   JsonNode measure(String key, Supplier<JsonNode> read) {
     try {
       var answer = read.get();

@@ -15,17 +15,17 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Answers {@code eth_getLogs} in pieces. A client builds its whole answer in memory, and a few
- * blocks can hold millions of logs. Logs cost gas, so each piece covers one full block's gas.
+ * Serves {@code eth_getLogs} in chunks. A client builds its whole response in memory, and a few
+ * blocks can hold millions of logs. Logs cost gas, so each chunk covers one full block's gas.
  */
 final class LogSearch {
 
   private static final int BLOCKS = 10_000;
 
-  /** Geth hashes each address and topic again for each block. A piece may cause so many hashes. */
+  /** The hash limit per chunk. Geth rehashes each address and topic for every block. */
   private static final int HASHES = 640_000;
 
-  /** Geth gives the history of this many blocks in one call. */
+  /** The most blocks that geth returns in one {@code eth_feeHistory} call. */
   private static final int HISTORY = 1_024;
 
   private final InstantSource clock;
@@ -43,7 +43,7 @@ final class LogSearch {
     var head = Hex.quantity(client.read("eth_blockNumber"));
     var from = number(field(criteria, "fromBlock"), head);
     var to = number(field(criteria, "toBlock"), head);
-    // The first two messages are geth's.
+    // The first two error messages match geth's.
     if (from > to) {
       throw JsonRpcException.invalidParams("invalid block range params");
     }
@@ -98,13 +98,13 @@ final class LogSearch {
     return tooLarge("the search is too large; ask for fewer blocks", from, (from + reached) / 2);
   }
 
-  /** Proposes a range in the words of hosted nodes, which indexers such as Ponder read. */
+  /** Suggests a smaller range in the format of RPC providers, which indexers like Ponder parse. */
   private static JsonRpcException tooLarge(String why, long from, long to) {
     return JsonRpcException.limitExceeded(
         "%s. Try with this block range [%s, %s].".formatted(why, Hex.of(from), Hex.of(to)));
   }
 
-  /** Gives each block's gas as a part of its limit. */
+  /** Returns each block's gas used as a fraction of its gas limit. */
   private static double[] fullness(ExecutionClient client, long from, long to) {
     var parts = new double[Math.toIntExact(to - from + 1)];
     for (var last = to; last > from; last -= HISTORY) {

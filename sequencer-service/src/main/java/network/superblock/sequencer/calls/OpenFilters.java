@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Bounds users' filters and subscriptions. Geth compares each log of a new block with each filter,
- * and a block waits when that work falls behind. Safe for many threads.
+ * and a block waits when that work falls behind. Thread-safe.
  */
 final class OpenFilters {
 
@@ -53,7 +53,7 @@ final class OpenFilters {
     filters.remove(id.toString());
   }
 
-  /** Says whether a filter collects logs or whole transactions, and not only hashes. */
+  /** Returns whether a filter collects logs or whole transactions, and not only hashes. */
   synchronized boolean collectsContent(JsonNode id) {
     var filter = filters.get(id.toString());
     return filter != null && (filter.criteria().isObject() || filter.criteria().asBoolean(false));

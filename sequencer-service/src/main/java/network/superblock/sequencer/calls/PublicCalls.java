@@ -20,8 +20,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Passes users' calls to the execution clients, within limits that leave the processor to block
- * building. Cheap reads never wait for executions, and no caller gets all places of a queue. See
+ * Forwards users' calls to the execution clients, with limits that reserve CPU for block building.
+ * Cheap reads never wait for executions, and no caller can use a queue's whole capacity. See
  * docs/rollups/json-rpc.md, "Limits".
  */
 public final class PublicCalls {
@@ -43,7 +43,7 @@ public final class PublicCalls {
   private final Set<String> extraMethods;
 
   /**
-   * Sets the limits up.
+   * Creates the call queues.
    *
    * @param timeout limits a search for logs. A call that runs twice as long fails for its caller
    * @param extraMethods further methods to forward; nothing bounds the work of one such call
@@ -67,25 +67,25 @@ public final class PublicCalls {
     return run(reads, caller, () -> work.apply(clients.forReads()));
   }
 
-  /** Runs a read whose size users choose on the client that has the mempool. */
+  /** Runs a read with a user-controlled response size on the client that has the mempool. */
   public <T> Mono<T> lookUp(Caller caller, Function<ExecutionClient, T> work) {
     return run(lookups, caller, () -> work.apply(clients.forReads()));
   }
 
-  /** Runs work that executes code. The queue's screening waits for no user. */
+  /** Runs work that executes EVM code. The xT queue's solo simulations never wait for users. */
   public <T> Mono<T> execute(Caller caller, Callable<T> work) {
     var isBeforeOffer = caller.name().equals(SimulationPurpose.OFFER.callerName());
     return run(isBeforeOffer ? offerSimulations : executions, caller, work);
   }
 
-  /** Runs a round of the queue's plan, which waits neither for users nor for screening. */
+  /** Runs a bundle-planning simulation, which waits neither for users nor for solo simulations. */
   public <T> Mono<T> plan(Caller caller, Callable<T> work) {
     return run(plans, caller, work);
   }
 
   /**
-   * Runs work in the caller's turn, with a timeout. A late call fails for its caller, but keeps its
-   * place while the client works on it.
+   * Runs work on a fair queue, with a timeout. A call that times out fails for its caller, but
+   * holds its permit while the client is still working on it.
    */
   private <T> Mono<T> run(FairCalls queue, Caller caller, Callable<T> work) {
     var started = Sinks.<Boolean>one();
@@ -99,13 +99,13 @@ public final class PublicCalls {
         .timeout(
             started.asMono().delayElement(patience),
             Mono.error(
-                () -> new UnavailableException("the execution client does not answer in time")));
+                () -> new UnavailableException("the execution client does not respond in time")));
   }
 
   /**
-   * Gives a client's result for a call, or fails with a {@link JsonRpcException}. It forwards only
-   * the methods that it names. Before you add one, find what bounds its work in the client: gas
-   * does not for {@code eth_createAccessList} and {@code eth_simulateV1}.
+   * Forwards an allowlisted method to a client, or fails with a {@link JsonRpcException}. Before
+   * adding a method, check what bounds its work in the client: gas does not for {@code
+   * eth_createAccessList} and {@code eth_simulateV1}.
    */
   public Mono<JsonNode> forward(Caller caller, String method, ArrayNode parameters) {
     WorkLimits.apply(method, parameters);
@@ -143,7 +143,7 @@ public final class PublicCalls {
           "eth_getStorageValues" ->
           execute(caller, () -> call.apply(clients.forExecution()));
       case "eth_fillTransaction" -> execute(caller, () -> fill(clients.forExecution(), first));
-      // The client loads a block's body or receipts for these, and users choose their size.
+      // These methods load a block's body or receipts, whose size users control.
       case "eth_getBlockByHash",
           "eth_getBlockByNumber",
           "eth_getBlockTransactionCountByHash",
@@ -190,8 +190,8 @@ public final class PublicCalls {
   }
 
   /**
-   * Runs a read, and moves it to the queue for large reads if its last answer was large. It looks
-   * that up in the read's own turn, since an earlier read may just have learned it.
+   * Runs a read, or moves it to the queue for large reads if its last response was large. The size
+   * is looked up when the read is dequeued, since an earlier read may just have recorded it.
    */
   private Mono<JsonNode> bySize(
       FairCalls queue,
@@ -210,8 +210,8 @@ public final class PublicCalls {
   }
 
   /**
-   * Says whether a call names the tag {@code pending}. Geth executes its mempool to make the
-   * pending block. It knows a pending nonce without that.
+   * Returns whether a call uses the tag {@code pending}. That is expensive, except for nonces,
+   * because geth executes its mempool to build the pending block.
    */
   private static boolean namesPending(ArrayNode parameters) {
     return parameters.toString().contains("\"pending\"");
@@ -222,15 +222,15 @@ public final class PublicCalls {
   }
 
   /**
-   * Answers {@code eth_fillTransaction}. It estimates the gas first, because the client's own
-   * estimate would not keep our limit.
+   * Serves {@code eth_fillTransaction}. It estimates the gas first, because the client's own
+   * estimate would ignore our gas cap.
    */
   private static JsonNode fill(ExecutionClient client, JsonNode given) {
     if (!(given instanceof ObjectNode call)) {
       throw JsonRpcException.invalidParams("invalid argument 0: a call is an object");
     }
     if (WorkLimits.isAbsent(WorkLimits.field(call, "gas"))) {
-      // The nonce may lie behind transactions that still wait.
+      // Estimate without the nonce, which may follow transactions that are still pending.
       var estimate = call.arrayNode().add(call.deepCopy().without("nonce"));
       WorkLimits.apply("eth_estimateGas", estimate);
       call.set("gas", client.read("eth_estimateGas", estimate.get(0)));
@@ -246,8 +246,8 @@ public final class PublicCalls {
   }
 
   /**
-   * Opens a filter, if the caller may have one more. The filter is counted inside the call, so it
-   * also counts if its caller hangs up.
+   * Opens a filter if the caller is within its limit. The filter is counted inside the call, so it
+   * counts even if the caller disconnects.
    */
   private Mono<JsonNode> open(
       Caller caller, JsonNode criteria, Function<ExecutionClient, JsonNode> call) {

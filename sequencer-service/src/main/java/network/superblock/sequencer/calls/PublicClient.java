@@ -15,31 +15,32 @@ public final class PublicClient {
   /**
    * Combines the clients.
    *
-   * @param first reaches the client that builds the blocks
-   * @param second is there if the operator runs a second client
+   * @param first the client that builds the blocks
+   * @param second the operator's optional second client
    */
   public PublicClient(ExecutionClient first, Optional<SecondClient> second) {
     this.first = first;
     this.second = second;
   }
 
-  /** Returns the client that has the mempool and the filters. It also answers cheap reads. */
+  /** Returns the client that has the mempool and the filters. It also serves cheap reads. */
   public ExecutionClient forReads() {
     return first;
   }
 
   /**
-   * Returns the client for calls that execute code or search logs, and for simulations. It has the
-   * rollup's newest block. This method blocks, so call it again for each call.
+   * Returns the client for calls that execute code or search logs, and for simulations. Blocks
+   * until that client has the rollup's newest block, so call this for each request.
    *
-   * @throws network.superblock.service.lifecycle.UnavailableException if the second client is away
-   *     or far behind. The first one never stands in, because a user may have caused that
+   * @throws network.superblock.service.lifecycle.UnavailableException if the second client is down
+   *     or far behind. There is no failover to the first client, because a user may have caused the
+   *     outage
    */
   public ExecutionClient forExecution() {
     return second.map(SecondClient::atHead).orElse(first);
   }
 
-  /** Says whether {@link #forExecution} leaves the client that builds blocks alone. */
+  /** Returns whether {@link #forExecution} uses a different client than block building. */
   public boolean hasSecondClient() {
     return second.isPresent();
   }

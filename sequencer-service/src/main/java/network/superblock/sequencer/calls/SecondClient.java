@@ -8,12 +8,12 @@ import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.service.lifecycle.UnavailableException;
 
 /**
- * A second execution client, which takes users' executions off the client that builds blocks. It
- * gets the first client's blocks, beside block building and never as part of it.
+ * A second execution client, which offloads users' calls from the client that builds blocks. Blocks
+ * are copied to it from the first client, outside the block-building path.
  */
 public final class SecondClient {
 
-  /** A user's call waits for at most this many blocks. {@link #catchUp} brings the others. */
+  /** The most blocks that a user's call waits to copy. {@link #catchUp} closes larger gaps. */
   private static final int BLOCKS_FOR_A_CALL = 8;
 
   private final ExecutionClient first;
@@ -28,12 +28,12 @@ public final class SecondClient {
   /**
    * Gives the second client every block up to the first client's head.
    *
-   * @throws UnavailableException if a client does not answer, or the second one refuses a block
+   * @throws UnavailableException if a client does not respond, or the second one refuses a block
    */
   public void catchUp() {
     var head = first.head();
     while (!Thread.currentThread().isInterrupted() && copyNext(head) > 0) {
-      // The lock is free between two blocks, so users learn at once that the client is behind.
+      // The lock is released between blocks, so users' calls fail fast while the client lags.
     }
   }
 

@@ -12,8 +12,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Keeps the second client at the head while no user calls, and reports its health. It is no {@code
- * Dependency}, because the sequencer starts and makes blocks without that client.
+ * Keeps the second client in sync between users' calls, and reports its health. Not a {@code
+ * Dependency}, because the sequencer starts and produces blocks without that client.
  */
 public final class SecondClientFeed implements HealthIndicator, AutoCloseable {
 

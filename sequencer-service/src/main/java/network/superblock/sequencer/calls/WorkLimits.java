@@ -11,20 +11,20 @@ import tools.jackson.databind.node.ObjectNode;
 /** Bounds the work of a user's call, whatever the client's own settings are. */
 final class WorkLimits {
 
-  /** No transaction can have more gas (EIP-7825). */
+  /** The gas cap of a call, equal to the transaction gas cap of EIP-7825. */
   static final long GAS = 1 << 24;
 
   private static final long SMALLEST_TRANSACTION = 21_000;
   private static final int PROOF_KEYS = 1_024;
   private static final int HISTORY = 1_024;
 
-  /** For percentiles the client loads each block's transactions and receipts. */
+  /** A lower block limit for fee percentiles, which load each block's body and receipts. */
   private static final int HISTORY_WITH_PERCENTILES = 32;
 
   /** This is geth's limit for a search's addresses, and for the topics of each position. */
   private static final int SEARCHED = 1_000;
 
-  /** Geth compares each new log with each filter, and a block waits when that work falls behind. */
+  /** Limits a filter's addresses and topics, because slow log matching delays geth's blocks. */
   private static final int ALTERNATIVES = 64;
 
   private static final int CRITERIA_LENGTH = 16_384;
@@ -40,7 +40,7 @@ final class WorkLimits {
     var first = parameters.path(0);
     switch (method) {
       case "eth_call" -> limitExecution(parameters, 1);
-      // Geth's estimate takes a smaller limit for none.
+      // Geth's estimate treats a gas limit below 21,000 as unlimited.
       case "eth_estimateGas" -> limitExecution(parameters, SMALLEST_TRANSACTION);
       case "eth_fillTransaction" -> requireNoBlobs(first);
       case "eth_feeHistory" -> limitHistory(parameters);
@@ -62,7 +62,7 @@ final class WorkLimits {
     var gas = gasOf(call);
     setGas(call, gas >= leastGas ? Math.min(gas, GAS) : GAS);
     requireNoBlobs(call);
-    // BLOCKHASH would walk the whole chain back to such a number, for 20 gas.
+    // With an overridden block number, BLOCKHASH could walk back the whole chain for 20 gas.
     require(
         isAbsent(field(parameters.path(3), "number")), "a call cannot override a block's number");
   }
@@ -72,10 +72,7 @@ final class WorkLimits {
     require(isAbsent(field(call, "blobs")), "this rollup takes no blobs");
   }
 
-  /**
-   * Lowers the number of blocks that {@code eth_feeHistory} asks for. The method's specification
-   * lets a node answer with fewer blocks.
-   */
+  /** Caps the block count of {@code eth_feeHistory}. Its specification allows fewer blocks. */
   private static void limitHistory(ArrayNode parameters) {
     var text = parameters.path(0).asString("");
     require(
@@ -141,8 +138,8 @@ final class WorkLimits {
   }
 
   /**
-   * Reads a field, and refuses its name in any other case. Geth matches names in any case, so
-   * another spelling would get past the limits.
+   * Reads a field, and rejects other capitalizations of its name. Geth matches names
+   * case-insensitively, so another spelling would bypass the limits.
    */
   static JsonNode field(JsonNode object, String name) {
     for (var other : object.propertyNames()) {

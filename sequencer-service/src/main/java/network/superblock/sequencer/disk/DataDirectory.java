@@ -19,7 +19,7 @@ public record DataDirectory(Path path) {
 
   private static final int LONGEST = 64 << 10;
 
-  /** On our own clock, two processes may share the folder while one replaces the other. */
+  /** A unique suffix for temporary files: two standalone processes may share the directory. */
   private static final String DRAFT = ".draft-" + UUID.randomUUID();
 
   /** Reads the first 64 KiB of a file; empty if there is no such file. */
@@ -40,12 +40,12 @@ public record DataDirectory(Path path) {
     }
   }
 
-  /** Replaces a file in one step, and returns once a loss of power can no longer undo that. */
+  /** Replaces a file atomically and durably (fsync). */
   public void write(String name, String text) throws IOException {
     write(name, text.getBytes(UTF_8));
   }
 
-  /** Does the same with any content. */
+  /** Replaces a file with binary content, atomically and durably. */
   public void write(String name, byte[] content) throws IOException {
     var draft = draftOf(name);
     try (var out = new FileOutputStream(draft.toFile())) {
@@ -56,7 +56,7 @@ public record DataDirectory(Path path) {
     syncFolder();
   }
 
-  /** Deletes a file if it exists, and returns once a loss of power can no longer undo that. */
+  /** Durably deletes a file if it exists. */
   public void delete(String name) throws IOException {
     Files.deleteIfExists(path.resolve(name));
     syncFolder();
@@ -68,7 +68,7 @@ public record DataDirectory(Path path) {
     }
   }
 
-  /** Replaces a file in one step. A loss of power may undo that, or leave the file empty. */
+  /** Replaces a file atomically, without fsync. A power loss may revert or empty the file. */
   public void writeWithoutWaiting(String name, String text) throws IOException {
     Files.move(Files.writeString(draftOf(name), text), path.resolve(name), ATOMIC_MOVE);
   }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Optional;
 import network.superblock.api.sequencer.Mode;
 
-/** Keeps the mode over a restart, as one word in a file. */
+/** Persists the mode (off, observe or on) as one word in a file. */
 public record ModeFile(DataDirectory directory) {
 
   private static final String NAME = "mode";

@@ -14,11 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link RestartNote}. The file holds the word {@code open}, or {@code closed} and the
- * note's block hashes. Safe for many threads.
+ * Persists the {@link RestartNote}, which tells a restarted sequencer whether a vote may be
+ * pending. The file contains {@code open}, or {@code closed} and the note's block hashes.
+ * Thread-safe.
  *
- * <p>Only opening waits for the disk. If any other change is lost, the next process finds a note
- * that is open or names an older block, and merely waits for the log.
+ * <p>Only opening is fsynced. If any other change is lost, the next process finds a note that is
+ * open or names an older block, and merely replays the slot log first.
  */
 public final class NoteFile {
 
@@ -53,9 +54,9 @@ public final class NoteFile {
   }
 
   /**
-   * Opens the note, and returns once that is on the disk.
+   * Durably marks the restart note as open, meaning that a vote may be pending.
    *
-   * @throws UncheckedIOException if the disk refuses; no vote may leave then
+   * @throws UncheckedIOException if the write fails; no vote may be sent then
    */
   public synchronized void open() {
     var opened = note.withOpen(true);
@@ -67,7 +68,7 @@ public final class NoteFile {
     note = opened;
   }
 
-  /** Makes a change on which no vote relies, so blocks go on even if the disk refuses it. */
+  /** Applies a change that no vote depends on, so a write failure is only logged. */
   public synchronized void change(UnaryOperator<RestartNote> change) {
     note = change.apply(note);
     try {
@@ -98,8 +99,8 @@ public final class NoteFile {
   }
 
   /**
-   * Stores an open note, or deletes the file if that fails. A full disk can still delete the file,
-   * and a missing note counts as open.
+   * Writes an open restart note, or deletes the file if that fails. Deleting works on a full disk,
+   * and a missing file counts as open.
    */
   private void storeOpen() throws IOException {
     try {

@@ -11,8 +11,8 @@ import network.superblock.sequencer.domain.api.RecentHeads;
 import network.superblock.service.lifecycle.UnavailableException;
 
 /**
- * Keeps the {@link RecentHeads} over a restart. The first line has the count of rewinds, and each
- * further line a block's number and hash. Safe for many threads.
+ * Persists the {@link RecentHeads} across restarts. The first line has the count of rewinds, and
+ * each further line a block's number and hash. Thread-safe.
  */
 public final class RecentHeadsFile {
 
@@ -22,7 +22,7 @@ public final class RecentHeadsFile {
   private RecentHeads stored;
 
   /**
-   * Reads the file. A new sequencer has none, and proves here that it can write one.
+   * Reads the file. Creates it if missing, which checks that the directory is writable.
    *
    * @throws IllegalArgumentException if the file is malformed, or the folder cannot be used
    */
@@ -50,9 +50,9 @@ public final class RecentHeadsFile {
   }
 
   /**
-   * Stores blocks that are about to be sent. It waits for the disk.
+   * Durably stores blocks that are about to be sent.
    *
-   * @throws UnavailableException if the disk refuses; the blocks must not be sent then
+   * @throws UnavailableException if the write fails; the blocks must not be sent then
    */
   public synchronized void add(List<L2Block> blocks) {
     var next = stored;

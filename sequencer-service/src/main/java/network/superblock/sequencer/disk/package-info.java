@@ -1,7 +1,7 @@
 /**
- * The few things that a sequencer keeps on its own disk.
+ * The sequencer's local persistent state.
  *
- * <p>The {@code data-dir} holds the heads that were sent last. Behind op-node it also holds the
+ * <p>The {@code data-dir} holds the most recently sent heads. On an OP rollup it also holds the
  * mode, the restart note and the last payloads.
  */
 package network.superblock.sequencer.disk;

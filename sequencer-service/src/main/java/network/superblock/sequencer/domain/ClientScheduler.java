@@ -30,9 +30,9 @@ import network.superblock.sequencer.domain.client.ClientCommand.Build;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Unvoted;
 
 /**
- * Decides what the execution client does next, takes its answers, and sends the blocks that it has
- * adopted. The client has one command at a time, and the rollup's blocks come before any trial. The
- * scheduler reads the sequencer's state and never changes it.
+ * Chooses the execution client's next command, handles its responses, and sends the blocks that it
+ * has adopted. One command runs at a time, and block production has priority over trial builds of
+ * bundles. The scheduler reads the sequencer's state and never changes it.
  */
 final class ClientScheduler {
 
@@ -47,28 +47,30 @@ final class ClientScheduler {
     this.effects = effects;
   }
 
-  /** Takes the blocks as far as {@code state} allows, and gives the most urgent command. */
+  /**
+   * Advances block production as far as {@code state} allows, and issues the most urgent command.
+   */
   void advance(SequencerState state, Instant now) {
     blocks.advance(state, now);
     var wanted = blocks.command(state, now).or(() -> trial(state, now));
     current.give(wanted, now).ifPresent(effects);
   }
 
-  /** Gives up a trial that still runs at the end of the voting time. */
+  /** Abandons a trial build that is still running when the voting time ends. */
   Optional<TrialTimedOut> expire(Instant now) {
     var expired = timeout().filter(it -> !now.isBefore(it.time().end()));
     expired.ifPresent(_ -> current.abandon());
     return expired;
   }
 
-  /** Returns the event that ends the running trial unless the client answers in time. */
+  /** Returns the timeout event for the running trial build, if there is one. */
   private Optional<TrialTimedOut> timeout() {
     return current.command().orElse(null) instanceof Build build && build.isTrial()
         ? blocks.next().votingTime().map(time -> new TrialTimedOut(build, current.givenAt(), time))
         : Optional.empty();
   }
 
-  /** Takes the client's answer, and returns what the table must learn of it, if anything. */
+  /** Handles the client's response, and returns the event for the state machine, if any. */
   Optional<SequencerEvent> answered(ClientAnswered answered, Instant now) {
     var answer = answered.answer();
     return current
@@ -90,7 +92,7 @@ final class ClientScheduler {
         .flatMap(alarms -> alarms);
   }
 
-  /** Q2: returns the trial that the running bundle needs, if it fits before the next block. */
+  /** Q2: returns the trial build for the running bundle, if it fits before the next block. */
   private Optional<Build> trial(SequencerState state, Instant now) {
     if (!(state instanceof BuildingLocked(Unvoted(var legs, _)))
         || legs.haveSucceeded()
@@ -107,7 +109,7 @@ final class ClientScheduler {
     if (answer instanceof Built built && built.mailboxFailure().isPresent()) {
       return mailboxFailed(trial, built.mailboxFailure().get());
     }
-    // Blocks may go on while every xT fails, for example when the coordinator has no funds.
+    // Alert, since blocks may continue while every xT fails, e.g. if the coordinator has no funds.
     if (answer instanceof Failed(var why) && !hasTrialFailed) {
       effects.accept(new Report(new SequencerAlert.ClientFailed(why)));
     }
@@ -123,8 +125,8 @@ final class ClientScheduler {
   }
 
   /**
-   * Refuses a trial in which the mailbox itself has failed, and alerts unless the last trial failed
-   * too. No user can make {@code begin} fail, so the vote blames no xT and an operator must look.
+   * Rejects a trial build in which the mailbox itself failed, and alerts unless the previous trial
+   * failed too. No user can make {@code begin} fail, so the vote blames no xT.
    */
   private SequencerEvent mailboxFailed(Build trial, VoteRefusal why) {
     if (!hasTrialFailed) {
@@ -148,7 +150,7 @@ final class ClientScheduler {
       return Optional.empty();
     }
     var head = blocks.head();
-    // A client that has lost only sent blocks gets those very blocks back.
+    // No alert if the client lost only sent blocks: the same blocks are imported again.
     var comesBack = blocks.isJoined() && blocks.outbox().sent().equals(before);
     if (!comesBack && !head.equals(before) && head.number().compareTo(before.number()) <= 0) {
       effects.accept(new Report(new SequencerAlert.BlocksReplaced(before, head)));

@@ -7,7 +7,7 @@ import network.superblock.sequencer.domain.api.SequencerEffect.GiveCommand;
 import network.superblock.sequencer.domain.api.SequencerInput.ClientAnswered;
 import network.superblock.sequencer.domain.client.ClientCommand;
 
-/** Tracks the execution client's one open command, and pauses commands after a failure. */
+/** Tracks the execution client's single pending command, and backs off after a failure. */
 final class CurrentCommand {
 
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -19,8 +19,8 @@ final class CurrentCommand {
   private Instant givenAt = Instant.MIN;
 
   /**
-   * Replaces the open command with the wanted one. A command that moves the head is never replaced,
-   * because the head could then move after the next command.
+   * Replaces the pending command with {@code wanted}. A command that moves the head is never
+   * replaced, because the head could then move after the next command.
    */
   Optional<GiveCommand> give(Optional<ClientCommand> wanted, Instant now) {
     if (wanted.equals(command) || command.filter(ClientCommand::movesHead).isPresent()) {
@@ -31,7 +31,7 @@ final class CurrentCommand {
     return command.map(given -> new GiveCommand(++number, given));
   }
 
-  /** Returns the command that was answered; empty if a newer one has replaced it. */
+  /** Returns the command that the response belongs to; empty if it was superseded. */
   Optional<ClientCommand> answered(ClientAnswered answer) {
     if (answer.command() != number) {
       return Optional.empty();
@@ -45,7 +45,7 @@ final class CurrentCommand {
     return command;
   }
 
-  /** Stops waiting for the open command's answer. */
+  /** Stops waiting for the response to the pending command. */
   void abandon() {
     command = Optional.empty();
   }
@@ -58,7 +58,7 @@ final class CurrentCommand {
     return command.filter(wanted::equals).isPresent();
   }
 
-  /** Notes a failed command, and returns whether it is the first failure in a row. */
+  /** Records a failed command. Returns true for the first of consecutive failures. */
   boolean fail(Instant now) {
     var isNews = !isFailing;
     isFailing = true;

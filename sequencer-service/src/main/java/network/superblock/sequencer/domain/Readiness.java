@@ -13,7 +13,7 @@ import network.superblock.sequencer.domain.api.SequencerState.Waiting;
 import network.superblock.sequencer.domain.chain.OutstandingXts;
 import network.superblock.sequencer.domain.chain.RollupBlocks;
 
-/** Says whether the rollup can take an xT. See docs/spec/sequencer.md, Q1, Q1b and Q9. */
+/** Decides whether the rollup can accept an xT. See docs/spec/sequencer.md, Q1, Q1b and Q9. */
 final class Readiness {
 
   private final ChainId chain;
@@ -29,7 +29,7 @@ final class Readiness {
     this.outstanding = outstanding;
   }
 
-  /** Says whether the slot comes after the open one. */
+  /** Returns whether the slot is later than the current slot. */
   boolean isLater(Slot slot) {
     return opening.isEmpty() || slot.isAfter(opening.get().slot());
   }
@@ -46,7 +46,7 @@ final class Readiness {
     isForkAhead = isAhead;
   }
 
-  /** Returns a reason that also ends an instance in which the rollup has not voted yet. */
+  /** Returns a reason to refuse xTs that also aborts a running bundle not yet voted on. */
   Optional<WaitReason> objection(Instant now) {
     return isLeaving
         ? Optional.of(WaitReason.LEAVING)
@@ -55,7 +55,7 @@ final class Readiness {
             .or(() -> Optional.of(WaitReason.FORK_AHEAD).filter(_ -> isForkAhead));
   }
 
-  /** Returns the state in which no xT of the rollup is running. */
+  /** Returns the state to enter when no bundle is running on this rollup. */
   SequencerState idle(Instant now) {
     if (!blocks.isJoined()) {
       return new Waiting(WaitReason.NOT_JOINED);

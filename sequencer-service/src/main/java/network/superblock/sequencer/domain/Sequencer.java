@@ -44,17 +44,17 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Taken;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Unanswered;
 
 /**
- * One rollup's sequencer. It takes one input after the other and says what must be done; it has no
- * clock and does no I/O. Confined to one thread. See docs/spec/sequencer.md, "The sequencer".
+ * One rollup's sequencer. It processes inputs one at a time and returns effects; it has no clock
+ * and does no I/O. Confined to one thread. See docs/spec/sequencer.md, "The sequencer".
  *
- * <p>It passes each input to one of three parts. {@link SequencerRecovery} reads the topics after a
- * start and claims the rollup. {@link SequencerTable} holds the state and the rows Q1 to Q10.
- * {@link ClientScheduler} gives the execution client its commands. The parts do not know each
- * other: the first and the last tell the table what has happened by a {@link SequencerEvent}.
+ * <p>Each input goes to one of three independent parts. {@link SequencerRecovery} replays the
+ * topics at startup and claims the sequencer role. {@link SequencerTable} is the state machine, Q1
+ * to Q10. {@link ClientScheduler} issues commands to the execution client. Recovery and the
+ * scheduler notify the state machine with a {@link SequencerEvent}.
  */
 public final class Sequencer {
 
-  /** The leader writes at least once a slot, and may be this late. */
+  /** Grace period beyond one slot without a record before the publisher is unresponsive. */
   private static final Duration LATENESS = Duration.ofSeconds(3);
 
   private final SequencerRules rules;
@@ -71,11 +71,11 @@ public final class Sequencer {
   private Optional<Instant> wakeAt = Optional.empty();
 
   /**
-   * Starts from the execution client's head and that block's timestamp. It makes blocks at once,
-   * and sends them after it has read the topics.
+   * Starts from the execution client's head and its timestamp. The sequencer produces blocks
+   * immediately, and sends them once it has replayed the topics.
    *
-   * @param sent what earlier processes have stored. The caller must add each block to it, durably,
-   *     before it sends that block
+   * @param sent the sent blocks that earlier processes persisted. The caller must durably add each
+   *     block before sending it
    */
   public Sequencer(SequencerRules rules, BlockRef head, Instant timestamp, RecentHeads sent) {
     this.rules = rules;
@@ -94,7 +94,7 @@ public final class Sequencer {
     this.client = new ClientScheduler(blocks, effects::add);
   }
 
-  /** Takes an input and returns the effects, in the order in which to carry them out. */
+  /** Processes an input and returns the effects in execution order. */
   public List<SequencerEffect> on(SequencerInput input, Instant now) {
     if (recovery.isReplaced()) {
       return List.of();
@@ -107,15 +107,15 @@ public final class Sequencer {
     return todo;
   }
 
-  /** Returns when it needs the next {@link SequencerInput.Ticked}, if it needs one. */
+  /** Returns when the next {@link SequencerInput.Ticked} is needed, if at all. */
   public Optional<Instant> wakeAt() {
     return wakeAt;
   }
 
   /**
-   * Says whether the process may stop or leave the mode {@code on}: no vote is open, and accepted
-   * blocks hold all committed xTs. A process that has not claimed the rollup has cast no vote, and
-   * only needs to have read that no earlier one owes anything.
+   * Returns whether the process may stop or leave mode {@code on}: no vote awaits a decision, and
+   * all committed xTs are in accepted blocks. A process that has not claimed the sequencer role has
+   * not voted, so it only checks that its predecessors left no xT outstanding.
    */
   public boolean mayLeave() {
     if (recovery.isReading()) {
@@ -127,18 +127,18 @@ public final class Sequencer {
         && isAtRest();
   }
 
-  /** Says whether the answer to op-node's next getPayload may be the client's own block. */
+  /** Returns whether op-node's next getPayload may get the execution client's own block. */
   public boolean needsClientsBlock() {
     return opNode.map(OpNodeBlocks::needsClientsBlock).orElse(false);
   }
 
-  /** Says whether this process has won the rollup. No other one has anything to deliver. */
+  /** Returns whether this process holds the sequencer role, and so may have records to send. */
   public boolean holdsClaim() {
     return !recovery.isReading() && !recovery.isReplaced();
   }
 
   public SequencerStatus status(Instant now) {
-    // The leader of op-conductor sends the blocks, so a follower keeps none back.
+    // Only op-conductor's leader sends blocks, so a follower reports none as withheld.
     var isFollowing = shownState().equals(new Waiting(SequencerState.WaitReason.FOLLOWING));
     var whyHeld = opNode.flatMap(op -> op.whyHeld(table.state(), now));
     return new SequencerStatus(
@@ -199,9 +199,9 @@ public final class Sequencer {
     }
   }
 
-  /** Does what the state and the time ask for, after any input. Returns when to do so again. */
+  /** Runs the work that is due after any input, and returns the next wake-up time. */
   private Optional<Instant> advance(Instant now) {
-    // Under op-conductor several processes read, and only the one whose op-node leads may claim.
+    // Under op-conductor, only the process whose op-node leads may claim the sequencer role.
     if (hasReadHistory && isSequencing()) {
 
       recovery.claim(now);
@@ -212,7 +212,7 @@ public final class Sequencer {
     }
     table.on(new Ticked(), now);
     client.advance(table.state(), now);
-    // The note must be open before a vote of this very step leaves.
+    // Persist the restart note first, before any vote of this step is sent.
     opNode.flatMap(op -> op.noteToWrite(table.state())).ifPresent(effects::addFirst);
     return Stream.concat(table.alarms(), client.alarms())
         .filter(alarm -> alarm.isAfter(now))
@@ -220,8 +220,8 @@ public final class Sequencer {
   }
 
   /**
-   * Returns the state that operators see. The table sees a follower of op-conductor as reading, but
-   * operators must tell the two apart.
+   * Returns the state shown to operators. It distinguishes an op-conductor follower from a process
+   * that is replaying the topics, which the state machine does not.
    */
   private SequencerState shownState() {
     return hasReadHistory && recovery.isReading() && !isSequencing()
@@ -237,7 +237,7 @@ public final class Sequencer {
       return Optional.of(reason.text());
     }
     return heardAt.isBefore(now.minus(rules.schedule().duration()).minus(LATENESS))
-        ? Optional.of("the publisher is silent since " + heardAt)
+        ? Optional.of("the publisher has been unresponsive since " + heardAt)
         : Optional.empty();
   }
 

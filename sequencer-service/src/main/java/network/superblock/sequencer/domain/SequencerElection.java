@@ -23,9 +23,9 @@ final class SequencerElection {
     CLAIMING_VOTES,
     CLAIMING_BLOCKS,
     HELD,
-    /** Somebody else has made a block, and may have claimed the rollup without our reading it. */
+    /** Another process produced a block, and may have written a claim not read here yet. */
     DOUBTED,
-    /** The claim is on its way once more. Any higher one will be read before it. */
+    /** Our claim was sent again. Any claim of a higher term will be read before it. */
     CONFIRMING,
     LOST
   }
@@ -39,7 +39,7 @@ final class SequencerElection {
     this.rules = rules;
   }
 
-  /** Returns the highest term that was claimed: this process's own once it has claimed one. */
+  /** Returns the highest claimed term, which is this process's own once it has claimed. */
   Term term() {
     return term;
   }
@@ -62,12 +62,12 @@ final class SequencerElection {
     return phase == Phase.LOST;
   }
 
-  /** Says whether a block counts, given the claims read so far in the block topic. */
+  /** Returns whether blocks of this term are valid, i.e. no later claim has fenced them. */
   boolean countsBlocksOf(Term writer) {
     return writer.compareTo(termOfBlocks) >= 0;
   }
 
-  /** Notes the term of one of the rollup's records. */
+  /** Tracks the highest term seen while replaying the rollup's records. */
   void note(Term writer) {
     if (phase == Phase.READING && writer.compareTo(term) > 0) {
       term = writer;
@@ -93,7 +93,7 @@ final class SequencerElection {
     return claimIn(OwnTopic.VOTES);
   }
 
-  /** Repeats an unanswered claim: readers refuse it as long as the rollup is not registered. */
+  /** Resends a pending claim, which readers drop as long as the rollup is not registered. */
   Optional<Claim> repeat() {
     return switch (phase) {
       case CLAIMING_VOTES, CONFIRMING -> Optional.of(claimIn(OwnTopic.VOTES));
@@ -102,7 +102,7 @@ final class SequencerElection {
     };
   }
 
-  /** Takes a claim from a topic, and returns the reaction to it, if any. */
+  /** Handles a claim to the sequencer role, and returns the resulting effect, if any. */
   Optional<SequencerEffect> read(ClaimRead read, Instant now) {
     var claim = read.claim();
     if (read.topic() == OwnTopic.BLOCKS && countsBlocksOf(claim.term())) {

@@ -31,9 +31,9 @@ import network.superblock.sequencer.domain.chain.RollupBlocks;
 import network.superblock.sequencer.domain.voting.EarlierVotes;
 
 /**
- * Rebuilds from the topics what earlier processes knew, claims the rollup, and starts restoring the
- * blocks that the client has lost. Afterwards it only watches for a higher claim. See
- * docs/spec/recovery.md, "After a restart" and "One process a rollup".
+ * Rebuilds the state of earlier processes from the topics, claims the sequencer role, and starts
+ * restoring blocks that the execution client has lost. Afterwards it only watches for a claim with
+ * a higher term. See docs/spec/recovery.md, "After a restart" and "One process a rollup".
  */
 final class SequencerRecovery {
 
@@ -46,7 +46,7 @@ final class SequencerRecovery {
   private final EarlierVotes votes = new EarlierVotes();
   private Optional<SlotOpening> opening = Optional.empty();
 
-  /** Writes what it reads into {@code blocks} and {@code outstanding}. */
+  /** Recovers state into {@code blocks} and {@code outstanding}. */
   SequencerRecovery(
       SequencerRules rules,
       RollupBlocks blocks,
@@ -60,26 +60,26 @@ final class SequencerRecovery {
     this.election = new SequencerElection(rules);
   }
 
-  /** Says whether the claim is still open. Until it is won, the log's records are only history. */
+  /** Returns whether the election is undecided. Until then, log records are only replayed. */
   boolean isReading() {
     return !election.isHeld() && !election.isLost();
   }
 
-  /** Says whether another process has become the rollup's sequencer. */
+  /** Returns whether another process has become the rollup's sequencer. */
   boolean isReplaced() {
     return election.isLost();
   }
 
   /**
-   * Says whether another process may have cast a vote that this one has not read. Readers refuse
-   * the claim of a rollup that no slot names, so nothing waits for such a claim.
+   * Returns whether the election is pending, so that another process may have cast a vote not read
+   * here. False if the slot does not list the rollup, because readers then drop its claims.
    */
   boolean awaitsClaim() {
     return (isReading() || election.isDoubted())
         && opening.flatMap(slot -> slot.headOf(chain)).isPresent();
   }
 
-  /** Says whether the log that was read shows an open instance or an outstanding xT. */
+  /** Returns whether the replayed log shows an undecided bundle or an outstanding xT. */
   boolean mayOweXts() {
     return !outstanding.ids().isEmpty()
         || opening.flatMap(slot -> votes.running(slot.slot())).isPresent();
@@ -90,7 +90,7 @@ final class SequencerRecovery {
     return election.term();
   }
 
-  /** Notes an opening, before or after the claim, and repeats a claim that has no answer. */
+  /** Records the start of a slot, and resends a pending claim to the sequencer role. */
   void open(SlotOpening slot) {
     opening = Optional.of(slot);
     if (slot.headOf(chain).isPresent()) {
@@ -98,7 +98,7 @@ final class SequencerRecovery {
     }
   }
 
-  /** Notes a record of the log. Call it only while {@link #isReading()}. */
+  /** Replays a record of the slot log. Call only while {@link #isReading()}. */
   void read(SlotRecord record) {
     switch (record) {
       case Opens r -> {
@@ -118,7 +118,7 @@ final class SequencerRecovery {
     }
   }
 
-  /** Notes a vote or block of an earlier process. After the claim, such records are our own. */
+  /** Replays a vote or block of an earlier process. Does nothing after the election. */
   void read(OwnRecordRead own) {
     if (!isReading()) {
       return;
@@ -136,7 +136,7 @@ final class SequencerRecovery {
     }
   }
 
-  /** Takes any process's claim. Returns the event once, when this process has won. */
+  /** Handles any process's claim. Returns an event once, when this process wins the election. */
   Optional<Recovered> read(ClaimRead claim, Instant now) {
     var wasReading = isReading();
     election.read(claim, now).ifPresent(effects);
@@ -152,12 +152,12 @@ final class SequencerRecovery {
     return Optional.of(new Recovered(opening, opening.flatMap(slot -> votes.running(slot.slot()))));
   }
 
-  /** Claims the rollup or confirms a doubted claim, if needed. The topics must be read. */
+  /** Claims or reconfirms the sequencer role if needed. Call after replaying the topics. */
   void claim(Instant now) {
     election.claim(now).ifPresent(effects);
   }
 
-  /** Notes that another process may have led the rollup since our claim. */
+  /** Records that another process may have taken over the sequencer role. */
   void doubtClaim() {
     election.doubt();
   }

@@ -71,7 +71,7 @@ import network.superblock.sequencer.domain.voting.XtVoting;
  */
 final class SequencerTable {
 
-  /** How long a due block waits for the answer to a withdrawal. */
+  /** How long a due block waits for the publisher's response to a vote withdrawal. */
   static final Duration ANSWER_PATIENCE = Duration.ofMillis(200);
 
   private record When(SequencerState state, SequencerEvent event) {}
@@ -84,13 +84,13 @@ final class SequencerTable {
   private final Readiness readiness;
   private final VerdictApplier verdicts;
 
-  /** The hash of the candidate block of this process's last vote 1. */
+  /** The hash of the candidate block of this process's last commit vote. */
   private Hash32 lastCandidate = Hash32.ZERO;
 
-  /** The highest instance in which this process has voted 1. */
+  /** The highest instance in which this process has voted to commit. */
   private Optional<InstanceId> highestVoted = Optional.empty();
 
-  /** A vote rests on this trial. */
+  /** The last executed trial build, on which the next vote is based. */
   private Optional<TrialExecuted> lastTrial = Optional.empty();
 
   private SequencerState state = new Waiting(WaitReason.READING);
@@ -135,19 +135,19 @@ final class SequencerTable {
       case When(BuildingLocked(Inherited p), SlotRecordRead(Opens r)) when precedes(r, p) ->
           openBeforeInherited(r.opening(), now);
 
-      // Q1, Q1b
+      // Q1, Q1b: a slot starts
       case When(_, SlotRecordRead(Opens r)) when readiness.isLater(r.slot()) ->
           open(r.opening(), now);
 
-      // Q2
+      // Q2: a bundle starts
       case When(Ready _, SlotRecordRead(StartSc r)) when outstanding.startsHere(r) -> start(r, now);
       case When(Waiting s, SlotRecordRead(StartSc r)) when outstanding.startsHere(r) ->
           refuseAtOnce(s, r);
 
-      // Q3, or Q4 if a leg has left the plan
+      // Q3: vote to commit, or Q4: vote to abort if a leg deviated from the plan
       case When(BuildingLocked(Unvoted p), TrialExecuted e) -> takeResults(p, e, now);
 
-      // Q4
+      // Q4: the bundle cannot run in the next block
       case When(BuildingLocked(Unvoted p), TrialRefused e) when mayFitNextBlock(p, e) ->
           awaitNextBlock(p);
       case When(BuildingLocked(Unvoted p), TrialRefused(var trial, var a))
@@ -164,11 +164,11 @@ final class SequencerTable {
           refuseForNow(p, now);
       case When(BuildingLocked(Unvoted p), Ticked _) when !barred(p, now).isEmpty() ->
           blameBarred(p, now);
-      // Q3, if the vote could not be cast right after the trial
+      // Q3: vote to commit, if that was not possible right after the trial build
       case When(BuildingLocked(Unvoted p), Ticked _) when p.legs().haveSucceeded() ->
           voteIfDone(p, now);
 
-      // Q5
+      // Q5: the publisher's decision arrives
       case When(BuildingLocked(var p), SlotRecordRead(Decided r))
           when isOf(p, r.instance()) && restsOnAnotherVote(p, r) ->
           refuseCommit(r, now);
@@ -184,33 +184,33 @@ final class SequencerTable {
           refuseLateCommit(r);
       case When(_, SlotRecordRead(Decided r)) when outstanding.commitsHere(r) -> owe(r);
 
-      // Q7
+      // Q7: a block is due while a vote awaits its decision
       case When(BuildingLocked(Voted p), BlockDue(var block)) when blocks.next().awaits(block) ->
           withdrawForBlock(p, block, now);
 
-      // Q6
+      // Q6: a block is due, or the head has moved
       case When(_, BlockDue(var block)) when blocks.next().awaits(block) -> build(block, now);
       case When(BuildingLocked(Unvoted p), NewHead _) -> executeAgain(p);
       case When(BuildingLocked(Voted p), NewHead _) -> new BuildingLocked(voting.withdraw(p, now));
 
-      // Q7, Q8: the answer. Until it comes, ClientScheduler keeps blocks back.
+      // Q7, Q8: the publisher confirms the vote withdrawal. Until then, blocks are withheld.
       case When(BuildingLocked(Withdrawn p), SlotRecordRead(VoteReleased r)) when answers(p, r) ->
           executeAgain(p);
 
-      // Submission
+      // Submission: the publisher seals the slot
       case When(_, SlotRecordRead(RequestSeal r)) -> seal(r);
 
-      // Q9, Q10. A verdict changes the blocks, and the next tick then finds the state.
+      // Q9, Q10: a verdict updates the blocks, and the next tick derives the new state.
       case When(_, VerdictRead(var verdict)) -> read(verdict);
 
-      // Q1b, Q9, and the reasons for which an OP rollup takes no xT
+      // Q1b, Q9, and the conditions under which an OP rollup refuses xTs
       case When(_, LeavingChanged(var isLeaving)) -> leave(isLeaving);
       case When(_, ForkAhead(var isAhead)) -> expectFork(isAhead);
       case When(Ready _, Ticked _) -> readiness.idle(now);
       case When(Waiting(var reason), Ticked _) when reason != WaitReason.READING ->
           readiness.idle(now);
 
-      // Late, repeated and foreign events change nothing.
+      // Late, duplicate and unrelated events are ignored.
       case When(_, SlotRecordRead(LeaderClaim _)),
           When(_, SlotRecordRead(Opens _)),
           When(_, SlotRecordRead(StartSc _)),
@@ -229,15 +229,15 @@ final class SequencerTable {
     };
   }
 
-  // The rows' conditions
+  // Transition guards
 
   private static boolean isOf(BundleParticipation participation, InstanceId instance) {
     return participation.instance().equals(instance);
   }
 
   /**
-   * Whether an opening is new, but no later than the slot of the inherited vote. The log is read
-   * beside the votes, and may lag behind them.
+   * Returns whether the slot is new, but not later than the slot of the previous process's vote.
+   * The slot log and the votes are consumed in parallel, so the log may lag.
    */
   private boolean precedes(Opens opens, Inherited inherited) {
     return readiness.isLater(opens.slot()) && !opens.slot().isAfter(inherited.instance().slot());
@@ -249,9 +249,9 @@ final class SequencerTable {
   }
 
   /**
-   * Whether a commit counts a vote of this rollup other than its open one. Only an open vote can
-   * commit: after any other the rollup may have sent its next block. The number alone does not name
-   * that vote, because the publisher can start an instance twice.
+   * Returns whether a commit counts a vote of this rollup other than its pending vote. Only that
+   * vote may commit: after any other, the rollup may have sent its next block. The candidate hash
+   * is compared as well as the vote number, because the publisher can start an instance twice.
    */
   private boolean restsOnAnotherVote(BundleParticipation participation, Decided decided) {
     if (!(decided.decision() instanceof Decision.Commit(var votes))) {
@@ -270,16 +270,16 @@ final class SequencerTable {
   }
 
   /**
-   * Whether this process has already voted for the commit's instance or for a later one. The
-   * publisher must not save this process's votes up, and commit them when it likes.
+   * Returns whether this process has already voted in the commit's instance or a later one. This
+   * stops the publisher from collecting votes and committing them at a time of its choice.
    */
   private boolean isPassed(Decided commit) {
     return highestVoted.filter(it -> commit.instance().compareTo(it) <= 0).isPresent();
   }
 
   /**
-   * Whether the bundle only lacks room behind the draft, and the next block comes in time for
-   * another try.
+   * Returns whether the bundle failed only for lack of block capacity after the draft, and the next
+   * block is due early enough for a retry.
    */
   private boolean mayFitNextBlock(Unvoted unvoted, TrialRefused refused) {
     return refused.answer().refusal().cause() == BLOCK_FULL
@@ -288,14 +288,14 @@ final class SequencerTable {
   }
 
   /**
-   * Returns the xTs that the next block must not hold, each with its reason. A tick precedes each
-   * trial, so this also stops a new vote on a head that is too late.
+   * Returns the xTs that the next block must not include, with reasons. Checked on the tick before
+   * each trial build, so it also prevents a new vote once the head's timestamp is too late.
    */
   private SequencedMap<XtId, VoteRefusal> barred(Unvoted unvoted, Instant now) {
     return unvoted.legs().barredFrom(blocks.next().earliestTimestamp(), now);
   }
 
-  // The rows' actions, in the order of the rows. Each returns the next state.
+  // Transition actions, in table order. Each returns the next state.
 
   private SequencerState resume(Recovered recovered, Instant now) {
     recovered.opening().ifPresent(readiness::open);
@@ -355,11 +355,11 @@ final class SequencerTable {
   }
 
   /**
-   * Votes 1 for a bundle whose legs have all succeeded, unless the rollup cannot vote now or a
-   * block is near.
+   * Votes to commit a bundle whose legs all succeeded, unless the rollup cannot vote now or the
+   * next block is almost due.
    */
   private SequencerState voteIfDone(Unvoted unvoted, Instant now) {
-    // A new head takes the legs' success back, so the last trial still holds.
+    // A new head resets the legs' results, so the last trial build is still valid here.
     var executed = lastTrial.orElseThrow();
     if (!blocks.canVote() || !blocks.next().takesVotes(now)) {
       return new BuildingLocked(unvoted);

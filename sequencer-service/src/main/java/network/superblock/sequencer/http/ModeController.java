@@ -43,18 +43,18 @@ class ModeController implements DeclaresProblems {
   }
 
   @PostMapping
-  @Operation(summary = "Switch the mode; leaving the mode on first waits for what is owed")
+  @Operation(summary = "Switch the mode; leaving the mode on first waits for outstanding xTs")
   Mono<ModeReport> request(@RequestBody ModeRequest request) {
     var switched = modes().request(modeOf(request), Boolean.TRUE.equals(request.force()));
     return Mono.fromFuture(switched, /* suppressCancel= */ true)
         .onErrorMap(
             UncheckedIOException.class,
-            e -> ProblemType.UNAVAILABLE.exception("the mode stays: " + e.getMessage()));
+            e -> ProblemType.UNAVAILABLE.exception("the mode is unchanged: " + e.getMessage()));
   }
 
   private static Mode modeOf(ModeRequest request) {
     try {
-      // A request may lack the field.
+      // The mode is null if the request omits it.
       return Mode.of(String.valueOf(request.mode()));
     } catch (IllegalArgumentException e) {
       throw ProblemType.INVALID_PARAMETER.exception(String.valueOf(e.getMessage()));
@@ -64,6 +64,6 @@ class ModeController implements DeclaresProblems {
   private ModeSwitch modes() {
     return modes.orElseThrow(() ->
         ProblemType.NOT_FOUND.exception(
-            "this rollup runs on the sequencer's own clock; only an OP Stack rollup has modes"));
+            "this rollup is standalone; only an OP Stack rollup has modes"));
   }
 }

@@ -39,8 +39,8 @@ final class QueueCallers implements ServiceCallers {
   }
 
   /**
-   * Names the caller of a simulation: its user if it has one, or else its purpose. Under one name,
-   * all users of the queue would wait behind the slowest of them.
+   * Returns a simulation's caller name for fair queuing: its user if any, or else its purpose. With
+   * one shared name, all users of the xT queue would wait for the slowest.
    */
   private static CallerName nameOf(SimulationPurpose purpose, @Nullable String user) {
     return purpose == SimulationPurpose.USER && user != null

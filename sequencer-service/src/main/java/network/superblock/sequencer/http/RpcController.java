@@ -38,7 +38,7 @@ class RpcController {
       HttpProperties http) {
     this.server = new JsonRpcServer(methods::call);
     this.maxBody = Math.toIntExact(http.maxBody().toBytes());
-    // Behind op-node the chain also grows in the modes in which no sequencer runs.
+    // Use the proxy's head: an OP chain also grows in modes in which our sequencer is not running.
     Supplier<?> head = proxy.isPresent() ? proxy.get()::head : () -> monitor.report().head();
     this.sockets = new JsonRpcSockets(server, head, http.maxBody());
   }

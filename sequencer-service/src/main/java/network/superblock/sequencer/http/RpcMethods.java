@@ -35,7 +35,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Answers the calls that the sequencer knows better, and passes the others to the client. */
+/** Handles the sequencer's own JSON-RPC methods, and forwards all others to the client. */
 @Component
 final class RpcMethods {
 
@@ -68,7 +68,7 @@ final class RpcMethods {
     this.tags = tags;
   }
 
-  /** Gives the result of a call, or fails with a {@link JsonRpcException}. */
+  /** Returns the result of a call, or fails with a {@link JsonRpcException}. */
   Mono<JsonNode> call(Caller caller, String method, ArrayNode given) {
     return switch (method) {
       case "eth_sendRawTransaction" -> calls.read(caller, client -> send(client, bytes(given)));
@@ -107,8 +107,8 @@ final class RpcMethods {
   }
 
   /**
-   * Runs a bundle's round for the queue. A bundle's round may take as long as a whole block, so no
-   * user may ask for one.
+   * Simulates a bundle for the xT queue's planner. Users may not call this, because it can take as
+   * long as executing a whole block.
    */
   private Mono<JsonNode> plan(Caller caller, JsonNode round) {
     if (!caller.name().equals(SimulationPurpose.PLAN.callerName())) {
@@ -119,12 +119,13 @@ final class RpcMethods {
   }
 
   private Mono<JsonNode> forward(Caller caller, String method, ArrayNode given) {
-    // A filter would keep the number that the tag has now, and never report anything.
+    // A filter would be pinned to the tag's current block number, and never report anything.
     if (method.equals("eth_newFilter")
         && SettledTags.NAMES.contains(given.at("/0/toBlock").asString(""))) {
       throw JsonRpcException.invalidParams("a filter cannot end at this tag; use eth_getLogs");
     }
-    // A client may know nothing of L1, so replace the tags. No other value looks like a tag.
+    // Resolve safe and finalized here, since the client may not follow L1. Text replacement is
+    // safe, because no other value looks like a tag.
     var text = Mono.just(given.toString());
     for (var tag : SettledTags.NAMES) {
       text = text.flatMap(json -> resolve(caller, tag, json));
@@ -144,7 +145,7 @@ final class RpcMethods {
         .map(number -> quoted.replaceAll(Hex.of(number.value())));
   }
 
-  /** Returns the first nonce, from the client's on, that no xT leg or waiting transaction uses. */
+  /** Returns the client's pending nonce, advanced past those of xT legs and queued transactions. */
   private Mono<JsonNode> pendingNonce(Caller caller, ArrayNode given) {
     var account = parsed(() -> new Address(bytes(given)));
     return forward(caller, "eth_getTransactionCount", given)
@@ -186,7 +187,7 @@ final class RpcMethods {
   }
 
   private JsonNode send(ExecutionClient client, Bytes transaction) {
-    // A client may read encodings that we do not, so those must not pass unchecked.
+    // Reject what we cannot decode: the client might accept it, bypassing the binding check.
     var accessList =
         TransactionDecoder.accessListOf(transaction)
             .orElseThrow(() -> JsonRpcException.refused(whyUnreadable(transaction)));

@@ -33,8 +33,8 @@ import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Answers the queue's planner. It announces the next block, and runs the rounds of a rollup that
- * has no planning node of the publisher. The caller limits how many rounds run at a time.
+ * Serves the xT queue's planner. It announces the next block, and runs simulations if the publisher
+ * has no node of its own for this rollup. The caller limits concurrency.
  */
 @Component
 final class SimulateLegRpcMethod {
@@ -43,19 +43,18 @@ final class SimulateLegRpcMethod {
   private static final Duration ADOPTION = Duration.ofMillis(50);
 
   /**
-   * op-node names a block's attributes some tens of milliseconds after it has chosen the parent.
+   * The poll interval for op-node's attributes, which follow a new head by tens of milliseconds.
    */
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
 
   private static final int LOOKS = 10;
 
-  /**
-   * The coordinator needs ether for this many empty legs, because messages and gas limits ask for
-   * more.
-   */
+  /** The coordinator's minimum balance, in empty legs: a margin for messages and gas limits. */
   private static final int LEGS_TO_AFFORD = 20;
 
-  /** Committed xTs fit half a block, but their gas limits may be many times what they use. */
+  /**
+   * Caps the draft's gas limits, in blocks. It uses half a block, but limits may far exceed use.
+   */
   private static final int BLOCKS_OF_A_DRAFT = 8;
 
   private final PublicClient clients;
@@ -104,8 +103,8 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Returns the block that was planned last, or refuses near an unknown fork. Without an
-   * announcement the queue starts no xT, so no partner waits for a vote that never comes.
+   * Returns the last planned block, or throws near an unsupported fork. Without an announced block
+   * the queue starts no xT, so no other rollup waits for a vote that never comes.
    */
   private static Optional<BlockAttributes> lastPlanned(SequencerMonitor monitor) {
     var unknown = monitor.unknownFork();
@@ -129,10 +128,7 @@ final class SimulateLegRpcMethod {
         coordinator.announce(next, head.gasLimit(), prices, policy.get(), clock.instant()));
   }
 
-  /**
-   * Refuses if the coordinator lacks ether. A simulation would not show that, and each vote would
-   * fail.
-   */
+  /** Throws if the coordinator lacks ether. Simulations would pass, but every vote would fail. */
   private void requireFunds(ExecutionClient client, BlockStart prices) {
     var ofALeg =
         CoordinatorCost.of(
@@ -145,9 +141,8 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Returns the sequencer's own plan for the next block, because the randomness of an OP rollup
-   * changes with its L1 origin. It leaves op-node's deposits out: with them, asking for the prices
-   * would build a block.
+   * Returns the next block's actual attributes, needed because an OP rollup's randomness changes
+   * with its L1 origin. Omits op-node's deposits: with them, querying the fees would build a block.
    */
   private Optional<BlockAttributes> plannedAfter(BlockHeader head) {
     for (var looks = 0; looks < LOOKS && awaitsOpNode(head); looks++) {
@@ -168,10 +163,10 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Runs a round. If it might not end before the next block is due, and would run on the client
-   * that builds that block, it waits for the block. It waits only once.
+   * Simulates a leg. If that could delay the next block on the client that builds it, it first
+   * waits for that block, at most once.
    *
-   * @throws JsonRpcException if the request names another chain, or a parent that this one lacks
+   * @throws JsonRpcException if the request names another chain or an unknown parent
    * @throws network.superblock.service.lifecycle.UnavailableException if the client cannot simulate
    */
   JsonNode answer(SimulateLegRequest question) {
@@ -184,10 +179,10 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Runs a bundle's round, unless its gas limits exceed a block or its answer is too large. Waiting
-   * for the next block makes a plan stale, so the round waits only if no vote could come in time.
+   * Simulates a bundle, unless its gas limits exceed a block or its response is too large. Waiting
+   * for the next block makes a plan stale, so it waits only if it is already too late to vote.
    *
-   * @throws JsonRpcException if the request names another chain, or a parent that this one lacks
+   * @throws JsonRpcException if the request names another chain or an unknown parent
    * @throws network.superblock.service.lifecycle.UnavailableException if the client cannot simulate
    */
   JsonNode answer(BundleRound round) {

@@ -32,8 +32,8 @@ final class WalletPublisherClient {
   }
 
   /**
-   * Submits an xT, given as JSON or as the bytes of an XTRequest, and gives its id. The sequencer
-   * has no key of its own, so the queue checks the caller's.
+   * Submits an xT, as JSON or as the bytes of an XTRequest, and returns its id. The sequencer has
+   * no API key of its own, so the queue checks the caller's key.
    */
   Mono<JsonNode> submit(Caller caller, Object xt) {
     // JSON-RPC writes numbers in hex, the REST API does not.
@@ -59,7 +59,7 @@ final class WalletPublisherClient {
         .transform(WalletPublisherClient::inTime);
   }
 
-  /** Lists an account's nonces in xTs. Without the publisher there are none, and wallets go on. */
+  /** Lists an account's nonces in xTs; empty if the publisher is down, so wallets keep working. */
   Mono<List<Long>> nonces(Address account, long first) {
     return http.get()
         .uri("/api/v1/xts/nonces?chain={chain}&signer={signer}&from={from}", chain, account, first)
@@ -80,14 +80,15 @@ final class WalletPublisherClient {
             case 400, 413, 422 -> JsonRpcException.invalidParams(detail);
             case 401, 403 ->
                 JsonRpcException.refused(
-                    detail + ". The console keeps keys from sequencers, so use POST /api/v1/xts");
+                    detail
+                        + ". The console does not forward API keys to sequencers, so use POST /api/v1/xts");
             case 429, 503 -> JsonRpcException.limitExceeded(detail + retryAfter(response));
             default -> JsonRpcException.refused(detail);
           };
         });
   }
 
-  /** Puts the header into words, because the calls of a JSON-RPC batch share their headers. */
+  /** Formats Retry-After for the error message, as calls in a JSON-RPC batch share headers. */
   private static String retryAfter(ClientResponse response) {
     var seconds = response.headers().header(HttpHeaders.RETRY_AFTER);
     return seconds.isEmpty() ? "" : " (retry after " + seconds.getFirst() + " s)";
@@ -98,6 +99,6 @@ final class WalletPublisherClient {
         .onErrorMap(failure ->
             failure instanceof JsonRpcException
                 ? failure
-                : JsonRpcException.internal("the publisher does not answer; try again later"));
+                : JsonRpcException.internal("the publisher does not respond; try again later"));
   }
 }

@@ -21,7 +21,7 @@ import network.superblock.sequencer.domain.api.SequencerSignatures;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.springframework.stereotype.Component;
 
-/** Checks votes and heads against the sequencers' keys in the registry. Safe for many threads. */
+/** Checks votes and heads against the sequencers' keys in the registry. Thread-safe. */
 @Component
 public final class RegisteredSignatures implements SequencerSignatures {
 
@@ -46,11 +46,12 @@ public final class RegisteredSignatures implements SequencerSignatures {
   }
 
   /**
-   * Reads L1 again if a voter's key is unknown. A partner may have just rotated it, and refusing an
-   * honest commit would split its xTs. It blocks, so only a reader's thread may call it.
+   * Refreshes the registry if a voter's key is unknown. The other rollup may just have rotated it,
+   * and rejecting a valid commit would break atomicity. Blocks, so call it only on a Kafka reader
+   * thread.
    *
-   * @param l1Block the final L1 block that the slot names
-   * @throws UnavailableException if L1 does not answer, or has not finalized that block yet
+   * @param l1Block the finalized L1 block that the slot names
+   * @throws UnavailableException if L1 does not respond, or has not finalized that block yet
    */
   void learnVoters(InstanceId instance, List<XtId> xts, CommitProof proof, long l1Block) {
     var bundle = Bundle.hashOf(proof.votes().keySet(), xts);
@@ -69,8 +70,8 @@ public final class RegisteredSignatures implements SequencerSignatures {
   }
 
   /**
-   * Says whether the signer is a recent key of the rollup's sequencer. A service opens the registry
-   * before it reads any record.
+   * Returns whether the signer is a recent key of the rollup's sequencer. A service opens the
+   * registry before it reads any record.
    */
   private boolean isKeyOf(ChainId chain, Optional<Address> signer) {
     return signer

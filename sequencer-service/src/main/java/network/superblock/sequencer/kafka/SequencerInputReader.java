@@ -58,10 +58,7 @@ public final class SequencerInputReader implements AutoCloseable {
   /** The clocks of brokers and writers may differ by this much. */
   private static final Duration MARGIN = Duration.ofMinutes(1);
 
-  /**
-   * Without a stored place it reads this far back. That covers several of the busiest slots, and
-   * not the network's past.
-   */
+  /** How many records to replay without a stored offset: several busy slots, not all history. */
   private static final long RECENT_RECORDS = 100_000;
 
   private final TopicClients clients;
@@ -150,7 +147,7 @@ public final class SequencerInputReader implements AutoCloseable {
 
     @Override
     public void receive(List<SlotEntry> entries) throws InterruptedException {
-      // This may fail and be repeated, so it comes before any record is passed on.
+      // Refresh keys before delivering any record, because a failure retries the whole batch.
       entries.forEach(SequencerInputReader.this::learnVoters);
       for (var entry : entries) {
         if (entry.record() instanceof SlotRecord.Opens opens) {
@@ -160,7 +157,7 @@ public final class SequencerInputReader implements AutoCloseable {
             shared.keep(place, entry.after().next());
           }
         }
-        // Recover the signatures here, where no block waits for it. Old bundles never run again.
+        // Precompute the bindings here, off the block-building thread. Replayed bundles never run.
         if (isCaughtUp
             && entry.record() instanceof SlotRecord.StartSc start
             && start.bundle().concerns(chain)) {
@@ -199,8 +196,8 @@ public final class SequencerInputReader implements AutoCloseable {
   }
 
   /**
-   * Says whether a block's bytes fit what its message claims. The client would adopt whatever the
-   * bytes are.
+   * Returns whether a block's bytes match the fields of its message. The execution client would
+   * import the bytes without that check.
    */
   static boolean isIntact(L2Block claimed) {
     try {
@@ -219,9 +216,9 @@ public final class SequencerInputReader implements AutoCloseable {
         return true;
       }
     } catch (MalformedRlpException | IllegalArgumentException _) {
-      // The warning below covers this too.
+      // A malformed block falls through to the warning below.
     }
-    log.warn("the block store has handed out other bytes than those of block {}", claimed.ref());
+    log.warn("the block store returned bytes that do not match block {}", claimed.ref());
     return false;
   }
 

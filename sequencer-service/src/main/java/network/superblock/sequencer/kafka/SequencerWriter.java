@@ -36,7 +36,7 @@ public final class SequencerWriter implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(SequencerWriter.class);
 
-  /** This is longer than any expected outage of Kafka. */
+  /** The delivery timeout, longer than any expected Kafka outage. */
   private static final Duration PATIENCE = Duration.ofDays(7);
 
   private final TopicWriter writer;
@@ -77,8 +77,8 @@ public final class SequencerWriter implements AutoCloseable {
   }
 
   /**
-   * Hands the batch to the producer, which retries by itself. This fails while no broker's name
-   * resolves, while a remote signer is away, and while the disk refuses the recent heads.
+   * Passes the batch to the Kafka producer, which retries by itself. The handoff is retried while
+   * no broker's name resolves, a remote signer is down, or the sent heads cannot be persisted.
    */
   private void write(List<OutgoingMessage> batch) throws InterruptedException {
     var messages = batch.stream().map(OutgoingMessage::message).toList();
@@ -124,7 +124,7 @@ public final class SequencerWriter implements AutoCloseable {
     }
   }
 
-  /** Says whether readers would refuse the message, so that retrying is useless. */
+  /** Returns whether readers would refuse the message, so that retrying is useless. */
   private static boolean isHopeless(Throwable failure) {
     return failure instanceof IllegalArgumentException
         || failure.getCause() instanceof RecordTooLargeException;

@@ -23,13 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SettledHeadReader {
 
-  /** A search begins with this many blocks, which hold a head unless the rollup was away. */
+  /** The first search range in L1 blocks. It contains a head unless the rollup was down. */
   private static final long FIRST_RANGE = 64;
 
-  /**
-   * A search covers a day of Ethereum. A rollup without a head there gets one with its next
-   * superblock.
-   */
+  /** The search limit, one day of L1 blocks. An older head is unknown until the next superblock. */
   private static final long LONGEST_SEARCH = 7_200;
 
   private static final long NO_ROLLBACK = Long.MAX_VALUE;
@@ -49,12 +46,10 @@ final class SettledHeadReader {
     }
   }
 
-  /** The heads, and those that L1 has settled since the last reading, oldest first. */
+  /** The current heads, and the heads that L1 has settled since the last read, oldest first. */
   record Reading(Heads heads, List<BlockRef> added) {}
 
-  /**
-   * The newest head up to a final L1 block, if the superblocks above {@code lastValid} are void.
-   */
+  /** A cached search: the newest head up to an L1 block, in superblocks up to {@code lastValid}. */
   private record Search(long l1Block, long lastValid, Optional<HeadSettled> found) {
 
     boolean holdsFor(long otherLastValid) {
@@ -81,10 +76,10 @@ final class SettledHeadReader {
   }
 
   /**
-   * Reads what is new on L1. It blocks, and changes nothing if it fails.
+   * Reads new settlement events from L1. Blocks, and changes nothing if it fails.
    *
-   * @throws network.superblock.service.lifecycle.UnavailableException if L1's node does not answer,
-   *     or is behind a block that was read before
+   * @throws network.superblock.service.lifecycle.UnavailableException if the L1 node does not
+   *     respond, or is behind a block that was read before
    * @throws IllegalStateException if the settings name no settlement contract of this network
    */
   Reading read() {
@@ -101,7 +96,7 @@ final class SettledHeadReader {
     }
     var continues = before != null && isCanonical(before);
     var readUpTo = before != null && continues ? before.number() : last.l1Block();
-    // After a long absence it skips the old blocks, because the search finds the head among them.
+    // After long downtime, skip old L1 blocks: the backward search finds the head among them.
     var added = events(Math.max(readUpTo, finalized - FIRST_RANGE) + 1, latest.number());
     if (!isCanonical(latest)) {
       return new Reading(heads, List.of());
@@ -139,7 +134,7 @@ final class SettledHeadReader {
     return l1.block(block.number()).equals(block);
   }
 
-  /** Goes back from a final block in growing ranges, until it finds a head or the last search. */
+  /** Searches back from a finalized block in growing ranges, to a head or the cached result. */
   private Optional<HeadSettled> search(long finalized, long lastValidSince) {
     var lastValid = lastValidSince;
     var range = FIRST_RANGE;
@@ -172,7 +167,7 @@ final class SettledHeadReader {
     return events;
   }
 
-  /** Finds the last head that no later rollback voids, among the events or after them. */
+  /** Finds the last settled head that no rollback in or after these events has voided. */
   private static Optional<HeadSettled> newest(List<PlacedLog> events, long lastValidSince) {
     var lastValid = lastValidSince;
     for (var event : events.reversed()) {

@@ -10,7 +10,7 @@ import network.superblock.sequencer.SequencerProperties;
 import network.superblock.sequencer.l1.SettledHeadReader.Heads;
 import org.springframework.stereotype.Component;
 
-/** Says which blocks the JSON-RPC tags {@code safe} and {@code finalized} stand for. */
+/** Resolves which blocks the JSON-RPC tags {@code safe} and {@code finalized} stand for. */
 @Component
 public final class SettledTags {
 
@@ -28,7 +28,7 @@ public final class SettledTags {
    * Finds a tag's block. It makes one call to the client, and none to L1.
    *
    * @param tag one of {@link #NAMES}
-   * @param client the one that builds the blocks; op-node tells the tags to no other
+   * @param client the block-building client, the only one whose tags op-node updates
    * @throws JsonRpcException if the tag has no block, or one that is not on the client's chain
    */
   public BlockNumber numberOf(String tag, ExecutionClient client) {

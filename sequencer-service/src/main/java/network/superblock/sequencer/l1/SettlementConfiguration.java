@@ -16,8 +16,8 @@ import org.springframework.context.annotation.Configuration;
 class SettlementConfiguration {
 
   /**
-   * Makes the follower of the rollup's settled heads. Behind op-node there is no such bean, because
-   * op-node follows L1 for the rollup.
+   * Creates the follower of the rollup's settled heads. On an OP rollup there is no such bean,
+   * because op-node follows L1 for the rollup.
    */
   @Bean
   @ConditionalOnProperty("superblock.l1.url")

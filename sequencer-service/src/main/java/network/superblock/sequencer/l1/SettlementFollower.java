@@ -22,17 +22,17 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Reads the rollup's heads from L1 on a thread of its own, and compares them with the rollup's
- * chain. It is no {@code Dependency}, because nothing else in the sequencer may wait for it.
+ * Polls the rollup's settled heads from L1 on its own thread, and compares them with the rollup's
+ * chain. Not a {@code Dependency}, because nothing else in the sequencer may wait for it.
  */
 final class SettlementFollower implements HealthIndicator, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(SettlementFollower.class);
 
-  /** A client that has lost a few blocks has them back from the network within this time. */
+  /** The delay before alerting, long enough for a client to recover a few lost blocks. */
   private static final Duration GRACE = Duration.ofSeconds(30);
 
-  /** Heads pile up while the client is away. */
+  /** Bounds the settled heads that accumulate while the execution client is down. */
   private static final int MOST_UNCONFIRMED = 1_024;
 
   private final SettledHeadReader reader;
@@ -42,7 +42,7 @@ final class SettlementFollower implements HealthIndicator, AutoCloseable {
   private final OutageLog outage = new OutageLog(log, "settlement on L1 is followed again");
   private final Thread thread;
 
-  /** The heads that the client has not shown yet, and since when. */
+  /** The settled heads not yet found in the client's chain, with the time first seen. */
   private final Map<BlockRef, Instant> unconfirmed = new LinkedHashMap<>();
 
   private volatile Heads heads = Heads.NONE;
@@ -61,7 +61,7 @@ final class SettlementFollower implements HealthIndicator, AutoCloseable {
     this.thread = Thread.ofPlatform().daemon().name("settlement").start(() -> run(poll));
   }
 
-  /** Returns the heads as L1 last showed them. They may be no blocks of the rollup's chain. */
+  /** Returns the heads last read from L1. They may not be on the rollup's chain. */
   Heads heads() {
     return heads;
   }
@@ -97,8 +97,8 @@ final class SettlementFollower implements HealthIndicator, AutoCloseable {
   }
 
   /**
-   * Compares settled heads with the client's chain, and raises an alarm for one that stays foreign.
-   * The tags' heads are compared each time, so the alarm repeats for as long as one is foreign.
+   * Alerts if a settled head stays absent from the client's chain. The safe and finalized heads are
+   * checked on every poll, so the alert repeats while either is absent.
    */
   private void compare(List<BlockRef> added) {
     var now = clock.instant();

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The settings of preconfirmations.
  *
  * @param slasher the slashing contract that preconfirmations name; without it none is made
- * @param domain what signatures cover before the commitment, 32 characters
+ * @param domain the signing domain that prefixes each commitment, 32 characters
  */
 @ConfigurationProperties("superblock.sequencer.preconfirmation")
 public record PreconfirmationProperties(

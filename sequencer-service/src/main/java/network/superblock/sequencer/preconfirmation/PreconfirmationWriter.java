@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signs a preconfirmation for each accepted block and writes it to Kafka, where it also finds the
- * earlier ones. Confined to the reader's thread.
+ * Signs a preconfirmation for each accepted block and writes it to Kafka, from which it also
+ * recovers the earlier ones. Confined to the reader's thread.
  */
 final class PreconfirmationWriter implements BlockPreconfirmer {
 
@@ -59,7 +59,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   /** These accepted blocks are not preconfirmed yet. A verdict may be read before its block. */
   private final Map<Hash32, BlockVerdict> accepted = new LruMap<>(REMEMBERED);
 
-  /** Holds the hash of each number's preconfirmation, which the next one names as its parent. */
+  /** Preconfirmation hashes by block number. Each is the parent of the next preconfirmation. */
   private final Map<UInt256, Hash32> made = new LruMap<>(REMEMBERED);
 
   /** The highest number that an accepted block has had. */
@@ -70,7 +70,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
 
   private volatile boolean isCaughtUp;
 
-  /** A gateway needs each preconfirmation's parent, so lost ones must be sent again. */
+  /** Recent writes, resent after a possible loss: gateways need each preconfirmation's parent. */
   private final Deque<Runnable> lastWrites = new ArrayDeque<>();
 
   private final AtomicBoolean mayHaveLost = new AtomicBoolean();
@@ -97,7 +97,8 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
       case CandidateBlock(_, _, var block) when block.chain().equals(chain) ->
           blocks.put(block.hash(), block);
       case BlockVerdict.Accepted verdict -> accepted.put(verdict.hash(), verdict);
-      // Readers refused the rollup's key for a while (Q10), and so perhaps its preconfirmations.
+      // A block was lost (Q10), e.g. as readers rejected our key, so preconfirmations may be lost
+      // too.
       case BlockVerdict.Rejected verdict
           when verdict.chain().equals(chain)
               && verdict.reason().equals(BlockFault.WRONG_PARENT.label()) ->
@@ -178,7 +179,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   private void send(BlockNumber number, Optional<RawTxList> list, SignedCommitment signed) {
     var commitment =
         new PreconfirmationRecord.Commitment(chain, Bytes.of(signed.encode().toByteArray()));
-    // The producer's own thread must not run this, because it would wait for itself.
+    // Do not chain writes on the Kafka producer's callback thread, which would deadlock.
     Executor thread = task -> Thread.ofVirtual().start(task);
     if (list.isPresent()) {
       var txList =

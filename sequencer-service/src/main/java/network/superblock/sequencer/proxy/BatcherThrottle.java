@@ -7,12 +7,12 @@ import network.superblock.sequencer.proxy.engine.EngineCall;
 import tools.jackson.databind.node.BooleanNode;
 
 /**
- * Takes op-batcher's {@code miner_setMaxDASize}. The batcher repeats it after each block, so a new
- * process needs no file for it. Safe for many threads.
+ * Handles op-batcher's {@code miner_setMaxDASize}. The batcher repeats the call after each block,
+ * so the limits need not be persisted. Thread-safe.
  */
 final class BatcherThrottle {
 
-  /** Such a call is never longer. */
+  /** The maximum size in bytes of a {@code miner_setMaxDASize} request. */
   static final int LARGEST_CALL = 512;
 
   private static final int INVALID_PARAMS = -32602;
@@ -23,7 +23,7 @@ final class BatcherThrottle {
     return current;
   }
 
-  /** Answers the call; empty if it has another method. */
+  /** Handles a {@code miner_setMaxDASize} call; returns empty for any other method. */
   Optional<EngineAnswer> take(EngineCall call) {
     if (!call.method().equals("miner_setMaxDASize")) {
       return Optional.empty();

@@ -24,21 +24,22 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Does the work of the mode {@code observe}. It makes a trial of each block as a vote would, and
- * compares it with the client's own block, which op-node gets unchanged. op-node waits for neither.
+ * Implements mode {@code observe}. For each block it runs a trial build as a vote would, and
+ * compares it with the client's own block, which op-node gets unchanged. op-node waits for neither
+ * step.
  *
- * <p>A trial has no pool part, because taking that from op-node's job would end the job early and
- * so change the block.
+ * <p>A trial has no mempool section, because fetching it from op-node's build job would end the job
+ * early and so change the block.
  */
 final class BlockObserver implements OpNodeFollower, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(BlockObserver.class);
   private static final int DIFFERENCES_KEPT = 20;
 
-  /** op-node is catching up if a block is due this soon, and a trial would slow it down. */
+  /** Blocks due this soon get no trial build: op-node is catching up and must not be slowed. */
   private static final Duration TOO_SOON = Duration.ofMillis(500);
 
-  /** The attributes and the parent decide these fields, whatever transactions follow. */
+  /** Payload fields that depend only on the attributes and the parent, not on transactions. */
   private static final List<String> FIXED =
       List.of(
           "parentHash",
@@ -58,13 +59,14 @@ final class BlockObserver implements OpNodeFollower, AutoCloseable {
   private final NewestTask thread = new NewestTask("block-observer");
   private final Timer trialTime = EngineMeters.lastingTimer();
   private final AtomicReference<Optional<Job>> newest = new AtomicReference<>(Optional.empty());
-  private final OutageLog outage = new OutageLog(log, "blocks would be the same again");
+  private final OutageLog outage =
+      new OutageLog(log, "trial blocks match the client's blocks again");
   private final Deque<ModeReport.Difference> differences = new ArrayDeque<>();
   private long seen;
   private long same;
   private long different;
 
-  /** Only the observer's thread uses it. */
+  /** The latest trial build. Confined to the observer's thread. */
   private Optional<Trial> trial = Optional.empty();
 
   private sealed interface Trial {
@@ -120,7 +122,7 @@ final class BlockObserver implements OpNodeFollower, AutoCloseable {
       trialTime.record(Duration.ofNanos(System.nanoTime() - start));
       return Optional.of(new Trial.Executed(job, payload));
     } catch (RuntimeException e) {
-      // A trial that op-node has overtaken says nothing about the client.
+      // Ignore the failure if op-node has already moved on to another build job.
       return Optional.of(job).equals(newest.get())
           ? Optional.of(new Trial.Failed(job, Failures.describe(e)))
           : Optional.empty();
@@ -157,13 +159,13 @@ final class BlockObserver implements OpNodeFollower, AutoCloseable {
     var theirs = own.path("executionPayload");
     var all = theirs.propertyNames().stream().filter(name -> !theirs.path(name).isNull()).toList();
     var hasPool = theirs.path("transactions").size() > ours.path("transactions").size();
-    // Blocks with xTs pass through our own types, which must lose nothing that the client says.
+    // Check that the payload survives a round trip through our types, as blocks with xTs must.
     var copy = OpJson.envelope(OpJson.payload(own)).path("executionPayload");
     return firstDifference(all, copy, theirs)
-        .map(field -> "the sequencer would pass on another " + field)
+        .map(field -> "the sequencer would forward a different " + field)
         .or(() ->
             firstDifference(hasPool ? FIXED : all, ours, theirs)
-                .map(field -> "its trial has another " + field));
+                .map(field -> "its trial has a different " + field));
   }
 
   private static Optional<String> firstDifference(List<String> fields, JsonNode a, JsonNode b) {

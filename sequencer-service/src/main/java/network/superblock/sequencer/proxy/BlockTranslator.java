@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Translates between op-node's calls and the sequencer's blocks. Its methods may wait for the
- * client, and fail as those of {@link ExecutionClient} do. Safe for many threads.
+ * client, and fail as those of {@link ExecutionClient} do. Thread-safe.
  */
 final class BlockTranslator {
 
@@ -74,7 +74,7 @@ final class BlockTranslator {
     }
   }
 
-  /** Reads the client's answer to getPayload; empty if that is an error. */
+  /** Parses the client's response to getPayload; empty if it is an error. */
   Optional<ClientsBlock> clientsBlock(EngineAnswer answer) {
     return PayloadHeader.in(answer.body())
         .map(_ -> clientsBlock(answer.parseResult(), coordinator.address()));
@@ -100,13 +100,13 @@ final class BlockTranslator {
     return client.head().timestamp();
   }
 
-  /** Says whether the rollup has its mailbox, which it gets when it joins the network. */
+  /** Returns whether the rollup has its mailbox, which it gets when it joins the network. */
   boolean hasMailbox() {
     return !Hex.bytes(client.read("eth_getCode", coordinator.mailbox().toString(), "latest"))
         .isEmpty();
   }
 
-  /** Says whether the client's own block holds a call of the coordinator. */
+  /** Returns whether the client's own block holds a call of the coordinator. */
   boolean holdsOurCall(JsonNode envelope) {
     return clientsBlock(envelope, coordinator.address()).holdsCoordinatorCall();
   }

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs what the client cannot do, as {@code rollup check-client} would say it. It runs in the
- * background and builds no block, so it holds up neither op-node nor an xT.
+ * Logs the execution client's missing capabilities, like {@code rollup check-client}. Runs in the
+ * background and builds no block, so it delays neither op-node nor an xT.
  */
 final class ClientCheckAtStart implements AutoCloseable {
 

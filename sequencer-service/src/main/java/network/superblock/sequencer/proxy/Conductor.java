@@ -7,16 +7,13 @@ import network.superblock.service.lifecycle.Failures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Talks to this member's op-conductor. */
+/** A client for this sequencer's op-conductor. */
 record Conductor(URI url) {
 
   private static final Logger log = LoggerFactory.getLogger(Conductor.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /**
-   * Hands the lead to another member, if this one has it. A failure must not keep the service from
-   * stopping.
-   */
+  /** Transfers leadership if this node leads. Failures are only logged, so shutdown continues. */
   void giveUpLead() {
     try {
       var rpc = JsonRpcClient.of(url, TIMEOUT);
@@ -25,7 +22,9 @@ record Conductor(URI url) {
         log.info("another member leads now");
       }
     } catch (RuntimeException e) {
-      log.warn("op-conductor keeps the lead until it misses the blocks: {}", Failures.describe(e));
+      log.warn(
+          "leadership transfer failed; op-conductor fails over once blocks stop: {}",
+          Failures.describe(e));
     }
   }
 }

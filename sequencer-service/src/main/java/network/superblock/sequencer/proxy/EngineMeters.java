@@ -19,7 +19,7 @@ import network.superblock.sequencer.proxy.engine.EngineCall;
 import network.superblock.sequencer.proxy.engine.EngineForwarder;
 import network.superblock.sequencer.status.SequencerMonitor;
 
-/** Measures op-node's calls in every mode. Safe for many threads. */
+/** Measures op-node's calls in every mode. Thread-safe. */
 final class EngineMeters {
 
   private static final Duration FOR_EVER = Duration.ofDays(3650);
@@ -56,10 +56,7 @@ final class EngineMeters {
     Objects.requireNonNull(reported.get(call.kind())).record(added);
   }
 
-  /**
-   * Reports an unknown fork. A block that op-node derives from L1 may be of an old one, and does
-   * not count.
-   */
+  /** Reports an unsupported hard fork. Ignores blocks derived from L1, which may use old forks. */
   void jobStarted(ForkChoice.Job job) {
     if (!job.noTxPool()) {
       var objection = job.fork().objection();
@@ -70,12 +67,12 @@ final class EngineMeters {
     }
   }
 
-  /** Notes that op-node has left the parent of a block that was due at this time. */
+  /** Records the delay of a block that was due at this time, once op-node's head has moved. */
   void blockMade(Instant due) {
     monitor.headMoved(due, clock.instant());
   }
 
-  /** Starts the report anew. The exported meters go on. */
+  /** Resets the mode report's timers. The exported metrics are not reset. */
   void restartReport() {
     reported = newReport();
   }
@@ -86,7 +83,7 @@ final class EngineMeters {
         .toList();
   }
 
-  /** Makes a timer whose percentiles cover its whole life, and not only the last minutes. */
+  /** Creates a timer whose percentiles cover its whole life, and not only the last minutes. */
   static Timer lastingTimer() {
     return Timer.builder("report")
         .publishPercentiles(0.5, 0.99)

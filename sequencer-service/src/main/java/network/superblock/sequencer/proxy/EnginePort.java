@@ -31,7 +31,7 @@ import reactor.netty.resources.LoopResources;
  */
 final class EnginePort implements AutoCloseable {
 
-  /** This is twice the limit of op-geth and op-reth, so that the client is the one to refuse. */
+  /** Twice the request limit of op-geth and op-reth, so that the client's limit applies first. */
   static final int LARGEST_REQUEST = 256 << 20;
 
   /** Go drops an idle connection after 90 s, so op-node never writes to one that we close. */
@@ -48,7 +48,7 @@ final class EnginePort implements AutoCloseable {
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("engine-call-", 0).factory());
   private final DisposableServer server;
 
-  /** Opens the port. {@code proxy} answers each call on a thread of its own, and may block. */
+  /** Opens the port. {@code proxy} handles each call on its own thread, and may block. */
   EnginePort(
       InetSocketAddress address,
       EngineToken token,

@@ -25,13 +25,13 @@ import network.superblock.service.lifecycle.UnavailableException;
 import okhttp3.Interceptor;
 
 /**
- * Stands between op-node and the execution client. It forwards every call as bytes, and lets the
- * current mode answer getPayload. It needs nothing else of the service, so it starts first. Safe
- * for many threads.
+ * Proxies the Engine API between op-node and the execution client. It forwards every call
+ * unchanged, and lets the current mode handle getPayload. It depends on no other part of the
+ * service, so it starts first. Thread-safe.
  */
 public final class EngineProxy implements AutoCloseable {
 
-  /** op-node waits this long for an answer to getPayload, and then starts its job again. */
+  /** op-node's timeout for getPayload, after which it restarts its build job. */
   static final Duration ABANDONED = Duration.ofSeconds(10);
 
   private final UnknownForkDetector forks;
@@ -97,7 +97,7 @@ public final class EngineProxy implements AutoCloseable {
     return note;
   }
 
-  /** Says whether this answer of the client may reach op-node without the sequencer's consent. */
+  /** Returns whether the client's payload may go to op-node without the sequencer's approval. */
   boolean mayPass(EngineAnswer clients) {
     return PayloadHeader.in(clients.body())
             .filter(it -> note.note().allows(it.parentHash()))
@@ -105,7 +105,7 @@ public final class EngineProxy implements AutoCloseable {
         && !BlockTranslator.clientsBlock(clients.parseResult(), coordinator).holdsCoordinatorCall();
   }
 
-  /** Gives op-node's further calls to this follower, and those that wait for the start. */
+  /** Routes op-node's calls to this handler, including calls that are waiting for startup. */
   void leadWith(OpNodeFollower next) {
     var previous = follower;
     follower = next;
@@ -128,7 +128,7 @@ public final class EngineProxy implements AutoCloseable {
     return turns.latest();
   }
 
-  /** Forgets op-node's jobs, and holds getPayload for a new sequencer as it does at the start. */
+  /** Discards op-node's build jobs, and holds getPayload until a new sequencer has started. */
   void awaitNewSequencer() {
     turns.forgetJobs();
     leadWith(new StartingSequencer(note, this::mayPass));
@@ -169,8 +169,8 @@ public final class EngineProxy implements AutoCloseable {
   }
 
   /**
-   * Forwards a call. If the client may have lost blocks, it restores them and repeats the call.
-   * op-node must not learn that the client lacks a block, because it would give that block up.
+   * Forwards a call. If the client may have lost blocks, restores them and retries. op-node must
+   * not see that a block is missing, because it would abandon that block.
    */
   private EngineAnswer forwardRestoring(EngineCall call) {
     var answer = client.forward(call);
@@ -186,8 +186,8 @@ public final class EngineProxy implements AutoCloseable {
   }
 
   /**
-   * Says whether this answer could show op-node that the client has lost blocks. op-node asks for
-   * the latest block at its start and at a reset, and goes on from there.
+   * Returns whether this response could reveal to op-node that the client has lost blocks. op-node
+   * requests the latest block at startup and after a reset, and continues from it.
    */
   private static boolean mayShowLoss(EngineCall call, EngineAnswer answer) {
     if (call.kind() != EngineCall.Kind.OTHER) {
@@ -215,7 +215,7 @@ public final class EngineProxy implements AutoCloseable {
     if (started.isPresent() && !started.equals(job)) {
       meters.ifPresent(it -> it.jobStarted(started.get()));
     }
-    // While its block is held, op-node may start the very same job again.
+    // Check the request itself: while getPayload is held, op-node may restart an identical job.
     if (call.json().at("/params/1").isObject()) {
       Failpoints.reach("sequencer.engine.job-started");
     }

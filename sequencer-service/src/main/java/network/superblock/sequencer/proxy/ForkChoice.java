@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
  * The newest fork choice of op-node that the client has found valid.
  *
  * @param safe zero until op-node knows a safe block; so is {@code finalized}
- * @param job the newest job on this head, which an earlier fork choice may have started
+ * @param job the newest build job on this head, which an earlier fork choice may have started
  */
 record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job) {
 
@@ -29,18 +29,18 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
       return Instant.ofEpochSecond(Hex.quantity(attributes.path("timestamp")));
     }
 
-    /** Says whether op-node forbids further transactions, as it does when it derives a block. */
+    /** Returns whether op-node forbids further transactions, as it does when it derives a block. */
     boolean noTxPool() {
       return attributes.path("noTxPool").asBoolean(false);
     }
 
-    /** Says whether op-node gets the client's own block, whatever the rollup owes. */
+    /** Returns whether op-node must get the client's own block, even if xTs are outstanding. */
     boolean isClosed() {
       return noTxPool() || fork instanceof ForkStatus.Active;
     }
   }
 
-  /** Reads op-node's call and the client's answer. Empty unless the client has moved its head. */
+  /** Parses op-node's call and the client's response. Empty unless the status is VALID. */
   static Optional<ForkChoice> of(EngineCall call, EngineAnswer answer, UnknownForkDetector forks) {
     var result = answer.parseResult();
     if (!result.at("/payloadStatus/status").asString("").equals("VALID")) {
@@ -68,7 +68,7 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
         .map(Hash32::fromHex);
   }
 
-  /** Keeps the job of an earlier fork choice, if this one only moves the safe or final block. */
+  /** Keeps the earlier build job if this fork choice only moves the safe or finalized block. */
   ForkChoice after(ForkChoice earlier) {
     return job.isEmpty() && head.equals(earlier.head)
         ? new ForkChoice(head, safe, finalized, earlier.job)

@@ -19,9 +19,9 @@ import okhttp3.ResponseBody;
 import okio.Buffer;
 
 /**
- * Runs our fork choices in turn with op-node's, and drops ours unless they name op-node's head. We
- * start each build with a fork choice, and a late one would move the client back to a parent that
- * op-node has left. Safe for many threads.
+ * Serializes our fork choice calls with op-node's, and drops ours unless they name op-node's head.
+ * Each of our builds starts with a fork choice, and a late one would move the client back to an old
+ * parent. Thread-safe.
  */
 final class ForkChoiceTurns implements Interceptor {
 
@@ -32,14 +32,14 @@ final class ForkChoiceTurns implements Interceptor {
   private final Deque<Job> jobs = new ArrayDeque<>();
   private Optional<ForkChoice> latest = Optional.empty();
 
-  /** After a fork choice without a clear answer, the client may or may not have followed it. */
+  /** False after a fork choice without a VALID response, when the client's head is unknown. */
   private boolean isHeadCertain;
 
   ForkChoiceTurns(UnknownForkDetector forks) {
     this.forks = forks;
   }
 
-  /** Makes a fork choice of op-node with {@code forward}, and returns the client's answer. */
+  /** Forwards a fork choice of op-node under the lock, and returns the client's response. */
   EngineAnswer inTurn(EngineCall call, Supplier<EngineAnswer> forward) {
     turn.lock();
     try {
@@ -62,7 +62,7 @@ final class ForkChoiceTurns implements Interceptor {
     }
   }
 
-  /** Makes one of our own calls. Only a fork choice must wait for its turn. */
+  /** Intercepts our own Engine API calls. Only a fork choice takes the lock. */
   @Override
   public Response intercept(Chain chain) throws IOException {
     var body = new Buffer();
@@ -89,7 +89,7 @@ final class ForkChoiceTurns implements Interceptor {
     return jobs.stream().filter(job -> job.id().equals(id)).findFirst();
   }
 
-  /** Forgets op-node's jobs, so that only a new one can make this process claim the rollup. */
+  /** Discards op-node's build jobs, so that only a new job triggers a sequencer election. */
   synchronized void forgetJobs() {
     jobs.clear();
     latest = latest.map(ForkChoice::withoutJob);
@@ -113,8 +113,8 @@ final class ForkChoiceTurns implements Interceptor {
   }
 
   /**
-   * Makes the error answer to a fork choice of ours that is not sent. An answer, unlike an
-   * exception, is neither retried nor counted against the client.
+   * Creates the error response for a fork choice of ours that is dropped. Unlike an exception, a
+   * response is neither retried nor counted by the circuit breaker.
    */
   private static Response dropped(Chain chain, EngineCall call) {
     var answer = EngineAnswer.error(call, EngineAnswer.SERVER_ERROR, "op-node has another head");

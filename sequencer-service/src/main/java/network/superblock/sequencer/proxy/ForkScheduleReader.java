@@ -16,23 +16,20 @@ import network.superblock.service.lifecycle.OutageLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Asks op-node for its forks again and again, on a thread of its own. So no block waits for the
- * answer.
- */
+/** Polls op-node's hard fork schedule on its own thread, so that no block waits for it. */
 final class ForkScheduleReader implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(ForkScheduleReader.class);
 
   /**
-   * The schedule changes only when op-node restarts, and a new sequencer needs it for its first
-   * vote.
+   * The poll interval. The fork schedule changes only when op-node restarts, but a new sequencer
+   * cannot vote without it.
    */
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final OutageLog outage = new OutageLog(log, "op-node tells its forks again");
+  private final OutageLog outage = new OutageLog(log, "op-node's fork schedule can be read again");
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("fork-schedule").factory());
@@ -47,7 +44,7 @@ final class ForkScheduleReader implements AutoCloseable {
             TimeUnit.SECONDS);
   }
 
-  /** Passes the schedule on, and returns what an operator should know of it. */
+  /** Fetches and applies the fork schedule, and returns a warning for the operator, if any. */
   private Optional<String> read(JsonRpcClient opNode, ChainId chain, UnknownForkDetector forks) {
     try {
       var schedule = ForkSchedule.read(opNode, chain);

@@ -2,29 +2,27 @@ package network.superblock.sequencer.proxy;
 
 import java.util.Optional;
 
-/**
- * Says how a block stands to the forks that we do not support. See docs/spec/op-stack.md, "Unknown
- * forks".
- */
+/** Whether an unsupported hard fork affects a block. See docs/spec/op-stack.md, "Unknown forks". */
 sealed interface ForkStatus {
 
   record Supported() implements ForkStatus {}
 
-  /** op-node has never told its schedule, so the rollup casts no vote. */
+  /** op-node's fork schedule has never been read, so the rollup does not vote. */
   record Unread() implements ForkStatus {}
 
-  /** Such a fork comes soon. The rollup casts no vote, and still delivers what it owes. */
+  /** An unsupported fork is near. The rollup stops voting, but still includes committed xTs. */
   record Near(String reason) implements ForkStatus {}
 
-  /** The block belongs to such a fork, so op-node gets the client's own. */
+  /** An unsupported fork is active, so op-node gets the execution client's own block. */
   record Active(String reason) implements ForkStatus {}
 
-  /** Says why the block takes no new xT; empty if it takes some. */
+  /** Returns why the block accepts no new xT; empty if it does accept them. */
   default Optional<String> objection() {
     return switch (this) {
       case Supported _ -> Optional.empty();
       case Unread _ ->
-          Optional.of("op-node has not told its forks yet: check the setting op-stack.op-node");
+          Optional.of(
+              "op-node's fork schedule has not been read yet: check the setting op-stack.op-node");
       case Near(var reason) -> Optional.of(reason);
       case Active(var reason) -> Optional.of(reason);
     };

@@ -29,15 +29,15 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Runs what the mode of a sequencer behind op-node asks for, and switches between the modes. It
- * makes all changes on one thread of its own, so op-node never waits for one.
+ * Runs an OP sequencer's current mode (off, observe or on), and switches between modes. All changes
+ * happen on one dedicated thread, so op-node never waits for them.
  */
 public final class ModeSwitch implements SmartLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger(ModeSwitch.class);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
-  /** A client whose head is older may still be syncing. */
+  /** A client whose head is older than this may still be syncing. */
   private static final Duration SYNCED_AGE = Duration.ofMinutes(1);
 
   private final EngineProxy proxy;
@@ -58,7 +58,7 @@ public final class ModeSwitch implements SmartLifecycle {
   private volatile Instant since;
   private volatile boolean isRunning;
 
-  /** Whether a mode has begun since the start. Until then op-node waits as in the mode on. */
+  /** Whether a mode was entered since startup. Until then op-node waits as in mode {@code on}. */
   private boolean hasMode;
 
   private sealed interface State {
@@ -68,7 +68,7 @@ public final class ModeSwitch implements SmartLifecycle {
 
     record Observing(BlockObserver observer) implements State {}
 
-    /** The sequencer runs. It leaves if {@code wanted} is another mode than {@code on}. */
+    /** The sequencer is running. It is draining if {@code wanted} is not {@code on}. */
     record TakingPart(OpNodeSequencer sequencer, SequencerStarter.Run run, Mode wanted)
         implements State {}
   }
@@ -125,7 +125,7 @@ public final class ModeSwitch implements SmartLifecycle {
   }
 
   /**
-   * Asks for a mode. Leaving {@code on} waits until nothing is owed, and the report shows that.
+   * Requests a mode. Leaving {@code on} first drains outstanding xTs, as the report shows.
    *
    * @param isForced leaves {@code on} at once, which may break committed xTs
    * @return fails with an {@link UncheckedIOException} if the mode's file cannot be written
@@ -135,12 +135,13 @@ public final class ModeSwitch implements SmartLifecycle {
         () -> {
           if (state instanceof State.TakingPart(var sequencer, var run, _)
               && (wanted == Mode.ON || !isForced)) {
-            // A file that cannot be written must show now, and not when nobody listens.
+            // Write the mode file now, so that a disk error reaches the caller rather than the
+            // later switch.
             keep(Mode.ON);
             state = new State.TakingPart(sequencer, run, wanted);
             sequencer.setLeaving(wanted != Mode.ON);
           } else if (state.equals(new State.Idle(Mode.ON)) && wanted != Mode.ON && !isForced) {
-            // The sequencer has just failed, and only a new one can tell what is owed.
+            // The sequencer has just failed, so start a new one to find and drain outstanding xTs.
             takePart(wanted);
           } else {
             switchTo(wanted);
@@ -159,7 +160,8 @@ public final class ModeSwitch implements SmartLifecycle {
       since = clock.instant();
       engineMeters.restartReport();
       if (wanted == Mode.ON) {
-        // op-node has got the client's own blocks so far, so one more of them risks nothing new.
+        // Close the restart note: op-node has used the client's own blocks so far, so one more is
+        // safe.
         proxy.note().change(it -> it.withOpen(false));
       }
       enter(wanted);
@@ -175,8 +177,8 @@ public final class ModeSwitch implements SmartLifecycle {
   }
 
   /**
-   * Ends the current mode and starts this one. In the mode {@code on}, the previous follower stays
-   * until the new sequencer has begun.
+   * Ends the current mode and starts the given one. For mode {@code on}, the previous handler
+   * serves op-node until the new sequencer has started.
    */
   private void enter(Mode mode) {
     if (mode != Mode.ON) {
@@ -186,7 +188,7 @@ public final class ModeSwitch implements SmartLifecycle {
     hasMode = true;
     log.info("the mode is {}", mode.label());
     if (mode != Mode.ON) {
-      // An open note does not change with each block, so the other modes leave the disk alone.
+      // An open restart note is not rewritten per block, which avoids disk writes in these modes.
       proxy.note().change(it -> it.withOpen(true));
     }
     switch (mode) {
@@ -208,7 +210,7 @@ public final class ModeSwitch implements SmartLifecycle {
     state = new State.TakingPart(sequencer, starter.start(sequencer), wanted);
   }
 
-  /** Ends what runs, and goes on as {@code mode}. */
+  /** Stops the running sequencer or observer, and becomes idle in {@code mode}. */
   private void end(Mode mode) {
     var old = state;
     switch (old) {
@@ -241,7 +243,7 @@ public final class ModeSwitch implements SmartLifecycle {
         end(Mode.ON);
         takePart(wanted);
       }
-      // The process must not stop, because the rollup would stop with it.
+      // Restart the sequencer in-process: exiting would close the proxy and halt the rollup.
       case FAILED -> {
         var alarm = new SequencerAlert.Restarted();
         monitor.alarmed(alarm, clock.instant());
@@ -293,9 +295,9 @@ public final class ModeSwitch implements SmartLifecycle {
   }
 
   /**
-   * Chooses the mode if there is no file. A new rollup observes. But one that has its mailbox has
-   * joined before, so this sequencer has lost its disk, and may owe an xT. A client that still
-   * syncs may not have reached the mailbox, so its word is not final.
+   * Chooses the mode if there is no mode file. A new rollup starts in {@code observe}. If the
+   * mailbox is deployed, the rollup joined earlier, so this sequencer has lost its disk and may
+   * have outstanding xTs. A syncing client may not have the mailbox yet, so the check is repeated.
    */
   private void findMode() {
     if (!isRunning || file.read().isPresent()) {

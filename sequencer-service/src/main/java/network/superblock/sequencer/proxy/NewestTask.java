@@ -4,7 +4,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Runs tasks on one thread. A task that still waits gives way to a newer one. */
+/** Runs tasks on one thread. A new task replaces a task that is still queued. */
 final class NewestTask implements AutoCloseable {
 
   private final ThreadPoolExecutor thread;

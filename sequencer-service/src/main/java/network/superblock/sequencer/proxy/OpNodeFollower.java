@@ -6,25 +6,25 @@ import network.superblock.sequencer.proxy.ForkChoice.Job;
 import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.sequencer.proxy.engine.EngineCall;
 
-/** Does the work of one mode. op-node waits while these methods run. */
+/** Handles op-node's calls for one mode of the proxy. op-node waits while these methods run. */
 interface OpNodeFollower {
 
-  /** The mode {@code off}. */
+  /** The handler of mode {@code off}, which only forwards. */
   OpNodeFollower FORWARDING = (_, _, forward) -> forward.get();
 
-  /** Says whether this is the mode {@code on}, in which the client gets lost blocks back. */
+  /** Returns whether this is mode {@code on}, which restores blocks that the client loses. */
   default boolean guardsXts() {
     return false;
   }
 
-  /** Hears that {@link EngineProxy#forkChoice()} may have changed. It must return at once. */
+  /** Called when {@link EngineProxy#forkChoice()} may have changed. Must not block. */
   default void forkChosen() {}
 
   /**
-   * Answers op-node's getPayload.
+   * Handles op-node's getPayload.
    *
-   * @param job empty if this process has not seen the job start
-   * @param forward asks the client
+   * @param job empty if this process did not see the build job start
+   * @param forward forwards the call to the execution client
    */
   EngineAnswer getPayload(EngineCall call, Optional<Job> job, Supplier<EngineAnswer> forward)
       throws InterruptedException;

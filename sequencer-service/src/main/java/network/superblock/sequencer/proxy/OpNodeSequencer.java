@@ -33,13 +33,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Connects op-node to one run of the sequencer, in the mode {@code on}. It turns op-node's calls
- * into inputs, and the sequencer's decisions into answers. Safe for many threads.
+ * into inputs, and the sequencer's decisions into responses. Thread-safe.
  */
 final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(OpNodeSequencer.class);
 
-  /** The events of a run that change what must run next. */
+  /** Lifecycle events of a sequencer run, to which the mode switch reacts. */
   enum Event {
     BEGUN,
     MAY_LEAVE,
@@ -73,7 +73,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
     this.events = events;
   }
 
-  /** Asks the sequencer to finish what it owes and take no further xT, or takes that back. */
+  /** Asks the sequencer to drain outstanding xTs and refuse new ones, or cancels that request. */
   void setLeaving(boolean leaving) {
     if (isLeaving.getAndSet(leaving) != leaving) {
       var _ = inputs.thenRun(() -> feed(new SequencerInput.LeavingChanged(isLeaving.get())));
@@ -110,7 +110,8 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
     }
     try {
       feedForkChoice();
-      // A transaction can be slow only without the top, and a committed xT must not wait for it.
+      // Fetch the client's own block only if needed: a transaction may be slow only in a block
+      // without the top, and must not delay a committed xT.
       var clients = needsClientsBlock ? Optional.of(forward.get()) : Optional.<EngineAnswer>empty();
       return switch (decide(blocks.attributes(job.get()), clients.flatMap(blocks::clientsBlock))) {
         case PayloadAnswer.ClientsOwn _ -> clients.orElseGet(forward);
@@ -119,7 +120,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
         case PayloadAnswer.UnknownPayload _ -> EngineAnswer.unknownPayload(call);
       };
     } catch (UnavailableException | JsonRpcException e) {
-      var why = "the sequencer cannot answer getPayload: " + Failures.describe(e);
+      var why = "the sequencer cannot serve getPayload: " + Failures.describe(e);
       outage.failed(why);
       return EngineAnswer.error(call, EngineAnswer.SERVER_ERROR, why);
     }
@@ -145,7 +146,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
 
   /** Feeds only the newest fork choice, so that nothing piles up while op-node syncs. */
   private synchronized void feedForkChoice() {
-    // A note that is newer than the fork choice may have forgotten its head.
+    // Read the restart note first: a newer note may no longer list the fork choice's head.
     var note = proxy.note().note();
     var newest = proxy.forkChoice();
     if (newest.isEmpty() || newest.equals(fed)) {
@@ -216,11 +217,12 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
 
   @Override
   public void failed(String what, Throwable cause) {
-    log.error("{}. It starts again, and op-node waits for that if an xT may be owed", what, cause);
+    log.error(
+        "{}. It starts again, and op-node waits for that if an xT may be outstanding", what, cause);
     events.accept(this, Event.FAILED);
   }
 
-  /** Refuses the open requests and all later ones, so op-node starts its job again. */
+  /** Fails pending and future getPayload requests, so that op-node restarts its build job. */
   @Override
   public void close() {
     isEnded = true;

@@ -10,19 +10,19 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationStyle;
 
 /**
- * The settings of a sequencer that follows op-node instead of its own clock.
+ * The settings of a sequencer that follows op-node instead of running standalone.
  *
- * @param port where op-node finds the Engine API, on the service's {@code server.address}. It asks
- *     for the client's JWT secret
- * @param opNode op-node's own JSON-RPC, which tells the rollup's forks
+ * @param port the Engine API port for op-node, on the service's {@code server.address}. It requires
+ *     the client's JWT secret
+ * @param opNode op-node's JSON-RPC URL, from which the rollup's fork schedule is read
  * @param maxBlockDelay how long a block waits for the decision on a vote. With a duration such as
  *     {@code 3s}, an outage can break an xT, and the rollup's partners bear the loss
  * @param maxSafeLag the sequencer does not vote while the safe head is older than this
- * @param maxDoubt how long local transactions may wait for a vote that has no answer
- * @param maxRestore how long the sequencer tries to put a lost xT back; blocks go without the
- *     mempool meanwhile. Votes stop this long before an unknown fork
- * @param conductor the JSON-RPC of this member's op-conductor, which gives up the lead before the
- *     service stops
+ * @param maxDoubt how long conflicting local transactions may wait for a vote in doubt
+ * @param maxRestore how long the sequencer tries to restore a lost xT; blocks exclude the mempool
+ *     meanwhile. Votes stop this long before an unknown fork
+ * @param conductor the JSON-RPC URL of this node's op-conductor, which transfers leadership before
+ *     the service stops
  */
 public record OpStackProperties(
     int port,

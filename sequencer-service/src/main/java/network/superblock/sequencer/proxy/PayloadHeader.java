@@ -9,7 +9,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Names the block in a call of newPayload, or in an answer to getPayload. */
+/** Identifies the block in a newPayload request or a getPayload response. */
 record PayloadHeader(long number, Hash32 hash, Hash32 parentHash) {
 
   private static final List<String> FIELDS = List.of("blockNumber", "blockHash", "parentHash");

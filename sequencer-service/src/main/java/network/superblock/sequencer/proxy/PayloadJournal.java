@@ -22,16 +22,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a client that was killed its last blocks back. Clients answer before a block is on their
- * disk, and op-node would build another one in its place. So the journal keeps op-node's last calls
- * of newPayload on our disk, and needs neither Kafka nor a running sequencer to repeat them. Safe
- * for many threads.
+ * Restores the latest blocks of a crashed execution client. Clients respond before a block is
+ * persisted, and op-node would replace a lost block with a different one. So the journal stores
+ * op-node's latest newPayload calls on disk, and replays them without Kafka or a running sequencer.
+ * Thread-safe.
  */
 final class PayloadJournal {
 
   private static final Logger log = LoggerFactory.getLogger(PayloadJournal.class);
 
-  /** So many of the largest blocks take a gigabyte. */
+  /** The number of journaled blocks, about one gigabyte at the maximum block size. */
   private static final int BLOCKS_KEPT = 32;
 
   private final DataDirectory directory;
@@ -60,12 +60,12 @@ final class PayloadJournal {
   }
 
   /**
-   * Forgets for good all blocks above a new head of op-node, or all blocks if that head is not
-   * among them. Call it before the client hears of the head, so that no crash can make a rewind
-   * look like a loss.
+   * Deletes all journaled blocks above op-node's new head, or all if that head is not among them.
+   * Call before forwarding the head to the client, so that a crash cannot make a rewind look like
+   * data loss.
    */
   synchronized void follow(Hash32 head) {
-    // op-node may name its old head again between a new block and the choice of that block.
+    // op-node may repeat its old head between newPayload and the fork choice for the new block.
     if (head.equals(chosen)) {
       return;
     }
@@ -92,7 +92,7 @@ final class PayloadJournal {
     }
   }
 
-  /** Stores a call of newPayload durably. A disk that refuses must not stop the rollup. */
+  /** Durably stores a newPayload call. A write failure is only logged, so the rollup continues. */
   synchronized void add(EngineCall call) {
     var block = PayloadHeader.in(call.body());
     try {
@@ -110,7 +110,7 @@ final class PayloadJournal {
    * Makes the client adopt the stored blocks that follow its head. No other fork choice may run
    * meanwhile.
    *
-   * @throws UnavailableException if the client does not answer, and so may still lack blocks
+   * @throws UnavailableException if the client does not respond, and so may still lack blocks
    */
   void restore() {
     var head = ask(EngineCall.of("eth_getBlockByNumber", "latest", false)).parseResult();
@@ -122,7 +122,7 @@ final class PayloadJournal {
       adopted = adopt(++next, adopted.get());
     }
     if (next > first) {
-      log.warn("the client has got its blocks {} to {} back", first, next - 1);
+      log.warn("restored the client's blocks {} to {}", first, next - 1);
     }
   }
 
@@ -138,7 +138,7 @@ final class PayloadJournal {
   private EngineAnswer ask(EngineCall call) {
     var answer = client.forward(call);
     if (answer.status() != 200) {
-      throw new UnavailableException("the execution client does not answer " + call.method());
+      throw new UnavailableException("the execution client does not respond " + call.method());
     }
     return answer;
   }
@@ -148,7 +148,7 @@ final class PayloadJournal {
   }
 
   /**
-   * Makes a fork choice that only moves the head. Without attributes, this version is valid in
+   * Creates a fork choice that only moves the head. Without attributes, this version is valid in
    * every fork.
    */
   private static EngineCall forkChoice(Hash32 head) {

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers getPayload in the mode {@code on} while no sequencer runs: at the start, and after a
+ * Handles getPayload in the mode {@code on} while no sequencer runs: at the start, and after a
  * failure. op-node gets the client's block if {@link EngineProxy#mayPass} allows it, and else waits
  * for the sequencer, however long that takes. See docs/spec/op-stack.md, "Restarts".
  */
@@ -46,19 +46,19 @@ final class StartingSequencer implements OpNodeFollower {
       throws InterruptedException {
     var clients = forward.get();
     if (job.filter(Job::isClosed).isPresent()) {
-      // op-node may derive the block of another member, who may have voted on it.
+      // Open the restart note: a derived block may come from another sequencer that voted on it.
       note.change(it -> it.withOpen(true));
       return clients;
     }
     if (mayPass.test(clients)) {
       return clients;
     }
-    // Without its attributes, nobody knows whether the job derives a block from L1.
+    // The build job is unknown and may derive a block from L1, so make op-node restart it.
     if (job.isEmpty()) {
       return EngineAnswer.unknownPayload(call);
     }
     log.info(
-        "op-node waits for a block, because the rollup may owe an xT, or the client's block"
+        "op-node waits for a block, because an xT may be outstanding, or the client's block"
             + " uses the coordinator's key");
     try {
       return successor

@@ -22,8 +22,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Finds an unknown fork in op-node's schedule, or by the signs in its calls. Safe for many threads.
- * See docs/spec/op-stack.md, "Unknown forks".
+ * Detects an unsupported hard fork from op-node's schedule or from its Engine API calls.
+ * Thread-safe. See docs/spec/op-stack.md, "Unknown forks".
  */
 final class UnknownForkDetector {
 
@@ -31,12 +31,10 @@ final class UnknownForkDetector {
   private static final String FILE = "fork-schedule.json";
   private static final Pattern FIRST_BYTE = Pattern.compile("0x\\p{XDigit}{2}");
 
-  /** Only the last version counts, because an op-node that syncs uses those of old forks. */
+  /** The last version seen of each Engine API method. A syncing op-node uses old ones first. */
   private final Map<EngineCall.Kind, String> versions = new ConcurrentHashMap<>();
 
-  /**
-   * Only some blocks of a fork hold its new type, so one block counts for the life of the process.
-   */
+  /** An unknown transaction type. Never cleared, as only some blocks of a fork contain it. */
   private volatile Optional<String> unknownType = Optional.empty();
 
   private final DataDirectory directory;
@@ -44,7 +42,7 @@ final class UnknownForkDetector {
   private volatile Optional<ForkSchedule> schedule = Optional.empty();
 
   /**
-   * Starts with the schedule that an earlier process has kept.
+   * Starts with the schedule that an earlier process persisted.
    *
    * @param lead how long before an unknown fork the votes stop
    */
@@ -55,14 +53,11 @@ final class UnknownForkDetector {
       schedule =
           directory.read(FILE).map(it -> JsonMapper.shared().readValue(it, ForkSchedule.class));
     } catch (IOException | JacksonException e) {
-      log.warn("the kept schedule of forks cannot be read: {}", Failures.describe(e));
+      log.warn("the persisted fork schedule cannot be read: {}", Failures.describe(e));
     }
   }
 
-  /**
-   * Takes op-node's schedule, even if the disk then refuses to keep it. Only one thread may call
-   * it.
-   */
+  /** Applies op-node's fork schedule, even if persisting it fails. Call from one thread only. */
   void noteSchedule(ForkSchedule read) throws IOException {
     if (!schedule.equals(Optional.of(read))) {
       schedule = Optional.of(read);
@@ -70,7 +65,7 @@ final class UnknownForkDetector {
     }
   }
 
-  /** Judges a job that starts now with these attributes. */
+  /** Returns the fork status of a build job that starts now with these attributes. */
   ForkStatus statusOf(JsonNode attributes) {
     var sign = signFor(attributes);
     if (sign.isPresent()) {
@@ -104,12 +99,12 @@ final class UnknownForkDetector {
     }
   }
 
-  /** Looks at a call of newPayload whose block the client has found valid. */
+  /** Checks the valid block of a newPayload call for unknown transaction types. */
   void noteBlock(EngineCall call) {
     unknownTypeIn(call.json().at("/params/0")).ifPresent(it -> unknownType = Optional.of(it));
   }
 
-  /** Names the sign, if a job that starts now with these attributes belongs to an unknown fork. */
+  /** Returns the unknown attribute, transaction type or method that indicates a new fork. */
   private Optional<String> signFor(JsonNode attributes) {
     return KnownForks.unknownAttribute(attributes)
         .or(() -> unknownTypeIn(attributes))

@@ -1,15 +1,15 @@
 /**
- * Stands between an OP Stack rollup's op-node and its execution client.
+ * Proxies the Engine API between an OP Stack rollup's op-node and its execution client.
  *
  * <pre>{@code
  * op-node --> EnginePort --> EngineProxy --> EngineForwarder --> op-reth
  *                                 | getPayload                      ^
- *                                 v                                 | in turn (ForkChoiceTurns)
+ *                                 v                                 | serialized (ForkChoiceLock)
  *                  OpNodeSequencer or BlockObserver --> OpClient ---+
  * }</pre>
  *
  * <p>The proxy forwards op-node's calls as bytes. It follows the fork choices, looks for signs of
- * an unknown fork, and lets the mode answer {@code getPayload}.
+ * an unknown fork, and lets the mode handle {@code getPayload}.
  *
  * <p>{@code ModeSwitch} starts a new {@code Sequencer} at each switch to {@code on}, and after
  * another process has claimed the rollup. It does so after a failure too, because the rollup would

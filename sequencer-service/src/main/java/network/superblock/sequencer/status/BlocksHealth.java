@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Reports whether the rollup makes blocks, the network accepts them, and the sequencer takes xTs.
- * Liveness and readiness do not depend on it: a restart would mend nothing, and wallets must still
+ * Liveness and readiness do not depend on it: a restart would fix nothing, and wallets must still
  * be served.
  */
 @Component("blocksHealthIndicator")
@@ -57,10 +57,7 @@ final class BlocksHealth implements HealthIndicator {
     return health.build();
   }
 
-  /**
-   * Keeps the trouble only if this process is no follower. A follower of op-conductor sends no
-   * block and takes no xT, and that is no fault.
-   */
+  /** Ignores the problem on an op-conductor follower, which by design sends no blocks or votes. */
   private Optional<String> ofLeader(Optional<String> trouble) {
     return trouble.filter(_ -> !monitor.isFollowing());
   }

@@ -44,7 +44,7 @@ public final class SequencerMonitor {
 
   private static final Logger log = LoggerFactory.getLogger(SequencerMonitor.class);
 
-  /** A lasting alarm is raised again this often, so that its alert lasts too. */
+  /** How often a persistent alarm is repeated, so that the monitoring alert stays active. */
   private static final Duration ALARM_INTERVAL = Duration.ofMinutes(1);
 
   private static final int EVENTS_KEPT = 4_096;
@@ -94,14 +94,14 @@ public final class SequencerMonitor {
     gauge("superblock.sequencer.in.step", s -> outOfStep(s).isEmpty() ? 1 : 0);
   }
 
-  /** Notes that no sequencer runs although one should, and why. */
+  /** Records that no sequencer runs although one should, and why. */
   public void waiting(String reason) {
     waiting = reason;
     status = Optional.empty();
     isResting = false;
   }
 
-  /** Notes that no sequencer runs because the operator wants none. */
+  /** Records that the operator has disabled the sequencer. */
   public void rests(String reason) {
     waiting(reason);
     isResting = true;
@@ -111,12 +111,12 @@ public final class SequencerMonitor {
     return isResting;
   }
 
-  /** Says whether the next block waits for the network. The report then says for what. */
+  /** Returns whether the next block is waiting for Kafka or the publisher. */
   boolean holdsBlock() {
     return status.filter(SequencerStatus::holdsBlock).isPresent();
   }
 
-  /** Says whether another member of an op-conductor cluster may be doing the work. */
+  /** Returns whether this process is an op-conductor follower, so another may be sequencing. */
   boolean isFollowing() {
     return unknownFork.isEmpty()
         && status
@@ -125,12 +125,12 @@ public final class SequencerMonitor {
             .isPresent();
   }
 
-  /** Notes the execution client's head, which the report shows while the sequencer rests. */
+  /** Records the execution client's head, which is reported while the sequencer is disabled. */
   public void probed(BlockHeader head) {
     clientsHead = Optional.of(head);
   }
 
-  /** Notes the attributes with which the sequencer will make its next block. */
+  /** Records the attributes with which the sequencer will make its next block. */
   public void planned(BlockAttributes next) {
     planned = Optional.of(next);
   }
@@ -140,7 +140,7 @@ public final class SequencerMonitor {
     return planned;
   }
 
-  /** Notes why a fork keeps xTs out of op-node's newest job; empty if none does. */
+  /** Records why a hard fork excludes xTs from op-node's latest build job; empty if none does. */
   public void forkObjection(Optional<String> reason) {
     unknownFork = reason;
   }
@@ -156,7 +156,8 @@ public final class SequencerMonitor {
   }
 
   /**
-   * Notes a fork that will stop the xTs, or that the schedule is out of date; empty if all is well.
+   * Records a fork that will stop the xTs, or that the schedule is out of date; empty if all is
+   * well.
    */
   public void forkWarning(Optional<String> warning) {
     forkWarning = warning;
@@ -166,12 +167,12 @@ public final class SequencerMonitor {
     return forkWarning;
   }
 
-  /** Says why the rollup gets no xTs, if the gas limit of its client's head is too high. */
+  /** Returns why the rollup gets no xTs, if the gas limit of its client's head is too high. */
   Optional<String> gasLimitObjection() {
     return clientsHead.flatMap(head -> BlockLimits.objection(head.gasLimit()));
   }
 
-  /** Says why the rollup takes no xT, if an unknown fork is or may be near. */
+  /** Returns why the rollup takes no xT, if an unknown fork is or may be near. */
   public Optional<String> unknownFork() {
     return unknownFork;
   }
@@ -237,8 +238,8 @@ public final class SequencerMonitor {
   }
 
   /**
-   * Says why the sequencer is out of step, and names a fault of its registration before the
-   * symptom. Without its registration the sequencer cannot even read its own claim, and only waits.
+   * Returns why the sequencer is out of sync. A registration fault takes priority as the root
+   * cause: an unregistered sequencer cannot even read its own election claim.
    */
   private Optional<String> outOfStep(SequencerStatus now) {
     return unknownFork.or(() -> now.outOfStep().map(reason -> registration.fault().orElse(reason)));
@@ -254,7 +255,7 @@ public final class SequencerMonitor {
 
   private void tell(String kind, List<XtId> xts, String detail, Instant now) {
     var event = new SequencerStreamEvent(now, xts, detail);
-    // Alarms also come from other threads, and the ids must be added in their order.
+    // Lock so that events are added in id order, since alarms also come from other threads.
     synchronized (events) {
       events.add(new StreamEvent<>(lastNews.incrementAndGet(), kind, event));
     }

@@ -134,7 +134,7 @@ class CallQueuesTest {
             Duration.ofMillis(1),
             Set.of());
     var late = hasty.execute(caller("hog"), () -> client.read("eth_call")).toFuture();
-    assertThatThrownBy(late::join).hasMessageContaining("does not answer in time");
+    assertThatThrownBy(late::join).hasMessageContaining("does not respond in time");
 
     var wasHeld = new CompletableFuture<Boolean>();
     var _ = hasty.execute(caller("hog"), () -> wasHeld.complete(release.getCount() > 0)).toFuture();

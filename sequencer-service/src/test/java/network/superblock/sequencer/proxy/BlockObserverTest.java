@@ -25,20 +25,21 @@ class BlockObserverTest {
     payloadOf(own).put("blockAccessList", "0xc0");
 
     assertThat(BlockObserver.differenceOf(trial, own))
-        .contains("the sequencer would pass on another blockAccessList");
+        .contains("the sequencer would forward a different blockAccessList");
   }
 
   @Test
   void comparesTheStateOnlyIfTheBlockHasNoPoolPart() {
     payloadOf(trial).put("stateRoot", Hash32.ZERO.toString());
-    assertThat(BlockObserver.differenceOf(trial, own)).contains("its trial has another stateRoot");
+    assertThat(BlockObserver.differenceOf(trial, own))
+        .contains("its trial has a different stateRoot");
 
     payloadOf(trial).putArray("transactions");
     assertThat(BlockObserver.differenceOf(trial, own)).isEmpty();
 
     payloadOf(trial).put("baseFeePerGas", "0x1");
     assertThat(BlockObserver.differenceOf(trial, own))
-        .contains("its trial has another baseFeePerGas");
+        .contains("its trial has a different baseFeePerGas");
   }
 
   private static ObjectNode payloadOf(JsonNode answer) {

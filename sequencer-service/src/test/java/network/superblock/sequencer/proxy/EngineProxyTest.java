@@ -183,7 +183,7 @@ class EngineProxyTest {
     var response = call(forkChoice(FIRST, "null"));
 
     assertThat(response.status()).isEqualTo(502);
-    assertThat(response.text()).contains("the execution client does not answer");
+    assertThat(response.text()).contains("the execution client does not respond");
   }
 
   @Test

@@ -11,7 +11,7 @@ import network.superblock.protocol.message.settlement.L1BlockRef;
  * The rollups that take part in a slot.
  *
  * @param at the finalized L1 block at which the registry was read
- * @param anchors the registered block of each, from which the network follows it
+ * @param anchors each rollup's registered starting block
  */
 public record ActiveRollups(L1BlockRef at, SortedMap<ChainId, BlockRef> anchors) {
 

@@ -33,15 +33,15 @@ import network.superblock.slot.domain.leadership.LeadershipState.LeaderState;
 import network.superblock.slot.domain.scheduling.SlotRules;
 
 /**
- * One replica of the publisher. It takes one input at a time and returns effects, without a clock,
- * a thread or I/O. Every replica folds the log. The leader's state also includes the records that
- * it has not read back yet. Confined to one thread.
+ * The state machine of one publisher replica. Takes one input at a time and returns effects,
+ * without a clock, thread or I/O. Every replica applies the slot log; the leader's state also
+ * includes its own records that it has not read back yet. Confined to one thread.
  */
 public final class Publisher {
 
   private static final String LOST_LOG =
-      "sbcp.slot holds no StartSlot any more, and no leader is there who knows where the network"
-          + " stands: restore the topic as docs/operators/backup.md says, then start slot-service";
+      "sbcp.slot holds no StartSlot any more, and no running leader knows the network's"
+          + " state: restore the topic as docs/operators/backup.md says, then start slot-service";
 
   private final SlotRules rules;
   private final LeadershipRules replicas;
@@ -68,11 +68,11 @@ public final class Publisher {
   }
 
   /**
-   * Takes an input.
+   * Processes an input and returns the effects to run.
    *
-   * @param now the replica's own time; timers are measured on it
-   * @throws IllegalStateException if the log is not what a publisher wrote, or says nothing of
-   *     where the network stands: the replica must not go on
+   * @param now the replica's local time, which drives its timers
+   * @throws IllegalStateException if the slot log is corrupt or has no slot opening to recover the
+   *     state from; the replica must then stop
    */
   public List<PublisherEffect> on(PublisherInput input, Instant now) {
     switch (input) {
@@ -148,8 +148,8 @@ public final class Publisher {
   }
 
   /**
-   * Queues a record for the log, and repeats the leader's claim before each opening. A reader needs
-   * that claim once retention has deleted the first one.
+   * Queues a record for the log, and repeats the leadership claim before each slot opening.
+   * Consumers need the repeated claim once retention has deleted the original.
    */
   private void write(SlotRecord record) {
     if (record instanceof SlotRecord.Opens) {

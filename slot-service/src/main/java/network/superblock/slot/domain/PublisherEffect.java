@@ -10,9 +10,9 @@ import network.superblock.protocol.message.slot.InputOffsets;
 public sealed interface PublisherEffect {
 
   /**
-   * Append the records to the slot topic, in order, as one batch of the term, and say {@link
-   * PublisherInput.Appended} or {@link PublisherInput.AppendFailed}. There is never a second batch
-   * before that answer. After a failure nothing more of the batch may get into the topic.
+   * Appends the records to the slot topic in order, as one batch. The result must be reported as
+   * {@link PublisherInput.Appended} or {@link PublisherInput.AppendFailed}. Only one batch is in
+   * flight at a time. After a failure, no more of the batch may reach the topic.
    */
   record Append(Term term, List<SlotRecord> records) implements PublisherEffect {
 
@@ -21,18 +21,18 @@ public sealed interface PublisherEffect {
     }
   }
 
-  /** Append the claim to the heartbeat topic, or else to the log. Answer as for {@link Append}. */
+  /** Writes a heartbeat to its topic, or else to the slot log. Acknowledged like {@link Append}. */
   record SendHeartbeat(SlotRecord.LeaderClaim claim) implements PublisherEffect {}
 
   /**
-   * Read the vote, xT, verdict and settlement topics from these offsets on, a partition that is not
-   * named from its beginning, and hand everything over as inputs of the term.
+   * Starts consuming the vote, xT, verdict and settlement topics from these offsets, as inputs of
+   * this leader term. A partition without an offset is read from its beginning.
    */
   record ReadInputs(Term term, InputOffsets from) implements PublisherEffect {}
 
-  /** Read the inputs no further, and read the heartbeats again. */
+  /** Stops consuming the leader's input topics, and resumes consuming heartbeats. */
   record StopInputs() implements PublisherEffect {}
 
-  /** Send {@link PublisherInput.TimePassed} at this time. It replaces an earlier request. */
+  /** Schedules {@link PublisherInput.TimePassed} for this time, replacing any earlier timer. */
   record WakeAt(Instant at) implements PublisherEffect {}
 }

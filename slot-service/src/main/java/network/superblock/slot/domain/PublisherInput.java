@@ -8,8 +8,8 @@ import network.superblock.protocol.message.SlotRecord;
 public sealed interface PublisherInput {
 
   /**
-   * The reader starts at the slot topic's very first record. This comes before any {@link LogRead},
-   * and not at all if the reader starts elsewhere.
+   * Signals that the slot topic is read from offset 0. Precedes any {@link LogRead}, and is not
+   * sent if reading starts at a later offset.
    */
   record LogIsWhole() implements PublisherInput {}
 
@@ -20,9 +20,9 @@ public sealed interface PublisherInput {
   record LogRead(SlotRecord record) implements PublisherInput {}
 
   /**
-   * The slot topic was read up to the end that it had when the reading began.
+   * The replica has read the slot topic up to the end offset seen at startup.
    *
-   * @param term the last leader's; 0 before the first
+   * @param term the last leader's term; 0 if there has been no leader
    */
   record LogCaughtUp(Term term) implements PublisherInput {}
 
@@ -30,17 +30,17 @@ public sealed interface PublisherInput {
   record HeartbeatRead(Term term) implements PublisherInput {}
 
   /**
-   * A message of an input topic was read: votes, offers, verdicts, settlement events. The topics'
-   * other messages are handed over too, to advance the offsets.
+   * A message was read from an input topic: a vote, offer, verdict or settlement event. Other
+   * messages are delivered too, to advance the offsets.
    *
-   * @param term the leadership that reads it; another one's inputs change nothing
+   * @param term the leader term that read the message; inputs of other terms are ignored
    * @param partition the topic partition, as {@code topic-partition}
-   * @param offset its place there
+   * @param offset the message's offset in the partition
    */
   record InputRead(Term term, String partition, long offset, ProtocolMessage message)
       implements PublisherInput {}
 
-  /** The input topics were read up to the ends that they had when the term began to read them. */
+  /** The new leader has read the input topics up to the end offsets seen when it took over. */
   record InputsCaughtUp(Term term) implements PublisherInput {}
 
   /** Kafka has acknowledged the last batch. */
@@ -49,6 +49,6 @@ public sealed interface PublisherInput {
   /** Kafka did not acknowledge the last batch. Some, all or none of it may be in the log. */
   record AppendFailed() implements PublisherInput {}
 
-  /** Time has passed. This may also come before the time that the publisher asked for. */
+  /** A timer has fired, possibly earlier than the publisher requested. */
   record TimePassed() implements PublisherInput {}
 }

@@ -30,8 +30,8 @@ import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.Decision.CountedVote;
 
 /**
- * The leader's view of one undecided instance. Votes, withdrawals and verdicts come from different
- * topics, so they may arrive in any order. See docs/spec/publisher.md, P3 to P5.
+ * The leader's state for one undecided two-phase commit. Votes, vote withdrawals and verdicts come
+ * from different topics, so they may arrive in any order. See docs/spec/publisher.md, P3 to P5.
  */
 public record ScpLeader(
     List<XtId> xts, Hash32 bundle, Hash32 plan, SortedMap<ChainId, Participant> participants) {
@@ -55,7 +55,7 @@ public record ScpLeader(
     return with(vote.from(), participant -> participant.voted(vote));
   }
 
-  /** Says whether the withdrawal comes from a participant and was not answered yet. */
+  /** Returns whether a vote withdrawal comes from a participant and is not yet acknowledged. */
   public boolean isNew(VoteWithdrawn withdrawal) {
     var participant = participants.get(withdrawal.from());
     return participant != null && withdrawal.number().isAfter(participant.withdrawn());
@@ -91,7 +91,7 @@ public record ScpLeader(
     var commits = new TreeMap<ChainId, CountedVote>();
     participants.forEach((chain, participant) ->
         participant.counted(age).ifPresent(vote -> commits.put(chain, vote)));
-    // A mismatch counts against the xT only if all candidate blocks are valid.
+    // A message mismatch is blamed on an xT only if all candidate blocks are valid.
     return firstMismatch(commits)
         .map(this::withinBundle)
         .or(() -> Optional.of(unlessRootsDiffer(new Decision.Commit(commits))));
@@ -105,7 +105,7 @@ public record ScpLeader(
     return CommitProof.of(commit).disagreement().map(Decision::abort).orElse(commit);
   }
 
-  /** Returns the reason for an abort by the SCP timer (P5). */
+  /** Returns the abort reason for a vote timeout (spec row P5). */
   public AbortReason timedOut(Duration age) {
     return new AbortReason.TimedOut(silent(age));
   }
@@ -119,9 +119,9 @@ public record ScpLeader(
   }
 
   /**
-   * Limits an abort's blame to the xTs of this bundle. A lying sequencer may blame any id, and an
-   * xT that ran alone needs no blame. A slow trial is the exception, because the machine may be the
-   * cause.
+   * Restricts an abort's blame to this bundle's xTs, since a malicious sequencer may name any id. A
+   * lone xT needs no explicit blame, except after a slow execution, which the machine may have
+   * caused.
    */
   private Decision withinBundle(Decision.Abort abort) {
     var blamed =
@@ -163,12 +163,12 @@ public record ScpLeader(
   }
 
   /**
-   * The votes and verdicts of one participant.
+   * The votes and verdicts of one rollup.
    *
-   * @param withdrawn its votes up to this one do not count
-   * @param votes those after it; the last one counts
-   * @param accepted the verdicts on its valid candidate blocks, by the number of the vote
-   * @param rejected its invalid blocks, each with the rule that it breaks
+   * @param withdrawn votes up to this number are withdrawn
+   * @param votes the later votes, of which the last counts
+   * @param accepted the verdicts on its valid candidate blocks, by vote number
+   * @param rejected its invalid blocks, each with the rule that it violates
    */
   public record Participant(
       VoteNumber withdrawn,
@@ -202,7 +202,7 @@ public record ScpLeader(
           withdrawn, votes, accepted, and(rejected, verdict.hash(), verdict.reason()));
     }
 
-    /** Returns why the participant's current vote rules out a 1, if it does. */
+    /** Returns the abort that the participant's current vote forces, if any. */
     private Optional<Decision.Abort> objection(ChainId chain, Hash32 bundle, Hash32 plan) {
       if (votes.isEmpty()) {
         return Optional.empty();
@@ -212,7 +212,7 @@ public record ScpLeader(
             Optional.of(new Decision.Abort(new AbortReason.VotedDown(chain, refusal), blamed));
         case Ballot.Commit commit -> {
           var candidate = commit.candidate().hash();
-          // The partners would refuse a commit that rests on a vote for another bundle or plan.
+          // The other rollups would reject a commit based on a vote for another bundle or plan.
           var isForAnother = !commit.bundle().equals(bundle) || !commit.plan().equals(plan);
           yield Optional.ofNullable(rejected.get(candidate))
               .or(() -> Optional.of(WRONG_BUNDLE).filter(_ -> isForAnother))
@@ -226,7 +226,7 @@ public record ScpLeader(
       };
     }
 
-    /** Returns the current vote if it is a 1, and its candidate block is valid and not overdue. */
+    /** Returns the current vote if it is to commit, is not overdue, and its block is valid. */
     private Optional<CountedVote> counted(Duration age) {
       if (votes.isEmpty()
           || votes.sequencedValues().getLast().isOverdueAt(age)

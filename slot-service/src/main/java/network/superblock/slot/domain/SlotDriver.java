@@ -28,9 +28,9 @@ import network.superblock.slot.domain.SlotState.StartingSlot;
 import network.superblock.slot.domain.scheduling.SlotRules;
 
 /**
- * Runs {@link SlotProtocol} for one leadership. It first reads its predecessor's inputs again.
- * Until then it starts no xT and starts or ends no slot, because the blocks that it waits for may
- * have been accepted long ago.
+ * Runs {@link SlotProtocol} for one leader term. First replays the previous leader's inputs. Until
+ * that is done it starts no xT and starts or ends no slot, because the blocks that it waits for may
+ * already be accepted.
  */
 final class SlotDriver {
 
@@ -46,7 +46,7 @@ final class SlotDriver {
   private SlotState state;
   private boolean hasReadInputs;
 
-  /** Takes over at {@code now}; the first records decide everything that still runs. */
+  /** Takes over as leader at {@code now}, and first aborts all undecided bundles. */
   SlotDriver(
       SlotRules rules,
       ActiveRollupSource rollups,
@@ -58,7 +58,7 @@ final class SlotDriver {
     this.rollups = rollups;
     this.protocol = new SlotProtocol(rules);
     this.inputs = new TreeMap<>(from.next());
-    // If an input cannot be read, the leader goes on without it after one slot.
+    // Time out the replay of the input topics after one slot, in case a topic is unreadable.
     this.readingOverdue = now.plus(schedule.duration());
     this.state = state;
     on(new TookLead(), now);
@@ -68,7 +68,7 @@ final class SlotDriver {
     return state;
   }
 
-  /** Returns the records of the steps since the last call, in their order. */
+  /** Returns and clears the slot log records produced since the last call, in order. */
   List<SlotRecord> takeRecords() {
     var taken = List.copyOf(records);
     records.clear();

@@ -7,26 +7,26 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.slot.domain.scheduling.SlotRules;
 
-/** What can happen to the publisher's leader. Time is an event like any other. */
+/** An input of the leader's state machine. Timeouts are events too. */
 sealed interface SlotEvent {
 
   record TookLead() implements SlotEvent {}
 
   /**
-   * It is time for a new slot.
+   * A new slot is due to start.
    *
-   * @param inputs up to where the inputs have been read
+   * @param inputs the offsets up to which the input topics have been read
    */
   record SlotDue(Slot slot, ActiveRollups rollups, InputOffsets inputs) implements SlotEvent {}
 
   record Received(ProtocolMessage message) implements SlotEvent {}
 
-  /** A new leader has read the slot's offers and withdrawals again, in this order. */
+  /** A new leader has replayed the slot's bundle offers and cancellations, in this order. */
   record OffersReadAgain(List<ProtocolMessage> messages) implements SlotEvent {}
 
   record VotingTimedOut(InstanceId instance) implements SlotEvent {}
 
-  /** At most {@link SlotRules#sealGrace} is left until the cutover. */
+  /** At most {@link SlotRules#sealGrace} remains until the slot stops accepting xTs. */
   record CutoverNear(Slot slot) implements SlotEvent {}
 
   record CutoverReached(Slot slot) implements SlotEvent {}

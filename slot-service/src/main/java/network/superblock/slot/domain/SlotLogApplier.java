@@ -21,9 +21,9 @@ import network.superblock.slot.domain.ledger.LedgerState;
 import network.superblock.slot.domain.scheduling.OpenSlotState;
 
 /**
- * Folds the slot topic into the publisher's state. The leader applies its own steps the same way,
- * so a new leader reaches the same state. It lacks only votes, offers and verdicts, and reads those
- * again from the offsets in the slot's opening.
+ * Applies slot topic records to the publisher's state. The leader applies its own records the same
+ * way, so a new leader reaches the same state. That state lacks only votes, offers and verdicts,
+ * which are replayed from the offsets in the slot's opening.
  */
 public final class SlotLogApplier {
 
@@ -41,8 +41,8 @@ public final class SlotLogApplier {
   /**
    * Returns the state after {@code record}.
    *
-   * @throws IllegalStateException if no leader could have written the record in this state: the log
-   *     is not what this network wrote, and going on would be a guess
+   * @throws IllegalStateException if the record is invalid in this state, which means that the log
+   *     is corrupt or from another network
    */
   public static SlotState fold(SlotState state, SlotRecord record) {
     return switch (record) {

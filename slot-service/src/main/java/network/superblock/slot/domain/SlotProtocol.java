@@ -55,15 +55,16 @@ import network.superblock.slot.domain.scheduling.SlotRules;
 import network.superblock.slot.domain.scheduling.StartConditions;
 
 /**
- * The leader's table. Each row bears its number from docs/spec/publisher.md, "The publisher". The
- * records of a step go to the slot topic in their order; any prefix of them folds correctly.
+ * The leader's state transition table. Each case is labelled with its row in
+ * docs/spec/publisher.md, "The publisher". A step's records are written to the slot topic in order,
+ * and any prefix of them yields a valid state.
  */
 final class SlotProtocol {
 
   private final SlotRules rules;
   private final StartConditions conditions;
 
-  /** When this leader started each running instance. It aborts those of earlier leaders (P0). */
+  /** The start time of each undecided bundle. Previous leaders' bundles are aborted (P0). */
   private final Map<InstanceId, Instant> startedAt = new HashMap<>();
 
   SlotProtocol(SlotRules rules) {
@@ -75,15 +76,15 @@ final class SlotProtocol {
 
   Step<SlotState, SlotRecord> on(SlotState state, SlotEvent event, Instant now) {
     return switch (new When(state, event)) {
-      // P0
+      // P0: a new leader aborts all undecided bundles.
       case When(InSlot s, TookLead _) -> abortRunning(s, new AbortReason.LeaderChanged());
-      // P1, P10
+      // P1, P10: open the next slot, applying any settlement rollback.
       case When(StartingSlot s, SlotDue e) when e.slot().isAfter(s.ledger().sealed()) -> open(s, e);
-      // P2
+      // P2: update the offered bundles and start the eligible ones.
       case When(InSlot s, Received(XtOffer e)) -> offer(s, List.of(e), now);
       case When(InSlot s, Received(XtWithdrawal e)) -> offer(s, List.of(e), now);
       case When(InSlot s, OffersReadAgain(var messages)) -> offer(s, messages, now);
-      // P3
+      // P3: count votes and candidate block verdicts.
       case When(InSlot s, Received(Vote vote)) when s.running().containsKey(vote.instance()) ->
           count(s, vote.instance(), voting -> voting.voted(vote), now);
       case When(InSlot s, Received(CandidateAccepted e))
@@ -91,24 +92,24 @@ final class SlotProtocol {
           count(s, e.instance(), voting -> voting.accepted(e), now);
       case When(InSlot s, Received(Rejected e)) when s.runningOn(e.chain()).isPresent() ->
           count(s, s.runningOn(e.chain()).orElseThrow(), voting -> voting.rejected(e), now);
-      // P4
+      // P4: confirm a vote's withdrawal.
       case When(InSlot s, Received(VoteWithdrawn e)) when isNew(s, e) -> release(s, e);
-      // P5
+      // P5: abort a bundle whose voting has timed out.
       case When(InSlot s, VotingTimedOut(var instance)) when s.running().containsKey(instance) ->
           startOrSeal(timeOut(s, instance, now), now);
-      // P6
+      // P6: stop starting bundles shortly before the slot is sealed.
       case When(Building s, CutoverNear(var slot)) when slot.equals(s.openSlot().slot()) ->
           startOrSeal(Step.to(new Sealing(s.openSlot(), s.running())), now);
-      // P7
+      // P7: abort the undecided bundles and seal the slot.
       case When(InSlot s, CutoverReached(var slot)) when slot.equals(s.openSlot().slot()) ->
           abortRunning(s, new AbortReason.CutOff()).then(next -> seal((InSlot) next));
-      // P8
+      // P8: apply the block store's verdicts to the settlement ledger.
       case When(SlotState s, Received(Accepted block)) -> accept(s, block, now);
       case When(SlotState s, Received(BlockVerdict.Rewound e)) ->
           Step.to(s.with(LedgerVerdicts.rewound(s.ledger(), e, openSlotOf(s))));
       case When(SlotState s, Received(BlockVerdict.Broken e)) ->
           Step.to(s.with(LedgerVerdicts.broken(s.ledger(), e)));
-      // P10
+      // P10: record a finalized settlement rollback.
       case When(SlotState s, Received(RollBackFinalized e)) when isNew(s.ledger(), e) ->
           Step.to(s.with(s.ledger().rolledBack(e)));
 
@@ -153,7 +154,7 @@ final class SlotProtocol {
         ledger.toLedger());
   }
 
-  /** Applies all messages before any start, so that no replaced or withdrawn offer starts. */
+  /** Applies all offers and cancellations before starting a bundle, so no obsolete offer starts. */
   private Step<SlotState, SlotRecord> offer(InSlot s, List<ProtocolMessage> messages, Instant now) {
     var slot = s.openSlot().slot();
     var offers = s.openSlot().offers();
@@ -167,7 +168,7 @@ final class SlotProtocol {
     return startOrSeal(Step.to(s.with(s.openSlot().with(offers))), now);
   }
 
-  /** Starts what can start now. A slot that is being sealed needs only its last decision. */
+  /** Starts all eligible bundles. If the slot is ending, seals it once all bundles are decided. */
   private Step<SlotState, SlotRecord> startOrSeal(Step<SlotState, SlotRecord> step, Instant now) {
     return switch (step.state()) {
       case Building s -> {
@@ -185,7 +186,7 @@ final class SlotProtocol {
     };
   }
 
-  /** Applies a vote or verdict to an instance, and decides it if nothing else is missing. */
+  /** Applies a vote or verdict to a bundle instance, and decides the instance if possible. */
   private Step<SlotState, SlotRecord> count(
       InSlot s, InstanceId id, UnaryOperator<ScpLeader> reading, Instant now) {
     var next = s.with(id, reading);
@@ -230,10 +231,10 @@ final class SlotProtocol {
     return write(step, new Decided(id, instance.voting().xts(), decision));
   }
 
-  /** Seals the slot, in which no instance runs any more. */
+  /** Seals the slot against further xTs. All of its bundles must already be decided. */
   private Step<SlotState, SlotRecord> seal(InSlot s) {
     var slot = s.openSlot().slot();
-    // P9
+    // P9: close the previous slot if it is still waiting for blocks.
     var before = s.ledger().isClosed() ? Step.<SlotState, SlotRecord>to(s) : close(Step.to(s));
     var sealed = write(before, new RequestSeal(slot, before.state().ledger().committedIn(slot)));
     var ledger = sealed.state().ledger();
@@ -244,8 +245,9 @@ final class SlotProtocol {
   }
 
   /**
-   * Returns a notice for each rollup that has outstanding xTs and has missed too many seals. See
-   * docs/spec/publisher.md, "A rollup that stays away with outstanding xTs".
+   * Returns an {@code XtsOverdue} record for each rollup that has failed to include committed xTs
+   * for too many slots. See docs/spec/publisher.md, "A rollup that stays away with outstanding
+   * xTs".
    */
   private List<XtsOverdue> overdue(LedgerState ledger) {
     var overdue = new ArrayList<XtsOverdue>();
@@ -278,7 +280,7 @@ final class SlotProtocol {
         SettlementCut.close(step.state().ledger(), rules.settleAfterSlots(), rules.patience()));
   }
 
-  /** Says whether the rollback is not applied yet and covers the ledger's last superblock. */
+  /** Returns true if the rollback is not applied yet and covers the ledger's last superblock. */
   private static boolean isNew(LedgerState ledger, RollBackFinalized e) {
     return e.ordinal() > ledger.rollBacks() && e.last().compareTo(ledger.number()) >= 0;
   }

@@ -13,14 +13,14 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.slot.domain.ledger.LedgerState;
 import network.superblock.slot.domain.scheduling.OpenSlotState;
 
-/** The publisher's place in a slot. Each state holds exactly the data that exists in it. */
+/** The publisher's phase within a slot. Each state holds only the data of that phase. */
 public sealed interface SlotState {
 
   LedgerState ledger();
 
   SlotState with(LedgerState ledger);
 
-  /** One slot is sealed and the next has not started. Usually one batch holds both records. */
+  /** Between one slot's seal and the next slot's start, which are usually written together. */
   record StartingSlot(LedgerState ledger) implements SlotState {
     @Override
     public StartingSlot with(LedgerState next) {
@@ -49,19 +49,19 @@ public sealed interface SlotState {
       return with(next, running());
     }
 
-    /** Returns a running instance, which must exist. */
+    /** Returns an undecided bundle instance, which must exist. */
     default Instance instance(InstanceId id) {
       return Objects.requireNonNull(running().get(id), "not being voted on");
     }
 
-    /** Returns this state with the voting of a running instance updated. */
+    /** Returns a copy with the vote tally of an undecided bundle instance updated. */
     default InSlot with(InstanceId id, UnaryOperator<ScpLeader> reading) {
       var next = new TreeMap<>(running());
       next.put(id, new Instance(instance(id).start(), reading.apply(instance(id).voting())));
       return with(openSlot(), next);
     }
 
-    /** Returns the instance that the chain takes part in; it is one at most. */
+    /** Returns the undecided bundle instance that involves the chain. There is at most one. */
     default Optional<InstanceId> runningOn(ChainId chain) {
       return running().entrySet().stream()
           .filter(each -> each.getValue().start().bundle().concerns(chain))
@@ -96,8 +96,8 @@ public sealed interface SlotState {
   }
 
   /**
-   * The cutover is near, so no xT starts, but running ones are still decided. Only the leader has
-   * this state. Readers of the log see Free or Locked until the seal.
+   * The slot is about to be sealed: no new bundle starts, but running ones are still decided. Only
+   * the leader has this state; consumers of the log see Free or Locked until the seal.
    */
   record Sealing(OpenSlotState openSlot, SortedMap<InstanceId, Instance> running)
       implements InSlot {

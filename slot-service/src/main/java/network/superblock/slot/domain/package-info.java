@@ -1,7 +1,7 @@
 /**
  * Runs slots and decides xTs. See docs/spec/publisher.md, "The publisher".
  *
- * <p>This package holds {@link Publisher} and its table. No subpackage depends on it.
+ * <p>This package holds {@link Publisher} and its transition table. No subpackage depends on it.
  *
  * <p>{@link Publisher} decides who leads, which xTs start and commit, and what settles. It changes
  * its own fields, so only one thread may use it: in the service, that of {@code PublisherLoop}.

@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 
-/** Serves the slots from the log, so every replica gives the same answers. */
+/** Serves slot data derived from the log, so every replica returns the same responses. */
 @RestController
 @RequestMapping("/api/v1/slots")
 class SlotController {

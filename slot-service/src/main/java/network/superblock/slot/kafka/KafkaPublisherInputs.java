@@ -37,13 +37,13 @@ public final class KafkaPublisherInputs implements AutoCloseable {
     this.inbox = inbox;
   }
 
-  /** Reads the inputs for this term from now on, and nothing else. */
+  /** Switches to consuming only the leader's input topics, for the given term. */
   public void lead(Term term, InputOffsets from) {
     switchTo(
         "inputs", () -> clients.read("inputs", TOPICS, ReadFrom.offsets(from), new ToInbox(term)));
   }
 
-  /** Reads the heartbeats from now on, and nothing else. */
+  /** Switches to consuming only the leader's heartbeats. */
   public void follow() {
     switchTo("heartbeats", () -> clients.readHeartbeats(this::hear));
   }
@@ -66,7 +66,7 @@ public final class KafkaPublisherInputs implements AutoCloseable {
     try (var _ = BackOff.DEFAULT.retry("reading the " + what, opening)) {
       Thread.currentThread().join();
     } catch (InterruptedException _) {
-      // The replica's role has changed.
+      // Interrupted because the replica's role has changed or it is shutting down.
       Thread.currentThread().interrupt();
     }
   }

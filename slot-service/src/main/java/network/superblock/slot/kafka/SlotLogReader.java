@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds the slot topic to the publisher. It starts a few slots back, or at the oldest record if it
- * finds no stored place.
+ * Feeds the slot topic to the publisher. Starts a few slots back, or at the oldest record if there
+ * is no stored offset.
  */
 public final class SlotLogReader implements ServiceTask {
 
@@ -62,7 +62,7 @@ public final class SlotLogReader implements ServiceTask {
     }
   }
 
-  /** Says whether reading starts at offset 0, even if the record there will be refused. */
+  /** Returns true if reading starts at offset 0, even if that record will be rejected. */
   private boolean isWhole(SlotLogPosition from) {
     if (!from.equals(SlotLogPosition.BEGINNING)) {
       return false;

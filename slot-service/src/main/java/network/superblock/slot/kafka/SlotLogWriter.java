@@ -14,8 +14,8 @@ import network.superblock.service.kafka.TopicClients;
 import network.superblock.service.kafka.TopicWriter;
 
 /**
- * Appends to {@code sbcp.slot}. After a failure nothing of what was appended gets into the topic
- * any more, and the next append, which belongs to another leadership, uses another producer.
+ * Appends to {@code sbcp.slot}. After a failure it closes the Kafka producer, so that no pending
+ * record reaches the topic. The next leader term uses a new producer.
  */
 public final class SlotLogWriter implements AutoCloseable {
 
@@ -30,9 +30,9 @@ public final class SlotLogWriter implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Makes a writer, and opens no connection yet.
+   * Creates a writer without connecting yet.
    *
-   * @param deliveryTimeout how long an acknowledgement may take before the leadership ends
+   * @param deliveryTimeout how long the leader waits for an acknowledgement before it steps down
    * @param read the offset after the last record that this replica has read
    */
   public SlotLogWriter(TopicClients clients, Duration deliveryTimeout, LongSupplier read) {
@@ -43,15 +43,15 @@ public final class SlotLogWriter implements AutoCloseable {
   }
 
   /**
-   * Appends the records in order, as one batch. Completes once the log has acknowledged all; when
-   * it fails, some, all or none may stand in the log. It fails too when the log has lost records
-   * that this replica has read: they must come back before anything else is written.
+   * Appends the records in order, as one batch. Completes once Kafka has acknowledged all of them;
+   * after a failure, any number of them may be in the log. Also fails if the log has lost records
+   * that this replica has read, which must be restored before further writes.
    */
   public CompletableFuture<?> append(Term term, List<SlotRecord> records) {
     var batch =
         records.stream().map(record -> new OutgoingMessage(Topic.SLOT, term, record)).toList();
     var known = read.getAsLong();
-    // The log's end is checked once a term. After that, the offset of a new record shows a loss.
+    // Check the end offset for data loss once per term. Later, each append's offset reveals it.
     var appended =
         begins(term)
             ? CompletableFuture.runAsync(
@@ -73,7 +73,7 @@ public final class SlotLogWriter implements AutoCloseable {
    */
   public CompletableFuture<?> sendHeartbeat(SlotRecord.LeaderClaim claim) {
     var heartbeat = new OutgoingMessage(Topic.HEARTBEAT, claim.term(), claim);
-    // An append blocks while Kafka does not know the topic.
+    // Append on another thread: the producer blocks while it lacks the topic's metadata.
     return CompletableFuture.completedFuture(heartbeat)
         .thenComposeAsync(heartbeats::append, Thread::startVirtualThread)
         .orTimeout(HEARTBEAT_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
@@ -107,7 +107,7 @@ public final class SlotLogWriter implements AutoCloseable {
   }
 
   private synchronized TopicWriter writer() {
-    // A heartbeat that the closing has ended comes here, to try the log.
+    // Closing fails any pending heartbeat, whose fallback must not reopen the log's producer.
     if (closed) {
       throw new IllegalStateException("the writer is closed");
     }

@@ -7,7 +7,7 @@ import network.superblock.messages.log.SlotEntry;
 import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.message.SlotRecord;
 
-/** Remembers where the last slots start in the log: a replica may begin in front of any of them. */
+/** Tracks the log offsets at which recent slots start. A replica can resume from any of them. */
 final class SlotStartOffsets {
 
   private final int kept;
@@ -23,7 +23,7 @@ final class SlotStartOffsets {
     return end;
   }
 
-  /** Notes the entry. If it starts a slot, returns the place where a new replica may begin. */
+  /** Records the entry. If it starts a slot, returns the position for a new replica to start at. */
   Optional<SlotLogPosition> read(SlotEntry entry) {
     var before = end;
     end = entry.after();

@@ -38,8 +38,8 @@ import network.superblock.slot.domain.leadership.LeadershipState;
 import org.springframework.stereotype.Component;
 
 /**
- * How the rollups vote, and what they owe. Votes are counted where the leader is; what is owed is
- * the same on every replica. Confined to the replica's thread.
+ * Metrics on each rollup's votes and outstanding xTs. Only the leader counts votes; all replicas
+ * report the same outstanding xTs. Confined to the replica's thread.
  */
 @Component
 final class RollupMetrics implements SlotObserver {
@@ -52,7 +52,7 @@ final class RollupMetrics implements SlotObserver {
   private final MultiGauge suspended;
   private boolean caughtUp;
 
-  /** An instance that is being voted on, and when the last vote so far came. */
+  /** The start time of a bundle under vote, and the arrival time of its latest vote. */
   private record Voting(Instant started, Optional<Instant> last) {}
 
   RollupMetrics(MeterRegistry meters, InstantSource clock) {
@@ -138,8 +138,8 @@ final class RollupMetrics implements SlotObserver {
   }
 
   /**
-   * Counts the xTs of an instance. It looks among the lost bundles first, because such a bundle may
-   * have settled already.
+   * Counts a bundle's xTs. Checks the bundles lost in a rewind first, because those may have
+   * settled and left the unsettled map.
    */
   private static int countXts(Ledger ledger, RollupLedger rollup, InstanceId instance) {
     var lost = rollup.rewinds().lost().get(instance);

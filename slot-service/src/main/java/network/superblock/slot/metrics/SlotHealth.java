@@ -17,14 +17,13 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.stereotype.Component;
 
 /**
- * Reports whether slots start, rollups deliver blocks and all pairs may trade. Readiness does not
- * depend on it, because the replica can still serve what it knows, and another replica would see
- * the same.
+ * Reports whether slots start, rollups deliver blocks and no rollup pair is suspended. Does not
+ * affect readiness: the replica can still serve requests, and other replicas would report the same.
  */
 @Component
 public final class SlotHealth implements SlotObserver {
 
-  /** How many slots may pass without a new one, or without a rollup's block. */
+  /** How many slots may pass without a slot start, or a rollup's block, before health is DOWN. */
   private static final long TOLERATED = 1;
 
   private final SlotSchedule schedule;
@@ -47,7 +46,7 @@ public final class SlotHealth implements SlotObserver {
     }
   }
 
-  /** Is down once two slots in a row have not started. */
+  /** Reports DOWN once two consecutive slots have not started. */
   public Health slots() {
     var now = clock.instant();
     if (now.isBefore(schedule.genesis())) {
@@ -58,7 +57,7 @@ public final class SlotHealth implements SlotObserver {
     var details = new LinkedHashMap<String, Object>();
     details.put("slot", due.value());
     started.ifPresent(slot -> details.put("started", slot.value()));
-    // A replica that has read no slot yet counts from its own start.
+    // A replica that has read no slot yet counts missed slots from its own startup.
     var since = started.orElseGet(() -> schedule.openAt(began)).value();
     if (due.value() - since <= TOLERATED) {
       return (started.isPresent() ? Health.up() : Health.unknown()).withDetails(details).build();
@@ -68,7 +67,7 @@ public final class SlotHealth implements SlotObserver {
     return Health.down().withDetails(details).build();
   }
 
-  /** Is down while a rollup has had no accepted block in the last slots. */
+  /** Reports DOWN while a rollup has had no block accepted in recent slots. */
   public synchronized Health rollups() {
     var opening = last();
     if (opening.isEmpty() || opening.get().heads().isEmpty()) {
@@ -104,9 +103,7 @@ public final class SlotHealth implements SlotObserver {
     return Health.down().withDetails(details).build();
   }
 
-  /**
-   * Is down while two rollups of the slot are a suspended pair. One that has left does not count.
-   */
+  /** Reports DOWN while xTs are suspended between two rollups that take part in the slot. */
   public Health pairs() {
     var opening = last();
     if (opening.isEmpty()) {

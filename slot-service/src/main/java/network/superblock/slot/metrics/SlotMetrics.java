@@ -47,7 +47,7 @@ final class SlotMetrics implements SlotObserver {
   private boolean caughtUp;
   private Optional<TimedState> phase = Optional.empty();
 
-  /** A state of the protocol, and since when the slot has stood in it. */
+  /** A protocol state, and the time at which the slot entered it. */
   private record TimedState(String state, Instant since) {}
 
   SlotMetrics(MeterRegistry meters, SlotSchedule schedule) {

@@ -30,13 +30,13 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /**
- * Reports the rollups on which every xT fails through no fault of its own. Such a rollup may make
- * its blocks on time, and another team may run it, so only the decisions show it.
+ * Reports rollups that make every xT abort. Such a rollup may produce blocks on time and be run by
+ * another team, so only the decisions reveal the fault.
  */
 @Component("votesHealthIndicator")
 final class VotesHealth implements SlotObserver, HealthIndicator {
 
-  /** Without new xTs nothing would show that a rollup has been mended. */
+  /** Failures expire after this time, since without new xTs a recovery would go unnoticed. */
   private static final Duration REMEMBERED = Duration.ofMinutes(1);
 
   /** A rollup's failures in a row, with the reason for the last one. */
@@ -45,7 +45,7 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
   private final Duration tolerated;
   private final InstantSource clock;
 
-  /** A key names one rollup, or a pair whose roots differ. */
+  /** The consecutive failures by rollup, or by pair of rollups whose mailbox roots differ. */
   private final Map<List<ChainId>, Streak> streaks = new LinkedHashMap<>();
 
   VotesHealth(SlotSchedule schedule, InstantSource clock) {
@@ -72,7 +72,7 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
     }
   }
 
-  /** Is down once a rollup has failed for the length of a slot, until it commits an xT. */
+  /** Reports DOWN once a rollup has caused aborts for a whole slot, until it commits an xT. */
   @Override
   public synchronized Health health() {
     forget(clock.instant());
@@ -111,8 +111,8 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
   }
 
   /**
-   * Says whether a refusal points to a fault of the rollup. Causes that users can bring about do
-   * not count, or users could make a rollup look broken.
+   * Returns true if an abort vote indicates a fault of the rollup. Excludes causes that users can
+   * trigger, so that they cannot make a rollup look unhealthy.
    */
   private static boolean isOwnFault(VoteRefusal refusal) {
     return refusal.isForNow()

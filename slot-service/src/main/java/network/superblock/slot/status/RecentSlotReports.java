@@ -39,7 +39,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RecentSlotReports implements SlotObserver {
 
-  /** How many slots are shown. */
+  /** How many recent slots the API serves. */
   public static final int SLOTS_KEPT = 128;
 
   private static final int EVENTS_KEPT = 4_096;
@@ -85,7 +85,7 @@ public final class RecentSlotReports implements SlotObserver {
         .toList();
   }
 
-  /** Lists the suspended pairs as of the last slot's start, each with those who have reset. */
+  /** Maps each rollup pair suspended at the last slot's start to its members that have reset. */
   public synchronized SortedMap<ChainPair, SortedSet<ChainId>> suspended() {
     return builders.isEmpty()
         ? new TreeMap<>()
@@ -163,7 +163,7 @@ public final class RecentSlotReports implements SlotObserver {
       builder(open.openSlot().slot()).ifPresent(s -> s.state = nameOf(open));
     }
     var shown = builder(slot).map(s -> s.state).orElse("CLOSED");
-    // Ids of a stream start at 1, offsets at 0.
+    // Add 1, because event ids start at 1 and Kafka offsets at 0.
     events.add(
         new StreamEvent<>(
             entry.offset() + 1,

@@ -60,9 +60,7 @@ final class SlotStreamEvents {
               state,
               at,
               List.of(),
-              "chain "
-                  + overdue.chain()
-                  + " stays away with xTs, so its partners settle without it");
+              "chain " + overdue.chain() + " has overdue xTs, so its partners settle without it");
       case RequestSeal seal ->
           news(slot, state, at, seal.includedXts(), seal.includedXts().size() + " xTs committed");
       case SlotClosed closed -> closed(slot, state, at, closed);

@@ -44,9 +44,8 @@ import network.superblock.slot.domain.scheduling.SlotRules;
 import network.superblock.testkit.TestNetwork;
 
 /**
- * The publisher's own class, alone and moved by hand: a test says what time it is, what the queue
- * offers, how the rollups vote and when they have blocks, and hears of every record that the
- * publisher writes. Confined to one thread.
+ * Drives the slot service's real state machine as a single replica. A test supplies the time,
+ * offers, votes and blocks, and receives every record written. Confined to one thread.
  */
 public final class ManualPublisher {
 
@@ -56,7 +55,7 @@ public final class ManualPublisher {
   private static final LeadershipRules ALONE =
       new LeadershipRules(NAME, Duration.ofMillis(500), Duration.ofMillis(1500));
 
-  /** Where the records go: the slot topic, or a list. */
+  /** Receives the publisher's records, for example to write them to the slot topic or a list. */
   @FunctionalInterface
   public interface Log {
     void append(Term term, SlotRecord record);
@@ -70,7 +69,7 @@ public final class ManualPublisher {
   private long inputs;
 
   /**
-   * Leads at once, in the first slot, in which every rollup has an accepted block.
+   * Starts as the leader in the first slot, with one accepted block for every rollup.
    *
    * @param genesis the hash of the superblock before the first
    */
@@ -93,50 +92,49 @@ public final class ManualPublisher {
     var active = new ActiveRollups(new L1BlockRef(1, hash("l1")), anchors);
     this.publisher = new Publisher(rules, ALONE, Ledger.genesis(genesis), _ -> Optional.of(active));
     tell(new PublisherInput.LogIsWhole(), now);
-    // Long ago, so that nobody is waited for.
+    // Backdate the event, so that the leader election timeout has already passed.
     tell(new PublisherInput.LogCaughtUp(new Term(0)), now.minus(ALONE.silence()));
     tell(new PublisherInput.TimePassed(), now);
     makeBlocks();
   }
 
-  /** The block from which the network follows a rollup. */
+  /** Returns a rollup's anchor, the block at which it joins the test network. */
   public static BlockRef anchorOf(ChainId chain) {
     return new BlockRef(new BlockNumber(0), hash("anchor of " + chain));
   }
 
-  /** All records, oldest first. */
+  /** Returns all records written so far, oldest first. */
   public List<SlotRecord> written() {
     return Collections.unmodifiableList(written);
   }
 
-  /** Where the publisher stands. */
   public SlotState.InSlot state() {
     return (SlotState.InSlot) publisher.state();
   }
 
-  /** The slot in progress. */
+  /** Returns the current slot. */
   public Slot slot() {
     return state().openSlot().slot();
   }
 
-  /** When the next slot starts. */
+  /** Returns the time at which the leader seals the current slot and opens the next. */
   public Instant cutover() {
     return schedule.cutoverOf(slot());
   }
 
-  /** It is {@code instant} now. */
+  /** Advances the publisher's clock to {@code instant}. */
   public void passTimeUntil(Instant instant) {
     now = instant;
     tell(new PublisherInput.TimePassed(), now);
   }
 
-  /** Reads a message of one of the input topics. */
+  /** Delivers a message to the publisher, as if read from one of its input topics. */
   public void read(ProtocolMessage message) {
     var term = publisher.leadershipState().term();
     tell(new PublisherInput.InputRead(term, "test-0", inputs++, message), now);
   }
 
-  /** The run of an xT that is being voted on. */
+  /** Returns the id of the running two-phase commit that contains the xT, if any. */
   public Optional<InstanceId> running(XtId xt) {
     return state().running().values().stream()
         .map(SlotState.Instance::start)
@@ -164,17 +162,17 @@ public final class ManualPublisher {
     }
   }
 
-  /** The next block of every rollup is accepted, with all xTs that it owes. */
+  /** Accepts a new block for every rollup, with all its committed xTs not yet included. */
   public void makeBlocks() {
     publisher.state().ledger().rollups().forEach((chain, _) -> makeBlock(chain));
   }
 
-  /** The same of one rollup, whose mailbox stays as it was. */
+  /** Accepts a new block for one rollup, leaving its mailbox roots unchanged. */
   public Accepted makeBlock(ChainId chain) {
     return makeBlock(chain, MailboxRoots.EMPTY);
   }
 
-  /** The same with the roots that the block changes. */
+  /** Accepts a new block for one rollup, with the given changed mailbox roots. */
   public Accepted makeBlock(ChainId chain, MailboxRoots changed) {
     var parent = head(chain).ref();
     var block =
@@ -192,7 +190,7 @@ public final class ManualPublisher {
     return block;
   }
 
-  /** Where settlement stands. */
+  /** Returns the latest superblock and each rollup's settled head. */
   public SettledState settled() {
     var ledger = publisher.state().ledger();
     var heads = new TreeMap<ChainId, ChainHead>();
@@ -200,7 +198,7 @@ public final class ManualPublisher {
     return new SettledState(ledger.number(), ledger.hash(), ledger.built(), heads);
   }
 
-  /** Some hash that is always the same. */
+  /** Returns a deterministic test hash for a string. */
   public static Hash32 hash(String of) {
     return Hash32.of(Keccak256.hash(of.getBytes(UTF_8)));
   }

@@ -17,10 +17,11 @@ public final class PublishedCheck {
   private PublishedCheck() {}
 
   /**
-   * Says what is wrong with a superblock on L1; empty if nothing is.
+   * Returns why a published superblock is inconsistent; empty if it is valid.
    *
-   * @param parent the hash of the superblock before it, as it is kept; empty if there is none
-   * @param onL1 what the contract holds under its number; empty while it stands in no block of L1
+   * @param parent the stored hash of the previous superblock; empty if there is none
+   * @param onL1 the contract's data for this superblock number; empty while it is not in an L1
+   *     block
    */
   public static Optional<String> fault(
       StoredSuperblock kept, Optional<Hash32> parent, Optional<StoredFields> onL1) {
@@ -32,7 +33,8 @@ public final class PublishedCheck {
         new Superblock(
             header.number(), header.slot(), header.parentHash(), kept.blocks(), kept.includedXts());
     if (!made.hash().equals(kept.hash()) || !made.header().equals(header)) {
-      return Optional.of("its blocks and xTs make %s, not %s".formatted(made.hash(), kept.hash()));
+      return Optional.of(
+          "its blocks and xTs hash to %s, not %s".formatted(made.hash(), kept.hash()));
     }
     if (kept.closed().filter(closed -> !isOutcome(closed, kept.hash(), made)).isPresent()) {
       return Optional.of("slot %s did not close with it".formatted(header.slot()));

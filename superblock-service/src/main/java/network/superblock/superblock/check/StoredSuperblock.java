@@ -15,9 +15,9 @@ import network.superblock.protocol.superblock.SuperblockHeader;
 /**
  * A stored superblock with its blocks and xTs.
  *
- * @param header what was published
- * @param hash under which it was published
- * @param closed its slot's end; empty when it has been final for so long that it is not kept
+ * @param header the published header
+ * @param hash the published hash
+ * @param closed the record that closed its slot; empty once pruned
  * @param blocks the accepted blocks
  * @param includedXts in sequence order
  */

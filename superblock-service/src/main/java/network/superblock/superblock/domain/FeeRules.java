@@ -3,19 +3,17 @@ package network.superblock.superblock.domain;
 import java.util.Optional;
 
 /**
- * The publisher's limits on gas fees.
+ * The publisher's limits on L1 gas fees.
  *
- * @param maxFee never more than this, in wei
- * @param maxPriorityFee the most on top of the base fee, in wei; but see {@link #replacing}
- * @param bumpPercent how much more a replacement offers; nodes refuse less than 10
+ * @param maxFee the cap on the total fee per gas, in wei
+ * @param maxPriorityFee the cap on the priority fee, in wei; but see {@link #replacing}
+ * @param bumpPercent the fee increase of a replacement transaction; nodes reject less than 10
  */
 public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
 
   private static final int LEAST_BUMP = 10;
 
-  /**
-   * A replacement tips at least this part of the cap, because percents of next to nothing stay so.
-   */
+  /** A replacement tips at least 1% of the tip cap: percentage bumps barely raise a tiny tip. */
   private static final int LEAST_TIP_DIVISOR = 100;
 
   public FeeRules {
@@ -28,7 +26,7 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
   }
 
   /**
-   * Makes the first offer, with room for the base fee to double; empty while L1 is above the cap.
+   * Returns an initial fee that lets the base fee double; empty if the base fee reaches the cap.
    */
   Optional<GasFee> first(GasMarket market) {
     if (market.baseFee() >= maxFee) {
@@ -41,9 +39,9 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
   }
 
   /**
-   * Makes an offer that replaces {@code before}; empty when that would break a cap. Nodes want both
-   * fees raised, so the tip may pass its cap by one bump each time that the base fee overtakes the
-   * offer.
+   * Returns the fee for a replacement transaction; empty if it would exceed a cap. Nodes require
+   * both fees to rise, so the tip may exceed its cap by one bump whenever the base fee reaches the
+   * previous max fee.
    */
   Optional<GasFee> replacing(GasFee before, GasMarket market) {
     var usual =

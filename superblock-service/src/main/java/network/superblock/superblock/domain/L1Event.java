@@ -2,7 +2,7 @@ package network.superblock.superblock.domain;
 
 import network.superblock.protocol.superblock.SettlementLog;
 
-/** An event of the settlement contract and its place on L1. */
+/** A settlement contract event, with its L1 transaction and block. */
 public record L1Event(SettlementLog log, L1Inclusion where) {
 
   boolean isIn(long lastBlock) {

@@ -5,16 +5,16 @@ import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.superblock.SettlementLog;
 
 /**
- * The state of L1 at one of its blocks; all of it belongs to the chain of {@code latest}.
+ * A consistent snapshot of L1 at the block {@code latest}.
  *
  * @param latest the newest block
- * @param finalized the newest block that is final; above {@code latest} when L1 went on while it
- *     was asked
- * @param market what a transaction costs now
- * @param head the contract's head at the newest block
- * @param rollBacks the contract's count of rollbacks at the newest block
- * @param nonce the publisher's next one at the newest block
- * @param events of the contract after {@link StoredSettlement#followed}, in order
+ * @param finalized the newest finalized block; above {@code latest} if L1 advanced between the
+ *     requests
+ * @param market the current gas prices
+ * @param head the settlement contract's latest superblock
+ * @param rollBacks the contract's rollback count
+ * @param nonce the publisher's next nonce
+ * @param events the contract's events after {@link StoredSettlement#followed}, in order
  */
 public record L1View(
     L1BlockRef latest,
@@ -29,7 +29,7 @@ public record L1View(
     events = List.copyOf(events);
   }
 
-  /** Says whether the contract's state is ahead of its events, as a lagging node may show it. */
+  /** Returns true if the contract's state is ahead of the fetched events, as on a lagging node. */
   public boolean lacksEventsAfter(StoredSettlement settlement) {
     var number = settlement.base().number();
     var counted = settlement.rollBacks();

@@ -8,10 +8,10 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.superblock.SettlementLog;
 
 /**
- * Sums up the contract's recent events: the superblocks that it published and has not voided since.
+ * The net result of the settlement contract's recent events.
  *
- * @param published as they stood before the first rollback that is not final
- * @param finalRollBacks in order
+ * @param published the superblocks published and not voided, up to the first non-final rollback
+ * @param finalRollBacks the newly finalized rollbacks, in order
  */
 record NetSettlementEvents(
     SortedMap<SuperblockNumber, PublishedEvent> published,
@@ -19,7 +19,7 @@ record NetSettlementEvents(
 
   record PublishedEvent(SettlementLog.Published log, L1Inclusion where) {}
 
-  /** Folds the view's events. It leaves rollbacks up to {@code appliedRollBacks} unreported. */
+  /** Applies the L1 snapshot's events. Does not list rollbacks up to {@code appliedRollBacks}. */
   static NetSettlementEvents of(L1View view, long appliedRollBacks) {
     var published = new TreeMap<SuperblockNumber, PublishedEvent>();
     var rollBacks = new ArrayList<L1Change.RolledBack>();

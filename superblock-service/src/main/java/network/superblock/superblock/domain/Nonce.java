@@ -1,6 +1,6 @@
 package network.superblock.superblock.domain;
 
-/** A place in the publisher's sequence of L1 transactions. */
+/** The nonce of one of the publisher's L1 transactions. */
 public record Nonce(long value) implements Comparable<Nonce> {
 
   public Nonce {

@@ -3,11 +3,12 @@ package network.superblock.superblock.domain;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A stored, signed L1 transaction.
+ * A stored, signed L1 transaction that publishes superblocks.
  *
- * @param ordinal counts the transactions of one nonce from 1; only the last one is of use
- * @param superblock the last one that it publishes
- * @param preparedAt the newest L1 block when a node first took it; until then, when it was signed
+ * @param ordinal numbers the transactions of one nonce from 1; each replaces the previous one
+ * @param superblock the hash of the last superblock in the transaction
+ * @param preparedAt the L1 height at which a node first accepted it; until then, the height at
+ *     signing
  */
 public record PublishAttempt(
     Nonce nonce,
@@ -18,20 +19,20 @@ public record PublishAttempt(
     long preparedAt,
     Delivery delivery) {
 
-  /** Says whether a node has the transaction. */
+  /** Whether the L1 node has the transaction. */
   public enum Delivery {
-    /** Stored, and perhaps sent: the answer was not recorded. */
+    /** The transaction is stored and may have been sent, but no response was recorded. */
     PREPARED,
-    /** A node has taken it, and does not know it any more. */
+    /** The L1 node accepted the transaction but has since dropped it. */
     DROPPED,
-    /** A node has taken it, and knows it. */
+    /** The L1 node accepted the transaction and still has it. */
     POOLED;
 
     /**
-     * Combines the stored state with the node's answer.
+     * Derives the delivery status from the stored state and the L1 node's response.
      *
-     * @param sent whether a node is known to have taken the transaction
-     * @param known whether the node knows it now
+     * @param sent whether a node is known to have accepted the transaction
+     * @param known whether the node has the transaction now
      */
     public static Delivery of(boolean sent, boolean known) {
       return !sent ? PREPARED : known ? POOLED : DROPPED;

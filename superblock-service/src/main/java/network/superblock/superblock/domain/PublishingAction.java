@@ -8,15 +8,15 @@ import network.superblock.protocol.superblock.SuperblockHeader;
 public sealed interface PublishingAction {
 
   /**
-   * Sign a transaction, store it, send it.
+   * Signs, stores and sends an L1 transaction.
    *
-   * @param headers the superblocks that it publishes, in order
-   * @param ordinal counts the transactions of this nonce from 1
+   * @param headers the superblocks to publish, in order
+   * @param ordinal numbers the transactions of this nonce from 1
    */
   record Publish(List<SuperblockHeader> headers, Nonce nonce, int ordinal, GasFee fee)
       implements PublishingAction {}
 
-  /** Send a stored transaction again as it is: a node that knows it says so. */
+  /** Rebroadcasts a stored transaction unchanged. Harmless if the node already has it. */
   record Resend(PublishAttempt attempt) implements PublishingAction {}
 
   /** The fees on L1 are above the cap. Wait and report it. */

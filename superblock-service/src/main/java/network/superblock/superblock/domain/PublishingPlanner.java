@@ -9,9 +9,9 @@ import network.superblock.superblock.domain.PublishingAction.Resend;
 import network.superblock.superblock.domain.PublishingAction.WaitForFees;
 
 /**
- * Keeps one transaction in flight, with all superblocks that were waiting when it was signed. L1
- * says which superblock and which nonce come next, so a dropped, reverted or reorged transaction
- * needs no memory.
+ * Keeps one L1 transaction in flight, batching the superblocks that were waiting when it was
+ * signed. The next superblock and nonce are read from L1, so dropped, reverted or reorged
+ * transactions need no tracking.
  */
 public final class PublishingPlanner {
 
@@ -22,7 +22,7 @@ public final class PublishingPlanner {
   }
 
   /**
-   * Decides what to send. Nothing is sent while a rollback is unsettled.
+   * Decides what to send to L1. Sends nothing while a settlement rollback is pending.
    *
    * @param before the last transaction with {@link L1View#nonce}
    */
@@ -59,9 +59,9 @@ public final class PublishingPlanner {
   }
 
   /**
-   * Whether a transaction has waited for so many blocks that it should be replaced. A transaction
-   * that no node has taken, for lack of funds say, has not lost against others. Its age says
-   * nothing about its tip, unless the market asks for more.
+   * Returns true if a transaction has been pending for enough blocks to be replaced. A transaction
+   * that no node accepted, for example for lack of funds, was never outbid, so it is replaced only
+   * if its tip is below the market's.
    */
   private boolean isOverdue(PublishAttempt attempt, L1View view) {
     var mayBeTooCheap =

@@ -1,11 +1,10 @@
 package network.superblock.superblock.domain;
 
 /**
- * How the publisher's L1 transactions follow each other.
+ * The batching and replacement settings for the publisher's L1 transactions.
  *
- * @param maxBatch how many waiting superblocks go into one transaction
- * @param replaceAfter how many L1 blocks a transaction may wait before another with a higher fee
- *     takes its place
+ * @param maxBatch the maximum number of superblocks per transaction
+ * @param replaceAfter how many L1 blocks a transaction may be pending before a fee bump
  */
 public record PublishingRules(int maxBatch, int replaceAfter, FeeRules fees) {
 

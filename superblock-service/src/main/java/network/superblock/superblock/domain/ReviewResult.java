@@ -22,8 +22,8 @@ public sealed interface ReviewResult {
   }
 
   /**
-   * L1 holds superblocks that this service has not read from the slot topic yet: it applies what it
-   * understands and publishes nothing.
+   * L1 has superblocks that this service has not yet read from the slot topic. The service applies
+   * the changes to known superblocks and publishes nothing.
    */
   record Ahead(List<L1Change> changes, SuperblockNumber unknown) implements ReviewResult {
     public Ahead {
@@ -31,6 +31,6 @@ public sealed interface ReviewResult {
     }
   }
 
-  /** L1 contradicts what this service knows: nothing may be published on top of it. */
+  /** L1 contradicts the stored superblocks, so publishing must stop. */
   record Disagreed(SuperblockNumber at, String reason) implements ReviewResult {}
 }

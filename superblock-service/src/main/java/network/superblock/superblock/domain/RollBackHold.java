@@ -1,6 +1,6 @@
 package network.superblock.superblock.domain;
 
-/** Says whether a settlement rollback holds publishing up. */
+/** Whether publishing is paused for a pending settlement rollback. */
 public sealed interface RollBackHold {
 
   record Open() implements RollBackHold {}

@@ -31,7 +31,7 @@ public final class SettlementReview {
               .formatted(view.rollBacks(), settlement.rollBacks()));
     }
     var chain = NetSettlementEvents.of(view, settlement.rollBacks());
-    // Final rollbacks change everything else, so the next review starts from their result.
+    // Return only the finalized rollbacks; the next comparison with L1 starts from their result.
     if (!chain.finalRollBacks().isEmpty()) {
       return new Agreed(List.copyOf(chain.finalRollBacks()));
     }
@@ -53,11 +53,11 @@ public final class SettlementReview {
 
   private static ReviewResult close(
       StoredSettlement settlement, L1View view, List<L1Change> changes) {
-    // The events of superblocks that are still unknown here must be read again.
+    // Do not advance the L1 cursor: events of superblocks not yet stored must be read again.
     if (view.head().number().compareTo(settlement.highest()) > 0) {
       return new Ahead(changes, settlement.highest().next());
     }
-    // The view has no events after its newest block.
+    // Cap the L1 cursor at the snapshot's latest block, where the fetched events end.
     var followed = Math.min(view.finalized().number(), view.latest().number());
     if (followed > settlement.followed()) {
       changes.add(new Followed(followed));
@@ -65,7 +65,7 @@ public final class SettlementReview {
     return new Agreed(changes);
   }
 
-  /** Lists the changes of rollbacks that are not final. */
+  /** Lists the non-final settlement rollbacks that have appeared or were reorged out. */
   private static List<L1Change> holdChanges(StoredSettlement settlement, long counted) {
     var unsettled = counted > settlement.rollBacks();
     return switch (settlement.hold()) {
@@ -127,7 +127,7 @@ public final class SettlementReview {
             new Disagreed(header.number(), "L1 holds another header under the same hash"));
       }
     }
-    // During an unsettled rollback the contract's head differs from ours, which is no fault.
+    // Skip the head check during a pending rollback: the contract's head is expected to differ.
     return view.rollBacks() > settlement.rollBacks()
         ? Optional.empty()
         : wrongHead(settlement, view);

@@ -11,10 +11,10 @@ import network.superblock.protocol.SuperblockNumber;
  * The stored state of settlement.
  *
  * @param base the last final superblock, or genesis
- * @param candidates those after it that are not rolled back, without a gap
+ * @param candidates the consecutive superblocks after the base that are not rolled back
  * @param rollBacks how many settlement rollbacks are final and applied
- * @param hold whether a further rollback was seen
- * @param followed the L1 block up to which everything is final and applied
+ * @param hold whether a further rollback is pending
+ * @param followed the L1 block up to which all events are final and applied
  */
 public record StoredSettlement(
     SuperblockRef base,
@@ -37,7 +37,7 @@ public record StoredSettlement(
     }
   }
 
-  /** Returns the hash of a superblock that is not below the base; empty when there is none. */
+  /** Returns the hash of the last finalized or a later superblock; empty for other numbers. */
   public Optional<Hash32> hashOf(SuperblockNumber number) {
     return number.equals(base.number())
         ? Optional.of(base.hash())

@@ -1,12 +1,12 @@
 package network.superblock.superblock.domain;
 
-/** How far a superblock that is not final has come. */
+/** The publication status of a superblock that is not final yet. */
 public sealed interface SuperblockProgress {
 
-  /** No transaction of it was sent yet. */
+  /** No L1 transaction has been sent for the superblock yet. */
   record Queued() implements SuperblockProgress {}
 
-  /** A transaction was sent for it, and is in no canonical L1 block. */
+  /** The superblock's transaction was sent, but is not in a canonical L1 block. */
   record Sent() implements SuperblockProgress {}
 
   record Included(L1Inclusion where) implements SuperblockProgress {}

@@ -61,7 +61,7 @@ class SuperblockController {
   }
 
   @GetMapping
-  @Operation(summary = "Superblocks, the newest first, those too that were rolled back")
+  @Operation(summary = "List superblocks, newest first, including rolled-back ones")
   Mono<Page<SuperblockSummary>> list(
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor) {
@@ -85,8 +85,8 @@ class SuperblockController {
 
   @GetMapping(path = "/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
   @Operation(
-      summary = "What happens to superblocks, from Last-Event-ID on, or from the first on",
-      description = "With from=now a reader without Last-Event-ID gets only what is to come.")
+      summary = "Stream superblock events, after Last-Event-ID or from the beginning",
+      description = "With from=now, a client without Last-Event-ID gets only new events.")
   Flux<ServerSentEvent<SuperblockEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId,
       @Schema(allowableValues = "now") @RequestParam(required = false) @Nullable String from) {
@@ -100,7 +100,7 @@ class SuperblockController {
                 queries
                     .events(id, limit)
                     .map(event -> new StreamEvent<>(event.id(), event.type(), event)));
-    // A browser cannot name an event when it connects for the first time.
+    // from=now exists because a browser cannot set Last-Event-ID on its first connection.
     var start = from == null ? Mono.just(0L) : queries.lastEventId();
     return start
         .map(first -> EventStreams.lastEventId(lastEventId, first))

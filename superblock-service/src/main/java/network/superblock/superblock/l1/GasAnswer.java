@@ -2,12 +2,12 @@ package network.superblock.superblock.l1;
 
 import network.superblock.contracts.Revert;
 
-/** The gas estimate for a publication. */
+/** The result of estimating gas for a transaction that publishes superblocks. */
 public sealed interface GasAnswer {
 
   /** The publication would succeed now and use this much gas. */
   record Estimated(long gas) implements GasAnswer {}
 
-  /** The contract refuses it now. */
+  /** The settlement contract would currently revert the transaction. */
   record Reverts(Revert reason) implements GasAnswer {}
 }

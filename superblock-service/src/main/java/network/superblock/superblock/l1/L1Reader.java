@@ -33,11 +33,11 @@ import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.protocol.core.methods.response.EthBlock;
 import org.web3j.utils.Numeric;
 
-/** Reads the settlement contract and what surrounds it. Every call blocks. */
+/** Reads the settlement contract, gas prices and the publisher's account. Every call blocks. */
 @Component
 public final class L1Reader {
 
-  /** Each final event costs a call, so a failure repeats at most this many. */
+  /** The maximum blocks per catch-up step. Bounds the RPC calls to repeat after a failure. */
   private static final long LONGEST_STEP = 500;
 
   private final L1Client client;
@@ -45,7 +45,7 @@ public final class L1Reader {
   private final Address settlement;
   private final Address publisher;
 
-  /** The events after one block up to a later one, which is final. They outlast a failed look. */
+  /** The events read so far from a finalized block range. Cached across failed polls. */
   private record Progress(long followed, long upTo, List<L1Event> events) {
     static final Progress NONE = new Progress(-1, -1, List.of());
   }
@@ -62,18 +62,17 @@ public final class L1Reader {
   /**
    * Reads L1's newest block, and the contract's events since the stored state.
    *
-   * @param seen the highest block that was seen before; a node with an older head is behind
-   * @throws UnavailableException if the node does not answer or is behind, or its chain changed
-   *     meanwhile
+   * @param seen the highest block seen so far; a node with a lower head is lagging
+   * @throws UnavailableException if the node does not respond, lags, or reorgs during the read
    */
   public L1View look(StoredSettlement stored, long seen) {
-    // Ask for the final block first, so that it is not newer than the latest one.
+    // Fetch the finalized block first, so that it is not newer than the latest block.
     var finalized = ref(client.block(FINALIZED));
     var latest = client.latestSince(seen);
     var at = ref(latest);
     var head = call(SettlementContract.head(), at);
     var rollBacks = call(SettlementContract.rollBackCount(), at);
-    // If nothing has happened, no log is needed, however long the service was away.
+    // Skip the log queries if the contract is unchanged, however long the service was down.
     var isUnchanged = head.hash().equals(stored.base().hash()) && rollBacks == stored.rollBacks();
     var old = catchUp(isUnchanged ? at.number() : stored.followed(), finalized);
     var recent = events(old.upTo() + 1, at.number());
@@ -93,9 +92,7 @@ public final class L1Reader {
     return view;
   }
 
-  /**
-   * Reads a long stretch of final blocks in steps, and goes on where the last attempt has failed.
-   */
+  /** Reads the events of a long finalized block range in steps, resuming after a failure. */
   private Progress catchUp(long followed, L1BlockRef finalized) {
     var done =
         progress.followed() == followed ? progress : new Progress(followed, followed, List.of());
@@ -114,7 +111,7 @@ public final class L1Reader {
     return done;
   }
 
-  /** Says whether the node knows the transaction, mined or not. */
+  /** Returns true if the L1 node has the transaction, pending or mined. */
   public boolean knows(Hash32 transaction) {
     return client.find(web3 -> web3.ethGetTransactionByHash(transaction.toString())).isPresent();
   }
@@ -123,20 +120,17 @@ public final class L1Reader {
     return Numeric.decodeQuantity(client.get("eth_getBalance", publisher.toString(), byHash(at)));
   }
 
-  /** Reads a superblock at a block whose head is not below it. */
+  /** Reads a superblock from the contract at an L1 block by which it must have been published. */
   public SettlementContract.StoredFields superblock(SuperblockNumber number, L1BlockRef at) {
     return call(SettlementContract.superblock(number), at);
   }
 
-  /**
-   * Says whether L1 has taken more superblocks since this view, so that it is too late to send
-   * them.
-   */
+  /** Returns true if more superblocks have reached L1 since this snapshot, making it stale. */
   public boolean hasPublishedSince(L1View view) {
     return head().number().compareTo(view.head().number()) > 0;
   }
 
-  /** Reads the contract's head at the newest block. */
+  /** Reads the settlement contract's latest superblock at the newest L1 block. */
   public SuperblockRef head() {
     var head = client.read(settlement, SettlementContract.head());
     return new SuperblockRef(head.number(), head.hash());
@@ -181,19 +175,19 @@ public final class L1Reader {
     }
   }
 
-  /** Names a block by its hash (EIP-1898), since a reorg may put another at its height. */
+  /** Builds a block parameter by hash (EIP-1898), which is unambiguous across reorgs. */
   private static Map<String, String> byHash(L1BlockRef block) {
     return Map.of("blockHash", block.hash().toString());
   }
 
-  /** Checks that all answers belong to the chain of {@code latest}. */
+  /** Checks that the finalized block and its events are on the same chain as {@code latest}. */
   private void requireCanonical(L1BlockRef latest, L1BlockRef finalized, List<L1Event> said) {
     var blocks = new HashMap<Long, Hash32>();
     blocks.put(latest.number(), latest.hash());
     blocks.put(finalized.number(), finalized.hash());
     for (var event : said) {
       var block = event.where().block();
-      // Only final events lead to permanent changes.
+      // Check only finalized events, because only they cause permanent changes.
       if (block.number() > finalized.number()) {
         continue;
       }
@@ -204,7 +198,7 @@ public final class L1Reader {
     }
     blocks.forEach((number, hash) -> {
       if (!client.block(number).hash().equals(hash)) {
-        throw new UnavailableException("L1 left block " + number + " " + hash);
+        throw new UnavailableException("L1 reorged out block " + number + " " + hash);
       }
     });
   }

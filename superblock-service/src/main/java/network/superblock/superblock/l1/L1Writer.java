@@ -50,7 +50,7 @@ public final class L1Writer {
     return publisher.address();
   }
 
-  /** Tries the publication on a given block: a lagging node's newest one would refuse it. */
+  /** Estimates gas at a fixed block, because the call could revert at a lagging node's head. */
   public GasAnswer estimate(List<Publication> superblocks, L1BlockRef at) {
     var request =
         Transaction.createFunctionCallTransaction(
@@ -93,9 +93,10 @@ public final class L1Writer {
   }
 
   /**
-   * Sends a signed transaction; one that the node has already counts as taken.
+   * Sends a signed transaction. Also succeeds if the node already has it.
    *
-   * @throws UnavailableException if the node does not answer: it may have it or not
+   * @throws UnavailableException if the node does not respond; it may or may not have the
+   *     transaction
    */
   public SendAnswer send(L1Transaction transaction) {
 
@@ -103,7 +104,7 @@ public final class L1Writer {
       client.send(transaction.raw());
       return new SendAnswer.Taken();
     } catch (JsonRpcException e) {
-      // Each client words the error for a known transaction differently, so ask for it.
+      // Clients word the "already known" error differently, so look the transaction up by hash.
       var hash = transaction.hash().toString();
       return client.find(web3 -> web3.ethGetTransactionByHash(hash)).isPresent()
           ? new SendAnswer.Taken()

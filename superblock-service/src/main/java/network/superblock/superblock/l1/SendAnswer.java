@@ -1,9 +1,9 @@
 package network.superblock.superblock.l1;
 
-/** A node's answer to a transaction. */
+/** An L1 node's response to a submitted transaction. */
 public sealed interface SendAnswer {
 
-  /** The node has it. */
+  /** The node accepted the transaction, or already had it. */
   record Taken() implements SendAnswer {}
 
   /** The node refuses the transaction with this message. */

@@ -27,7 +27,7 @@ import network.superblock.superblock.postgres.ClosedSlotStore.SlotResult;
 import network.superblock.superblock.postgres.SettlementStore.Applied;
 import org.springframework.stereotype.Component;
 
-/** Superblocks, L1 transactions and their lags as meters. */
+/** Metrics on superblocks, L1 transactions and settlement latency. */
 @Component
 public final class SuperblockMetrics {
 
@@ -56,7 +56,7 @@ public final class SuperblockMetrics {
   SuperblockMetrics(MeterRegistry meters, L1Writer writer) {
     this.account = new AccountMeters(meters, "publisher", writer.publisher());
     this.meters = meters;
-    // It starts at 0, so that Prometheus sees the first reorg as an increase.
+    // Register the counter at 0, so that Prometheus sees the first reorg as an increase.
     this.reorged = meters.counter("superblock.l1.reorged");
     this.known = gauge("superblock.known.number");
     this.published = gauge("superblock.l1.published.number");

@@ -26,7 +26,7 @@ public final class AnnouncementOutbox {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The message for the event with this id. */
+  /** The Kafka message that announces the stored event with this id. */
   public record Announcement(long id, ProtocolMessage message) {}
 
   private final SuperblockRepository superblocks;
@@ -47,7 +47,7 @@ public final class AnnouncementOutbox {
 
   /** Lists the oldest announcements that may not be in the topic yet. */
   public Flux<Announcement> unannounced(int limit) {
-    // Collecting frees the connection for the queries of a rollback.
+    // Collect first to release the database connection: rollback events need further queries.
     return settlement
         .unannounced(limit)
         .collectList()
@@ -56,7 +56,7 @@ public final class AnnouncementOutbox {
         .timeout(TIMEOUT);
   }
 
-  /** Records that the topic has all announcements up to this one. */
+  /** Marks all announcements up to this id as written to Kafka. */
   public Mono<Void> announced(Lease lease, long id) {
     return transactions.write(lease, settlement.setAnnounced(id));
   }

@@ -26,7 +26,7 @@ public final class AuditStore {
     /** A superblock that is in an L1 block, or that was faulty when L1 reorged it out. */
     record Found(StoredSuperblock superblock, boolean onL1) implements Lookup {}
 
-    /** The rows cannot be read. */
+    /** The superblock's database rows are corrupt. */
     record Damaged(String reason) implements Lookup {}
   }
 
@@ -67,7 +67,7 @@ public final class AuditStore {
     return superblocks.unverified(limit).map(SuperblockRow::number);
   }
 
-  /** Stores a finding, and says whether it differs from the last one. */
+  /** Stores a superblock's verification result. Returns true if the result has changed. */
   public Mono<Boolean> verified(Lease lease, SuperblockNumber number, Optional<String> fault) {
     return superblocks
         .valid(number)

@@ -23,24 +23,24 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Stores a closed slot's superblock, its event and the place in the topic in one transaction. */
+/** Stores a closed slot's superblock, its event and the topic offset in one transaction. */
 @Component
 public final class ClosedSlotStore {
 
-  /** Says how a slot's end was stored. */
+  /** The result of storing a closed slot. */
   public sealed interface SlotResult {
 
-    /** Its superblock waits to be published. */
+    /** The slot's superblock is queued for publication. */
     record Queued(SuperblockNumber number) implements SlotResult {}
 
-    /** Its superblock failed the check, or builds on one that did. */
+    /** The slot's superblock, or one of its ancestors, failed validation. */
     record Refused(SuperblockNumber number, String reason, SuperblockNumber lastValid)
         implements SlotResult {}
 
-    /** Its superblock is void, because of a rollback that the publisher had not applied yet. */
+    /** The slot's superblock is void, due to a rollback that the publisher had not applied yet. */
     record Outdated(SuperblockNumber number) implements SlotResult {}
 
-    /** It has no superblock, or was stored before. */
+    /** The slot has no superblock, or was already stored. */
     record Skipped() implements SlotResult {}
   }
 
@@ -82,7 +82,7 @@ public final class ClosedSlotStore {
     return transactions.takeOver();
   }
 
-  /** Stores a slot's end and the place from which to resume. Storing it again changes nothing. */
+  /** Stores a closed slot and the log position from which to resume. Idempotent. */
   public Mono<SlotResult> keep(Lease lease, SlotCheckResult slot, SlotLogPosition resume) {
     if (!(slot instanceof SlotCheckResult.Built built)) {
       return transactions.savePosition(lease, resume).thenReturn(new SlotResult.Skipped());
@@ -98,7 +98,7 @@ public final class ClosedSlotStore {
 
   private Mono<SlotResult> store(SlotCheckResult.Built slot) {
     var number = slot.superblock().number();
-    // The log may know of a rollback that this service has not read from L1 yet.
+    // The slot log may reflect a rollback that this service has not read from L1 yet.
     return superblocks
         .markRolledBack(slot.rollBacks(), number.value() - 1, clock.instant())
         .then(settlement.isRolledBack(slot.rollBacks(), number))
@@ -123,7 +123,7 @@ public final class ClosedSlotStore {
         .filter(row -> row.hash().equals(hash.bytes()))
         .hasElement()
         .flatMap(found ->
-            found ? Mono.empty() : Mono.just("its parent is not one that was found valid"));
+            found ? Mono.empty() : Mono.just("its parent is not a known valid superblock"));
   }
 
   private Mono<SlotResult> queue(SlotCheckResult.Built slot) {
@@ -139,7 +139,7 @@ public final class ClosedSlotStore {
 
   private Mono<SlotResult> outdate(SlotCheckResult.Built slot) {
     return add(slot, SuperblockState.ROLLED_BACK, EventType.ROLLED_BACK, null)
-        // The publisher must hear that this one is void too.
+        // Announce the rollback again, so the publisher learns that this superblock is void too.
         .then(settlement.announceLastRollBack(clock.instant()))
         .thenReturn(new SlotResult.Outdated(slot.superblock().number()));
   }

@@ -12,7 +12,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Reads and writes how far L1 was followed, its rollbacks, and the publisher's transactions. */
+/** Reads and writes the L1 sync position, the rollbacks, and the publisher's transactions. */
 interface SettlementRepository extends Repository<SettlementRepository.SettlementRow, Long> {
 
   record SettlementRow(long rollBacks, @Nullable Long held, long followed, long seen) {}
@@ -50,8 +50,8 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
   Mono<Void> setAnnounced(long event);
 
   /**
-   * Lists the oldest events that are not announced yet. It skips the events that the slot topic or
-   * a final rollback reports, and those for operators.
+   * Lists the oldest events not yet announced on Kafka. Skips events that the slot topic or a
+   * finalized rollback already implies, and those meant only for operators.
    */
   @Query(
       """
@@ -98,7 +98,7 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
       """)
   Mono<Void> announceLastRollBack(Instant now);
 
-  /** Says whether a rollback after the first {@code known} ones voids this number. */
+  /** Returns true if a rollback with an ordinal above {@code known} voids this superblock. */
   @Query("SELECT EXISTS (SELECT FROM roll_back WHERE ordinal > :known AND last_valid < :number)")
   Mono<Boolean> isRolledBack(long known, SuperblockNumber number);
 
@@ -113,8 +113,8 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
   Mono<Void> addAttempts(JsonRows rows);
 
   /**
-   * Marks an attempt as sent, and returns it only the first time. Its wait for a block counts from
-   * then on.
+   * Marks an L1 transaction as sent, which starts its replacement timeout. Returns the row only on
+   * the first call.
    */
   @Query(
       """

@@ -33,11 +33,12 @@ import reactor.core.publisher.Mono;
 public final class SettlementStore {
 
   /**
-   * A stored transaction.
+   * A stored L1 transaction.
    *
-   * @param superblock the last one that it publishes
-   * @param preparedAt the newest L1 block when a node first took it; until then, when it was signed
-   * @param sent whether a node is known to have taken it
+   * @param superblock the hash of the last superblock in the transaction
+   * @param preparedAt the L1 height at which a node first accepted it; until then, the height at
+   *     signing
+   * @param sent whether a node is known to have accepted it
    */
   public record StoredAttempt(
       Nonce nonce,
@@ -49,7 +50,7 @@ public final class SettlementStore {
       long preparedAt,
       boolean sent) {
 
-    /** Adds whether L1's node knows the transaction now. */
+    /** Combines this stored transaction with whether the L1 node currently has it. */
     public PublishAttempt seenBy(boolean pooled) {
       var delivery = Delivery.of(sent, pooled);
       return new PublishAttempt(
@@ -57,7 +58,7 @@ public final class SettlementStore {
     }
   }
 
-  /** A stored change. An included or final superblock comes with the time since its slot's end. */
+  /** A persisted L1 change. For inclusion and finality, also the time since the slot closed. */
   public record Applied(L1Change change, Duration sinceClosed) {}
 
   private final SuperblockRepository superblocks;
@@ -111,7 +112,7 @@ public final class SettlementStore {
     return settlement.get().map(SettlementRepository.SettlementRow::seen);
   }
 
-  /** Records a higher L1 block, before anything is concluded from it. */
+  /** Records the highest L1 block seen. Call it before acting on that block. */
   public Mono<Void> saw(Lease lease, long block) {
     return transactions.write(lease, settlement.setSeen(block));
   }
@@ -121,7 +122,7 @@ public final class SettlementStore {
     return superblocks.firstRefusal().singleOptional();
   }
 
-  /** Says whether the data for a rollback to this superblock is stored. */
+  /** Returns true if the data needed to roll back to this superblock is stored. */
   public Mono<Boolean> knows(SuperblockRef target) {
     return target.equals(genesis)
         ? Mono.just(true)
@@ -185,7 +186,7 @@ public final class SettlementStore {
     return transactions.write(lease, settlement.addAttempts(new JsonRows(List.of(row))));
   }
 
-  /** Records that a node has taken the transaction. */
+  /** Records that an L1 node has accepted the transaction. */
   public Mono<Void> sent(Lease lease, StoredAttempt attempt, long l1Block) {
     var now = clock.instant();
     return transactions.write(
@@ -195,7 +196,7 @@ public final class SettlementStore {
             .flatMap(row -> superblocks.markSent(row.superblock(), row.transaction(), now)));
   }
 
-  /** Deletes the rollback data of old final superblocks, and returns for how many. */
+  /** Deletes the rollback data of old final superblocks. Returns how many were pruned. */
   public Mono<Long> prune(Lease lease, Duration retention) {
     return transactions.write(lease, superblocks.prune(clock.instant().minus(retention)));
   }

@@ -95,9 +95,7 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
       """)
   Mono<Void> add(JsonRows superblock, JsonRows blocks, JsonRows xts, String event);
 
-  /**
-   * Records a transaction for the superblock {@code last} and for those before it that L1 lacks.
-   */
+  /** Marks all unpublished superblocks up to {@code last} as sent in this L1 transaction. */
   @Query(
       """
       WITH sent AS (
@@ -174,8 +172,8 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
   Mono<Void> markVerified(Slot slot, @Nullable String fault, Instant now);
 
   /**
-   * Deletes a portion of the data that only a rollback needs, and returns for how many superblocks.
-   * Headers, blocks and xTs stay for proofs. The last final superblock stays whole.
+   * Deletes one batch of the data that only a rollback needs, and returns the number of pruned
+   * superblocks. Keeps headers, blocks and xTs for proofs. Never prunes the last final superblock.
    */
   @Query(
       """

@@ -67,7 +67,7 @@ record SuperblockRow(
     return new UnfinalizedSuperblock(header(), ref().hash(), read(this::progress));
   }
 
-  /** Returns the slot's end, unless it was pruned. */
+  /** Returns the record that closed the superblock's slot; empty if pruned. */
   Optional<SlotClosed> closed() {
     return read(() ->
         Optional.ofNullable(slotClosed)
@@ -75,7 +75,10 @@ record SuperblockRow(
             .map(SlotClosed.class::cast));
   }
 
-  /** Returns the heads that it settles. Only a final or a void superblock may be pruned. */
+  /**
+   * Returns the rollup heads that the superblock settles. Fails if the row was pruned, which
+   * happens only to final or void superblocks.
+   */
   SortedMap<ChainId, ChainHead> heads() {
     var closed = closed();
     return read(() -> ((Outcome.Built) closed.orElseThrow().outcome()).heads());

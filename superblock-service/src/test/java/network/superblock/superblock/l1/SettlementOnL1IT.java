@@ -160,7 +160,7 @@ class SettlementOnL1IT {
 
     assertThatThrownBy(() -> moving.look(after(0), 0))
         .isInstanceOf(UnavailableException.class)
-        .hasMessageContaining("L1 left block");
+        .hasMessageContaining("L1 reorged out block");
     var view = moving.look(after(0), 0);
     assertThat(view.head().number()).isEqualTo(number(0));
     assertThat(logs(view)).isEmpty();
@@ -252,7 +252,7 @@ class SettlementOnL1IT {
     var nowhere = reader(TestL1.client("http://127.0.0.1:1"), l1.settlement());
     assertThatThrownBy(() -> nowhere.look(after(0), 0))
         .isInstanceOf(UnavailableException.class)
-        .hasMessageContaining("node does not answer");
+        .hasMessageContaining("node does not respond");
   }
 
   @Test

@@ -65,7 +65,7 @@ class AuditStoreIT {
         "UPDATE superblock_block SET hash = decode(repeat('11', 32), 'hex') WHERE slot = "
             + first.slot());
     assertThat(PublishedCheck.fault(whole(first), parent, onL1).orElseThrow())
-        .contains("its blocks and xTs make");
+        .contains("its blocks and xTs hash to");
   }
 
   @Test

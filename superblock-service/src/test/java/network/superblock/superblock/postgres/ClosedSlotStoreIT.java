@@ -83,7 +83,7 @@ class ClosedSlotStoreIT {
     assertThat(database.keep(script.build()))
         .isEqualTo(
             new SlotResult.Refused(
-                number(3), "its parent is not one that was found valid", number(1)));
+                number(3), "its parent is not a known valid superblock", number(1)));
 
     assertThat(settlement().highest()).isEqualTo(number(1));
     assertThat(database.settlement.refusal().block())

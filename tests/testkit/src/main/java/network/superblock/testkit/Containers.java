@@ -16,7 +16,7 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
  */
 final class Containers {
 
-  /** The Maven profile {@code containers} sets this. Otherwise the servers are embedded. */
+  /** Whether to use Testcontainers, not embedded servers. Set by the {@code containers} profile. */
   static final boolean ENABLED = Boolean.getBoolean("superblock.test.containers");
 
   private static final String COMPOSE_FILE = "docker-compose.yml";
@@ -27,16 +27,16 @@ final class Containers {
   static String startKafka() {
     var kafka =
         new KafkaContainer(image("apache/kafka"))
-            // Otherwise a client of the previous test could bring a deleted topic back.
+            // With auto-creation, a client of the previous test could recreate a deleted topic.
             .withEnv("KAFKA_AUTO_CREATE_TOPICS_ENABLE", "false")
-            // Records carry the test clock's old time.
+            // Disable time-based retention, because records have the test clock's old timestamps.
             .withEnv("KAFKA_LOG_RETENTION_MS", "-1")
             .withStartupTimeout(TestNetwork.PATIENCE);
     kafka.start();
     return kafka.getBootstrapServers();
   }
 
-  /** Starts a server that trusts everyone, as the embedded one does, and returns its port. */
+  /** Starts Postgres with trust authentication, like the embedded server, and returns its port. */
   static Port startPostgres() {
     var postgres =
         new PostgreSQLContainer(image("postgres"))
@@ -68,7 +68,7 @@ final class Containers {
     }
   }
 
-  /** Tests run in their module's folder, somewhere below the file. */
+  /** Finds docker-compose.yml by searching upwards from the module's directory. */
   private static Path composeFile() {
     for (var folder = Path.of("").toAbsolutePath(); folder != null; folder = folder.getParent()) {
       if (Files.exists(folder.resolve(COMPOSE_FILE))) {

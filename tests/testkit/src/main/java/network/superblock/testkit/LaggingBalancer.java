@@ -16,7 +16,7 @@ import network.superblock.embedded.ethereum.EthereumNode;
 import network.superblock.embedded.ethereum.NodeOptions;
 import network.superblock.jsonrpc.JsonRpcClient;
 
-/** Two real Ethereum nodes behind one address. The second one is a fork that stays behind. */
+/** A test load balancer over two real Ethereum nodes, one of which is a lagging fork. */
 public final class LaggingBalancer implements AutoCloseable {
 
   private final AtomicInteger staleAnswers = new AtomicInteger();
@@ -27,7 +27,7 @@ public final class LaggingBalancer implements AutoCloseable {
   private volatile Predicate<String> refused = _ -> false;
   private volatile boolean isOverQuota;
 
-  /** The second node stays at the block that {@code current} has now. It gets no requests yet. */
+  /** Forks a lagging node at the head of {@code current}. It initially receives no requests. */
   public LaggingBalancer(URI current, long chainId) throws IOException {
     this.current = current;
     this.lagging = EthereumNode.start(NodeOptions.l2(chainId));
@@ -43,7 +43,7 @@ public final class LaggingBalancer implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  /** From now on the lagging node answers the requests whose body matches. */
+  /** Routes the requests whose body matches to the lagging node. */
   public void lagFor(Predicate<String> requests) {
     toLagging = requests;
     staleAnswers.set(0);
@@ -59,7 +59,7 @@ public final class LaggingBalancer implements AutoCloseable {
     isOverQuota = true;
   }
 
-  /** Counts the lagging node's answers since {@link #lagFor}. */
+  /** Returns the number of the lagging node's responses since {@link #lagFor}. */
   public int staleAnswers() {
     return staleAnswers.get();
   }
@@ -81,7 +81,7 @@ public final class LaggingBalancer implements AutoCloseable {
         request = request.replace("eth_", "unknown_");
       }
       var isStale = toLagging.test(request);
-      // Anvil refuses a range of logs beyond its head. Other clients cut the range short.
+      // Anvil rejects a log range beyond its head, so truncate the range as other clients do.
       var answer =
           isStale
               ? post(

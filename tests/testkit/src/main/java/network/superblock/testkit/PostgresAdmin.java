@@ -9,7 +9,7 @@ import network.superblock.embedded.postgres.PostgresDatabase;
 /** Runs an administrator's commands on a database. */
 public record PostgresAdmin(PostgresDatabase database) {
 
-  /** Where the server keeps its databases. */
+  /** Returns the Postgres server's data directory. */
   public Path dataDirectory() {
     try (var connection = connect(database);
         var statement = connection.createStatement();
@@ -25,22 +25,22 @@ public record PostgresAdmin(PostgresDatabase database) {
     run(new PostgresDatabase(database.port(), "postgres"), statements);
   }
 
-  /** In the database itself. */
+  /** Runs SQL statements in this database. */
   public void inside(String... statements) {
     run(database, statements);
   }
 
-  /** As whoever copies or moves a database does it, and some providers when its disk is full. */
+  /** Makes the database read-only, as happens during a migration or when a managed disk is full. */
   public void takeNoWrites() {
     onServer(
         "ALTER DATABASE " + database.name() + " SET default_transaction_read_only = on",
-        // Those that are open would go on writing.
+        // Terminate the open sessions, which could otherwise still write.
         "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '"
             + database.name()
             + "'");
   }
 
-  /** Sessions that are open go on taking none. */
+  /** Makes the database writable again. Sessions that are already open stay read-only. */
   public void takeWrites() {
     onServer("ALTER DATABASE " + database.name() + " RESET default_transaction_read_only");
   }

@@ -9,12 +9,14 @@ import network.superblock.api.Problem;
 import network.superblock.client.ApiException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** Checks what a refusal of the API must say, and that it gives nothing away. */
+/** Asserts that API error responses are complete and leak no internal details. */
 public final class ProblemAssertions {
 
   private ProblemAssertions() {}
 
-  /** Checks that a call of the client is refused with the problem of this name, and returns it. */
+  /**
+   * Asserts that a client call fails with the given status and problem type. Returns the problem.
+   */
   public static Problem assertRefused(ThrowingCallable call, int status, String name) {
     var refusal = catchThrowableOfType(ApiException.Refused.class, call);
     assertThat(refusal).as("the refusal %s", name).isNotNull();
@@ -22,14 +24,14 @@ public final class ProblemAssertions {
     return refusal.problem();
   }
 
-  /** Checks that an answer is the problem of this name, by its headers and its whole body. */
+  /** Asserts that a response has the status, content type and body of the given problem type. */
   public static void assertProblem(RawHttp.Answer answer, int status, String name) {
     assertThat(answer.status()).as("%s", answer).isEqualTo(status);
     assertThat(answer.header("Content-Type")).contains("application/problem+json");
     check(answer.as(Problem.class), answer.text(), status, name);
   }
 
-  /** Checks the answer of a service that lacks a dependency. No field may hold a stack trace. */
+  /** Asserts a 503 "unavailable" problem response without a stack trace. */
   public static void assertUnavailable(RawHttp.Answer answer) {
     assertProblem(answer, 503, "unavailable");
   }
@@ -46,7 +48,7 @@ public final class ProblemAssertions {
     }
   }
 
-  /** Says whether a call has failed because its service lacks a dependency for now. */
+  /** Returns whether a call failed because a dependency of the service is unavailable. */
   public static boolean isUnavailable(Throwable failure) {
     return failure instanceof ApiException.Refused refusal && refusal.is("unavailable");
   }

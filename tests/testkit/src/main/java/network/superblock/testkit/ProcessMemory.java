@@ -10,12 +10,12 @@ public final class ProcessMemory {
 
   private ProcessMemory() {}
 
-  /** Returns the most that the process has ever held. */
+  /** Returns the peak resident set size of the process. */
   public static long peakOf(ProcessHandle process) {
     return read(process, "VmHWM");
   }
 
-  /** Returns what the process holds now. */
+  /** Returns the current resident set size of the process. */
   public static long of(ProcessHandle process) {
     return read(process, "VmRSS");
   }

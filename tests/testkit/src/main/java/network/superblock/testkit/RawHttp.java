@@ -27,15 +27,15 @@ import network.superblock.api.ApiJson;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Sends any HTTP request, and returns the answer as it came. Tests use it for malformed input, for
- * headers, for pages outside the API and for the exact shape of JSON. Ordinary calls go through
- * {@link network.superblock.client.SuperblockClient}.
+ * Sends arbitrary HTTP requests and returns the raw responses. Tests use it for malformed input,
+ * headers, pages outside the API and the exact shape of JSON. Ordinary calls go through {@link
+ * network.superblock.client.SuperblockClient}.
  *
- * <p>Every status is a result. A call that gets no answer throws an {@link UncheckedIOException}.
+ * <p>Error statuses do not throw. A call without a response throws {@link UncheckedIOException}.
  *
- * @param base the address that each path is appended to
- * @param headers what each request carries
- * @param timeout how long a request waits for the head of its answer
+ * @param base the URL to which each path is appended
+ * @param headers the headers of every request
+ * @param timeout how long to wait for the response headers
  */
 public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
 
@@ -66,7 +66,7 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
     return send("POST", path, "application/json", BodyPublishers.ofString(json));
   }
 
-  /** Posts one of the API's records, for a test that looks at the raw answer. */
+  /** Posts an API record as JSON, and returns the raw response. */
   public Answer post(String path, Record body) {
     return post(path, ApiJson.MAPPER.writeValueAsString(body));
   }
@@ -94,7 +94,7 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
     return new Events(response.headers(), response.body());
   }
 
-  /** Opens a stream as a client does that has seen the event with this id. */
+  /** Opens a server-sent event stream with the given {@code Last-Event-ID}. */
   public Events eventsAfter(String path, long id) {
     return with("Last-Event-ID", Long.toString(id)).events(path);
   }
@@ -120,14 +120,14 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
     try {
       return HTTP.send(request.build(), reader);
     } catch (IOException e) {
-      throw new UncheckedIOException("no answer from " + url, e);
+      throw new UncheckedIOException("no response from " + url, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while asking " + url, e);
+      throw new IllegalStateException("interrupted while requesting " + url, e);
     }
   }
 
-  /** A whole answer. Its string form names the request, the status and the body. */
+  /** A complete HTTP response. Its string form shows the request, the status and the body. */
   public static final class Answer {
     private final HttpResponse<byte[]> response;
 
@@ -174,7 +174,7 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
   /** One server-sent event, with its fields {@code id}, {@code event} and {@code data}. */
   public record Event(String rawId, String name, String data) {
 
-    /** Returns the id as a number, which it is in every stream but the console's merged one. */
+    /** Returns the event id as a number. Only the console's merged stream has non-numeric ids. */
     public long id() {
       return Long.parseLong(rawId);
     }
@@ -230,7 +230,7 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
       return Stream.generate(this::next).limit(count).toList();
     }
 
-    /** Returns the next events, up to and with the first one that is {@code last}. */
+    /** Returns the next events, up to and including the first that matches {@code last}. */
     public List<Event> until(Predicate<Event> last) {
       var events = new ArrayList<Event>();
       do {

@@ -37,7 +37,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
-/** A broker's topics as bytes, as an intruder or a faulty client would write them. */
+/** Reads and writes raw Kafka records, so that tests can act as an attacker or faulty client. */
 public final class RawTopics implements AutoCloseable {
 
   private static final int LARGEST = 32 << 20;
@@ -55,7 +55,7 @@ public final class RawTopics implements AutoCloseable {
                 bootstrapServers,
                 ProducerConfig.LINGER_MS_CONFIG,
                 0,
-                // A scripted service must outlast the tests' longest outage of the broker.
+                // The delivery timeout must exceed the longest broker outage in the tests.
                 ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
                 300_000,
                 ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
@@ -64,7 +64,7 @@ public final class RawTopics implements AutoCloseable {
             new ByteArraySerializer());
   }
 
-  /** Everything that stands in a topic, partition by partition. */
+  /** Returns all records of a topic, partition by partition. */
   public List<ConsumerRecord<byte[], byte[]>> read(String topic) {
     var found = new ArrayList<ConsumerRecord<byte[], byte[]>>();
     try (var consumer =
@@ -132,7 +132,7 @@ public final class RawTopics implements AutoCloseable {
     }
   }
 
-  /** Creates the topics, and waits until every partition has a leader that answers. */
+  /** Creates the topics, and waits until every partition's leader responds. */
   void create(TopicLayout layout) {
     var topics =
         layout.definitions().stream()
@@ -177,16 +177,16 @@ public final class RawTopics implements AutoCloseable {
   }
 
   /**
-   * A record that no reader may believe.
+   * An injected invalid record that every consumer must reject.
    *
-   * @param place as {@code topic-partition-offset}
-   * @param reason why it is refused, as its dead letter names it
+   * @param place the record's position, as {@code topic-partition-offset}
+   * @param reason the rejection reason expected in its dead letter
    */
   public record Spoiled(String place, String reason) {}
 
   /**
-   * Writes what no reader may believe into every partition: no value, garbage, and where it holds
-   * records, the last of them cut short, with one bit turned, and under the name of another key.
+   * Writes invalid records to every partition: a null value, garbage and, if the partition has
+   * records, copies of the last one that are truncated, have a flipped bit or declare another key.
    */
   public List<Spoiled> spoil(String topic) {
     var genuine = new HashMap<Integer, ConsumerRecord<byte[], byte[]>>();
@@ -219,7 +219,7 @@ public final class RawTopics implements AutoCloseable {
   }
 
   /**
-   * Writes one record; returns where it stands.
+   * Writes one record, and returns its partition and offset.
    *
    * @throws IllegalStateException if the broker refuses it
    */
@@ -234,7 +234,7 @@ public final class RawTopics implements AutoCloseable {
     }
   }
 
-  /** Writes a signed record that has the time {@code at}; returns where it stands. */
+  /** Writes a signed record with timestamp {@code at}, and returns its partition and offset. */
   public RecordMetadata write(SignedRecord signed, Instant at) {
     var key = signed.key().isEmpty() ? null : signed.key().toArray();
     var record =
@@ -246,7 +246,7 @@ public final class RawTopics implements AutoCloseable {
 
   @Override
   public void close() {
-    // Every write has been awaited, and the broker may be gone.
+    // Close without waiting: all writes are complete, and the broker may be down.
     producer.close(Duration.ZERO);
   }
 

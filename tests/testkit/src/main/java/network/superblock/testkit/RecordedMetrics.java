@@ -20,16 +20,16 @@ import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Records the metrics of real services and lets promtool play the alert rules on them. Each scrape
- * stands for five seconds, so that a test need not wait as long as the rules do. Without promtool
- * the test is skipped at its first check.
+ * Records the metrics of real services, and evaluates the alert rules on them with promtool. Each
+ * scrape counts as five seconds, so tests need not wait in real time. Without promtool, the test is
+ * skipped at its first check.
  */
 public final class RecordedMetrics {
   public static final boolean HAS_PROMTOOL =
       Stream.of(System.getenv("PATH").split(":"))
           .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
 
-  /** Six minutes are longer than any rule waits. */
+  /** Six minutes of scrapes, which exceeds the {@code for} duration of every alert rule. */
   private static final int SCRAPES_OF_A_LONG_FAULT = 72;
 
   private final List<URI> services;
@@ -37,7 +37,7 @@ public final class RecordedMetrics {
   private final List<Map<String, String>> scrapes = new ArrayList<>();
   private final List<Map<String, Object>> expectations = new ArrayList<>();
 
-  /** A service that does not answer within the timeout has no series in that scrape. */
+  /** A service that does not respond within the timeout has no series in that scrape. */
   public RecordedMetrics(List<URI> services, Duration timeout) {
     this.timeout = timeout;
     this.services = List.copyOf(services);
@@ -87,7 +87,7 @@ public final class RecordedMetrics {
             Stream.of(firing).map(labels -> Map.of("labels", labels, "value", 1)).toList()));
   }
 
-  /** Checks all expectations against the shipped rules. */
+  /** Checks all expectations against the project's Prometheus alert rules. */
   public void verify() {
     assumeTrue(HAS_PROMTOOL, "promtool is not on the PATH; CONTRIBUTING.md says how to install it");
     var rules = rulesFile().toString();
@@ -119,7 +119,7 @@ public final class RecordedMetrics {
         });
   }
 
-  /** Scrapes once, and lets the metrics stay as they are for longer than any rule waits. */
+  /** Scrapes once, and repeats those values for longer than any alert rule's pending period. */
   public void scrapeAndHold() {
     scrapeNow();
     scrapes.addAll(Collections.nCopies(SCRAPES_OF_A_LONG_FAULT - 1, scrapes.getLast()));
@@ -153,7 +153,7 @@ public final class RecordedMetrics {
     }
   }
 
-  /** Prometheus marks a series as stale when a scrape lacks it. */
+  /** Builds promtool's input series. Missing samples are marked stale, as in Prometheus. */
   private List<Map<String, String>> series() {
     return scrapes.stream()
         .flatMap(scrape -> scrape.keySet().stream())
@@ -165,7 +165,7 @@ public final class RecordedMetrics {
         .toList();
   }
 
-  /** Tests run in their module's folder, and modules lie at several depths. */
+  /** Finds the alert rules file by searching upwards from the module's directory. */
   private static Path rulesFile() {
     return Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
         .map(folder -> folder.resolve("deploy/prometheus/rules.yml"))

@@ -24,12 +24,12 @@ public final class RunningService {
     this.client = new SuperblockClient(base).withTimeout(LIMIT);
   }
 
-  /** The service that answers on a port of loopback. */
+  /** Returns a handle to the service that listens on this loopback port. */
   public static RunningService on(String port) {
     return new RunningService(URI.create("http://127.0.0.1:" + port));
   }
 
-  /** The service that runs in this context. */
+  /** Returns a handle to the service that runs in this Spring context. */
   public static RunningService of(ApplicationContext service) {
     return on(service.getEnvironment().getRequiredProperty("local.server.port"));
   }
@@ -38,12 +38,12 @@ public final class RunningService {
     return client.url();
   }
 
-  /** Returns the client for ordinary calls. */
+  /** Returns the typed API client. */
   public SuperblockClient client() {
     return client;
   }
 
-  /** Returns the way to send what the client cannot, and to see an answer as it came. */
+  /** Returns an HTTP client for arbitrary requests and raw responses. */
   public RawHttp raw() {
     return new RawHttp(base());
   }
@@ -76,14 +76,14 @@ public final class RunningService {
     return probe("readiness") == 200;
   }
 
-  /** Waits until the service says of one dependency that it is there. */
+  /** Waits until the service's health check reports the dependency as up. */
   public void awaitThere(String dependency) {
     await(dependency + " up", () -> stateOf(dependency).equals("UP"));
   }
 
   /**
-   * Waits until the service, which must be alive, says of each of these that it is away, and why.
-   * It must not be ready without Postgres.
+   * Waits until the service reports each dependency as down, with a reason. Asserts that the
+   * service is still live, and not ready if Postgres is down.
    */
   public void awaitAway(String... dependencies) {
     for (var dependency : dependencies) {
@@ -101,7 +101,7 @@ public final class RunningService {
     assertThat(probe("liveness")).as("liveness").isEqualTo(200);
   }
 
-  /** Asks as Kubernetes does, which looks only at the HTTP status. */
+  /** Calls a health probe and returns only the HTTP status, which is all Kubernetes checks. */
   private int probe(String group) {
     return raw().get("/actuator/health/" + group).status();
   }

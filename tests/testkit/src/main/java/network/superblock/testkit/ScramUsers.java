@@ -10,24 +10,24 @@ import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.kafka.KafkaOptions;
 
-/** How users log in where they must: SCRAM over loopback. */
+/** Settings for SCRAM authentication against a test Kafka broker on loopback. */
 public final class ScramUsers {
 
-  /** This user needs no ACLs. */
+  /** The Kafka superuser, which needs no ACLs. */
   public static final String ADMIN = "admin";
 
   private static final String MECHANISM = "SCRAM-SHA-512";
 
   private ScramUsers() {}
 
-  /** A client's {@code sasl.jaas.config}. */
+  /** Returns a Kafka client's {@code sasl.jaas.config}. */
   public static String login(String user, String password) {
     return "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\""
             .formatted(user)
         + " password=\"%s\";".formatted(password);
   }
 
-  /** A client's settings. */
+  /** Returns a Kafka client's SASL settings. */
   public static Map<String, String> client(String user, String password) {
     var settings = new LinkedHashMap<String, String>();
     settings.put("security.protocol", "SASL_PLAINTEXT");
@@ -50,7 +50,8 @@ public final class ScramUsers {
             login(ADMIN, requireNonNull(passwords.get(ADMIN))),
             "authorizer.class.name",
             "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-            // The broker has no name on the controller's listener.
+            // ANONYMOUS is a superuser because the broker connects to the controller
+            // unauthenticated.
             "super.users",
             "User:" + ADMIN + ";User:ANONYMOUS");
     return new KafkaOptions(

@@ -48,14 +48,14 @@ public final class ServiceBuilder {
     return this;
   }
 
-  /** Gives the service a bean, such as a stand-in for a port that L1 would serve. */
+  /** Registers a bean in the service, such as a stub for an L1 adapter. */
   public <T> ServiceBuilder withBean(Class<T> type, T bean) {
     beans.put(
         type, context -> context.registerBean("test" + type.getSimpleName(), type, () -> bean));
     return this;
   }
 
-  /** Gives the service another clock than the network's, such as one that is wrong. */
+  /** Overrides the test network's clock for this service, for example to simulate skew. */
   public ServiceBuilder withClock(InstantSource clock) {
     return withBean(InstantSource.class, clock);
   }
@@ -71,20 +71,20 @@ public final class ServiceBuilder {
         .set("superblock.postgres.password", database.password());
   }
 
-  /** Connects the service to the network's database through a line to that database's port. */
+  /** Connects the service to the test network's database through a TCP proxy. */
   public ServiceBuilder withDatabase(TcpProxy line) {
     var url = "postgresql://127.0.0.1:" + line.port() + "/" + network.database().name();
     return withDatabase().set("superblock.postgres.url", url);
   }
 
-  /** Has the service read keys and rollups from a real registry. */
+  /** Configures the service to read keys and rollups from a real L1 registry. */
   public ServiceBuilder withL1(TestL1 l1) {
     return set(L1_URL, l1.url())
         .set("superblock.l1.registry", l1.registry())
         .set("superblock.l1.poll", "1s");
   }
 
-  /** Has the service reach the registry through a line to L1's port. */
+  /** Configures the service to read the L1 registry through a TCP proxy. */
   public ServiceBuilder withL1(TestL1 l1, TcpProxy line) {
     return withL1(l1).set(L1_URL, "http://127.0.0.1:" + line.port());
   }

@@ -24,7 +24,7 @@ public final class SharedKafka {
     this.prefix = prefix;
   }
 
-  /** Gives a test its own topic names. Each call gives new ones. */
+  /** Returns a handle with a unique topic prefix, which isolates a test's topics. */
   public static SharedKafka topicsOf(Class<?> test) {
     return new SharedKafka(test.getSimpleName() + "-" + USERS.incrementAndGet() + ".");
   }

@@ -17,7 +17,7 @@ public final class SharedPostgres {
 
   private SharedPostgres() {}
 
-  /** An empty database for one test class; every call creates another. */
+  /** Creates a new, empty database named after the test class. */
   public static PostgresDatabase databaseOf(Class<?> test) {
     var name = test.getSimpleName().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "_");
     var readable = name.substring(0, Math.min(name.length(), LONGEST_NAME));

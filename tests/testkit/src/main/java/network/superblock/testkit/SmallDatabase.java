@@ -2,7 +2,7 @@ package network.superblock.testkit;
 
 import network.superblock.embedded.postgres.PostgresDatabase;
 
-/** A database on a disk of its own, which is soon full. */
+/** A database on its own small filesystem, for disk-full tests. */
 public final class SmallDatabase implements AutoCloseable {
 
   private static final int MEBIBYTES = 24;
@@ -16,7 +16,7 @@ public final class SmallDatabase implements AutoCloseable {
     this.admin = admin;
   }
 
-  /** Creates one on the server of {@code other}, or leaves the test out and says why. */
+  /** Creates the database on the server of {@code other}. Skips the test if mounting fails. */
   public static SmallDatabase beside(PostgresDatabase other) {
     var disk = SmallDisk.mount(MEBIBYTES, new PostgresAdmin(other).dataDirectory());
     var admin = new PostgresAdmin(new PostgresDatabase(other.port(), NAME));
@@ -35,12 +35,12 @@ public final class SmallDatabase implements AutoCloseable {
     return admin.database();
   }
 
-  /** Takes all room but what is left in pages that are there. */
+  /** Fills the disk. Postgres can still use the free space in its existing pages. */
   public void fill() {
     disk.fill();
   }
 
-  /** Gives the room back. It needs no connection, for Postgres may refuse one on a full disk. */
+  /** Frees the disk space without connecting to Postgres, which may refuse on a full disk. */
   public void empty() {
     disk.empty();
   }

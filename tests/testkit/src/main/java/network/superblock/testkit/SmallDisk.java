@@ -11,13 +11,13 @@ import java.nio.file.Path;
 record SmallDisk(Path directory) implements AutoCloseable {
 
   /**
-   * Mounts one, or leaves the test out and says why: most containers refuse it.
+   * Mounts a tmpfs, or skips the test if that is not permitted, as in most containers.
    *
-   * @param like whose owner it gets
+   * @param like a path whose owner becomes the owner of the filesystem
    */
   static SmallDisk mount(int mebibytes, Path like) {
     try {
-      // Not below a directory that only its owner may enter: Postgres has another account.
+      // Use /tmp, not a private directory, because Postgres runs as another user.
       var directory = Files.createTempDirectory(Path.of("/tmp"), "superblock-small-disk");
       var options =
           "size=%dm,uid=%s,mode=0700".formatted(mebibytes, Files.getAttribute(like, "unix:uid"));
@@ -31,7 +31,7 @@ record SmallDisk(Path directory) implements AutoCloseable {
     }
   }
 
-  /** Writes a file that takes all the free room. */
+  /** Writes a file that uses all free space. */
   void fill() {
     var page = new byte[4096];
     try (var file = Files.newOutputStream(ballast())) {
@@ -70,7 +70,7 @@ record SmallDisk(Path directory) implements AutoCloseable {
   @Override
   public void close() {
     try {
-      // Also while a server still has a file open there.
+      // Unmount lazily, because a server may still have a file open.
       run("umount", "--lazy", directory.toString());
       Files.deleteIfExists(directory);
     } catch (IOException e) {

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Records that no reader may believe in the topics that a service reads, and what it made of them:
- * dead letters with the reason, which the service itself counts.
+ * Injects invalid records into a service's input topics, and checks that the service dead-letters
+ * and counts them with the right reason.
  */
 public final class SpoiledTopics {
 
@@ -23,7 +23,7 @@ public final class SpoiledTopics {
   private final RawTopics raw;
   private final RunningService service;
   private final Set<String> places = new HashSet<>();
-  // By topic and reason.
+  // The dead-letter counts before the injection, by topic and reason.
   private final Map<String, Map<String, Double>> countedBefore = new TreeMap<>();
 
   private SpoiledTopics(RawTopics raw, RunningService service) {
@@ -31,20 +31,20 @@ public final class SpoiledTopics {
     this.service = service;
   }
 
-  /** Spoils each topic; every one must hold genuine records, of which forgeries are made. */
+  /** Injects invalid records into each topic, which must contain valid records to forge from. */
   public static SpoiledTopics spoil(RawTopics raw, RunningService service, List<String> topics) {
     var all = new SpoiledTopics(raw, service);
     topics.forEach(all::spoil);
     return all;
   }
 
-  /** Waits until the service has put aside each kind of them, in every topic. */
+  /** Waits until the service has dead-lettered every kind of invalid record in every topic. */
   public void awaitPutAside() {
     var waiting = await().atMost(LIMIT).pollInSameThread().dontCatchUncaughtExceptions();
     countedBefore.forEach((topic, before) ->
         waiting.untilAsserted(() ->
             assertThat(isPutAside(topic, before))
-                .as("of %s %s only %s are put aside", topic, before.keySet(), lettersOf(topic))
+                .as("of %s %s only %s are dead-lettered", topic, before.keySet(), lettersOf(topic))
                 .isTrue()));
   }
 
@@ -68,7 +68,7 @@ public final class SpoiledTopics {
         && lettersOf(topic).containsAll(before.keySet());
   }
 
-  /** Why those of ours that lie in the topic's dead letters were refused. */
+  /** Returns the rejection reasons of the injected records in the dead-letter topic. */
   private Set<String> lettersOf(String topic) {
     var reasons = new HashSet<String>();
     for (var letter : raw.read(topic + ".dlt")) {

@@ -14,15 +14,15 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.signature.SigningKey;
 
-/** A real L1 with the rollup registry, whose blocks are made by the test alone. */
+/** A real L1 node with the rollup registry. It mines blocks only when the test asks. */
 public final class TestL1 implements AutoCloseable {
 
-  /** Deploys and owns the registry, so it is also the owner that a mailbox must name. */
+  /** The key that deploys and owns the registry. Mailboxes must be configured with this owner. */
   public static final SigningKey OWNER_KEY = SigningKey.fromHex("ac".repeat(32));
 
   public static final Address OWNER = OWNER_KEY.address();
 
-  // A block is final when two stand on it.
+  // A block is final after two more blocks are built on it.
   private static final int TO_FINALITY = 2;
 
   private final EthereumNode node = EthereumNode.start(NodeOptions.l2(1));
@@ -35,7 +35,7 @@ public final class TestL1 implements AutoCloseable {
     this.registry = deploy(RegistryContract.creation(OWNER));
   }
 
-  /** Starts one whose registry names these keys and rollups in a final block. */
+  /** Starts an L1 node and registers these keys and rollups in finalized blocks. */
   public static TestL1 start(List<PublisherKey> keys, List<RegisteredRollup> rollups) {
     var l1 = new TestL1();
     keys.forEach(key -> l1.own(RegistryContract.addPublisherKey(key)));
@@ -52,17 +52,17 @@ public final class TestL1 implements AutoCloseable {
     return registry;
   }
 
-  /** Has the owner call the registry, in a block of its own. */
+  /** Calls the registry as its owner, and mines a block. */
   public void own(Bytes input) {
     own(registry, input);
   }
 
-  /** Has the owner call a contract, in a block of its own. */
+  /** Calls a contract as the registry's owner, and mines a block. */
   public void own(Address contract, Bytes input) {
     var _ = send(Optional.of(contract), input);
   }
 
-  /** Has the owner create a contract, in a block of its own. */
+  /** Deploys a contract as the registry's owner, and mines a block. */
   public Address deploy(Bytes creation) {
     return send(Optional.empty(), creation).created().orElseThrow();
   }

@@ -83,10 +83,10 @@ public final class TestNetwork implements AutoCloseable {
   /** The address of every mailbox, in tests that run no rollup. */
   public static final Address MAILBOX = Address.fromHex("0x" + "4d".repeat(20));
 
-  /** The hash of the superblock before the first. */
+  /** The parent hash of the first superblock. */
   public static final Hash32 GENESIS_HASH = Hash32.fromHex("0x" + "ab".repeat(32));
 
-  /** The schedule of a network that was given no other. It has the default durations. */
+  /** The default slot schedule of a test network, with the default durations. */
   public static final SlotSchedule SCHEDULE =
       new SlotSchedule(
           Instant.parse("2026-01-01T00:00:00Z"),
@@ -94,16 +94,16 @@ public final class TestNetwork implements AutoCloseable {
           Duration.ofSeconds(8),
           Duration.ofSeconds(3));
 
-  /** How long to wait for something that must happen. A busy machine stays well below it. */
+  /** The timeout for expected events in tests, generous enough for a busy machine. */
   public static final Duration PATIENCE = Duration.ofSeconds(90);
 
-  // These go by name, because the tests of service-kafka use this class.
+  // Referenced by name to avoid a dependency cycle: service-kafka's tests use this class.
   private static final List<String> KAFKA_CONFIGURATIONS =
       List.of(
           "org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration",
           "network.superblock.service.kafka.TopicsAutoConfiguration");
 
-  // Records carry the test clock's old time, so Kafka would delete them during a test.
+  // Records have the test clock's old timestamps, so normal retention would delete them.
   private static final Duration RETENTION = Duration.ofDays(36_500);
   private static final TopicLayout TOPICS =
       new TopicLayout((short) 1, 1, Map.of(), RETENTION, Long.MAX_VALUE, RETENTION);
@@ -159,7 +159,7 @@ public final class TestNetwork implements AutoCloseable {
         _ -> SigningKey.fromHex(Hash32.of(Keccak256.hash(sender.id().getBytes(UTF_8))).toString()));
   }
 
-  /** Returns the block with its head signed by its sequencer, which names no mailbox roots. */
+  /** Returns the block with its sequencer's head signature, made with unknown mailbox roots. */
   public static L2Block signed(L2Block block) {
     return HEADS.sign(
         block, HeadSignature.UNKNOWN_ROOTS, keyOf(new Sender.Sequencer(block.chain())));
@@ -171,7 +171,7 @@ public final class TestNetwork implements AutoCloseable {
     return head.with(HEADS.sign(chain, head.ref(), HeadSignature.UNKNOWN_ROOTS, 0, key));
   }
 
-  /** Returns what stands in for L1's registry: it knows {@link #keyOf} of every sender. */
+  /** Returns a stub of the L1 key registry that has {@link #keyOf} for every sender. */
   public static KeyRing keyRing() {
     return new KeyRing() {
       @Override
@@ -213,7 +213,7 @@ public final class TestNetwork implements AutoCloseable {
   // Time
 
   /**
-   * Returns the clock of all services and senders. It stands at the genesis until it is moved.
+   * Returns the clock of all services and senders. It stays at genesis until it is advanced.
    *
    * @throws IllegalStateException if the network runs in real time
    */
@@ -243,24 +243,24 @@ public final class TestNetwork implements AutoCloseable {
 
   // Services
 
-  /** Adds a setting for all services that are prepared from now on. */
+  /** Adds a setting for all services that are configured afterwards. */
   public TestNetwork set(String name, Object value) {
     commonSettings.put(name, value);
     return this;
   }
 
-  /** Prepares a service that has the sender's identity. It is named after the sender's role. */
+  /** Returns a builder for a service with the sender's identity, named after its role. */
   public ServiceBuilder service(Class<?> main, Sender sender) {
     var name = sender instanceof Sender.Sequencer ? "sequencer-service" : sender.role().wireName();
     return service(main, name, sender);
   }
 
-  /** Prepares a service whose own settings are in {@code <name>.yml}. */
+  /** Returns a builder for a service whose own settings are in {@code <name>.yml}. */
   public ServiceBuilder service(Class<?> main, String name, Sender sender) {
     return service(main, name).setAll(settingsOf(sender)).setAll(commonSettings);
   }
 
-  /** Prepares a service that writes no records, and so has no identity. */
+  /** Returns a builder for a service that writes no Kafka records, and so needs no identity. */
   public ServiceBuilder service(Class<?> main, String name) {
     requireOpen();
     return new ServiceBuilder(this, main, name, clock)
@@ -283,7 +283,7 @@ public final class TestNetwork implements AutoCloseable {
     return bootstrapServers;
   }
 
-  /** Signs and appends a message without a term, and waits until Kafka has it. */
+  /** Signs and sends a message without a leadership term, and waits for Kafka's ack. */
   public RecordMetadata send(Sender sender, Topic topic, ProtocolMessage message) {
     return send(sender, topic, new Term(0), message);
   }
@@ -307,22 +307,22 @@ public final class TestNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns a part of the sender's own Kafka set-up, without the rest of a service. Use {@code
-   * beanOf(sender, TopicClients.class)} to follow or write topics as services do.
+   * Returns a bean from a Spring context with only the sender's Kafka configuration. Use {@code
+   * beanOf(sender, TopicClients.class)} to read or write topics as services do.
    */
   public synchronized <T> T beanOf(Sender sender, Class<T> type) {
     requireOpen();
     return participants.computeIfAbsent(sender, _ -> closing(participant(sender))).getBean(type);
   }
 
-  // Faults
+  // Fault injection
 
-  /** Opens a line to a server on loopback, such as Postgres or L1. It is cut at first. */
+  /** Opens an initially disconnected TCP proxy to a local server, such as Postgres or L1. */
   public TcpProxy lineTo(int port) {
     return closing(TcpProxy.cutOffFrom(port));
   }
 
-  /** Stops the broker of {@link #startWithOwnBroker}. A line cannot do that, as clients skip it. */
+  /** Stops the broker of {@link #startWithOwnBroker}. Kafka clients would route around a proxy. */
   public void stopBroker() {
     ownBroker().stop();
   }
@@ -334,13 +334,13 @@ public final class TestNetwork implements AutoCloseable {
 
   // Life cycle
 
-  /** Has the network close {@code resource}, before all that was started earlier. */
+  /** Registers a resource to be closed with the network, in reverse order of registration. */
   public synchronized <T extends AutoCloseable> T closing(T resource) {
     resources.push(resource);
     return resource;
   }
 
-  /** Says whether it was closed, by a test or by the start of the next network. */
+  /** Returns whether this network was closed, by a test or by starting the next network. */
   public boolean isClosed() {
     return closed;
   }

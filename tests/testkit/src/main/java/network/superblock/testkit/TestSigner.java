@@ -15,7 +15,7 @@ import org.web3j.crypto.Sign;
 import org.web3j.utils.Numeric;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Holds one key and does over HTTP what Web3Signer's {@code eth1/sign} does with it. */
+/** A fake Web3Signer that serves {@code eth1/sign} over HTTP for one key. */
 public final class TestSigner implements AutoCloseable {
 
   private static final int OK = 200;
@@ -25,7 +25,7 @@ public final class TestSigner implements AutoCloseable {
   private final String publicKey;
   private volatile UnaryOperator<String> answers;
 
-  /** Starts one that holds this private key. */
+  /** Starts a signer server with this private key. */
   public TestSigner(String privateKey) {
     var key = Credentials.create(privateKey).getEcKeyPair();
     this.publicKey = Numeric.toHexStringNoPrefixZeroPadded(key.getPublicKey(), KEY_DIGITS);
@@ -40,7 +40,7 @@ public final class TestSigner implements AutoCloseable {
     server.start();
   }
 
-  /** Signs keccak256 of the data that it is sent; answers with r, s and 27 or 28. */
+  /** Returns a function that signs the keccak256 of its input, as r, s and v (27 or 28). */
   public static UnaryOperator<String> signing(String privateKey) {
     var key = Credentials.create(privateKey).getEcKeyPair();
     return data -> {
@@ -51,7 +51,7 @@ public final class TestSigner implements AutoCloseable {
     };
   }
 
-  /** Answers so from now on, whatever its key is. */
+  /** Replaces the function that computes the signer's responses. */
   public void answerWith(UnaryOperator<String> others) {
     answers = others;
   }
@@ -60,7 +60,7 @@ public final class TestSigner implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  /** As it lists it: 64 bytes in hex. */
+  /** Returns the public key in Web3Signer's format: 64 bytes in hex. */
   public String publicKey() {
     return publicKey;
   }

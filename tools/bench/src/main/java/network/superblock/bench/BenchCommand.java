@@ -30,12 +30,12 @@ public final class BenchCommand implements Callable<Integer> {
       names = "--only",
       split = ",",
       paramLabel = "<name>",
-      description = "some of ${COMPLETION-CANDIDATES}")
+      description = "the benchmarks to run: ${COMPLETION-CANDIDATES}")
   private List<Suite> only = List.of();
 
   @Option(
       names = "--main",
-      description = "the parts from 'baseline' to 'distance', beside those of --only")
+      description = "run the benchmarks from 'baseline' to 'distance', in addition to --only")
   private boolean mainParts;
 
   @Option(names = "--short", description = "measure for a third of the time")
@@ -62,7 +62,7 @@ public final class BenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    // Logback reads this property when it writes its first line.
+    // Set the log directory first: Logback reads it when it writes its first line.
     var logs = out.toAbsolutePath().resolveSibling("logs");
     System.setProperty("superblock.logs", logs.toString());
     var machine = Machine.thisOne();

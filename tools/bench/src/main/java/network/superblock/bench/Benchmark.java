@@ -2,14 +2,14 @@ package network.superblock.bench;
 
 import network.superblock.bench.report.Results;
 
-/** Something that can be measured by itself. */
+/** A benchmark that can run independently of the others. */
 @FunctionalInterface
 public interface Benchmark {
 
   /**
-   * Measures; each number goes into the results as soon as it is there.
+   * Runs the benchmark and adds each measurement to {@code results} as soon as it is taken.
    *
-   * @throws Exception if it cannot be finished; what it started is closed
+   * @throws Exception if the benchmark fails; its resources are closed first
    */
   void run(RunFraction fraction, Results results) throws Exception;
 }

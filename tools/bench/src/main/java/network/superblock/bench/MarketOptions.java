@@ -7,7 +7,7 @@ import network.superblock.bench.attacks.Attack;
 import network.superblock.market.ArrivalRate;
 import picocli.CommandLine.Option;
 
-/** Holds the command line's options for the market, and for the attacks on it. */
+/** Command-line options of the market benchmark and its attacks. */
 public final class MarketOptions {
 
   @Option(
@@ -16,7 +16,7 @@ public final class MarketOptions {
       paramLabel = "<rate>",
       defaultValue = "1,2,4,8,13",
       description =
-          "swaps with keys that arrive in a second, for each run of the market; 0 for no run (${DEFAULT-VALUE})")
+          "user-signed swaps per second, for each market run; 0 for no run (${DEFAULT-VALUE})")
   private List<Double> keys = List.of();
 
   @Option(
@@ -42,22 +42,23 @@ public final class MarketOptions {
       names = "--attacks",
       split = ",",
       paramLabel = "<name>",
-      description = "some of ${COMPLETION-CANDIDATES} (all)")
+      description = "the attacks to run: ${COMPLETION-CANDIDATES} (all)")
   private List<Attack> attacks = List.of();
 
   @Option(
       names = "--attack-seconds",
       paramLabel = "<seconds>",
-      description = "the length of each attack, and of the calm run before them (${DEFAULT-VALUE})")
+      description =
+          "the length of each attack, and of the attack-free run before them (${DEFAULT-VALUE})")
   private int attackSeconds = 60;
 
   @Option(
       names = "--honest",
       paramLabel = "<rate>",
-      description = "swaps with keys that arrive in a second under attack (${DEFAULT-VALUE})")
+      description = "honest user-signed swaps per second during an attack (${DEFAULT-VALUE})")
   private double honest = 2;
 
-  /** Lists the rates of the market's runs, in their order. */
+  /** Returns the swap arrival rate of each market run, in run order. */
   public List<ArrivalRate> rates() {
     return Stream.concat(
             keys.stream().filter(rate -> rate != 0).map(ArrivalRate::withKeys),

@@ -3,9 +3,9 @@ package network.superblock.bench;
 import java.time.Duration;
 
 /**
- * How long benchmarks measure.
+ * Scales how long the benchmarks run.
  *
- * @param part of the full run, 1 for all of it
+ * @param part the fraction of a full run, at most 1
  */
 public record RunFraction(double part) {
 
@@ -14,11 +14,11 @@ public record RunFraction(double part) {
 
   public RunFraction {
     if (!(part > 0) || part > 1) {
-      throw new IllegalArgumentException("no part of a run: " + part);
+      throw new IllegalArgumentException("the run fraction must be in (0, 1]: " + part);
     }
   }
 
-  /** Returns this part of {@code full}, at least one. */
+  /** Scales {@code full} by this fraction. The result is at least 1. */
   public int of(int full) {
     return Math.max(1, (int) Math.round(part * full));
   }

@@ -15,7 +15,7 @@ import network.superblock.bench.rollups.MarketBenchmark;
 import network.superblock.bench.scale.ScaleBenchmark;
 import network.superblock.devnet.network.RollupClient;
 
-/** Names the benchmarks on the command line. */
+/** The benchmarks that can be selected on the command line. */
 enum Suite {
   BASELINE,
   MARKET,
@@ -28,17 +28,17 @@ enum Suite {
   GOSSIP,
   SCALE;
 
-  /** Returns the parts by which we judge the network. */
+  /** Returns the benchmarks that {@code --main} selects. */
   static Set<Suite> mainParts() {
     return EnumSet.range(BASELINE, DISTANCE);
   }
 
-  /** Says whether it runs on the {@link WarmDevnet}. The others need the machine for themselves. */
+  /** Returns true if the benchmark uses the {@link WarmDevnet}, false if it must run alone. */
   boolean sharesDevnet() {
     return EnumSet.range(BASELINE, STARVATION_OP_STACK).contains(this);
   }
 
-  /** Only the two baselines use {@code baseline}. */
+  /** Creates the benchmark. Only the two baseline benchmarks use {@code baseline}. */
   Benchmark benchmark(WarmDevnet warm, Optional<Path> baseline, MarketOptions market) {
     var name = toString();
     return switch (this) {

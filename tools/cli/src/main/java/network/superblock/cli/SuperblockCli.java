@@ -35,7 +35,7 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The commands that ask a running network. */
+/** The entry point of the CLI commands that operate on a running network. */
 @Command(
     name = "superblock",
     scope = ScopeType.INHERIT,
@@ -48,7 +48,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "0:the command succeeded",
       "1:the network refused, found nothing, or has a problem",
       "2:an option or argument is wrong",
-      "3:a broker or a service does not answer"
+      "3:a broker or a service does not respond"
     })
 public final class SuperblockCli {
 
@@ -56,10 +56,10 @@ public final class SuperblockCli {
     System.exit(commandLine().execute(args));
   }
 
-  /** Builds the program, with more commands from modules that this one does not know. */
+  /** Builds the command line, with extra subcommands supplied by other modules. */
   public static CommandLine commandLine(Class<?>... more) {
     var program = new CommandLine(new SuperblockCli());
-    // The help lists the added commands first, because newcomers need those.
+    // Register the extra commands first, so that new users see them first in the help.
     for (var command : more) {
       program.addSubcommand(command);
     }
@@ -132,7 +132,7 @@ public final class SuperblockCli {
     return XtId.fromHex(text);
   }
 
-  /** Prints only the mistake, because a page of usage would hide it. */
+  /** Prints only the usage error, because the full help text would bury it. */
   private static int explain(ParameterException e, String[] words) {
     var line = e.getCommandLine();
     line.getErr().println("superblock: " + e.getMessage());

@@ -280,10 +280,10 @@ class ServicesTest {
     var missing = Terminal.run("xt", "get", XT, "--url", url());
     assertThat(missing.code()).isEqualTo(Exit.NO);
     assertThat(missing.err())
-        .contains("xt-queue-service answers 404: Not found: there is no such thing");
+        .contains("xt-queue-service returned 404: Not found: there is no such thing");
     var nobody = Terminal.run("slots", "--url", "http://127.0.0.1:" + Port.findFree().number());
     assertThat(nobody.code()).isEqualTo(Exit.UNREACHABLE);
-    assertThat(nobody.err()).contains("slot-service does not answer at http://127.0.0.1");
+    assertThat(nobody.err()).contains("slot-service does not respond at http://127.0.0.1");
     var file = Files.writeString(directory.resolve("no.json"), "{");
     assertThat(Terminal.run("xt", "submit", file.toString()).err()).contains("is not JSON");
     assertThat(Terminal.run("xt", "submit", directory + "/none").err())
@@ -346,7 +346,7 @@ class ServicesTest {
             directory + "/none");
     assertThat(doctor.code()).isEqualTo(Exit.NO);
     assertThat(doctor.out())
-        .contains("BAD  kafka " + nobody + " does not answer")
+        .contains("BAD  kafka " + nobody + " does not respond")
         .contains("ok   slot-service is ready")
         .contains("BAD  superblock-service is not ready")
         .contains("BAD  clock of slot-service cannot be read")

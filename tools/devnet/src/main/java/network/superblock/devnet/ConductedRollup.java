@@ -19,9 +19,9 @@ import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpCluster;
 
 /**
- * Runs a devnet's first rollup under op-conductor, as the chart does. Each of three members has its
- * own sequencer, client and folder. The rollup's one address leads to any member that is up,
- * whether it leads or not.
+ * Runs a devnet's first rollup under op-conductor, as the Helm chart does. Each of three members
+ * has its own sequencer, execution client and folder. A load balancer routes the rollup's URL to
+ * any live member, leader or not.
  */
 public final class ConductedRollup {
   private static final int MEMBERS = 3;
@@ -32,7 +32,7 @@ public final class ConductedRollup {
   private final List<OpCluster.Sequencer> engines = new ArrayList<>();
   private Optional<OpCluster> cluster = Optional.empty();
 
-  /** Starts the members' clients, and opens the rollup's address. */
+  /** Starts the members' execution clients and the rollup's load balancer. */
   ConductedRollup(ServicePlan plan, Chains chains, ShutdownSequence shutdown) {
     var node = chains.rollups().getFirst();
     this.chain =
@@ -55,7 +55,7 @@ public final class ConductedRollup {
     var folder = chain.directory().resolve(name + "-sequencer");
     try {
       Files.copy(mode, Files.createDirectories(folder).resolve(mode.getFileName()));
-      // The first member makes the first block, and no two members may share a closed note.
+      // Only member 0, the first leader, gets the restart file that says no xT is outstanding.
       var note = mode.resolveSibling(Chains.NOTE_FILE);
       if (member == 0 && Files.exists(note)) {
         Files.move(note, folder.resolve(Chains.NOTE_FILE));
@@ -78,14 +78,14 @@ public final class ConductedRollup {
     engines.add(engine);
   }
 
-  /** Puts the members' sequencers in the place of the rollup's single one. */
+  /** Replaces the rollup's single sequencer in the list with the members' sequencers. */
   List<ServiceSpec> withMembers(List<ServiceSpec> services) {
     return services.stream()
         .flatMap(it -> it.equals(single) ? sequencers.stream() : Stream.of(it))
         .toList();
   }
 
-  /** Starts op-node and op-conductor for each member. The sequencers must answer already. */
+  /** Starts op-node and op-conductor for each member. The sequencers must already be up. */
   void sequence() {
     cluster = Optional.of(OpCluster.start(chain, engines));
   }

@@ -41,7 +41,7 @@ public final class Devnet implements AutoCloseable {
 
   private Devnet(DevnetOptions options, ShutdownSequence shutdown, Consumer<String> progress) {
     this.shutdown = shutdown;
-    // The build comes before a new network's clock starts.
+    // Build the OP Stack binaries, which takes minutes, before choosing the genesis time.
     var saved = new NetworkFile(options.data).read().map(NetworkFacts::clients);
     if (saved.or(() -> options.clients).orElse(List.of()).contains(RollupClient.OP_STACK)) {
       OpPrograms.ofThisProcess().install(progress);
@@ -76,12 +76,12 @@ public final class Devnet implements AutoCloseable {
             : Optional.empty();
     var all = conducted.map(it -> it.withMembers(plan.services())).orElseGet(plan::services);
     services.launch(all);
-    // op-node starts only when its Engine API answers, and that is the sequencer's.
+    // Start op-node after the sequencer, which serves the Engine API that op-node needs.
     for (var rollup : facts.rollups().subList(conducted.isPresent() ? 1 : 0, facts.chains())) {
       chains().opChain(rollup).ifPresent(chain -> chain.sequence(plan.proxy(rollup).http()));
     }
     conducted.ifPresent(ConductedRollup::sequence);
-    // A member that follows is never in step.
+    // Do not wait for op-conductor members, because followers never report being in sync.
     var members = conducted.map(ConductedRollup::sequencers).orElse(List.of());
     services.awaitInStep(all.stream().filter(it -> !members.contains(it)).toList());
   }
@@ -90,7 +90,7 @@ public final class Devnet implements AutoCloseable {
    * Starts the network and returns when all its services are ready.
    *
    * @param progress gets a line for each step
-   * @throws StartFailedException if a part does not start; nothing is left running
+   * @throws StartFailedException if a component does not start; nothing is left running
    */
   public static Devnet start(DevnetOptions options, Consumer<String> progress) {
     return start(options, new ShutdownSequence(), progress);
@@ -170,7 +170,7 @@ public final class Devnet implements AutoCloseable {
     return infrastructure.chains();
   }
 
-  /** Returns the first rollup's members, if it runs under op-conductor. */
+  /** Returns the first rollup's op-conductor cluster, if it has one. */
   public Optional<ConductedRollup> conducted() {
     return conducted;
   }

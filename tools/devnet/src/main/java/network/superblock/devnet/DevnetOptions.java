@@ -12,16 +12,16 @@ import network.superblock.devnet.service.ServiceHost;
 import network.superblock.embedded.Port;
 
 /**
- * Collects the choices for a devnet's start. A saved network keeps its slot length, its number of
- * rollups and their client.
+ * Options for starting a devnet. An existing network keeps its saved slot length, rollup count and
+ * execution clients.
  */
 public final class DevnetOptions {
   /**
-   * Says where the network listens.
+   * The network's listen address.
    *
-   * @param host the console's interface; all other parts stay on loopback
+   * @param host the console's interface; all other components stay on loopback
    * @param port the console's port
-   * @param freePorts whether the other parts take free ports instead of their usual ones
+   * @param freePorts whether the other components use free ports instead of their defaults
    */
   public record ListenAddress(String host, Port port, boolean freePorts) {
     public static final ListenAddress FIXED =
@@ -29,11 +29,11 @@ public final class DevnetOptions {
     public static final ListenAddress FREE = new ListenAddress("127.0.0.1", Port.FREE, true);
   }
 
-  /** Says whether the services share this JVM. */
+  /** Whether the services run in this JVM or as separate processes. */
   public enum Hosting {
     ONE_JVM,
     PROCESSES,
-    /** A test may halt or pause these processes at a failpoint. */
+    /** Separate processes that a test can halt or pause at a failpoint. */
     PROCESSES_WITH_FAILPOINTS
   }
 
@@ -57,7 +57,7 @@ public final class DevnetOptions {
     this.data = data.toAbsolutePath().normalize();
   }
 
-  /** A later start with the same directory continues the network. */
+  /** Persists the network in {@code data}, so that a later start resumes it. */
   public static DevnetOptions keptIn(Path data) {
     return new DevnetOptions(data);
   }
@@ -72,25 +72,25 @@ public final class DevnetOptions {
     return this;
   }
 
-  /** Sets what the rollups run on, in order. The last entry also holds for all later rollups. */
+  /** Sets each rollup's execution client. The last entry applies to all remaining rollups. */
   public DevnetOptions client(RollupClient... values) {
     clients = Optional.of(List.of(values));
     return this;
   }
 
-  /** Gives the first rollup three members under op-conductor. It must be a new OP rollup. */
+  /** Runs the first rollup, a new OP Stack chain, with three sequencers under op-conductor. */
   public DevnetOptions underConductor() {
     underConductor = true;
     return this;
   }
 
-  /** Sets the block time of the rollups on our own clock. An OP rollup's is 2 s. */
+  /** Sets the block time of standalone rollups. OP Stack rollups use 2 s. */
   public DevnetOptions blockTime(Duration value) {
     blockTime = value;
     return this;
   }
 
-  /** Sets L1's block time, which OP rollups raise to 3 s. A block is final after two more. */
+  /** Sets L1's block time, at least 3 s with OP rollups. Finality takes two blocks by default. */
   public DevnetOptions l1Interval(Duration value) {
     l1Interval = value;
     return this;
@@ -102,15 +102,15 @@ public final class DevnetOptions {
     return this;
   }
 
-  /** Keeps L1's blocks open to a reorg for twice this many blocks, instead of two. */
+  /** Sets L1's epoch length, 1 block by default. Blocks can be reorged for two epochs. */
   public DevnetOptions l1Epoch(int blocks) {
     l1Epoch = blocks;
     return this;
   }
 
   /**
-   * Keeps the OP rollups' L1 origins this many blocks deep, instead of two. The network asks for
-   * the same depth, so only a deeper reorg reaches an xT.
+   * Sets op-node's L1 confirmation depth, 2 by default. The network requires the same depth, so
+   * only a deeper L1 reorg affects an xT.
    */
   public DevnetOptions l1Confs(int blocks) {
     l1Confs = blocks;
@@ -127,15 +127,15 @@ public final class DevnetOptions {
     return this;
   }
 
-  /** Runs the network on stores that the caller has started. */
+  /** Uses Kafka and Postgres servers that the caller has started. */
   public DevnetOptions stores(StoreAddresses value) {
     stores = Optional.of(value);
     return this;
   }
 
   /**
-   * Wraps or replaces what starts the services, for example to change their settings. A later
-   * change wraps the earlier ones.
+   * Wraps or replaces the service launcher, for example to change the services' settings. Later
+   * wrappers wrap earlier ones.
    */
   public DevnetOptions changeHost(UnaryOperator<ServiceHost> value) {
     var earlier = hostChange;

@@ -11,13 +11,13 @@ import network.superblock.devnet.setup.Rollup;
 import network.superblock.ethereum.ChainId;
 
 /**
- * Lists the addresses of a running network.
+ * The endpoints of a running devnet.
  *
- * @param l1 L1's node, JSON-RPC
- * @param nodes the rollups' execution nodes, JSON-RPC; to look at, not to send to
- * @param console the network's one address
+ * @param l1 L1's JSON-RPC
+ * @param nodes the JSON-RPC of the rollups' execution clients, for reading only
+ * @param console the network's public URL
  * @param sequencers the rollups' JSON-RPC for users
- * @param gateways the p2p-gateways, each named after the rollup whose sequencer it publishes for
+ * @param gateways the p2p-gateways, by the rollup whose preconfirmations each publishes
  */
 public record Endpoints(
     String kafka,

@@ -29,7 +29,7 @@ import org.web3j.crypto.ContractUtils;
 
 /** Lists the services of a devnet with their settings. */
 public final class ServicePlan {
-  /** The devnet has no slashing contract. */
+  /** A zero placeholder, because the devnet has no slashing contract. */
   private static final Address SLASHER = Address.of(new byte[20]);
 
   private final DevnetOptions options;
@@ -45,7 +45,7 @@ public final class ServicePlan {
     this.infrastructure = infrastructure;
   }
 
-  /** Returns all services in the order of their start. */
+  /** Returns all services in start order. */
   List<ServiceSpec> services() {
     var services = new ArrayList<ServiceSpec>();
     services.add(console());
@@ -62,8 +62,8 @@ public final class ServicePlan {
       services.add(sequencer(node));
     }
     services.add(relayer());
-    // The publisher starts last, so that all rollups take part in its first slot.
-    // It reads the registry twice a slot, because the devnet's L1 is final within seconds.
+    // slot-service starts last, so that all rollups take part in its first slot. It polls the
+    // registry twice per slot, because the devnet's L1 finalizes within seconds.
     services.add(
         publisher(PublisherRole.SLOT_SERVICE)
             .with("superblock.l1.poll", facts.slot().dividedBy(2)));
@@ -102,8 +102,8 @@ public final class ServicePlan {
   }
 
   /**
-   * The relayer takes a fee in the first app. All other tokens are free, so that a new app works
-   * without settings.
+   * Configures the relayer. It charges a fee only in the tutorial's GOLD token, so that apps with
+   * other tokens work without configuration.
    */
   private ServiceSpec relayer() {
     var program = Program.RELAYER_SERVICE;
@@ -115,7 +115,7 @@ public final class ServicePlan {
     var relayer = ServiceSpec.of(program.programName(), program, ports.of(Use.RELAYER_SERVICE));
     return withPostgres(withoutApiKeys(relayer))
         .with("relayer.network", ports.of(Use.CONSOLE).http())
-        // Without a key, all its users would share one place in line with this machine's users.
+        // With its own API key, the relayer does not share localhost's queue quota.
         .with("relayer.api-key", "relayer")
         .with("relayer.mailbox", ChainSetup.ON_ROLLUPS.mailbox())
         .with("relayer.keys", keys.collect(joining(",")))
@@ -137,7 +137,7 @@ public final class ServicePlan {
           withEngine(
               store, "block-store.verifying-clients." + node.rollup().chain(), node.verifier());
       if (infrastructure.chains().opChain(node.rollup()).isPresent()) {
-        // A real network would ask a replica of its own.
+        // Trust the sequencer's own node. A production network would run a separate replica.
         store = store.with("block-store.trusted-nodes." + node.rollup().chain(), node.node().rpc());
       }
     }
@@ -162,7 +162,7 @@ public final class ServicePlan {
     return withNetwork(service, program.programName() + "/devnet", Accounts.keyOf(role));
   }
 
-  /** Plans the gateway that publishes for a rollup. It also carries all of the first rollups. */
+  /** Configures the P2P gateway that publishes for one rollup and relays for all initial ones. */
   public ServiceSpec gateway(Rollup own) {
     var label = "p2p-gateway-" + own.chain();
     var others = facts.rollups().stream().filter(rollup -> !rollup.equals(own)).toList();
@@ -246,7 +246,7 @@ public final class ServicePlan {
   private static ServiceSpec withoutApiKeys(ServiceSpec service) {
     return service
         .with("superblock.security.profile", "devnet")
-        // All requests come from this machine, so they share one address.
+        // Lift the per-IP rate limit, because all requests come from this machine.
         .with("superblock.security.limit.per-address", 1_000_000)
         .with("superblock.security.limit.trusted-proxies", 1);
   }

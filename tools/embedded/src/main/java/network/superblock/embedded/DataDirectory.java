@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Says where a server stores its data.
+ * The location of a server's data.
  *
- * @param kept a directory that survives the server; if empty, each start gets a temporary one
+ * @param kept a persistent directory; if empty, each start gets a temporary one
  */
 public record DataDirectory(Optional<Path> kept) {
   private static final int LOG_LINES = 20;
@@ -74,7 +74,7 @@ public record DataDirectory(Optional<Path> kept) {
     }
   }
 
-  /** Holds a directory for one server. Closing unlocks it, and deletes a temporary one. */
+  /** A directory locked by one server. Closing unlocks it, and deletes it if temporary. */
   public record LockedDirectory(Path root, FileChannel lock, boolean temporary)
       implements AutoCloseable {
     public Path resolve(String name) {

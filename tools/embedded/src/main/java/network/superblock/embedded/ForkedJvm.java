@@ -41,7 +41,7 @@ public final class ForkedJvm implements AutoCloseable {
         arguments);
   }
 
-  /** Runs the class of this name in another folder and from another class path. */
+  /** Runs the main class with a different working directory and class path. */
   public static ForkedJvm startIn(
       Path directory,
       String classPath,
@@ -62,22 +62,22 @@ public final class ForkedJvm implements AutoCloseable {
     return new ForkedJvm(builder.start());
   }
 
-  /** The other JVM calls this to answer {@link #awaitReady}. */
+  /** Called in the child JVM to pass a result to the parent's {@link #awaitReady}. */
   public static void reportReady(String result) {
     System.out.println(READY + result);
   }
 
-  /** The other JVM calls this to wait. It halts if its parent ends first. */
+  /** Blocks the child JVM until it is killed, or halts it if the parent exits first. */
   public static void awaitKill() {
     try {
       var _ = System.in.read();
     } catch (IOException _) {
-      // A broken pipe also means that the parent has ended.
+      // A broken pipe also means that the parent JVM has exited.
     }
     Runtime.getRuntime().halt(1);
   }
 
-  /** Waits until the other JVM is ready and returns its result. */
+  /** Waits until the child JVM is ready and returns the result that it reported. */
   public String awaitReady() throws IOException {
     var lines = process.inputReader();
     for (var line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -92,18 +92,18 @@ public final class ForkedJvm implements AutoCloseable {
     return process.toHandle();
   }
 
-  /** Closes its standard input, and kills it unless it ends within the limit. */
+  /** Closes the child's standard input, and kills the child unless it exits in time. */
   public void stop(Duration limit) {
     try {
       process.getOutputStream().close();
       Polling.until(limit, () -> !process.isAlive());
     } catch (IOException _) {
-      // It has already ended.
+      // The child has already exited.
     }
     kill();
   }
 
-  /** Ends it as SIGKILL does: no shutdown hook runs. */
+  /** Kills the child JVM with SIGKILL, so no shutdown hook runs. */
   public void kill() {
     process.destroyForcibly().onExit().join();
   }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for a condition by checking it again and again. */
+/** Waits for a condition by polling it. */
 public final class Polling {
 
   private static final long FIRST_PAUSE = Duration.ofMillis(10).toNanos();
@@ -13,10 +13,10 @@ public final class Polling {
   private Polling() {}
 
   /**
-   * Asks until the answer is yes, the limit has passed or the thread is interrupted; each pause is
-   * an eighth longer than the last, up to 400 ms.
+   * Polls until the condition is true, the timeout expires or the thread is interrupted. The
+   * interval grows by an eighth each time, up to 400 ms.
    *
-   * @return the last answer
+   * @return the condition's last value
    */
   public static boolean until(Duration limit, BooleanSupplier condition) {
     var deadline = System.nanoTime() + limit.toNanos();

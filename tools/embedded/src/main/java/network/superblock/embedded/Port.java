@@ -9,17 +9,17 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
-/** A TCP port to listen on, on loopback only; 0 means one that is free at the start. */
+/** A loopback TCP port to listen on. 0 means any port that is free at startup. */
 public record Port(int number) {
 
   public static final Port FREE = new Port(0);
 
-  // Outgoing connections use higher ports, so they cannot take one before its server binds it.
+  // Stay below the ephemeral range, so outgoing connections cannot take a chosen port.
   private static final int LOWEST = 15_000;
   private static final int HIGHEST = 32_000;
   private static final int TRIES = 1_000;
   private static final int STARTS = 3;
-  // A process that has ended may hold its sockets a little longer.
+  // How long to wait for a port, since an exited process may release its sockets late.
   private static final Duration TO_BE_LEFT = Duration.ofSeconds(5);
 
   public Port {
@@ -84,7 +84,7 @@ public record Port(int number) {
   public boolean isFree() {
 
     try (var socket = new ServerSocket()) {
-      // Closed connections that still linger must not count.
+      // Connections in TIME_WAIT must not make the port look busy.
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), number));
       return true;

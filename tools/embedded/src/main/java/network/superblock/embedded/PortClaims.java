@@ -27,7 +27,7 @@ final class PortClaims {
     }
   }
 
-  // Never closed: closing any channel of the file would give up all claims.
+  // The channel is never closed: closing any channel of the file releases all its locks.
   private static FileChannel open() {
     var name = "superblock-ports-" + System.getProperty("user.name");
     var file = Path.of(System.getProperty("java.io.tmpdir"), name);

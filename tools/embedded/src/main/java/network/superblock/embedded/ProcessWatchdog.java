@@ -6,13 +6,13 @@ import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
 
 /**
- * Ends a server when this JVM dies, even by SIGKILL, after which no shutdown hook runs.
+ * Stops a server when this JVM dies, even by SIGKILL, after which no shutdown hook runs.
  *
  * <p>A shell waits on a pipe that only this JVM holds open. It ignores the terminal's signals.
  */
 public final class ProcessWatchdog implements AutoCloseable {
 
-  // A paused server handles the signal only after CONT.
+  // Also sends SIGCONT, because a paused server cannot handle the stop signal.
   private static final String SCRIPT =
       """
       trap '' HUP INT TERM
@@ -45,13 +45,13 @@ public final class ProcessWatchdog implements AutoCloseable {
     }
   }
 
-  /** Stops watching. Call it when the server has ended, because the system reuses its ID. */
+  /** Stops watching. Call it once the server has exited, because the OS reuses PIDs. */
   @Override
   public void close() {
     try (var released = watcher.outputWriter()) {
       released.write("released\n");
     } catch (IOException e) {
-      // The shell has already ended.
+      // The watchdog shell has already exited.
     }
   }
 }

@@ -3,15 +3,15 @@ package network.superblock.embedded;
 import java.io.IOException;
 import java.util.List;
 
-/** Gives the command line of a server and looks after its files. */
+/** Builds a server's command line and manages its files. */
 public interface ServerCommand {
   /** Prepares the files for a start, which may follow a kill, and returns the command line. */
   List<String> prepare() throws IOException;
 
-  /** Runs every few seconds while the server is up. */
+  /** Backs up the server's state. Called every few seconds while the server is up. */
   default void backUp() {}
 
-  /** Names the signal that stops the server. One that has nothing to save can take KILL. */
+  /** Returns the signal that stops the server. A server with nothing to save can use KILL. */
   default String stopSignal() {
     return "TERM";
   }

@@ -33,7 +33,7 @@ public record ServerProcess(ProcessHandle handle) {
     }
   }
 
-  /** Asks the process to end with this signal, even if it is paused. Kills it after 20 s. */
+  /** Stops the process with the given signal, even if it is paused. Kills it after 20 s. */
   public void stop(String signal) {
     if (!handle.isAlive()) {
       return;
@@ -67,7 +67,7 @@ public record ServerProcess(ProcessHandle handle) {
     }
   }
 
-  // A zombie counts as alive, but has no command line.
+  // isAlive() is true for a zombie process, so detect one by its missing command line.
   private boolean isGone() {
     return !handle.isAlive() || handle.info().arguments().isEmpty();
   }

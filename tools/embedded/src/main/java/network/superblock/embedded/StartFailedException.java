@@ -1,6 +1,6 @@
 package network.superblock.embedded;
 
-/** A part did not start. The message says what was wrong and, where known, what to do. */
+/** A component failed to start. The message gives the cause and, if known, the fix. */
 public final class StartFailedException extends RuntimeException {
 
   public StartFailedException(String message) {

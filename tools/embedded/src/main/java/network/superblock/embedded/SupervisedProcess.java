@@ -29,10 +29,10 @@ public class SupervisedProcess implements AutoCloseable {
   private volatile Optional<Process> process = Optional.empty();
 
   /**
-   * Describes the process. {@link #start()} starts it.
+   * Configures the process without starting it.
    *
-   * @param directory gets its log and its process ID; closing the process closes it
-   * @param probe says whether the program answers
+   * @param directory for the log and the PID file; closed together with the process
+   * @param probe returns true if the program responds
    */
   public SupervisedProcess(
       String program,
@@ -47,7 +47,7 @@ public class SupervisedProcess implements AutoCloseable {
     this.probe = probe;
   }
 
-  /** Locks the directory, and ends a node that a killed JVM left running in it. */
+  /** Locks the directory, and stops any orphaned node that a killed JVM left running in it. */
   public static DataDirectory.LockedDirectory lock(DataDirectory data, String program) {
     var directory = data.lock("node");
     ServerProcess.find(directory.resolve(program + ".pid"), directory.root())
@@ -55,7 +55,7 @@ public class SupervisedProcess implements AutoCloseable {
     return directory;
   }
 
-  /** Starts the node unless it runs, always on the same port, and returns when it answers. */
+  /** Starts the node if it is stopped, always on the same port, and waits until it responds. */
   public synchronized void start() {
     if (!directory.lock().isOpen()) {
       throw new IllegalStateException("the node is closed");
@@ -66,7 +66,7 @@ public class SupervisedProcess implements AutoCloseable {
     var started = launch();
     if (!Polling.until(START_TIMEOUT, () -> !started.isAlive() || answers())
         || !started.isAlive()) {
-      var reason = started.isAlive() ? "it does not answer; try again" : "it ended by itself";
+      var reason = started.isAlive() ? "it does not respond; try again" : "it ended by itself";
       kill();
       process = Optional.empty();
       throw new StartFailedException(
@@ -88,17 +88,17 @@ public class SupervisedProcess implements AutoCloseable {
     return port.http();
   }
 
-  /** Returns the process that runs the node now. */
+  /** Returns the node's current OS process. */
   public ProcessHandle handle() {
     return running().handle();
   }
 
-  /** Sends SIGKILL. The node comes back by itself, perhaps without its last blocks. */
+  /** Sends SIGKILL. The node is restarted automatically, but may lose its latest blocks. */
   public synchronized void kill() {
     running().kill();
   }
 
-  /** Makes the node take connections and answer nothing, until {@link #resume}. */
+  /** Sends SIGSTOP: connections succeed but get no response until {@link #resume}. */
   public void pause() {
     running().signal("STOP");
   }
@@ -109,11 +109,11 @@ public class SupervisedProcess implements AutoCloseable {
 
   public void awaitAnswer() {
     if (!Polling.until(START_TIMEOUT, this::answers)) {
-      throw new IllegalStateException("the node at " + rpc() + " does not answer");
+      throw new IllegalStateException("the node at " + rpc() + " does not respond");
     }
   }
 
-  /** Lets the node save its chain and end, until {@link #start()}. */
+  /** Stops the node with its stop signal. It stays down until {@link #start()}. */
   public synchronized void stop() {
     if (process.isEmpty()) {
       return;
@@ -170,7 +170,7 @@ public class SupervisedProcess implements AutoCloseable {
     return process.equals(Optional.of(watched));
   }
 
-  /** Returns the process to watch next. */
+  /** Backs up a live process or restarts a dead one. Returns the process to watch next. */
   private synchronized Process backUpOrRestart(Process watched) {
     if (!isCurrent(watched)) {
       return watched;

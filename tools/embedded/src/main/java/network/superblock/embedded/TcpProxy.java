@@ -23,12 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
-/** Forwards TCP connections on loopback. It can delay, cut and silence them, as a network does. */
+/** A loopback TCP proxy for fault injection. It can delay, close and blackhole connections. */
 public final class TcpProxy implements AutoCloseable {
 
-  /**
-   * TCP repeats a lost packet after this time, and then doubles its wait with each further loss.
-   */
+  /** TCP's initial retransmission timeout, which doubles with each further loss. */
   private static final Duration FIRST_RETRANSMISSION = Duration.ofMillis(200);
 
   private record Hold(Predicate<byte[]> stalls, CompletableFuture<Void> released) {}
@@ -44,9 +42,9 @@ public final class TcpProxy implements AutoCloseable {
   private volatile Optional<String> lost = Optional.empty();
 
   /**
-   * Gives each new connection to the next target that takes it. No target need listen yet.
+   * Distributes new connections round-robin, skipping targets that are not listening.
    *
-   * @param delay how long data takes in each direction
+   * @param delay the latency added in each direction
    */
   public TcpProxy(Port listen, List<Port> targets, Duration delay) {
     this.targets = targets;
@@ -64,57 +62,57 @@ public final class TcpProxy implements AutoCloseable {
     return new TcpProxy(Port.FREE, List.of(server), Duration.ZERO);
   }
 
-  /** Opens a proxy that is cut until {@link #mend}. */
+  /** Opens a proxy that rejects all connections until {@link #mend}. */
   public static TcpProxy cutOffFrom(int server) {
     var proxy = to(Port.fixed(server));
     proxy.cut();
     return proxy;
   }
 
-  /** Returns the port for clients. */
+  /** Returns the port on which the proxy listens. */
   public int port() {
     return entrance.getLocalPort();
   }
 
-  /** Ends all connections and takes no other. */
+  /** Closes all connections and rejects new ones. */
   public synchronized void cut() {
     isCut = true;
     sockets.forEach(this::drop);
   }
 
   /**
-   * Passes no data until {@link #mend}, on old and new connections, and neither end learns of it.
-   * As with lost packets, the data then arrives when TCP would next repeat it.
+   * Simulates a network partition until {@link #mend}: old and new connections stall without an
+   * error. The data then arrives when TCP would next retransmit it.
    */
   public void partition() {
     isPartitioned = true;
   }
 
-  /** Ends a cut or a partition. */
+  /** Resumes forwarding after {@link #cut} or {@link #partition}. */
   public void mend() {
     isCut = false;
     isPartitioned = false;
   }
 
-  /** The open connections lose all further data, and neither end learns of it. New ones work. */
+  /** Drops all further data on the open connections, without an error. New connections work. */
   public synchronized void silence() {
     silent.addAll(sockets);
   }
 
-  /** New connections go to the server on this port. */
+  /** Routes new connections to the server on the given port. */
   public void leadTo(int other) {
     targets = List.of(Port.fixed(other));
   }
 
   /**
-   * The server's next answer with these words gets lost, and with it the connection: what was asked
-   * for is done, and whoever asked cannot know.
+   * Drops the next response that contains {@code words}, and closes its connection. The server has
+   * then executed the request, but the client cannot know that.
    */
   public void loseAnswer(String words) {
     lost = Optional.of(words);
   }
 
-  /** While {@code meanwhile} runs, a connection stalls at the first answer that passes the test. */
+  /** While {@code meanwhile} runs, stalls each connection at its first matching response. */
   public void holding(Predicate<byte[]> stalls, Runnable meanwhile) {
     var released = new CompletableFuture<Void>();
     hold = Optional.of(new Hold(stalls, released));
@@ -131,7 +129,7 @@ public final class TcpProxy implements AutoCloseable {
       try {
         connect(entrance.accept(), turn);
       } catch (IOException _) {
-        // The client tries again, or the proxy has closed.
+        // Either the proxy was closed, or one connection failed and its client will retry.
       }
     }
   }
@@ -147,7 +145,7 @@ public final class TcpProxy implements AutoCloseable {
         Thread.ofVirtual().start(() -> forward(upstream, client, true));
         return;
       } catch (SocketException _) {
-        // This target is down, and may come back.
+        // This target is down; try the next one.
       }
     }
     client.close();
@@ -172,7 +170,7 @@ public final class TcpProxy implements AutoCloseable {
         }
       }
     } catch (IOException _) {
-      // The proxy is cut, or one side has closed the connection.
+      // The proxy or one of the two peers has closed the connection.
     }
     awaitEndOfPartition();
     drop(silent.remove(from) ? from : to);

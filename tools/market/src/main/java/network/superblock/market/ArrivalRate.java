@@ -3,17 +3,17 @@ package network.superblock.market;
 import java.time.Duration;
 
 /**
- * Says how often users arrive, each for one good swap. Unlike a {@link Crowd}, they do not come
- * more slowly when the network is slow.
+ * The rate at which simulated users arrive, each for one valid swap. Unlike a {@link Crowd}, this
+ * load is open-loop: it does not slow down with the network.
  *
- * @param role one that {@link TraderRole#swaps}. A newcomer's wallet has sent nothing before
+ * @param role a role for which {@link TraderRole#swaps} is true; a newcomer uses a fresh wallet
  */
 public record ArrivalRate(TraderRole role, double perSecond) {
 
   public ArrivalRate {
     if (!role.swaps() || !(perSecond > 0)) {
       throw new IllegalArgumentException(
-          "no rate of swaps: %s a second as %s".formatted(perSecond, role));
+          "invalid swap rate: %s a second as %s".formatted(perSecond, role));
     }
   }
 
@@ -27,7 +27,7 @@ public record ArrivalRate(TraderRole role, double perSecond) {
     return new ArrivalRate(TraderRole.RELAYED_SWAPPER, perSecond);
   }
 
-  /** Counts the users who arrive in this time. */
+  /** Returns the number of users who arrive in the given duration. */
   public int countIn(Duration time) {
     return (int) Math.round(perSecond * time.toMillis() / 1e3);
   }

@@ -12,11 +12,11 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 
 /**
- * Holds the queue's status of one xT of the market, and what the rollups have done with it.
+ * An xT of the simulated market: its status in the queue and its execution on the rollups.
  *
- * @param committedAt the time of the queue's event; empty if it has not committed
- * @param reason why it broke, aborted or was queued again last
- * @param legs none for an xT of the relayer that has not committed, because those are secret
+ * @param committedAt the time of the queue's commit event; empty if not committed
+ * @param reason the latest reason why the xT broke, aborted or was requeued
+ * @param legs empty for a relayed xT that has not committed, whose transactions are still private
  */
 public record BookedXt(
     XtId id,
@@ -26,26 +26,24 @@ public record BookedXt(
     List<Leg> legs) {
 
   /**
-   * A leg, which in the market is one transaction in which the bridge takes or pays out tokens.
+   * A leg of a market xT: one transaction in which the bridge takes or pays out tokens.
    *
-   * @param promised what it pays out by the results of the commit, in the form of {@link
-   *     Run#paidOut}; empty if the queue has given no whole results
-   * @param runs each time that it has succeeded in the rollup's present chain
+   * @param promised the payout reported at commit, in the format of {@link Run#paidOut}; empty if
+   *     the queue reported no complete results
+   * @param runs the transaction's successful executions in the rollup's canonical chain
    */
   public record Leg(
       ChainId chain, Hash32 transaction, Map<ChainId, BigInteger> promised, List<Run> runs) {}
 
   /**
-   * A transaction's success in the block of this height.
+   * A successful execution of a transaction at a block height.
    *
-   * @param paidOut what the bridge has minted or released, less what it has burnt or locked. A
-   *     token goes by its home, because gold and silver may have the same address.
+   * @param paidOut the amount the bridge minted or released, minus the amount it burnt or locked.
+   *     Keyed by the token's home chain, because the two test tokens may have the same address.
    */
   public record Run(long height, Map<ChainId, BigInteger> paidOut) {}
 
-  /**
-   * Returns what its legs have paid out of a rollup's token. A whole xT takes as much as it pays.
-   */
+  /** Returns the legs' net payout of a rollup's token, which is zero if all legs executed. */
   public BigInteger paidOut(ChainId home) {
     return legs.stream()
         .flatMap(leg -> leg.runs().stream())

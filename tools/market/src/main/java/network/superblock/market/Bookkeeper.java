@@ -31,7 +31,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 
-/** Notes each xT before it is sent, and later asks the queue and the rollups what became of it. */
+/** Records each xT before it is sent, and later reads its outcome from the queue and rollups. */
 final class Bookkeeper {
 
   private static final int PAGE = 500;
@@ -43,7 +43,7 @@ final class Bookkeeper {
   private final Set<Address> orderers = ConcurrentHashMap.newKeySet();
   private final Set<Hash32> guests = ConcurrentHashMap.newKeySet();
 
-  /** A long run has thousands of these, which are not worth a second call. */
+  /** Caches the reports of finalized xTs, to avoid thousands of repeated requests in a long run. */
   private final Map<XtId, XtReport> finalized = new ConcurrentHashMap<>();
 
   Bookkeeper(XtApi queue, Map<ChainId, TokenHistory> histories) {
@@ -60,7 +60,7 @@ final class Bookkeeper {
     return requireNonNull(signed.get(signedXt));
   }
 
-  /** Notes a user of the relayer, which may sign xTs that it never names to that user. */
+  /** Registers a relayer user, since the relayer may sign xTs that it never reports to the user. */
   void ordered(Address user) {
     orderers.add(user);
   }
@@ -114,7 +114,7 @@ final class Bookkeeper {
     return ids;
   }
 
-  /** Returns nothing if the queue does not know the xT. A leg of it that ran is then a stray. */
+  /** Returns the queue's report of an xT. If there is none, any executed leg counts as a fault. */
   private Optional<XtReport> reportOf(XtId id) {
     try {
       var report = Objects.requireNonNullElseGet(finalized.get(id), () -> queue.get(id));
@@ -130,7 +130,7 @@ final class Bookkeeper {
     }
   }
 
-  /** Takes the xT's legs out of {@code unclaimed}. */
+  /** Matches an xT with its executed legs, and removes them from {@code unclaimed}. */
   private BookedXt book(XtReport report, Map<Hash32, Leg> unclaimed) {
     var commit =
         requireNonNull(report.timeline()).stream()

@@ -10,14 +10,13 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.queue.StatusName;
 
 /**
- * The market's xTs and tokens at one moment.
+ * A snapshot of the simulated market's xTs and token balances, for checking atomicity.
  *
- * @param xts all that the queue knows, of those that the users or the relayer have signed
- * @param trades what the users have been told
- * @param strays the transactions that have locked, released, minted or burnt, and are no leg of
- *     {@code xts}
- * @param backing of each token, by its home
- * @param reserves empty if the market has no routed swappers
+ * @param xts the xTs of the users and the relayer that the queue knows
+ * @param trades the outcomes reported to users
+ * @param strays bridge transactions (lock, release, mint, burn) that are not a leg of {@code xts}
+ * @param backing each token's collateral, by home chain
+ * @param reserves empty if no user swaps through the reserve contracts
  */
 public record Books(
     List<BookedXt> xts,
@@ -27,15 +26,15 @@ public record Books(
     Optional<ReserveBooks> reserves) {
 
   /**
-   * Three amounts of one token that must be equal.
+   * Three amounts of one bridged token that must be equal.
    *
-   * @param held the bridge's balance at the token's home
-   * @param locked what the bridge there says that it holds
-   * @param wrapped the wrapper's supply on the other rollup
+   * @param held the bridge's token balance on the home chain
+   * @param locked the locked amount in that bridge's own accounting
+   * @param wrapped the wrapped token's supply on the other rollup
    */
   public record Backing(BigInteger held, BigInteger locked, BigInteger wrapped) {}
 
-  /** Lists the xTs that were decided 1, with the broken ones. */
+  /** Returns the committed xTs, including those with a leg that will never execute. */
   public List<BookedXt> committed() {
     return xts.stream().filter(xt -> xt.status().wasCommitted()).toList();
   }
@@ -45,11 +44,10 @@ public record Books(
   }
 
   /**
-   * Describes each breach of "all or none". An xT that is still on its way to its blocks counts
-   * too.
+   * Describes each atomicity violation. An xT that is not yet in all its blocks also counts.
    *
-   * <p>A {@link #broken} xT may lack legs, and a wrapper's supply may be off by what its other legs
-   * have done. The caller must judge whether it was allowed to break.
+   * <p>A {@link #broken} xT may lack legs, and a wrapped token's supply may be off by the effect of
+   * its other legs. The caller must decide whether the xT was allowed to break.
    */
   public List<String> faults() {
     var faults = new ArrayList<String>();
@@ -80,7 +78,7 @@ public record Books(
   private static void check(BookedXt xt, List<String> faults) {
     var name = "xT %s is %s".formatted(xt.id(), xt.status());
     if (!xt.status().wasCommitted() && !xt.status().hasEnded()) {
-      faults.add(name + ", and has no end");
+      faults.add(name + ", and has not finished");
     }
     var isBroken = xt.status() == StatusName.BROKEN;
     var most = xt.status().wasCommitted() ? 1 : 0;

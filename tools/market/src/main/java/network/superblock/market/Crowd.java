@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The users of a market. Each waits for the end of one trade before it begins the next.
+ * A closed-loop population of simulated users: each finishes one trade before starting the next.
  *
- * @param users how many have each role
- * @param pause the mean time between a user's xTs; each pause is between none and twice as long
+ * @param users the number of users per role
+ * @param pause the mean delay between a user's xTs; uniform between zero and twice this value
  */
 public record Crowd(Map<TraderRole, Integer> users, Duration pause) {
 
@@ -26,7 +26,7 @@ public record Crowd(Map<TraderRole, Integer> users, Duration pause) {
     return new Crowd(changed, pause);
   }
 
-  /** Returns a crowd with one greedy user of each kind. */
+  /** Returns a copy with one user of each adversarial role, which tries to break atomicity. */
   public Crowd withGreedyUsers() {
     return with(TraderRole.NONCE_THIEF, 1).with(TraderRole.ONE_BLOCK, 1);
   }

@@ -13,25 +13,25 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
 
 /**
- * The market's contracts. Gold has its home on A and silver on B, where Uniswap's pool trades it
- * for gold's wrapper.
+ * The simulated market's contracts. The test token gold is native to rollup A and silver to B,
+ * where a Uniswap pool trades silver against wrapped gold.
  *
- * @param swapRouter Uniswap's, on B
+ * @param swapRouter Uniswap's router on B
  */
 record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address poolOpener) {
 
   private static final BigInteger ISSUE = BigInteger.TEN.pow(24);
 
   /**
-   * The opening sends so much of each token over the bridge. Most stays with the funder, so no
-   * trade finds the bridge empty and pays for a first use.
+   * The amount of each token bridged during setup. The funder keeps most of it, so the bridge's
+   * balances never reach zero and no trade pays the extra gas of a first use.
    */
   static final BigInteger STOCK = BigInteger.TEN.pow(23);
 
-  /** A trade has up to this many of a token's smallest unit. */
+  /** The maximum size of a trade, in a token's smallest unit. */
   static final long LARGEST_TRADE = 1_000_000_000_000L;
 
-  /** Each trade changes what the next one buys, but 100,000 move the price by only 0.2 %. */
+  /** The pool's liquidity. Every trade moves the price, but 100,000 move it by only 0.2 %. */
   static final BigInteger LIQUIDITY = BigInteger.TEN.pow(20);
 
   private static final long FUNDS = 1_000_000 * LARGEST_TRADE;
@@ -44,10 +44,10 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
   private static final String WRAPPERS_DOMAIN = "Superblock wrapper";
 
   /**
-   * The contracts that both rollups have.
+   * The market's contracts on one rollup.
    *
-   * @param own the token that has its home here
-   * @param wrapper stands for the other rollup's token
+   * @param own the token that is native to this rollup
+   * @param wrapper the wrapped version of the other rollup's token
    */
   record Side(RollupNodes nodes, Address own, Address wrapper, Address oneBlockTransfer) {
 
@@ -56,7 +56,7 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     }
   }
 
-  /** Adds the deployment to the funder's batches. The wrappers do not exist until a first xT. */
+  /** Adds the contract deployments to the batches. The first xTs create the wrapped tokens. */
   static Exchange deploy(Address mailbox, LocalBatch onA, LocalBatch onB) {
     var bridge = BridgeContract.address(mailbox);
     var gold = onA.create(MarketCode.token(ISSUE, GOLD));
@@ -99,14 +99,14 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     return side.equals(a) ? b : a;
   }
 
-  /** Adds the pool's liquidity. The funder must have its {@link #STOCK} of gold on B. */
+  /** Adds transactions that fill the pool. The funder needs {@link #STOCK} of wrapped gold on B. */
   void fillPool(LocalBatch onB) {
     onB.call(goldOn(b), TokenContract.transfer(poolOpener, LIQUIDITY), CALL_GAS);
     onB.call(silverOn(b), TokenContract.transfer(poolOpener, LIQUIDITY), CALL_GAS);
     onB.call(poolOpener, Words.call("fillPool()"), 4 * CALL_GAS);
   }
 
-  /** Adds the ether, tokens and allowances that a role needs for some hours. */
+  /** Adds transactions that give a user the ether, tokens and allowances for hours of trading. */
   void fund(TraderRole role, SigningKey user, LocalBatch onA, LocalBatch onB) {
     if (!role.orders()) {
       var ether =
@@ -141,7 +141,7 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     }
   }
 
-  /** Adds what a new wallet needs for one swap. */
+  /** Adds transactions that fund a new wallet for one swap. */
   void fundOneSwap(SigningKey wallet, LocalBatch onA, LocalBatch onB) {
     onA.pay(wallet.address(), CENTIETHER.times(5));
     onB.pay(wallet.address(), CENTIETHER.times(5));
@@ -149,28 +149,31 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     allow(onA, a, goldOn(a), wallet, bridge);
   }
 
-  /** Adds a swap on B alone, at any price. */
+  /** Adds an ordinary swap on rollup B to the batch, without a slippage limit. */
   void swapLocally(LocalBatch onB, Address trader, boolean sellsGold, long amount) {
     onB.call(swapRouter, sale(sellsGold, amount, trader), CALL_GAS);
   }
 
-  /** Adds a gift of silver to an account on B, and says how it can sell some. */
+  /** Adds a transfer of test tokens to a seller on rollup B. Returns a call that sells some. */
   Market.LocalSale fundLocalSales(LocalBatch onB, Address seller) {
     onB.call(silverOn(b), TokenContract.transfer(seller, BigInteger.valueOf(FUNDS)), CALL_GAS);
     return new Market.LocalSale(silverOn(b), swapRouter, sale(false, 100 * LARGEST_TRADE, seller));
   }
 
-  /** Asks rollup A whom the pool must pay when this account calls the bridge. */
+  /** Returns the executor contract that receives the swap output of this sender's bridge calls. */
   Address executorOf(Address sender) {
     return a.nodes().best().read(bridge, BridgeContract.executorOf(a.chain(), sender));
   }
 
-  /** Asks the same for a user's orders, which reach the bridge through an executor on A. */
+  /**
+   * Returns the bridge's executor contract for a user's relayed orders. These call the bridge
+   * through a second executor on rollup A.
+   */
   Address executorOfOrders(Address orders, Address user) {
     return executorOf(a.nodes().best().read(orders, OrdersContract.executorOf(user)));
   }
 
-  /** Returns the bridge's input for a swap from A. */
+  /** Returns the bridge calldata for a swap from rollup A on rollup B's pool. */
   Bytes swap(long amount, long minimum, Address executor, Address receiver) {
     return BridgeContract.sendAndCall(
         new BridgeContract.Call(
@@ -191,7 +194,7 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
         : sale(silverOn(b), goldOn(b), amount, receiver);
   }
 
-  /** Returns the input of Uniswap's router for a sale at any price. */
+  /** Returns the Uniswap router calldata for a swap without a slippage limit. */
   static Bytes sale(Address sold, Address bought, long amount, Address receiver) {
     return Words.call(
         "exactInputSingle((address,address,uint24,address,uint256,uint256,uint256,uint160))",

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Holds the funded users of one role who can arrive next. The oldest come first, so a calm market
- * has regular users with credit, and a rush brings new wallets. Safe for many threads.
+ * A pool of funded, idle users of one role. The oldest are reused first, so low load comes from
+ * regular users with reputation, and a burst brings in new wallets. Thread-safe.
  */
 final class IdleUsers {
 
-  /** By then the user's last swap is in its blocks. */
+  /** The delay before a user is reused, long enough for its last swap to be included. */
   private static final Duration REST = Duration.ofSeconds(4);
 
   private final Map<Trader, Instant> idleFrom = new LinkedHashMap<>();

@@ -28,7 +28,7 @@ final class LocalBatch {
   private final long firstNonce;
   private final List<SignedTransaction> signed = new ArrayList<>();
 
-  /** Begins after the key's transactions in blocks and in the mempool. */
+  /** Starts at the account's pending nonce, which counts its mempool transactions. */
   LocalBatch(RollupNodes rollup, SigningKey key) {
     this(rollup, key, rollup.best().nextNonce(key.address()));
   }
@@ -39,9 +39,7 @@ final class LocalBatch {
     this.firstNonce = firstNonce;
   }
 
-  /**
-   * Begins after the key's transactions in blocks. A mempool learns of an xT's leg a little later.
-   */
+  /** Starts at the account's mined nonce, because the pending nonce lags after an xT's leg. */
   static LocalBatch afterBlocks(RollupNodes rollup, SigningKey key) {
     return new LocalBatch(rollup, key, rollup.best().minedNonce(key.address()));
   }
@@ -50,7 +48,7 @@ final class LocalBatch {
     return rollup;
   }
 
-  /** Returns the address that the next transaction's contract gets. */
+  /** Returns the address of the contract that the next transaction would create. */
   Address nextContract() {
     return Address.fromHex(
         ContractUtils.generateContractAddress(
@@ -75,7 +73,7 @@ final class LocalBatch {
     add(Optional.of(account), value, Bytes.EMPTY, PAYMENT_GAS);
   }
 
-  /** Sends the transactions until one is not taken, and says whether all were. */
+  /** Sends the transactions, stopping at the first rejection. Returns true if all were accepted. */
   boolean offer() {
     return signed.stream().allMatch(it -> rollup.offer(it.raw()));
   }
@@ -85,7 +83,7 @@ final class LocalBatch {
     rollup.best().awaitSuccess(signed.getLast().hash(), patience, Duration.ofMillis(250));
   }
 
-  /** Waits in the same way, and then checks all the others. */
+  /** Waits for the last transaction, then checks that all transactions succeeded. */
   void awaitAll(Duration patience) {
     if (signed.isEmpty()) {
       return;

@@ -44,16 +44,16 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 
 /**
- * Lets a {@link Crowd} and each {@link Wave} of arriving users trade across two rollups, and keeps
- * its books. The users outlast an outage of any process. One thread starts and stops the market;
- * any thread may read it.
+ * A load generator: simulated users ({@link Crowd}, {@link Wave}) trade across two rollups. It
+ * checks their balances. The users tolerate an outage of any process. One thread starts and stops
+ * the market; any thread may read it.
  *
  * {@snippet :
  * try (var market = Market.open(network, crowd, seed)) {
  *   market.start();
  *   // Measure the network, or break it.
- *   market.stop(patience);
- *   var books = market.awaitBalancedBooks(patience);
+ *   market.stop(timeout);
+ *   var books = market.awaitBalancedBooks(timeout);
  * }
  * }
  */
@@ -62,7 +62,7 @@ public final class Market implements AutoCloseable {
   private static final Duration TO_OPEN = Duration.ofMinutes(1);
   private static final Duration BETWEEN_READINGS = Duration.ofMillis(500);
 
-  /** Their transactions fit into geth's mempool. */
+  /** Users are funded in batches of this size, so that the transactions fit into geth's mempool. */
   private static final int FUNDED_AT_ONCE = 500;
 
   private static final int FAULTS_SHOWN = 20;
@@ -117,7 +117,7 @@ public final class Market implements AutoCloseable {
     fund();
   }
 
-  /** Makes the wrapper of a rollup's token. */
+  /** Bridges the initial stock of a rollup's token, which creates its wrapped token. */
   private void sendStock(Exchange.Side home) {
     var funder = network.funder().address();
     var input =
@@ -125,14 +125,15 @@ public final class Market implements AutoCloseable {
     sendAsFunder(home, UnsignedCall.of(funder, exchange.bridge(), input), bookkeeper::signed);
   }
 
-  /** Opens the second pool and its reserves if these users are the first to need them. */
+  /** Deploys the second Uniswap pool and its reserve contracts when they are first needed. */
   private void openRoutedPoolFor(TraderRole role, int count) {
     if (role != TraderRole.ROUTED_SWAPPER || count == 0 || routedPool.isPresent()) {
       return;
     }
     var funder = network.funder().address();
     var input = BridgeContract.send(exchange.b().chain(), Address.ZERO, RoutedPool.STOCK, funder);
-    // The books know an xT by its gold or silver, and this one moves neither.
+    // Do not track this xT: accounting matches xTs by test token transfers, and it moves only
+    // ether.
     sendAsFunder(
         exchange.a(),
         new UnsignedCall(
@@ -145,8 +146,8 @@ public final class Market implements AutoCloseable {
   }
 
   /**
-   * Sends an xT, and waits for its blocks. A new network or a late planning node may need several
-   * tries.
+   * Sends an xT and waits for its inclusion. Retries, since the network may still be starting or
+   * the simulation node may lag.
    */
   private void sendAsFunder(Exchange.Side home, UnsignedCall call, UnaryOperator<XtRequest> note) {
     var signer = new XtSigner(network.mailbox(), List.of(network.funder()), InstantSource.system());
@@ -172,7 +173,7 @@ public final class Market implements AutoCloseable {
     side.nodes().best().awaitSuccess(Keccak256.hash(xt.transactionsOn(side.chain()).getFirst()));
   }
 
-  /** Fills the pool, and makes the users. */
+  /** Adds the pool's liquidity, and creates and funds the users. */
   private void fund() {
     var onA = fundersBatch(exchange.a());
     var onB = fundersBatch(exchange.b());
@@ -212,35 +213,34 @@ public final class Market implements AutoCloseable {
   private static void mine(SigningKey funder, LocalBatch onA, LocalBatch onB) {
     if (!onA.offer() || !onB.offer()) {
       throw new IllegalStateException(
-          "a rollup refuses the transactions of " + funder.address() + ". Has it ether?");
+          "a rollup refuses the transactions of " + funder.address() + ". Does it have ether?");
     }
     onA.awaitAll(TO_OPEN);
     onB.awaitAll(TO_OPEN);
   }
 
   /**
-   * Deploys new tokens and a new pool on a healthy network, and funds the users. Two xTs make the
-   * wrappers, and the books hold them too. Nobody trades yet.
+   * Deploys new tokens and a pool on a healthy network, and funds the users. Two xTs create the
+   * wrapped tokens, and are included in the accounting. Trading does not start yet.
    *
-   * @param seed fixes each user's amounts, directions and pauses, but not how their trades
-   *     interleave
-   * @throws IllegalStateException if Uniswap's packages are missing, a mempool refuses the funder,
-   *     or no xT commits
-   * @throws NodeException if a transaction fails or gets no block
+   * @param seed determines each user's amounts, directions and pauses, but not their interleaving
+   * @throws IllegalStateException if Uniswap's packages are missing, a mempool rejects the funder's
+   *     transactions, or no xT commits
+   * @throws NodeException if a transaction fails or is not included
    */
   public static Market open(MarketNetwork network, Crowd crowd, long seed) {
     return new Market(network, crowd, seed);
   }
 
   /**
-   * Funds more users for {@link #arrive}, on a healthy network. A newcomer arrives only once, and
-   * any other user again from 4 s after its swap.
+   * Funds more users for {@link #arrive}. Needs a healthy network. A newcomer is used only once;
+   * other users can be reused 4 s after their swap.
    *
-   * @throws NodeException if a transaction fails or gets no block
+   * @throws NodeException if a transaction fails or is not included
    */
   public void addArrivingUsers(TraderRole role, int count) {
     openRoutedPoolFor(role, count);
-    // A newcomer of a crowd would fund its wallet during the measurement.
+    // Use the SWAPPER role, because a NEWCOMER would fund a new wallet during the measurement.
     var actsAs = role == TraderRole.NEWCOMER ? TraderRole.SWAPPER : role;
     for (var left = count; left > 0; left -= FUNDED_AT_ONCE) {
       var onA = fundersBatch(exchange.a());
@@ -252,8 +252,8 @@ public final class Market implements AutoCloseable {
   }
 
   /**
-   * Lets users arrive from now on, beside the crowd, and returns at once. If none of {@link
-   * #addArrivingUsers} is idle, an arrival is abandoned with the setback {@code no idle user}.
+   * Starts open-loop user arrivals in addition to the {@link Crowd}, without blocking. If no user
+   * from {@link #addArrivingUsers} is idle, the arrival is abandoned with {@code no idle user}.
    */
   public Wave arrive(ArrivalRate rate, Duration length) {
     return new Wave(
@@ -302,14 +302,14 @@ public final class Market implements AutoCloseable {
     return sale;
   }
 
-  /** Lets the whole crowd trade. It may follow {@link #stop}, and the books then go on. */
+  /** Starts all simulated users. May be called after {@link #stop}; the accounting continues. */
   public void start() {
     start(crowd);
   }
 
   /**
-   * Lets only this part of the market's crowd trade from now on, with the part's pause. Open trades
-   * go on to their end, and this call does not wait for them.
+   * Restricts trading to this subset of the users, with the subset's pause between trades. Trades
+   * in progress continue, and this call does not wait for them.
    */
   public void start(Crowd part) {
     stop.countDown();
@@ -327,17 +327,17 @@ public final class Market implements AutoCloseable {
   }
 
   /**
-   * Lets no trade of the crowd begin, and waits for the end of all open ones. Stop each wave first.
-   * An xT lives for 30 s and an order for 45 s.
+   * Stops starting new trades, and waits for those in progress. Stop every {@link Wave} first. An
+   * xT expires after 30 s and an order after 45 s.
    *
-   * @throws IllegalStateException if a trade has no end in time, or a user or a listener has thrown
+   * @throws IllegalStateException if a trade does not finish in time, or a user or listener threw
    */
   public void stop(Duration patience) {
     stop.countDown();
     await(
         patience,
         Duration.ofMillis(50),
-        "trades have no end",
+        "trades have not finished",
         () ->
             Stream.concat(
                     visitors.stream(),
@@ -351,14 +351,12 @@ public final class Market implements AutoCloseable {
     }
   }
 
-  /**
-   * Calls a listener on the user's thread after each commit, when a greedy user has done its deed.
-   */
+  /** Adds a callback that runs on the user's thread after each commit and any nonce attack. */
   public void onCommit(Consumer<Trade> listener) {
     listeners.add(listener);
   }
 
-  /** Lists the addresses of the crowd's users who have such a role. */
+  /** Returns the addresses of the simulated users whose role matches. */
   public List<Address> users(Predicate<TraderRole> role) {
     return traders.stream()
         .filter(it -> role.test(it.role()))
@@ -366,27 +364,26 @@ public final class Market implements AutoCloseable {
         .toList();
   }
 
-  /** Lists the trades that have ended, without those of local traders. It asks nobody. */
+  /** Returns the finished cross-rollup trades, without any network request. */
   public List<Trade> trades() {
     return List.copyOf(trades);
   }
 
   /**
-   * Asks the queue and the rollups. While users trade, the answers are of different moments and
-   * show faults that pass.
+   * Reads xT statuses and token balances from the queue and the rollups. The reads are not atomic,
+   * so they show transient faults while users trade.
    *
-   * @throws ApiException if the queue is away
-   * @throws NodeException if all clients of a rollup are away
+   * @throws ApiException if the queue is unavailable
+   * @throws NodeException if all execution clients of a rollup are unavailable
    */
   public Books books() {
     return bookkeeper.read(trades(), routedPool.map(it -> it.books(historyOfB)));
   }
 
   /**
-   * Reads the books of a stopped market until they have no {@link Books#faults}. It outlasts
-   * outages.
+   * Polls a stopped market until its accounting shows no {@link Books#faults}. Tolerates outages.
    *
-   * @throws IllegalStateException with the faults, if the time runs out first
+   * @throws IllegalStateException on timeout, listing the faults
    */
   public Books awaitBalancedBooks(Duration patience) {
     var last = new AtomicReference<Books>();
@@ -407,8 +404,8 @@ public final class Market implements AutoCloseable {
   }
 
   /**
-   * Returns the share, from 0 to 1, of B's blocks from the first local trade to the last that hold
-   * one.
+   * Returns the fraction of rollup B's blocks that contain a local trade, between the first and the
+   * last such block.
    */
   public double shareOfBlocksWithLocalTrades() {
     var blocks = historyOfB.blocksWithPaymentsOf(users(TraderRole.LOCAL_TRADER::equals));

@@ -11,27 +11,27 @@ import network.superblock.ethereum.abi.AbiWord;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Returns the input that creates each of the market's contracts. */
+/** Provides the creation bytecode of the simulated market's contracts. */
 final class MarketCode {
 
   private static final String PACKAGES = "tools/market/node_modules/@uniswap";
 
   private MarketCode() {}
 
-  /** Creates a contract of contracts/market. */
+  /** Returns the creation code of a contract in contracts/market. */
   static Bytes own(String contract, Object... arguments) {
     var artifact = MarketCode.class.getResourceAsStream("/market/" + contract + ".json");
     return creation(JsonMapper.shared().readTree(artifact), arguments);
   }
 
-  /** Creates a plain token, whose name must fit one word. */
+  /** Returns the creation code of an ERC-20 token, whose name must fit into 32 bytes. */
   static Bytes token(BigInteger supply, String name) {
     var offset = 2L * AbiWord.SIZE;
     var text = Arrays.copyOf(name.getBytes(StandardCharsets.US_ASCII), AbiWord.SIZE);
     return own("PlainToken", supply, offset, (long) name.length(), Hash32.of(text));
   }
 
-  /** Creates a contract of Uniswap. Its licences are not ours, so no jar holds its code. */
+  /** Returns a Uniswap contract's creation code from npm. For licence reasons, no jar has it. */
   static Bytes uniswap(String npmPackage, String contract, Object... arguments) {
     var file =
         Path.of(PACKAGES, npmPackage, "artifacts/contracts", contract + ".sol", contract + ".json");

@@ -9,13 +9,13 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
 
 /**
- * All that the market knows of a network.
+ * The network that the simulated market runs against.
  *
- * @param address the network's one address
- * @param funder has up to 10 ether for each user and 200 for each newcomer on both rollups, and 101
- *     for the pool of routed swappers; nobody else may use it while the market opens or adds users
- * @param nodes the JSON-RPC of each rollup's execution client, or of all of them under
- *     op-conductor. For an anvil name the sequencer, which keeps its mempool. The first two rollups
+ * @param address the URL of the network's API
+ * @param funder needs up to 10 ether per user and 200 per newcomer on both rollups, and 101 for the
+ *     routed swappers' pool; must not be used elsewhere while the market opens or adds users
+ * @param nodes the JSON-RPC URL of each rollup's execution client, or of all of them under
+ *     op-conductor. For anvil, use the sequencer, which holds the mempool. The first two rollups
  *     are A and B.
  */
 public record MarketNetwork(
@@ -27,7 +27,7 @@ public record MarketNetwork(
     }
   }
 
-  /** Describes a network whose rollups have one client each. */
+  /** Describes a network with one execution client per rollup. */
   public static MarketNetwork of(
       URI address, Address mailbox, SigningKey funder, SortedMap<ChainId, URI> nodes) {
     var lists = new TreeMap<ChainId, List<URI>>();

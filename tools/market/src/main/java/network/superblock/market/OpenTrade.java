@@ -28,8 +28,8 @@ import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one trade to its end. A call without an answer may have had its effect, so only a definite
- * answer ends a trade that is signed.
+ * Drives one trade to completion. A request without a response may still have taken effect, so only
+ * a definitive response ends a signed trade.
  */
 final class OpenTrade {
 
@@ -48,10 +48,7 @@ final class OpenTrade {
   private int attempts;
   private long gas;
 
-  /**
-   * Begins a trade. {@code isWanted} says whether to ask again while the network has not accepted
-   * it.
-   */
+  /** Starts a trade. {@code isWanted} decides whether to retry until the network accepts it. */
   OpenTrade(
       SuperblockClient network,
       TraderRole role,
@@ -70,10 +67,9 @@ final class OpenTrade {
   }
 
   /**
-   * Sends an xT with the user's own key.
+   * Sends an xT signed with the user's own key.
    *
-   * @param signer has the network prepare it, and signs; it is not called again once it has
-   *     returned
+   * @param signer prepares the xT through the API and signs it; not called again after a success
    */
   Trade send(Supplier<XtRequest> signer) throws InterruptedException {
     do {
@@ -95,8 +91,8 @@ final class OpenTrade {
   }
 
   /**
-   * Posts an order until one of its xTs commits, or the relayer refuses it. {@code onXt} learns of
-   * each xT that the relayer names.
+   * Posts an order until one of its xTs commits or the relayer rejects it. Calls {@code onXt} for
+   * each xT that the relayer reports.
    */
   Trade relay(SignedOrder order, Consumer<XtId> onXt) throws InterruptedException {
     while (true) {
@@ -119,10 +115,7 @@ final class OpenTrade {
     }
   }
 
-  /**
-   * Sends a plain transaction again and again, as a wallet does, until it has a receipt or is
-   * refused.
-   */
+  /** Resends a sponsored transaction, as a wallet does, until it has a receipt or is rejected. */
   Trade sendPlainly(NodeClient wallet, Supplier<SignedTransaction> signer)
       throws InterruptedException {
     SignedTransaction signed;
@@ -139,13 +132,12 @@ final class OpenTrade {
           return end(Outcome.REFUSED);
         }
         if (receipt.isPresent()) {
-          // A receipt can come before the queue has read the commit, so the newest xT's events
-          // decide.
+          // A receipt can appear before the queue sees the commit, so use the newest xT's events.
           var newest = network.xts().withHash(signed.hash(), null).items().stream().findFirst();
           return end(newest.isPresent() ? follow(newest.get().xtId()) : Outcome.FAILED);
         }
       } catch (NodeException | ApiException _) {
-        setbacks.add("no answer");
+        setbacks.add("no response");
       }
       pause();
     }
@@ -161,7 +153,8 @@ final class OpenTrade {
   }
 
   /**
-   * The queue may refuse an xT that it took in an earlier call, so its events have the last word.
+   * Submits an xT and reads the outcome from its events, because the queue may reject a retry of an
+   * xT that it has already accepted.
    */
   private Outcome submit(XtRequest xt) throws InterruptedException {
     while (true) {
@@ -208,7 +201,7 @@ final class OpenTrade {
     }
   }
 
-  /** Notes a failed call. If the call is worth repeating, it pauses and returns false. */
+  /** Records a failed request. Returns true if the failure is permanent; otherwise backs off. */
   private boolean givesUpAfter(ApiException failure) throws InterruptedException {
     if (failure instanceof ApiException.Refused refused) {
       setbacks.add(refused.problem().name() + describe(refused.problem().reason()));
@@ -216,16 +209,13 @@ final class OpenTrade {
         return true;
       }
     } else {
-      setbacks.add(failure.isTemporary() ? "no answer" : "bad answer");
+      setbacks.add(failure.isTemporary() ? "no response" : "bad response");
     }
     pause();
     return false;
   }
 
-  /**
-   * Calls with the client's back-off, and returns nothing once a user who was turned away has given
-   * up.
-   */
+  /** Makes a request with back-off. Returns empty if the user gives up after an overload error. */
   private <T> Optional<T> withBackOff(Supplier<T> call) {
     return network.withBackOff(() -> {
       if (turnedAwayAt.isPresent() && !isWanted.getAsBoolean()) {
@@ -244,7 +234,7 @@ final class OpenTrade {
     });
   }
 
-  /** Chance keeps many users from coming back at the same moment. */
+  /** Sleeps with exponential back-off and jitter, so that users do not retry simultaneously. */
   private void pause() throws InterruptedException {
     Thread.sleep(ThreadLocalRandom.current().nextLong(pauseMillis / 2, pauseMillis));
     pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);

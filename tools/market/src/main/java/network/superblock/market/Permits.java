@@ -29,8 +29,8 @@ public final class Permits {
   private Permits() {}
 
   /**
-   * Returns the call of a token that gives an allowance (ERC-2612). Anybody may send it, but it
-   * must be the owner's first permit for that token.
+   * Returns the calldata of an ERC-2612 permit. Anybody may send it, but it must be the owner's
+   * first permit for that token.
    *
    * @param name the name of the token's EIP-712 domain
    */
@@ -64,7 +64,7 @@ public final class Permits {
   }
 
   /**
-   * Signs an order of a user who has allowed Permit2 already.
+   * Signs an order of a user who has already approved Permit2.
    *
    * @param orders the address of the network's contract {@code Orders}
    */
@@ -105,7 +105,7 @@ public final class Permits {
         chain, user.address(), permit, order, sign(user, domain, transfer), null);
   }
 
-  /** Returns r, s and v, as a wallet does. The key gives v as the highest bit of s. */
+  /** Signs an EIP-712 message as r, s and v, unpacking v from the top bit of s (EIP-2098). */
   private static Bytes sign(SigningKey key, Hash32 domain, Hash32 message) {
     var content = Bytes.fromHex("0x1901").concat(Words.of(domain, message));
     var rs = key.signHashOf(content).bytes().toArray();

@@ -6,23 +6,23 @@ import java.util.List;
 import network.superblock.contracts.ReserveContract;
 
 /**
- * The two reserves of the routed swappers at one moment. Amounts are in a token's smallest unit.
+ * A snapshot of the two reserve contracts, which exchange wrapped and local tokens for routed
+ * swaps. Amounts are in a token's smallest unit.
  *
- * @param gold takes the wrapper of A's gold, and pays B's own gold
- * @param ether takes B's ether, and pays the wrapper of A's
- * @param delivered the ether that these users have on A, where they began with none
- * @param unbacked by how much the supply of ether's wrapper has outgrown the locked ether since the
- *     opening
- * @param leftBehind what the route, these users and their executors hold on B, of all four tokens
+ * @param gold the reserve that takes rollup A's wrapped gold token and pays B's own gold
+ * @param ether the reserve that takes B's ether and pays A's wrapped ether
+ * @param delivered the ether that the users have received on A
+ * @param unbacked the growth of the wrapped ether's supply beyond the locked ether since setup
+ * @param leftBehind the sum of all four tokens held on B by the route, users and their executors
  */
 public record ReserveBooks(
     Ledger gold, Ledger ether, BigInteger delivered, BigInteger unbacked, BigInteger leftBehind) {
 
   /**
-   * One reserve since its opening.
+   * The activity of one reserve contract since its deployment.
    *
-   * @param gained how much its stock of the token that it takes has grown
-   * @param lost how much its other stock has shrunk
+   * @param gained the increase in its balance of the input token
+   * @param lost the decrease in its balance of the output token
    */
   public record Ledger(
       List<ReserveContract.Exchanged> exchanges, BigInteger gained, BigInteger lost) {
@@ -42,7 +42,9 @@ public record ReserveBooks(
     }
   }
 
-  /** A broken xT may have paid on one rollup only, and the bridge is then off by just as much. */
+  /**
+   * Lists accounting errors. Allows for the bridge imbalance of an xT that ran on one rollup only.
+   */
   List<String> faults(boolean anXtIsBroken) {
     var faults = new ArrayList<String>();
     gold.check("gold", faults);

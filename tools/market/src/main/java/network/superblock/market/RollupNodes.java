@@ -17,9 +17,7 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.protocol.message.XtRequest;
 
-/**
- * Reaches the execution clients of one rollup, of which some may be away. Safe for many threads.
- */
+/** Accesses one rollup's execution clients, some of which may be down. Thread-safe. */
 public final class RollupNodes {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -27,7 +25,7 @@ public final class RollupNodes {
   private final ChainId chain;
   private final List<NodeClient> nodes;
 
-  /** Takes the addresses that {@link MarketNetwork#nodes} describes. */
+  /** Takes JSON-RPC URLs as described by {@link MarketNetwork#nodes}. */
   public RollupNodes(ChainId chain, List<URI> addresses) {
     this.chain = chain;
     this.nodes =
@@ -35,17 +33,17 @@ public final class RollupNodes {
   }
 
   /**
-   * Offers the mempool an ordinary payment with the nonce that begins the xT's leg here. If a block
-   * takes the payment, the leg can never run.
+   * Sends the mempool a payment that reuses the first nonce of the xT's leg on this rollup. If the
+   * payment is included, the leg can never execute.
    *
-   * @param signer has signed the leg's first transaction
-   * @return whether a mempool has taken it; none does once the leg is in a block
+   * @param signer the signer of the leg's first transaction
+   * @return whether a mempool accepted the payment; false once the leg is in a block
    */
   public boolean offerNonceOf(XtRequest xt, SigningKey signer) {
     var leg = xt.transactionsOn(chain).getFirst();
     if (!(new TransactionDecoder(chain).decode(leg)
         instanceof TransactionDecoding.Decoded(var first))) {
-      throw new IllegalArgumentException("the leg is no transaction of rollup " + chain);
+      throw new IllegalArgumentException("the leg is not a transaction of rollup " + chain);
     }
     var payment = new LocalBatch(this, signer, first.nonce());
     payment.pay(signer.address(), Wei.of(1));
@@ -56,7 +54,7 @@ public final class RollupNodes {
     return chain;
   }
 
-  /** Returns the client with the highest block. If none answers, its calls will fail. */
+  /** Returns the execution client with the highest block, or the first if none responds. */
   NodeClient best() {
     if (nodes.size() == 1) {
       return nodes.getFirst();
@@ -67,12 +65,12 @@ public final class RollupNodes {
         .orElse(nodes.getFirst());
   }
 
-  /** Sends a transaction to all clients, and says whether one has taken it. */
+  /** Sends a transaction to all execution clients. Returns true if any accepted it. */
   boolean offer(Bytes transaction) {
     return !askAll(node -> node.send(transaction)).isEmpty();
   }
 
-  /** Asks all clients at once, and leaves out those that refuse or do not answer. */
+  /** Calls all execution clients concurrently, and returns the successful results. */
   private <T> List<T> askAll(Function<NodeClient, T> question) {
     List<Future<T>> answers;
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -20,12 +20,12 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.Wei;
 
 /**
- * A second Uniswap pool, which trades B's own gold for B's ether, and the two reserves on B through
- * which users of A reach it.
+ * A second Uniswap pool that trades rollup B's own gold token for its ether, and two reserve
+ * contracts that convert these from and to rollup A's wrapped tokens.
  */
 final class RoutedPool {
 
-  /** Each reserve begins with so much of the token that it pays. That lasts a million swaps. */
+  /** Each reserve contract's initial balance of its output token, enough for a million swaps. */
   static final BigInteger STOCK = BigInteger.TEN.pow(18);
 
   private static final Address ETHER = Address.ZERO;
@@ -41,12 +41,10 @@ final class RoutedPool {
   private final BigInteger unbackedAtOpening;
   private final Map<Address, Payees> users = new ConcurrentHashMap<>();
 
-  /** A user's two executors on B. */
+  /** The executor contracts on rollup B that make a user's bridge calls and route calls. */
   private record Payees(Address ofBridge, Address ofRoute) {}
 
-  /**
-   * Adds the deployment to the batch of a funder that has sent {@link #STOCK} of A's ether to B.
-   */
+  /** Adds the deployments to the batch. The funder must have bridged {@link #STOCK} wei to B. */
   RoutedPool(Exchange exchange, Address funder, LocalBatch onB) {
     this.exchange = exchange;
     this.etherOfA =
@@ -73,19 +71,19 @@ final class RoutedPool {
     onB.call(etherOfA, TokenContract.transfer(etherReserve, STOCK), CALL_GAS);
   }
 
-  /** Returns what either reserve pays for this amount. */
+  /** Returns the amount minus a reserve contract's fee. */
   static long lessFee(long amount) {
     return amount - Math.ceilDiv(amount * FEE_IN_MILLIONTHS, 1_000_000);
   }
 
-  /** Enters a user, who has this executor of the bridge, into the books. */
+  /** Registers a user and its bridge executor contract for accounting. */
   void add(Address user, Address executor) {
     var ofRoute =
         exchange.b().nodes().best().read(RouteContract.ADDRESS, RouteContract.executorOf(executor));
     users.put(user, new Payees(executor, ofRoute));
   }
 
-  /** Returns the bridge's input for a swap of a user that was added. */
+  /** Returns the bridge calldata for a registered user's swap. */
   Bytes swap(long amount, long minimum, Address user) {
     var sale =
         Words.multicall(

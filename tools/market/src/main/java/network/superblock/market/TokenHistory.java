@@ -21,7 +21,7 @@ import network.superblock.ethereum.block.ContractLog;
 import network.superblock.market.BookedXt.Run;
 import tools.jackson.databind.JsonNode;
 
-/** Reads from one rollup's own logs what has happened to the market's tokens since its opening. */
+/** Reconstructs the simulated market's token movements from one rollup's event logs. */
 final class TokenHistory {
 
   private static final Hash32 TRANSFER = Words.hash("Transfer(address,address,uint256)");
@@ -32,7 +32,7 @@ final class TokenHistory {
    *
    * @param runs the transactions in which the bridge has taken or paid out tokens, by their hash
    * @param held the bridge's balance of the rollup's own token
-   * @param locked what the bridge says that it holds
+   * @param locked the locked amount in the bridge's own accounting
    * @param wrapped the supply of the wrapper of the other rollup's token
    */
   record Snapshot(
@@ -46,7 +46,7 @@ final class TokenHistory {
   private final Exchange.Side peer;
   private final long firstBlock;
 
-  /** Begins at the rollup's present block. */
+  /** Starts the history at the rollup's current block. */
   TokenHistory(Exchange exchange, Exchange.Side side) {
     this.nodes = side.nodes();
     this.bridge = exchange.bridge();
@@ -55,7 +55,7 @@ final class TokenHistory {
     this.firstBlock = nodes.best().height();
   }
 
-  /** Reads the whole history again, so a reorg leaves nothing behind. */
+  /** Rereads the whole token history, so that no stale data survives a reorg. */
   Snapshot read() {
     var node = nodes.best();
     var head = node.height();
@@ -90,7 +90,7 @@ final class TokenHistory {
     return heights;
   }
 
-  /** Sums up a transaction's logs, in the form of {@link Run#paidOut}. */
+  /** Returns the bridge's net payout per token in a transaction's logs. See {@link Run#paidOut}. */
   Map<ChainId, BigInteger> paidOut(List<ContractLog> logs) {
     var paidOut = new TreeMap<ChainId, BigInteger>();
     for (var log : logs) {
@@ -116,7 +116,7 @@ final class TokenHistory {
     return logs(node, head, TRANSFER, List.of(side.own(), side.wrapper()));
   }
 
-  /** Lists a reserve's exchanges up to that block. */
+  /** Returns a reserve contract's Exchanged events up to block {@code head}. */
   List<ReserveContract.Exchanged> exchanges(NodeClient node, long head, Address reserve) {
     return logs(node, head, ReserveContract.Exchanged.TOPIC, List.of(reserve)).values().stream()
         .flatMap(List::stream)

@@ -7,18 +7,17 @@ import java.util.Optional;
 import network.superblock.protocol.XtId;
 
 /**
- * One swap or transfer between the rollups, as its user has seen it.
+ * One cross-rollup swap or transfer, as its user saw it.
  *
- * @param missesMinimum whether it is a swap that asks for more than the pool pays, and so must fail
- * @param sentAt when the user arrived, or else began the trade
- * @param turnedAwayAt when the network first told the user to come back later
+ * @param missesMinimum whether the swap demands more than the pool pays, and so must fail
+ * @param sentAt when the user arrived or started the trade
+ * @param turnedAwayAt when the network first rejected the user because of overload
  * @param endedAt when the user read the outcome
- * @param xt the last xT that carried it; empty if the user knows of none
- * @param attempts how often its xTs have started
- * @param gas what its legs use together; 0 unless the event {@code COMMITTED} had results
- * @param setbacks names each failed attempt, refusal and missing answer, such as {@code ABORTED
- *     VOTED_DOWN EXECUTION_FAILED} or {@code overloaded}, but not the repetitions within the
- *     client's back-off
+ * @param xt the trade's last xT; empty if the user knows of none
+ * @param attempts how often a vote on its xTs was started
+ * @param gas the total gas of the legs; 0 unless the {@code COMMITTED} event had results
+ * @param setbacks each failed attempt, rejection and missing response, such as {@code ABORTED
+ *     VOTED_DOWN EXECUTION_FAILED} or {@code overloaded}, excluding the client's own retries
  */
 public record Trade(
     TraderRole role,
@@ -34,13 +33,13 @@ public record Trade(
 
   /** Says how a trade has ended. */
   public enum Outcome {
-    /** The user has read a commit. Only the {@link Books} show whether the xT broke later. */
+    /** The user saw a commit. Only the {@link Books} show whether all legs then executed. */
     COMMITTED,
-    /** The queue took the xT, which then aborted or expired. */
+    /** The queue accepted the xT, which then aborted or expired. */
     FAILED,
-    /** The queue or the relayer has refused it for good. */
+    /** The queue or the relayer rejected the trade permanently. */
     REFUSED,
-    /** The user gave up before the network had prepared it, or taken its order. */
+    /** The user gave up before the network had prepared the xT or accepted the order. */
     ABANDONED
   }
 

@@ -38,26 +38,28 @@ import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.XtRequest;
 
 /**
- * One user of the market. It keeps no nonces of its own, so it goes on after any outage or reorg.
- * One thread at a time may use it.
+ * One simulated user. It does not cache nonces, so it recovers from any outage or reorg. Not
+ * thread-safe.
  */
 final class Trader {
 
   private static final Duration XT_LIFETIME = Duration.ofSeconds(30);
 
-  /** The relayer refuses an order in its last seconds. */
+  /** Orders live longer than xTs, because the relayer rejects an order close to its deadline. */
   private static final Duration ORDER_LIFETIME = XT_LIFETIME.plus(ApiLimits.LEAST_ORDER_LIFETIME);
 
   private static final Duration BETWEEN_LOCAL_TRADES = Duration.ofMillis(500);
   private static final Duration AFTER_A_FAILURE = Duration.ofSeconds(1);
   private static final Duration TO_FUND = Duration.ofSeconds(10);
 
-  /** A local trader adds no more to the mempool of a rollup that stands still. */
+  /** Caps a local trader's pending transactions, in case the rollup stalls. */
   private static final int MOST_PENDING = 10;
 
   private static final int SWAPS_PER_MISS = 10;
 
-  /** Geth mines nothing for less, and a guest that fails must still get its receipt. */
+  /**
+   * Geth's minimum tip, so that a failing sponsored transaction is still mined and gets a receipt.
+   */
   private static final Wei PLAIN_TIP = Wei.of(1_000_000);
 
   private final TraderRole role;
@@ -75,8 +77,8 @@ final class Trader {
   private volatile Optional<OpenTrade> lastTrade = Optional.empty();
 
   /**
-   * Makes a user without funds. Only one who orders has the relayer's terms, and only a routed
-   * swapper has the routed pool.
+   * Creates an unfunded user. {@code relayer} and {@code routedPool} are present only for the roles
+   * that use them.
    */
   Trader(
       TraderRole role,
@@ -95,7 +97,7 @@ final class Trader {
     this.exchange = exchange;
     this.books = books;
     this.key = newKey();
-    // A devnet takes every API key, and each is a caller of its own.
+    // A devnet accepts any API key, so a key per user gives each user separate limits.
     this.network = network.withApiKey(key.address().toString());
     this.signer = signerOf(key);
     this.executor =
@@ -115,7 +117,7 @@ final class Trader {
     return key;
   }
 
-  /** Trades until {@code stop} opens, and tells of each trade's end. */
+  /** Trades until the {@code stop} latch is released, calling {@code onEnd} after each trade. */
   void run(Duration meanPause, CountDownLatch stop, Consumer<Trade> onEnd)
       throws InterruptedException {
     Duration pause;
@@ -131,7 +133,7 @@ final class Trader {
     } while (!stop.await(pause.toMillis(), TimeUnit.MILLISECONDS));
   }
 
-  /** Makes one good swap, whose time counts from {@code arrival}. */
+  /** Makes one swap that should succeed. Its latency is measured from {@code arrival}. */
   Trade swapOnce(Instant arrival, BooleanSupplier isWanted) throws InterruptedException {
     swaps++;
     var trade = begin(false, arrival, isWanted);
@@ -140,12 +142,12 @@ final class Trader {
         : swap(key, signer, executor, nextAmount(), trade);
   }
 
-  /** Builds the user's HTTP client, so that this takes no time from a measurement. */
+  /** Initializes the user's HTTP client ahead of time, to keep that out of measurements. */
   void prepareClient() {
     var _ = relayer.isPresent() ? network.relayer() : network.xts();
   }
 
-  /** Returns nothing if the user has sent only ordinary transactions. */
+  /** Makes one trade for the user's role. Returns empty if no cross-rollup trade was started. */
   private Optional<Trade> trade(BooleanSupplier isWanted) throws InterruptedException {
     var amount = nextAmount();
     return switch (role) {
@@ -169,7 +171,8 @@ final class Trader {
   }
 
   /**
-   * A swap that misses its minimum is prepared with a lower one, as if the price fell afterwards.
+   * Makes one swap. A swap that is meant to fail is prepared with a reachable minimum output and
+   * signed with a higher one, as if the price had fallen in between.
    */
   private Trade swap(
       SigningKey wallet, XtSigner itsSigner, Address itsExecutor, long amount, OpenTrade trade)
@@ -268,10 +271,7 @@ final class Trader {
     return trade;
   }
 
-  /**
-   * Returns the wallet's executor if blocks have funded it. If not, the user tries another one
-   * later.
-   */
+  /** Funds a new wallet, and returns its bridge executor contract, or empty if funding failed. */
   private Optional<Address> fund(SigningKey wallet) {
     try {
       var onA = new LocalBatch(exchange.a().nodes(), key);
@@ -299,11 +299,11 @@ final class Trader {
         batch.offer();
       }
     } catch (NodeException _) {
-      // The client is away. Market.shareOfBlocksWithLocalTrades shows what that has cost.
+      // The execution client is down. Market.shareOfBlocksWithLocalTrades shows the effect.
     }
   }
 
-  /** Signs a prepared swap, but with another input on the home rollup. */
+  /** Signs a prepared swap, replacing the calldata of its leg on rollup A. */
   private XtRequest signWithInput(PreparedXt prepared, SigningKey wallet, Bytes input) {
     var binding = requireNonNull(prepared.binding());
     var xt =
@@ -338,7 +338,7 @@ final class Trader {
     return trade;
   }
 
-  /** Two markets on one network get other keys, even with the same seed. */
+  /** Derives a key, salted with the token address so that markets with the same seed differ. */
   private SigningKey newKey() {
     return SigningKey.fromHex(Words.hash(exchange.a().own() + " " + random.nextLong()).toString());
   }
@@ -347,7 +347,7 @@ final class Trader {
     return new XtSigner(mailbox, List.of(wallet), InstantSource.system());
   }
 
-  /** One gold buys about one silver, or one ether. */
+  /** Returns the minimum output at a price of about 1:1: 98 %, or 102 % to make the swap fail. */
   private static long minimum(long amount, boolean misses) {
     return amount * (misses ? 102 : 98) / 100;
   }

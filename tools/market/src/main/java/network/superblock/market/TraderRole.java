@@ -1,24 +1,26 @@
 package network.superblock.market;
 
-/** Says what a user of the market does again and again. Rollup A is home, and B has the pool. */
+/** The behaviour of a simulated user. Users start on rollup A, and B has the Uniswap pool. */
 public enum TraderRole {
-  /** Sells gold from A on B's pool and takes the silver home, in one xT that it signs itself. */
+  /** Swaps tokens from rollup A on B's pool and bridges the output back, in one self-signed xT. */
   SWAPPER,
-  /** Makes the same swap as an order through the relayer, and has no ether. */
+  /** Swaps across rollups by posting an order to the relayer, and has no ether. */
   RELAYED_SWAPPER,
-  /** Sends gold to itself on the other rollup, in either direction. */
+  /** Bridges tokens to its own account on the other rollup, in either direction. */
   MOVER,
   /** Funds a new wallet for each swap. */
   NEWCOMER,
   /** Trades on the pool with two ordinary transactions a second, so each block moves the price. */
   LOCAL_TRADER,
-  /** Moves gold, and offers each leg's nonce to the mempool as soon as it reads the commit. */
+  /** Bridges tokens, and on commit sends the mempool a transaction that reuses each leg's nonce. */
   NONCE_THIEF,
-  /** Moves gold with legs that work only in the blocks for which their rollups have voted. */
+  /** Bridges tokens with legs that succeed only in the blocks that their rollups voted on. */
   ONE_BLOCK,
-  /** Orders a sale of gold on a pool of B's own tokens, through two reserves, for ether on A. */
+  /**
+   * Orders a swap for ether on rollup A, via two reserve contracts and a pool of B's own tokens.
+   */
   ROUTED_SWAPPER,
-  /** Swaps with a plain transaction through the relayer's JSON-RPC, and has ether only on A. */
+  /** Swaps with a sponsored transaction via the relayer's JSON-RPC. Has ether only on rollup A. */
   PLAIN_SWAPPER;
 
   /** Says whether this user's xTs are swaps. */
@@ -31,7 +33,7 @@ public enum TraderRole {
     return this == RELAYED_SWAPPER || this == ROUTED_SWAPPER;
   }
 
-  /** Says whether this user's commit breaks if a rollup makes its block without it. */
+  /** Returns whether this role's committed xT loses atomicity if a rollup's next block omits it. */
   public boolean isGreedy() {
     return this == NONCE_THIEF || this == ONE_BLOCK;
   }

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * The users who arrive during one period. Their number is fixed, and their moments are random. A
- * user whom the network refuses asks again for 30 s, or until the wave stops.
+ * A fixed number of simulated users who arrive at random times within a period. A rejected user
+ * retries for 30 s, or until the wave is stopped.
  */
 public final class Wave {
 
@@ -51,7 +51,7 @@ public final class Wave {
         return Optional.empty();
       }
     } catch (TimeoutException _) {
-      // The user's moment has come.
+      // The user's arrival time was reached before the wave was stopped.
     }
     var givesUpAt = arrival.plus(KEEPS_ASKING);
     return Optional.of(
@@ -72,15 +72,15 @@ public final class Wave {
     stop();
   }
 
-  /** Lets nobody else arrive, and lets refused users give up. Accepted swaps go on. */
+  /** Stops new arrivals and the retries of rejected users. Accepted swaps continue. */
   public void stop() {
     stoppedAt.complete(Instant.now());
   }
 
   /**
-   * Waits for the end of all swaps, and lists them by their arrival.
+   * Waits for all swaps to finish, and returns them in arrival order.
    *
-   * @throws IllegalStateException if one has no end in time, or its user has thrown
+   * @throws IllegalStateException if a swap does not finish in time or throws
    */
   public List<Trade> awaitTrades(Duration patience) throws InterruptedException {
     var deadline = System.nanoTime() + patience.toNanos();
@@ -90,7 +90,7 @@ public final class Wave {
         visit.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS).ifPresent(trades::add);
       }
     } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("a swap has no end", e);
+      throw new IllegalStateException("a swap has not finished", e);
     }
     return trades;
   }

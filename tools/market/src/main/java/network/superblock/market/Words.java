@@ -23,7 +23,7 @@ final class Words {
     return hash(signature).bytes().slice(0, 4).concat(of(values));
   }
 
-  /** Encodes Uniswap's call of several of its own functions. */
+  /** Encodes a Uniswap multicall. */
   static Bytes multicall(Bytes... calls) {
     var parts = Stream.of(calls).map(it -> new DynamicBytes(it.toArray())).toList();
     return call("multicall(bytes[])", (long) AbiWord.SIZE)

@@ -1,5 +1,5 @@
 /**
- * The workload by which tests and benchmarks judge a network. It knows only the public API and the
- * rollups' own JSON-RPC. See docs/performance.md, "The market".
+ * The workload with which tests and benchmarks evaluate a network. It uses only the public API and
+ * the rollups' own JSON-RPC. See docs/performance.md, "The market".
  */
 package network.superblock.market;

@@ -68,7 +68,7 @@ class BooksTest {
 
   @Test
   void anXtMustEnd() {
-    assertFaults(faults(0, STARTED, lock(), mint()), "has no end");
+    assertFaults(faults(0, STARTED, lock(), mint()), "has not finished");
   }
 
   @Test

@@ -4,7 +4,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.domain.mempool.AdmissionRefusal;
 
-/** The queue's answer to a submission. */
+/** The queue's response to a submission. */
 public sealed interface AdmissionResult {
 
   /** The xT is in the queue, durably. */
@@ -13,6 +13,6 @@ public sealed interface AdmissionResult {
   /** The xT is under way or committed already. */
   record AlreadyKnown(XtId xt, StatusName status) implements AdmissionResult {}
 
-  /** The queue does not take the xT. The detail is for people. */
+  /** The queue rejects the xT, with a human-readable detail. */
   record Refused(AdmissionRefusal reason, String detail) implements AdmissionResult, XtValidation {}
 }

@@ -29,7 +29,7 @@ import network.superblock.xtqueue.domain.mempool.QueueRules;
 /** Applies the queue's rules to one batch of requests, in their order of arrival. */
 public final class BatchAdmission {
 
-  /** A well-formed xT, and its accounts as far as the sequencers have answered. */
+  /** A well-formed xT, with the account states that the sequencers reported. */
   public record Request(Passed xt, XtOrigin origin, AccountStates accounts) {}
 
   /** The stored xT that has this binding hash. Copies with other signatures share its row. */
@@ -40,7 +40,7 @@ public final class BatchAdmission {
   public record NewXt(
       XtId id, Passed request, XtOrigin origin, long rank, Clearance clearance, long stake) {}
 
-  /** A waiting xT gives its place to a new one. */
+  /** The replacement of a waiting xT by a new one. */
   public record Replacement(XtId id, XtId replacedBy) {}
 
   /**
@@ -79,7 +79,7 @@ public final class BatchAdmission {
     var before = known.get(xt.binding().hash());
     if (before != null && before.withdrawn() && before.failed()) {
       return new Refused(
-          AdmissionRefusal.WITHDRAWN, "xT " + before.id() + " was withdrawn or replaced");
+          AdmissionRefusal.WITHDRAWN, "xT " + before.id() + " was cancelled or replaced");
     }
     if (before != null && !before.failed()) {
       return new AdmissionResult.AlreadyKnown(before.id(), before.status());
@@ -97,7 +97,7 @@ public final class BatchAdmission {
           "Chains " + pair.get() + " are suspended until both admins resume the pair");
     }
     var id = before == null ? xt.id() : before.id();
-    // Anybody can read a failed xT from the log and send it again, so it counts for nobody.
+    // Anyone can resubmit a failed xT from the log, so it affects nobody's reputation.
     var isResent = before != null;
     var signed = xt.signed(isResent ? List.of() : request.origin().ownersOf(xt));
     var now = xt.receivedAt();
@@ -128,7 +128,7 @@ public final class BatchAdmission {
         new AccountChecks(request.accounts())
             .objectionTo(xt.nonces())
             .or(() -> nonces.objectionTo(xt.nonces(), request.accounts(), isResent));
-    // A replacement needs no place of its own.
+    // A replacement needs no additional queue capacity.
     if (objection.isPresent() || !nonces.replacedBy(xt.nonces()).isEmpty()) {
       return objection;
     }

@@ -19,19 +19,19 @@ public record Overload(Instant at, Set<ChainId> rollups, List<Backlog> backlogs)
   public static final String DETAIL =
       "Too many xTs wait for these rollups, so this request was not taken. Ask again after a pause";
 
-  /** Says whether the group of exactly these rollups refuses the caller's work. */
+  /** Returns whether the caller's request for exactly these rollups is rejected for overload. */
   public boolean refuses(Set<ChainId> chains, CallerName caller, Backlog.Work work) {
     return backlogs.stream().anyMatch(it -> it.chains().equals(chains) && !it.admits(caller, work));
   }
 
-  /** Says whether every group that includes these rollups refuses the caller's quote. */
+  /** Returns whether the caller's quote is rejected for every superset of these rollups. */
   public boolean refusesEveryQuoteWith(Set<ChainId> chains, CallerName caller) {
     var refusing =
         backlogs.stream()
             .filter(it -> it.chains().containsAll(chains) && rollups.containsAll(it.chains()))
             .filter(it -> !it.admits(caller, Backlog.Work.QUOTE))
             .count();
-    // Each other rollup may join or not, but one rollup alone is no group.
+    // Count the supersets of these rollups that have at least two members.
     var groups = Math.pow(2, rollups.size() - chains.size()) - (chains.size() == 1 ? 1 : 0);
     return refusing > 0 && refusing >= groups;
   }

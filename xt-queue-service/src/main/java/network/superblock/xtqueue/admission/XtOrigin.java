@@ -6,17 +6,17 @@ import network.superblock.ethereum.Address;
 import network.superblock.protocol.queue.CallerName;
 
 /**
- * Says from whom an xT comes. See docs/policy/credit.md, "Strikes".
+ * Identifies who submitted an xT. See docs/policy/credit.md, "Penalties".
  *
- * @param namedOwners present if a known relayer has sent it: the order's user, or nobody
+ * @param namedOwners present if a trusted relayer submitted it: the order's user, or an empty list
  */
 public record XtOrigin(CallerName caller, Optional<List<Address>> namedOwners) {
 
-  /** The log does not say who has sent an xT, so those that are rebuilt from it share a caller. */
+  /** The shared origin of xTs recovered from the log, which does not record submitters. */
   public static final XtOrigin UNKNOWN =
       new XtOrigin(new CallerName.IpAddress(""), Optional.empty());
 
-  /** Returns whose credit and strikes count for the xT. */
+  /** Returns the accounts whose reputation and penalties apply to the xT. */
   public List<Address> ownersOf(XtValidation.Passed xt) {
     return namedOwners.orElseGet(xt::signers);
   }

@@ -19,9 +19,9 @@ public sealed interface XtValidation permits XtValidation.Passed, AdmissionResul
   /**
    * The submission is a well-formed xT that all its signers have signed as a whole.
    *
-   * @param nonces one for each transaction but a guest, in order
-   * @param objection why the registry or the time keeps it out now; ignored if it is in the queue
-   *     already
+   * @param nonces one per transaction except a sponsored one, in order
+   * @param objection why the xT cannot be admitted now, such as an inactive rollup or its deadline;
+   *     ignored if it is already queued
    */
   record Passed(
       XtRequest xt,

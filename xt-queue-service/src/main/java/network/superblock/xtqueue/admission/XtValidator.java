@@ -69,7 +69,7 @@ public final class XtValidator {
   }
 
   private XtValidation check(XtSubmission submission) {
-    // Offers carry milliseconds.
+    // Truncate the time to milliseconds, the precision of offer records.
     var now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     var shape = misshapen(submission);
     if (shape.isPresent()) {
@@ -88,8 +88,7 @@ public final class XtValidator {
   }
 
   private XtValidation checkBound(XtRequest xt, BindingCheck.Bound bound, Instant now) {
-    // The objection comes first, so that a rollup cannot become known after its mailbox was
-    // skipped.
+    // Check registration first, or a rollup registered meanwhile could skip the mailbox check.
     var objection = objection(xt.chains()).or(() -> badDeadline(bound.binding(), now));
     var nonces = new ArrayList<NonceUse>();
     for (var leg : bound.legs()) {
@@ -106,7 +105,7 @@ public final class XtValidator {
       for (var signed : leg.transactions()) {
         objection = objection.or(() -> neverValid(leg.chain(), signed));
       }
-      // A stranger may have wrapped a guest, so it holds no nonce and makes nobody a signer.
+      // Anyone can sponsor a transaction, so it reserves no nonce and its sender is no xT signer.
       leg.bound().forEach(it -> nonces.add(NonceUse.of(leg.chain(), it, L1Fees.NONE)));
     }
     return new XtValidation.Passed(
@@ -148,8 +147,8 @@ public final class XtValidator {
   }
 
   /**
-   * Finds a nonce that is missing inside a leg. No other transaction can run there and use it, but
-   * an authorization can (EIP-7702), and so can the code that it delegates to.
+   * Rejects a nonce gap inside a leg, which no other transaction could fill. Stops at an EIP-7702
+   * authorization, because that or its delegated code can consume nonces.
    */
   private static Optional<Refused> nonceGap(ChainId chain, List<SignedTransaction> leg) {
     var lastNonces = new HashMap<Address, Long>();
@@ -180,10 +179,10 @@ public final class XtValidator {
   }
 
   /**
-   * Checks what can be checked before an xT is signed.
+   * Runs the admission checks that are possible before an xT is signed.
    *
-   * @param outline has the xT's chains, and stand-ins of the size of its transactions
-   * @param mayGrow whether legs may still be added, so that one is enough for now
+   * @param outline the xT's chains, with placeholders of the size of its transactions
+   * @param mayGrow whether legs may still be added, so that a single leg is acceptable
    */
   public Optional<Refused> refusalOfUnsigned(
       XtSubmission outline, Instant deadline, boolean mayGrow) {
@@ -250,7 +249,7 @@ public final class XtValidator {
       switch (rollups.registrationOf(chain)) {
         case ACTIVE -> {}
         case INACTIVE -> {
-          return refuse(AdmissionRefusal.INACTIVE_CHAIN, "Chain " + chain + " takes no part now");
+          return refuse(AdmissionRefusal.INACTIVE_CHAIN, "Chain " + chain + " is inactive");
         }
         case UNKNOWN -> {
           return refuse(AdmissionRefusal.UNKNOWN_CHAIN, "Chain " + chain + " is not registered");

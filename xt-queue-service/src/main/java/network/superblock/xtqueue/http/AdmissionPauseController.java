@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 
-/** Lets an operator pause the admission. Queued xTs go on. */
+/** Lets an operator pause the admission of new xTs. Queued xTs are still processed. */
 @RestController
 @RequestMapping("/api/v1/admission")
 class AdmissionPauseController {

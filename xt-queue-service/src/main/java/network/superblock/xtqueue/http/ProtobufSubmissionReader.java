@@ -41,7 +41,7 @@ final class ProtobufSubmissionReader {
     };
   }
 
-  /** Reads a request that is valid protobuf but no xT, so that the validator can say why. */
+  /** Parses valid protobuf that is not a valid xT, so that the validator can report the reason. */
   private static Optional<XtSubmission> misshapen(byte[] body) {
     try {
       var legs =
@@ -65,6 +65,6 @@ final class ProtobufSubmissionReader {
   }
 
   private static RuntimeException malformed(String reason) {
-    return ProblemType.MALFORMED_BODY.exception("The body is no XTRequest: " + reason);
+    return ProblemType.MALFORMED_BODY.exception("The body is not an XTRequest: " + reason);
   }
 }

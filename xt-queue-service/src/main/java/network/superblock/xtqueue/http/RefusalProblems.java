@@ -23,16 +23,16 @@ final class RefusalProblems {
       case CHAIN_NAMED_TWICE -> invalid(refusal, "A chain is named twice");
       case EMPTY_LEG -> invalid(refusal, "A chain is named without a transaction");
       case UNKNOWN_CHAIN -> invalid(refusal, "A chain is not registered");
-      case INACTIVE_CHAIN -> invalid(refusal, "A chain takes no part now");
+      case INACTIVE_CHAIN -> invalid(refusal, "A chain is inactive");
       case PAIR_SUSPENDED ->
-          type(refusal, HttpStatus.CONFLICT, "Two of the chains do not trade now");
+          type(refusal, HttpStatus.CONFLICT, "A pair of the chains is suspended");
       case MALFORMED_TRANSACTION -> invalid(refusal, "A transaction cannot be read");
       case WRONG_CHAIN -> invalid(refusal, "A transaction is signed for another chain");
       case TOO_MANY_CHAINS -> invalid(refusal, "Too many chains");
       case TOO_MANY_TRANSACTIONS -> invalid(refusal, "Too many transactions for a chain");
       case UNBOUND -> invalid(refusal, "A transaction is not bound to this xT");
       case BAD_DEADLINE -> invalid(refusal, "The deadline is past or too far away");
-      case WITHDRAWN -> type(refusal, HttpStatus.CONFLICT, "The xT has been withdrawn");
+      case WITHDRAWN -> type(refusal, HttpStatus.CONFLICT, "The xT has been cancelled");
       case GAS_TOO_LOW -> invalid(refusal, "A gas limit is below the intrinsic gas");
       case GAS_TOO_HIGH -> invalid(refusal, "The gas limits of a leg are too high");
       case FEE_TOO_LOW -> invalid(refusal, "A fee cap is too low");
@@ -57,7 +57,7 @@ final class RefusalProblems {
     return switch (failure) {
       case SEQUENCER_SILENT ->
           new ProblemType(
-              "sequencer-silent", HttpStatus.SERVICE_UNAVAILABLE, "A sequencer does not answer");
+              "sequencer-silent", HttpStatus.SERVICE_UNAVAILABLE, "A sequencer does not respond");
       case SEQUENCER_DECLINED ->
           new ProblemType(
               "sequencer-declined", HttpStatus.BAD_GATEWAY, "A sequencer cannot simulate it");

@@ -68,7 +68,7 @@ class SimulationController implements DeclaresProblems {
       summary = "Say whether a cross-chain transaction would commit, and why not",
       description =
           "It is run on the rollups' heads as they are, with its messages exchanged, and"
-              + " forgotten. What happens later may still change the answer.")
+              + " forgotten. What happens later may still change the result.")
   Mono<SimulationReport> simulate(@RequestBody XtSubmission body, ServerWebExchange exchange) {
     var caller = Caller.of(exchange).name();
     var chains =

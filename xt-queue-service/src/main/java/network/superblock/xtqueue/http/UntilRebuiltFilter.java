@@ -8,7 +8,7 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-/** Answers 503 until the service's tables exist, and hold every xT that has run. */
+/** Responds with 503 until the tables exist and lost xTs are recovered from the log. */
 @Component
 class UntilRebuiltFilter implements WebFilter {
 

@@ -25,8 +25,8 @@ import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 
 /**
- * Withdraws an xT for one of its signers or for an operator. The path may name the xT by its
- * binding hash, because a signer who lacks the others' signatures cannot compute the id.
+ * Cancels an xT for one of its signers or for an operator. The path may name the xT by its binding
+ * hash, because a signer who lacks the others' signatures cannot compute the id.
  */
 @RestController
 @RequestMapping("/api/v1/xts/{xtId}")
@@ -35,7 +35,7 @@ class WithdrawalController implements DeclaresProblems {
   private static final ProblemType NOT_QUEUED =
       new ProblemType("not-queued", HttpStatus.CONFLICT, "The xT is no longer queued");
   private static final ProblemType NOT_A_SIGNER =
-      new ProblemType("not-a-signer", HttpStatus.FORBIDDEN, "Only a signer may withdraw the xT");
+      new ProblemType("not-a-signer", HttpStatus.FORBIDDEN, "Only a signer may cancel the xT");
 
   private static final String ENDED =
       "It has ended, or is WITHDRAWING while the slot in progress may still start it";
@@ -59,7 +59,7 @@ class WithdrawalController implements DeclaresProblems {
 
   @PostMapping(path = "/withdrawal", consumes = "application/json")
   @Operation(
-      summary = "Withdraw an xT as one of its signers",
+      summary = "Cancel an xT as one of its signers",
       description =
           "Sign 'Withdraw the Superblock xT with the binding hash 0x...' with personal_sign.")
   @ApiResponse(responseCode = "200", description = ENDED)
@@ -79,7 +79,7 @@ class WithdrawalController implements DeclaresProblems {
   }
 
   @DeleteMapping
-  @Operation(summary = "Withdraw an xT as an operator")
+  @Operation(summary = "Cancel an xT as an operator")
   @ApiResponse(responseCode = "200", description = ENDED)
   @ApiResponse(responseCode = "202", description = RUNNING)
   Mono<ResponseEntity<StatusResponse>> withdrawAsOperator(@PathVariable String xtId) {

@@ -47,7 +47,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Submits and reports xTs. Every replica gives the same answers. */
+/** The REST API for submitting and querying xTs. Every replica returns the same responses. */
 @RestController
 @RequestMapping("/api/v1/xts")
 class XtController implements DeclaresProblems {
@@ -74,7 +74,7 @@ class XtController implements DeclaresProblems {
   @Operation(
       summary = "Submit a cross-chain transaction, as JSON or as an XTRequest",
       description =
-          "An xT that has ended without being committed may be submitted again, unless it was withdrawn.")
+          "An xT that has ended without being committed may be submitted again, unless it was cancelled.")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")
   @ApiResponse(responseCode = "200", description = "It is under way or committed already")
   Mono<ResponseEntity<StatusResponse>> submit(
@@ -106,7 +106,7 @@ class XtController implements DeclaresProblems {
   @GetMapping("/statuses")
   @Operation(
       summary = "Get the statuses of several xTs",
-      description = "The answer leaves out the xTs that are not known.")
+      description = "The response omits the xTs that are not known.")
   Mono<List<StatusResponse>> statuses(
       @Parameter(description = "at most " + ApiLimits.STATUSES + " xT ids, separated by commas")
           @RequestParam
@@ -204,7 +204,7 @@ class XtController implements DeclaresProblems {
         return XtId.fromHex(xtId);
       }
     } catch (IllegalArgumentException _) {
-      // The problem below covers this case.
+      // Invalid hex falls through to the error below.
     }
     throw ProblemType.INVALID_PARAMETER.exception("an xT id is 0x and 64 hex digits");
   }

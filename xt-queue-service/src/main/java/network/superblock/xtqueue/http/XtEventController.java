@@ -26,7 +26,7 @@ import reactor.core.publisher.Mono;
 @RequestMapping(path = "/api/v1/xts", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 class XtEventController {
 
-  /** A new stream starts at the last admission, or an earlier outcome could pass for this one's. */
+  /** A new stream starts at the xT's last admission, to omit outcomes of earlier submissions. */
   private static final long FROM_ADMISSION = -1;
 
   private final ReportRepository reader;
@@ -77,7 +77,7 @@ class XtEventController {
                     : reader.eventsOf(id, after, limit))
                 .map(EventRow::streamed);
     var stream = byXt.after(id, from, history);
-    // A client that comes back must also learn if its xT is not known.
+    // A reconnecting client must also get a 404 if its xT is unknown.
     return from == FROM_ADMISSION ? stream : sinceAdmission.thenMany(stream);
   }
 }

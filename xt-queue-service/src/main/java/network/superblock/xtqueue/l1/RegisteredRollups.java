@@ -16,7 +16,7 @@ import network.superblock.xtqueue.SequencerEndpoints;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 
-/** Asks the registry as of the last final L1 block. */
+/** Looks up rollups in the registry, as of the last finalized L1 block. */
 @Component
 @ConditionalOnProperty("superblock.l1.url")
 final class RegisteredRollups implements RollupDirectory, RollupMailboxes, SequencerEndpoints {

@@ -17,8 +17,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Follows the registry's switch that halts xTs. The switch is on L1 so that an operator can set it
- * while any part of the publisher is down. While L1 is away, the last answer holds.
+ * Polls the registry's switch that halts all xTs. The switch is on L1 so that an operator can set
+ * it while any part of the publisher is down. During an L1 outage, the last value is kept.
  */
 @Component
 @ConditionalOnProperty("superblock.l1.url")
@@ -32,7 +32,7 @@ final class XtHaltSwitchWatcher implements XtHaltSwitch, AutoCloseable {
   private volatile boolean hasWarned;
 
   XtHaltSwitchWatcher(L1Client l1, L1Properties properties) {
-    // The switch is for emergencies, so it is read more often than the rest of the registry.
+    // The halt switch is for emergencies, so it is polled more often than other registry data.
     this.polling =
         Flux.interval(Duration.ZERO, properties.poll().dividedBy(3))
             .onBackpressureDrop()
@@ -49,7 +49,7 @@ final class XtHaltSwitchWatcher implements XtHaltSwitch, AutoCloseable {
   private void poll(L1Client l1, L1Properties properties) {
     try {
       var block = l1.latestBlock();
-      // A node that lags must not lift the halt.
+      // Ignore older blocks, so that a lagging L1 node cannot lift the halt on xTs.
       if (block.number() > readAt) {
         set(l1.read(properties.registry(), RegistryContract.xtsHalted(), block));
         readAt = block.number();
@@ -59,10 +59,7 @@ final class XtHaltSwitchWatcher implements XtHaltSwitch, AutoCloseable {
     }
   }
 
-  /**
-   * Warns once if the switch has never been read. After the first answer, the monitor of L1 reports
-   * outages.
-   */
+  /** Warns once if the halt switch has never been read. The L1 monitor reports later outages. */
   private void report(Throwable failure) {
     if (traffic == XtTraffic.NOT_READ_YET && !hasWarned) {
       log.warn(

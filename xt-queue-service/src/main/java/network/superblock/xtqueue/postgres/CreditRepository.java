@@ -8,7 +8,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Reads and writes the signers' credits, and the stakes of xTs. */
+/** Reads and writes the signers' reputation, and the amounts staked on xTs. */
 interface CreditRepository extends Repository<XtRow, Long> {
 
   String SAVE =
@@ -18,10 +18,10 @@ interface CreditRepository extends Repository<XtRow, Long> {
         gas = excluded.gas, updated_at = excluded.updated_at
       """;
 
-  /** A signer's credit for one set of rollups, and how many xTs it has waiting in all. */
+  /** A signer's reputation for one set of rollups, and its total number of waiting xTs. */
   record SignerRow(CreditBook.Key key, Credit credit, int waiting) {}
 
-  /** Leaves out the gas of a guest's leg, because a stranger has paid for most of it. */
+  /** Loads xTs' reputation data, without a sponsored leg's gas, which the wallet mostly paid. */
   @Query(
       """
       SELECT id, owners, chains, gas_limits, stake,

@@ -10,10 +10,10 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Reads the nonces that xTs hold, and holds xTs back and lets them go on. */
+/** Reads the nonces that xTs hold, and blocks or unblocks xTs that wait for earlier nonces. */
 interface NonceRepository extends Repository<XtRow, Long> {
 
-  /** One transaction of an xT that is held back. */
+  /** One transaction of an xT that is blocked until its nonces are rechecked. */
   record HeldBackRow(XtId id, long rank, Instant queuedAt, NonceUse use) {}
 
   /** Finds the xTs that hold these nonces, or the nonce before one of them. */
@@ -30,7 +30,9 @@ interface NonceRepository extends Repository<XtRow, Long> {
       """)
   Flux<NonceBook.HeldNonce> held(JsonRows nonces);
 
-  /** Sums each account's held nonces from the given one on. A false nonce cannot make this long. */
+  /**
+   * Sums each account's held nonces from the given one on. Bounded, in case that nonce is false.
+   */
   @Query(
       """
       SELECT i.chain, i.signer, sums.*
@@ -41,7 +43,7 @@ interface NonceRepository extends Repository<XtRow, Long> {
       """)
   Flux<NonceBook.Reserved> reserved(JsonRows nonces);
 
-  /** Holds back these xTs, and all xTs with later nonces of their signers. */
+  /** Blocks these xTs, and all xTs with later nonces of their signers, until a recheck. */
   @Query(
       """
       WITH firsts AS (
@@ -62,8 +64,8 @@ interface NonceRepository extends Repository<XtRow, Long> {
   Mono<Void> holdBack(JsonRows seqs, Instant now);
 
   /**
-   * Brings the next check forward for the first xTs that are held back behind these ones. It takes
-   * two for each, because a commit returns one stake and earns less than another one.
+   * Schedules an immediate recheck of the blocked xTs that follow these xTs in nonce order. Takes
+   * two per xT, because a commit frees reputation for at most two more.
    */
   @Query(
       """
@@ -79,7 +81,7 @@ interface NonceRepository extends Repository<XtRow, Long> {
       """)
   Mono<Void> checkSoon(JsonRows seqs, Instant now);
 
-  /** Lists the transactions of the xTs whose next check is due, the earliest check first. */
+  /** Returns the transactions of the blocked xTs whose nonce recheck is most overdue. */
   @Query(
       """
       SELECT x.id, x.rank, x.queued_at, n.* FROM (
@@ -90,7 +92,7 @@ interface NonceRepository extends Repository<XtRow, Long> {
       """)
   Flux<HeldBackRow> due(Instant now, int limit);
 
-  /** Stores the results of checks, for the xTs that are still held back. */
+  /** Stores the results of nonce rechecks, for the xTs that are still blocked. */
   @Query(
       """
       WITH checked AS (

@@ -13,7 +13,7 @@ import reactor.core.publisher.Flux;
 /** Finds and marks the xTs to offer. It does not take the queue's lock, so admission goes on. */
 public interface OfferRepository extends Repository<XtRow, Long> {
 
-  /** The owners of an xT share each stake equally, so the poorest one limits its credit. */
+  /** An xT's owners stake equal shares, so the lowest reputation among them limits the total. */
   String OFFERS =
       """
       SELECT request, signers, rank, expires_at, covered, status = 'QUEUED' AS queued, caller, owners,
@@ -23,10 +23,10 @@ public interface OfferRepository extends Repository<XtRow, Long> {
       """;
 
   /**
-   * An xT that has just been marked.
+   * An xT that has just been marked as offered.
    *
-   * @param hasMore whether any candidate is left
-   * @param hasWithdrawn whether an xT that was marked earlier is withdrawn or replaced
+   * @param hasMore whether any eligible xT is left
+   * @param hasWithdrawn whether a previously marked xT is cancelled or replaced
    */
   record Marked(WindowXt xt, Hash32 binding, boolean hasMore, boolean hasWithdrawn) {}
 
@@ -41,8 +41,8 @@ public interface OfferRepository extends Repository<XtRow, Long> {
   Flux<WaitingXt> toWithdraw(Slot slot);
 
   /**
-   * Finds the best xTs for each room, among those whose rollups are all in the slot and may trade
-   * with each other.
+   * Returns each query's best-ranked xTs whose rollups are all active in the slot and include no
+   * suspended pair.
    */
   @Query(
       """
@@ -61,8 +61,8 @@ public interface OfferRepository extends Repository<XtRow, Long> {
   Flux<WaitingXt> candidates(JsonRows rooms, Instant now);
 
   /**
-   * Marks and returns those of the xTs that may still be offered. A deposed leader marks none. It
-   * skips an xT that is just being replaced, because waiting for it could be a deadlock.
+   * Marks the still eligible xTs as offered, and returns them. A deposed leader marks none. Skips
+   * an xT that is locked by a replacement, because waiting could deadlock.
    */
   @Query(
       """

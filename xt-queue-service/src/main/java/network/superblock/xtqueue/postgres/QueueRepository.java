@@ -37,7 +37,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + " AS has_held_back FROM queue FOR UPDATE")
   Mono<QueueRow> lock();
 
-  /** Lists the kinds of {@link StoredWork} that there are. */
+  /** Returns the kinds of {@link StoredWork} that are pending. */
   @Query(
       """
       SELECT 'WAITING' FROM queue WHERE waiting > 0
@@ -55,8 +55,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
   Mono<Void> pause(boolean paused, Instant now);
 
   /**
-   * Reads the open slot and its next sequence number. That number comes from the events, because
-   * the row of an xT that is sent again forgets its instance.
+   * Reads the open slot and its next sequence number. The number comes from the event table,
+   * because resubmitting an xT clears the sequence number in its row.
    */
   @Query(
       """
@@ -81,7 +81,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + " WHERE binding = ANY (ARRAY(SELECT jsonb_array_elements_text(:bindings)::bytea))")
   Flux<BatchAdmission.KnownXt> known(JsonRows bindings);
 
-  /** Marks xTs as replaced, and so as withdrawn. It locks them, as {@link #markWithdrawn} does. */
+  /** Marks xTs as replaced and cancelled. Locks their rows, like {@link #markWithdrawn}. */
   @Query(
       """
       UPDATE xt x SET withdrawn = true, replaced_by = i.successor
@@ -92,7 +92,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + XtRow.COLUMNS)
   Flux<XtRow> markReplaced(JsonRows replacements);
 
-  /** Queues new xTs and takes their stakes. An xT that has failed enters again in its old row. */
+  /** Queues new xTs and deducts their staked reputation. A resubmitted xT reuses its row. */
   @Query(
       """
       WITH input AS (
@@ -149,7 +149,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
   Mono<Void> enter(JsonRows xts, JsonRows credits);
 
   /**
-   * Marks an xT as withdrawn. That also locks its row, which matters because the leader marks
+   * Marks an xT as cancelled. That also locks its row, which matters because the leader marks
    * offers without the queue's lock.
    */
   @Query("UPDATE xt SET withdrawn = true WHERE id = :id RETURNING" + XtRow.COLUMNS)
@@ -160,7 +160,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + "WHERE status = 'QUEUED' AND offered_slot IS NULL AND expires_at <= :now LIMIT :limit FOR UPDATE")
   Flux<XtRow> lockExpired(Instant now, int limit);
 
-  /** Takes a queued xT out of the leader's window, and locks it. */
+  /** Clears a queued xT's offered mark, and locks its row. */
   @Query(
       "UPDATE xt SET offered_slot = NULL WHERE id = :id AND status = 'QUEUED' RETURNING"
           + XtRow.COLUMNS)

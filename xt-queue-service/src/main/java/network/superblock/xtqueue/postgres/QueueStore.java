@@ -70,7 +70,7 @@ public final class QueueStore {
 
   private static final String READER = "queue";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  // One fold may settle the xTs of several full slots.
+  // The timeout for applying a batch, which may settle the xTs of several full slots.
   private static final Duration FOLD_TIMEOUT = Duration.ofMinutes(1);
   // A leg's results may take 50 KB, and a jsonb value holds at most 256 MiB.
   private static final int RESULTS_PER_STATEMENT = 512;
@@ -85,7 +85,7 @@ public final class QueueStore {
   private final TransactionalOperator transactions;
   private final XtQueueProperties queue;
   private final XtLifecycle lifecycle;
-  // Only folds change these rows, so the leader reads them once.
+  // Rollup finality changes only when the leader applies records, so it is cached.
   private final Map<ChainId, RollupFinality> finality = new ConcurrentHashMap<>();
 
   QueueStore(
@@ -110,12 +110,12 @@ public final class QueueStore {
     this.lifecycle = new XtLifecycle();
   }
 
-  /** Says whether an xT with this binding hash is under way or committed. It takes no lock. */
+  /** Returns whether an xT with this binding hash is under way or committed. It takes no lock. */
   public Mono<Boolean> holds(Hash32 binding) {
     return rows.known(new JsonRows(List.of(binding))).filter(xt -> !xt.failed()).hasElements();
   }
 
-  /** Admits a batch in one transaction, and returns the answers in the order of the requests. */
+  /** Admits a batch in one transaction, and returns the results in request order. */
   public List<AdmissionResult> admit(List<BatchAdmission.Request> requests) {
     var known = rows.known(JsonRows.of(requests, each -> each.xt().binding().hash())).collectList();
     var now = requests.getLast().xt().receivedAt();
@@ -152,8 +152,8 @@ public final class QueueStore {
   }
 
   /**
-   * Aborts an xT that has failed its screening, if it is still queued. The caller must know that no
-   * offer of it can start.
+   * Aborts an xT that failed its solo simulation, if it is still queued. The caller must ensure
+   * that no offer with this xT can start.
    */
   public List<XtTransition> abort(XtId id, Decision.AbortReason reason, Instant now) {
     var event = new XtEvent.FailedSimulation(reason);
@@ -161,24 +161,24 @@ public final class QueueStore {
     return result(locked(work)).transitions();
   }
 
-  /** Lists the xTs that are held back and due for a check, by rank. */
+  /** Returns the blocked xTs that are due for a nonce recheck, by rank. */
   public Mono<List<HeldBackXt>> heldBack(Instant now, int limit) {
     return signers.due(now, limit).timeout(TIMEOUT);
   }
 
-  /** Lets each of the xTs be offered if it may be now, or sets the time of its next check. */
+  /** Rechecks blocked xTs: makes each eligible for bundles, or schedules its next check. */
   public Mono<Void> check(List<HeldBackXt> xts, AccountStates accounts, Instant now) {
     return locked(signers.check(xts, accounts, now)).timeout(TIMEOUT);
   }
 
-  /** Closes or opens the admission on all replicas. */
+  /** Pauses or resumes the admission of xTs on all replicas. */
   public Mono<Void> pause(boolean paused, Instant now) {
     return rows.pause(paused, now).timeout(TIMEOUT);
   }
 
   /**
-   * Withdraws an xT for good: no attempt follows the one that may be running. Returns its status
-   * after that; empty if it is not known.
+   * Cancels an xT permanently. A running attempt may still commit, but none follows. Returns the
+   * resulting status, or empty if the xT is unknown.
    */
   public Mono<StatusName> withdraw(XtId id, Instant now) {
     var work =
@@ -189,14 +189,14 @@ public final class QueueStore {
     return locked(work).timeout(TIMEOUT).map(fold -> fold.entry(id).status().statusName());
   }
 
-  /** Returns those of the xTs that have a row. */
+  /** Returns the subset of these xTs that exist in the database. */
   public Set<XtId> stored(List<XtId> xts) {
     return result(rows.withIds(new JsonRows(xts)).map(XtRow::id).collect(Collectors.toSet()));
   }
 
   /**
-   * Queues an xT that was admitted before Postgres lost it, unless it has a row again. No rule of
-   * admission applies. It is held back, so its nonces are checked before it could run once more.
+   * Requeues an xT lost in a Postgres restore, unless it exists. Skips the admission rules, but
+   * blocks the xT until its nonces have been checked.
    */
   public void readmit(XtValidation.Passed xt) {
     var at = xt.receivedAt();
@@ -215,7 +215,7 @@ public final class QueueStore {
         .block(TIMEOUT);
   }
 
-  /** Returns how far the leader has folded the log. */
+  /** Returns the log position up to which the leader has applied records. */
   public LogPosition position() {
     return result(positions.peek(READER));
   }
@@ -236,7 +236,7 @@ public final class QueueStore {
     return result(rows.work(now).map(StoredWork::valueOf).collectList());
   }
 
-  /** Stores the effects of a batch together with the position after it. */
+  /** Applies a batch of records, and persists its effects atomically with the log position. */
   public XtEventApplier fold(Lease lease, RecordBatch batch, LogPosition after, Instant now) {
     var saveSlot =
         Mono.justOrEmpty(batch.openedSlot())
@@ -281,8 +281,8 @@ public final class QueueStore {
   }
 
   /**
-   * Finds a rollup's contracts from its mailbox. Until the registry is read, its last xT names
-   * that.
+   * Derives a rollup's contract addresses from its mailbox address, which comes from the rollup's
+   * last xT until the registry has been read.
    */
   private Mono<ContractAddresses> contractsOn(ChainId chain) {
     return Mono.defer(() -> Mono.justOrEmpty(mailboxes.mailboxOf(chain)))
@@ -292,7 +292,7 @@ public final class QueueStore {
         .cache();
   }
 
-  /** Ends a portion of the xTs that have waited too long and are not offered. */
+  /** Expires one batch of the xTs that are past their deadline and not offered. */
   public List<XtTransition> expire(Instant now) {
     var expired = rows.lockExpired(now, PORTION).collectList();
     return result(locked(expired.flatMap(xts -> apply(xts, new XtEvent.ExpiryPassed(false), now))))
@@ -300,8 +300,8 @@ public final class QueueStore {
   }
 
   /**
-   * Deletes a portion of the xTs whose retention is over, and returns how many. It also stores the
-   * position, which skipped records have moved since the last fold.
+   * Deletes one batch of xTs past their retention, and returns the count. Also persists the log
+   * position, which skipped records may have advanced.
    */
   public int prune(Lease lease, LogPosition position, Instant now) {
     var before = now.minus(queue.retention());
@@ -333,7 +333,7 @@ public final class QueueStore {
         .flatMap(found -> load(batch, found));
   }
 
-  /** Adds what the fold needs to tell whether the OP rollups have finalized the loaded xTs. */
+  /** Loads the extra rows needed to determine whether OP rollups have finalized these xTs. */
   private Mono<XtEventApplier> load(RecordBatch batch, AffectedRows affected) {
     var instances = new HashSet<>(batch.instances);
     var numbers = new HashSet<SuperblockNumber>();

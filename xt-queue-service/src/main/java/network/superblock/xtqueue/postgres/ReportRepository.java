@@ -93,7 +93,7 @@ public interface ReportRepository extends Repository<XtRow, Long> {
     }
   }
 
-  /** An xT and the accounts that may withdraw it. */
+  /** An xT and the accounts that may cancel it. */
   record SignedBy(XtId id, Hash32 binding, List<Address> signers) {}
 
   record Depth(long waiting, @Nullable Instant oldest) {}
@@ -210,8 +210,8 @@ public interface ReportRepository extends Repository<XtRow, Long> {
   Flux<EventRow> sinceAdmission(XtId xt);
 
   /**
-   * Counts the waiting xTs, and finds the oldest that is not held back. An xT that is held back
-   * waits for its own signer, so its age says nothing about the queue.
+   * Counts the waiting xTs, and finds the oldest eligible one. An xT blocked by an earlier nonce is
+   * ignored, since its age says nothing about the queue.
    */
   @Query(
       """

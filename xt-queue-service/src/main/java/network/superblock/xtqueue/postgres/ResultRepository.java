@@ -18,7 +18,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The statements on the results of xTs. */
+/** The SQL statements for the execution results of xTs. */
 interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> {
 
   /** A row of the table {@code leg_result}, with its xT's id and the accounts in its logs. */
@@ -32,7 +32,7 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
       String result,
       List<AccountRow> accounts) {
 
-    /** A vote's number has 31 bits, so a run in a block counts as later than all votes. */
+    /** Orders executions in accepted blocks after those for votes, whose numbers have 31 bits. */
     private static final long FIRST_RUN_IN_A_BLOCK = 1L << 31;
 
     static Stream<ResultRow> of(BlockVerdict verdict, ContractAddresses contracts) {
@@ -123,8 +123,8 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
   Flux<Long> save(JsonRows rows);
 
   /**
-   * Adds the event CORRECTED to those of the committed xTs whose results are not the last ones that
-   * users were told. Earlier corrections lose their results, because a rollup can rewind for ever.
+   * Adds a CORRECTED event to each committed xT whose results differ from those last published.
+   * Clears the results of earlier corrections, because a rollup can rewind indefinitely.
    */
   @Query(
       """

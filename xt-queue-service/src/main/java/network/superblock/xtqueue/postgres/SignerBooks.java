@@ -32,13 +32,13 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Loads and stores the signers' nonces and credits. {@link QueueStore} calls it while it holds the
- * queue's lock.
+ * Loads and stores the signers' nonces and reputation. {@link QueueStore} calls it while it holds
+ * the queue's lock.
  */
 @Component
 final class SignerBooks {
 
-  /** Holds what the admission of a batch must know apart from its signers. */
+  /** The queue-wide state needed to admit a batch of xTs. */
   record QueueState(
       QueueRepository.QueueRow row, List<BatchAdmission.KnownXt> known, Set<ChainPair> suspended) {}
 
@@ -79,7 +79,7 @@ final class SignerBooks {
     var reserved =
         JsonRows.of(firstNonces.entrySet(), each -> new NonceKey(each.getKey(), each.getValue()))
             .ifAny(nonces::reserved);
-    // The owners' rows hold the credit, and the signers' rows count the waiting xTs.
+    // Load the xTs' owners for their reputation, and the signers for their waiting counts.
     var signed =
         requests.stream()
             .flatMap(each ->
@@ -101,7 +101,7 @@ final class SignerBooks {
                 queue.suspended()));
   }
 
-  /** Stores what the changes mean for the signers. It must come before the xTs are stored. */
+  /** Applies xT changes to the signers' nonces and reputation. Call before storing the xTs. */
   Mono<Void> account(List<XtChange> changes, Instant now) {
     var doubted = changes.stream().filter(CreditBook::needsNewCheck).toList();
     var counting = changes.stream().filter(CreditBook::counts).toList();
@@ -110,7 +110,7 @@ final class SignerBooks {
         .then(counting.isEmpty() ? Mono.empty() : count(counting, now));
   }
 
-  /** Brings the checks forward for the xTs that were held back behind these ones. */
+  /** Schedules an immediate recheck of the xTs that were blocked by these xTs' nonces. */
   Mono<Void> makeWay(List<XtChange> changes, Instant now) {
     var making = changes.stream().filter(SignerBooks::makesWay).toList();
     return JsonRows.of(making, change -> change.after().seq())
@@ -119,8 +119,8 @@ final class SignerBooks {
   }
 
   /**
-   * Says whether the xT has committed or entered a block. A commit brings credit for the signers'
-   * later xTs, and a block lets them be screened.
+   * Returns whether the xT has committed or entered a block. A commit earns reputation for the
+   * signers' later xTs, and a block allows their solo simulation.
    */
   private static boolean makesWay(XtChange change) {
     return change.transitions().stream()
@@ -139,7 +139,7 @@ final class SignerBooks {
                 }));
   }
 
-  /** Lists the xTs that are held back and due for a check, by rank. It needs no lock. */
+  /** Returns the blocked xTs that are due for a nonce recheck, by rank. Needs no lock. */
   Mono<List<HeldBackXt>> due(Instant now, int limit) {
     return nonces
         .due(now, limit)
@@ -153,7 +153,7 @@ final class SignerBooks {
         .collectList();
   }
 
-  /** Lets each xT be offered, or sets the time of its next check. */
+  /** Rechecks blocked xTs: makes each eligible for bundles, or schedules its next check. */
   Mono<Void> check(List<HeldBackXt> xts, AccountStates accounts, Instant now) {
     var held =
         held(xts.stream().flatMap(xt -> xt.nonces().stream()).toList())
@@ -206,7 +206,7 @@ final class SignerBooks {
     return new CreditBook(rows.stream().collect(toMap(SignerRow::key, SignerRow::credit)));
   }
 
-  /** Returns the rows of the table {@code credit} that the book has changed. */
+  /** Returns the reputation rows that have changed. */
   static JsonRows changedRows(CreditBook book, Instant now) {
     return JsonRows.of(
         book.changed().entrySet(),

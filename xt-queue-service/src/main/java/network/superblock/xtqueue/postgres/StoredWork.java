@@ -1,18 +1,18 @@
 package network.superblock.xtqueue.postgres;
 
 /**
- * A kind of xT that the leader has to look after. It asks Postgres only for the kinds that may be
- * there, and triggers notify it of new ones.
+ * A kind of pending work in the xT store. The leader queries Postgres only for kinds that may be
+ * pending, and triggers notify it of new work.
  */
 public enum StoredWork {
-  /** An xT takes a place in the queue, and so may expire. */
+  /** An xT is waiting in the queue, and so may expire. */
   WAITING,
-  /** An xT may be marked for a slot. */
+  /** An xT is eligible to be offered in a slot. */
   CANDIDATE,
-  /** A marked xT is withdrawn or replaced. */
+  /** An offered xT has been cancelled or replaced. */
   WITHDRAWN,
   /** An xT waits for a check of its nonces. */
   HELD_BACK,
-  /** The deadline of an xT that is not marked has passed. */
+  /** The deadline of an xT without an open offer has passed. */
   EXPIRED
 }

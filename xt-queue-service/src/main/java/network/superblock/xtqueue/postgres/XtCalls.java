@@ -50,7 +50,7 @@ public final class XtCalls {
     if (xt.columns().status() != StatusName.ABORTED || reason == null || blamed == null) {
       return Flux.empty();
     }
-    // A rollup chooses the reason, so it may name a transaction of its own leg only.
+    // The abort reason is untrusted: a rollup may reveal only a transaction of its own leg.
     return reports
         .transactions(xt.seq())
         .filter(row -> reason.chains().contains(row.chain()) && row.index() == blamed.index());

@@ -40,9 +40,7 @@ public final class XtReports {
     return reports.find(id).zipWhen(_ -> timeline, XtReports::report);
   }
 
-  /**
-   * Lists the xTs that pass all given filters, newest first. Give one of the last three at most.
-   */
+  /** Lists the matching xTs, newest first. Pass at most one of signer, account and hash. */
   public Mono<Page<XtReport>> list(
       PageRequest request,
       @Nullable StatusName status,
@@ -72,7 +70,7 @@ public final class XtReports {
         });
   }
 
-  /** Finds the last results in a timeline. A broken leg has none, because no block holds it. */
+  /** Returns the latest results in an xT's timeline, without legs lost in a rewind. */
   private static @Nullable List<LegReport> results(
       List<EventReport> timeline, List<ChainId> brokenOn) {
     for (var event : timeline.reversed()) {
@@ -86,7 +84,7 @@ public final class XtReports {
 
   private static XtReport report(ReportRow row, @Nullable List<EventReport> timeline) {
     var reason = XtReasons.fromJson(row.reason());
-    // The rest of a broken xT's bundle may be in a block of the rollup on which it broke.
+    // Omit the rollup that lost this xT, even if its block includes the bundle's other xTs.
     var brokenOn =
         reason != null && reason.kind() == XtReason.Kind.BROKEN
             ? reason.chains()

@@ -41,7 +41,7 @@ record XtRow(
   /** An xT in one of these statuses has ended, and no rollup has executed it. */
   static final String FAILED = "('ABORTED', 'EXPIRED', 'WITHDRAWN', 'REPLACED')";
 
-  /** An xT in one of these statuses was decided 1. */
+  /** An xT in one of these statuses has committed. */
   static final String COMMITTED =
       "('COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED', 'BROKEN')";
 

@@ -214,8 +214,8 @@ class XtRowMappers {
   }
 
   /**
-   * Says whether credit covers the xT. The column may be null, because an xT may be held back while
-   * its offer is open.
+   * Returns whether reputation covers the xT. The column may be null, because an xT can await a
+   * nonce recheck while its offer is open.
    */
   private static boolean isCovered(Row row) {
     return Boolean.TRUE.equals(row.get("covered", Boolean.class));

@@ -26,22 +26,22 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Reads nonces and balances from the rollups' sequencers. Each rollup has one call at a time, and
- * the accounts that gather meanwhile share the next one. Nothing is cached, so a user who has just
- * sent a transaction or got funds gets a true answer. Safe for many threads.
+ * Reads nonces and balances from the rollups' sequencers. Each rollup has one call in flight, and
+ * requests that arrive meanwhile are batched into the next. Nothing is cached, so recent
+ * transactions and transfers are visible. Thread-safe.
  */
 @Component
 public final class AccountReader {
 
   /**
-   * A call, and the database transaction that follows it, cost far more than an account in them. So
-   * accounts gather between two calls, and for longer when the machines are busy.
+   * The minimum linger time between calls. A call and its database transaction have a high fixed
+   * cost, so account lookups are batched, and for longer under load.
    */
   private static final Duration SHORTEST_REST = Duration.ofMillis(20);
 
   private static final Duration LONGEST_REST = Duration.ofMillis(250);
 
-  /** A call that was delayed by a millisecond lengthens the next rest by this many. */
+  /** Milliseconds of linger time added per millisecond of extra call latency. */
   private static final int REST_PER_DELAY = 10;
 
   private static final int ENOUGH_FOR_A_CALL = 32;
@@ -62,10 +62,10 @@ public final class AccountReader {
   }
 
   /**
-   * Reads the accounts of one xT within a second. The result lacks the rollups that are away, slow,
-   * or give no proper answer. It fails as unavailable if too many accounts wait for one of them.
+   * Reads the accounts of one xT within a second, omitting rollups that are down, slow or respond
+   * incorrectly. Fails as unavailable if too many lookups are pending for a rollup.
    *
-   * @param uses names only registered chains
+   * @param uses must refer only to registered chains
    */
   public Mono<AccountStates> read(List<NonceUse> uses) {
     var byChain =
@@ -80,13 +80,13 @@ public final class AccountReader {
     var question =
         new Question(accounts.stream().map(Account::signer).toList(), new CompletableFuture<>());
     lines.computeIfAbsent(chain, Line::new).add(question);
-    // The timeout cancels the future, and so takes the question out of its line.
+    // The timeout cancels the future, so the request is left out of the next batch.
     return Mono.fromFuture(question.answer())
         .timeout(patience, Mono.just(AccountStates.UNKNOWN))
         .doOnNext(states -> meters.accountsRead(chain, !states.states().isEmpty()));
   }
 
-  /** The questions that wait for one rollup. */
+  /** Batches the pending account requests for one rollup. */
   private final class Line {
 
     private final ChainId chain;
@@ -125,7 +125,7 @@ public final class AccountReader {
       }
       var began = System.nanoTime();
       call(batch.stream().flatMap(each -> each.accounts().stream()).distinct().toList())
-          // The answers go on without this lock.
+          // Complete the requests on another thread, outside this lock.
           .publishOn(Schedulers.parallel())
           .subscribe(states -> {
             called(System.nanoTime() - began, !states.states().isEmpty());
@@ -168,8 +168,8 @@ public final class AccountReader {
     }
 
     /**
-     * Ends a call, and fits the rest between calls to the load. Only the time beyond the fastest
-     * answer shows load; the rest is the way to the rollup.
+     * Completes a call, and adapts the linger time to the load. Only latency above the fastest
+     * response counts as load; the remainder is the network round trip.
      */
     private synchronized void called(long nanos, boolean isAnswered) {
       if (isAnswered) {

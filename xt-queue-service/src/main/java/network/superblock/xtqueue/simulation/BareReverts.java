@@ -14,8 +14,9 @@ import network.superblock.xtqueue.xt.RollupContracts;
 import org.springframework.stereotype.Component;
 
 /**
- * Names the calls that a leg was to serve, if it reverts without a reason. Its transaction is only
- * {@code serve}, which tells nobody where to look. The calls' arguments stay secret.
+ * Adds the targets of a leg's incoming calls to a revert that has no reason. The leg's own
+ * transaction is just the router's {@code serve}, which does not help debugging. Call arguments are
+ * not revealed.
  */
 @Component
 final class BareReverts {
@@ -23,7 +24,7 @@ final class BareReverts {
   /** OpenZeppelin reverts with {@code FailedCall()} when a call has reverted without data. */
   private static final Bytes FAILED_CALL = Bytes.fromHex("0xd6bda275");
 
-  /** A refusal's words have no room for more. */
+  /** The maximum number of calls that fit in the error detail. */
   private static final int MAX_NAMED = 3;
 
   private final RollupMailboxes mailboxes;
@@ -34,7 +35,7 @@ final class BareReverts {
     this.contracts = contracts;
   }
 
-  /** Returns any other answer as it is. The explorer reads the added words. */
+  /** Lists the leg's calls in the detail of a revert without a reason. The explorer parses this. */
   SimulatedLeg explain(Round round, SimulatedLeg answer) {
     if (!(answer.result() instanceof SimulationResult.Failed(var refusal)) || !isBare(refusal)) {
       return answer;

@@ -49,7 +49,7 @@ final class LegPreparation {
   /** The result for one leg. */
   sealed interface Outcome {}
 
-  /** The transactions lack only the binding. With their gas limits they had these results. */
+  /** A leg's transactions, complete except for the binding, and their simulated results. */
   record Ready(
       List<XtBinding.Unsigned> transactions,
       List<SimulatedLeg.CallResult> results,
@@ -61,8 +61,8 @@ final class LegPreparation {
   /**
    * A sender's nonces, and its balance in wei.
    *
-   * @param pending the first that its sequencer holds to be free
-   * @param waiting those from there on that waiting xTs have
+   * @param pending the next free nonce according to the sequencer
+   * @param waiting the nonces from {@code pending} on that waiting xTs hold
    */
   record Sender(long pending, Set<Long> waiting, BigInteger balance) {}
 
@@ -74,10 +74,10 @@ final class LegPreparation {
   private final boolean checksFunds;
 
   /**
-   * Starts from the leg's last run in the simulation.
+   * Starts from the leg's last simulation result.
    *
-   * @param round repeats that run
-   * @param known holds each of the leg's senders
+   * @param round the request that repeats that simulation
+   * @param known the state of each of the leg's senders
    * @param checksFunds whether the senders must be able to pay for the gas
    */
   LegPreparation(
@@ -97,7 +97,7 @@ final class LegPreparation {
 
   /** Prepares the leg, or fails with a {@link SimulationException}. */
   Mono<Outcome> run() {
-    // Half as much again covers the largest refund (EIP-3529) and a dozen nested calls (EIP-150).
+    // A 50% gas margin covers the largest refund (EIP-3529) and a dozen nested calls (EIP-150).
     var limits =
         indexes()
             .mapToLong(i ->
@@ -105,7 +105,7 @@ final class LegPreparation {
                     ? used(first, i) * 3 / 2 + CallRouterContract.spareGasOf(call(i).input())
                     : ownGas(call(i)))
             .toArray();
-    // Near the leg's limit, the estimates give up some of that half.
+    // Reduce the gas margin if the estimates would exceed the leg's gas limit.
     for (var i = 0; i < limits.length; i++) {
       if (call(i).gas() == null) {
         limits[i] -= Math.clamp(withBindings(limits) - LegBudget.GAS_LIMITS, 0, used(first, i) / 4);
@@ -130,7 +130,7 @@ final class LegPreparation {
                     IllegalArgumentException.class,
                     _ ->
                         SimulationException.at(
-                            leg.chainId(), Kind.SEQUENCER_DECLINED, "its answer cannot be read"));
+                            leg.chainId(), Kind.SEQUENCER_DECLINED, "its response cannot be read"));
           }
           return trial < GAS_TRIALS && raise(limits, suspects)
               ? tryWith(limits, trial + 1)
@@ -172,7 +172,7 @@ final class LegPreparation {
     return indexes().boxed().toList();
   }
 
-  /** Gives the suspects up to five times their gas; false if none could get more. */
+  /** Raises these calls' gas limits up to fivefold. Returns false if none could be raised. */
   private boolean raise(long[] limits, List<Integer> suspects) {
     var room = LegBudget.GAS_LIMITS - withBindings(limits);
     var open = suspects.stream().filter(i -> call(i).gas() == null).toList();
@@ -207,8 +207,7 @@ final class LegPreparation {
       throw SimulationException.at(
           leg.chainId(), Kind.SEQUENCER_DECLINED, ReasonText.of(keptOut.get()));
     }
-    // One margin serves all changes: the prices may rise by half, or the leg's gas may fall by a
-    // third.
+    // The tip has one shared margin: prices may rise by half, or gas use may fall by a third.
     var leastGas = indexes().mapToLong(i -> used(first, i)).sum() * 2 / 3;
     var covering =
         CoordinatorCost.sufficientTip(
@@ -267,7 +266,7 @@ final class LegPreparation {
     return requireNonNull(known.get(new Account(leg.chainId(), address)));
   }
 
-  /** Reads a sender as its rollup's client sees it, which knows of no waiting xT. */
+  /** Reads a sender's nonce and balance as the execution client sees them, ignoring queued xTs. */
   static Sender readSender(JsonRpcClient sequencer, Address sender) {
     var answer = sequencer.forward(AccountsJson.SENDER_METHOD, sender.toString());
     return new Sender(
@@ -338,7 +337,7 @@ final class LegPreparation {
         call.from(), Optional.ofNullable(call.to()), call.wei(), call.input(), gasLimit);
   }
 
-  /** Returns the user's own limit without the binding's gas, or 0 if there is none. */
+  /** Returns the user's explicit gas limit minus the binding's gas, or 0 if there is none. */
   static long ownGas(UnsignedCall call) {
     return call.gas() == null ? 0 : call.gas() - XtBinding.ENTRY_GAS;
   }

@@ -39,28 +39,28 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Runs the planner's rounds. A rollup's planning node is the client that the settings name for it,
- * which is usually its verifying client. Without one, the rollup's sequencer runs the rounds. A
- * call fails with a {@link SimulationException}. Safe for many threads.
+ * Runs the planner's simulations on each rollup's planning node: the configured execution client
+ * (usually the one that verifies blocks), or else the rollup's sequencer. Calls fail with a {@link
+ * SimulationException}. Thread-safe.
  */
 @Component
 final class PlanningNodes {
 
   private static final Logger log = LoggerFactory.getLogger(PlanningNodes.class);
 
-  /** A trace holds the code of each account that a transaction has changed. */
+  /** The response size limit. Traces are large: they include each modified account's code. */
   private static final long MAX_ANSWER = 8 << 20;
 
-  /** A verifying client gets each block after the block store, some tens of milliseconds late. */
+  /** The polling interval for a parent block, which reaches the node tens of milliseconds late. */
   private static final Duration POLL = Duration.ofMillis(20);
 
   private static final Duration NEVER_SLOW = ChronoUnit.FOREVER.getDuration();
 
   /**
-   * One client. Its queues leave it time for verdicts. Each purpose has its own, so neither users
-   * nor screening delay a plan.
+   * One execution client. Concurrency limits leave it time to validate blocks. Each purpose has its
+   * own limit, so neither users nor solo simulations delay bundle planning.
    *
-   * @param planning waits less long than {@code rpc}, because a late plan is of no use
+   * @param planning has a shorter timeout than {@code rpc}, because a late plan is useless
    */
   private record Node(
       JsonRpcClient rpc,
@@ -73,7 +73,7 @@ final class PlanningNodes {
 
   private record SharedBlock(AnnouncedBlock block, long untilNanos) {}
 
-  /** All who wait for a parent share the questions to the node, and its final answer. */
+  /** A poll for a parent block, whose requests and result all waiting simulations share. */
   private record ParentWait(BlockRef parent, AtomicBoolean hasAnswered, Mono<Boolean> adopted) {}
 
   private final Map<ChainId, ParentWait> parents = new ConcurrentHashMap<>();
@@ -120,9 +120,9 @@ final class PlanningNodes {
   }
 
   /**
-   * Asks a rollup's sequencer for its next block, and waits until the planning node has the parent.
-   * So a simulation sees every transaction whose receipt a user has read. Simulations share the
-   * answer until the sequencer may begin to build that block.
+   * Fetches a rollup's next block from its sequencer, and waits until the planning node has the
+   * parent, so a simulation sees every transaction whose receipt a user has read. The response is
+   * cached until the sequencer may start building that block.
    */
   Mono<AnnouncedBlock> nextBlock(ChainId chain, Requester requester) {
     return Mono.defer(
@@ -135,7 +135,7 @@ final class PlanningNodes {
         .delayUntil(block -> awaitParent(chain, block, requester));
   }
 
-  /** Asks a rollup's sequencer for its next block, and keeps the answer for simulations. */
+  /** Fetches a rollup's next block from its sequencer, and caches it for simulations. */
   Mono<AnnouncedBlock> announcement(ChainId chain, Requester requester) {
     return sequencers.ask(
         chain,
@@ -184,15 +184,15 @@ final class PlanningNodes {
   }
 
   /**
-   * Says whether the block is on the node's canonical chain. A client shows a header before it has
-   * stored the block's state, but adopts it only later.
+   * Returns whether the block is on the node's canonical chain. An execution client serves a header
+   * before it has stored the block's state, but makes the block canonical only afterwards.
    */
   private static boolean hasAdopted(Node node, BlockRef block) {
     var header = node.rpc().callUntrusted("eth_getHeaderByNumber", Hex.of(block.number().value()));
     return header.path("hash").asString("").equals(block.hash().toString());
   }
 
-  /** Runs one round in a block that {@link #nextBlock} has returned. */
+  /** Simulates one leg in a block returned by {@link #nextBlock}. */
   Mono<SimulatedLeg> run(SimulateLegRequest question, Requester requester) {
     return ask(question, requester).map(answer -> bareReverts.explain(question.round(), answer));
   }
@@ -223,7 +223,7 @@ final class PlanningNodes {
     return leg.run();
   }
 
-  /** Runs a bundle's round. The result is empty if the node refuses the whole round. */
+  /** Simulates a bundle on one rollup. Returns empty if the node rejects the whole request. */
   Mono<Optional<List<SimulatedLeg>>> run(BundleRound round) {
     var chain = round.chain();
     var node = nodes.get(chain);
@@ -241,8 +241,8 @@ final class PlanningNodes {
   }
 
   /**
-   * Runs a round on the rollup's sequencer, and counts a failure. Users can use up their share of a
-   * sequencer, so their failures do not count against it.
+   * Runs a simulation on the rollup's sequencer, and counts failures in the metrics. Failed user
+   * requests are not counted, since users can exhaust their own quota.
    */
   private <T> Mono<T> runOnSequencer(
       ChainId chain, Requester requester, Function<JsonRpcClient, T> round) {
@@ -259,8 +259,8 @@ final class PlanningNodes {
   }
 
   /**
-   * Counts a node's answer, and whether the mailbox has failed in it. No xT whose {@code begin}
-   * fails reaches a vote, so only this count shows that fault.
+   * Counts a node's response, and whether the mailbox failed in it. An xT whose {@code begin} fails
+   * never reaches a vote, so only this metric reveals that fault.
    */
   private void answered(ChainId chain, List<SimulatedLeg> legs) {
     var hasMailboxFailed =
@@ -286,8 +286,8 @@ final class PlanningNodes {
   }
 
   /**
-   * Runs a bundle's round on the sequencer; empty if it is too large, so that the planner tries
-   * fewer legs.
+   * Simulates a bundle on the sequencer. Returns empty if the request is too large, so that the
+   * planner retries with fewer legs.
    */
   private static Optional<List<SimulatedLeg>> askSequencer(JsonRpcClient rpc, BundleRound round) {
     var question = SimulationJson.write(round);
@@ -297,8 +297,8 @@ final class PlanningNodes {
   }
 
   /**
-   * Turns any failure of a call into a {@link SimulationException}. The client's words may name its
-   * address, so only the log gets them.
+   * Converts any failure into a {@link SimulationException}. The original message may contain the
+   * node's URL, so it is only logged.
    */
   private <T> Mono<T> explained(ChainId chain, Mono<T> call) {
     return call.onErrorResume(
@@ -312,12 +312,12 @@ final class PlanningNodes {
   }
 
   private <T> Mono<T> silent(ChainId chain) {
-    return unavailable(chain, "silent", "it does not answer");
+    return unavailable(chain, "silent", "it does not respond");
   }
 
   private <T> Mono<T> unavailable(ChainId chain, String result, String detail) {
     return Mono.error(() -> {
-      // The node may have restarted, and lost the parent.
+      // Evict the cached parent block, which the node may have lost in a restart.
       parents.remove(chain);
       meters.planningNodeAsked(chain, result);
       return new SimulationException(

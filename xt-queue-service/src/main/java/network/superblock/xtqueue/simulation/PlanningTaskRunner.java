@@ -21,27 +21,29 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Runs the tasks of the queue's leader, each on a virtual thread and within a time limit. Only that
- * thread uses the task's planner, so no late answer can change it after the task has ended.
+ * Runs the queue leader's tasks, each on a virtual thread with a timeout. Only that thread uses the
+ * task's planner, so a late response cannot modify it after the task has ended.
  */
 @Component
 public final class PlanningTaskRunner {
 
   private static final Logger log = LoggerFactory.getLogger(PlanningTaskRunner.class);
 
-  /** Says how a task has ended. */
+  /** The outcome of a planning task. */
   public sealed interface Result {
     PlanningTask task();
   }
 
-  /** The sequencer named its next block at {@code answeredAt}, and the planning node is ready. */
+  /** The sequencer announced its next block at {@code answeredAt}; the planning node is ready. */
   public record Announced(PlanningTask.Announce task, AnnouncedBlock block, Instant answeredAt)
       implements Result {}
 
-  /** The task's planner has no next round. */
+  /** The task's planner has completed all its simulations. */
   public record Finished(PlanningTask task) implements Result {}
 
-  /** The task got no definite answer from the {@code culprit}. There is none for our own fault. */
+  /**
+   * The task got no definite result from the given rollup, which is empty for an internal error.
+   */
   public record Failed(PlanningTask task, Optional<ChainId> culprit) implements Result {}
 
   private static final class UnansweredException extends RuntimeException {
@@ -49,7 +51,7 @@ public final class PlanningTaskRunner {
     private final transient ChainId chain;
 
     UnansweredException(ChainId chain, Throwable cause) {
-      super("chain " + chain + " has not answered", cause);
+      super("chain " + chain + " did not respond", cause);
       this.chain = chain;
     }
   }
@@ -113,8 +115,8 @@ public final class PlanningTaskRunner {
   }
 
   /**
-   * Asks for a rollup's next block, and waits until the planning node has its parent. The sequencer
-   * and the planning node each have the time of one call.
+   * Fetches a rollup's next block, and waits until the planning node has its parent. Each of the
+   * two steps has its own call timeout.
    */
   private Result announce(PlanningTask.Announce task) {
     var chain = task.chain();
@@ -127,8 +129,8 @@ public final class PlanningTaskRunner {
   }
 
   /**
-   * Runs the planner's rounds until it needs no more. A plan holds its rollups, so it gets only
-   * half the time of a simulation.
+   * Runs simulation rounds until the planner has finished. Planning blocks its rollups, so it gets
+   * only half the simulation timeout.
    */
   private void plan(BundlePlanner planner, long start) {
     var limit = timeouts.simulation().dividedBy(2);

@@ -7,14 +7,14 @@ import network.superblock.ethereum.ChainId;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes users' rounds wait while the queue's leader needs a planning node for the first bundle of a
- * block. That bundle is lost if it is late, but a simulation is only slower. Safe for many threads.
- * See docs/spec/queue.md, "Screening".
+ * Delays users' simulations while the queue's leader needs a planning node for a block's first
+ * bundle. A late bundle fails, whereas a delayed simulation is only slower. Thread-safe. See
+ * docs/spec/queue.md, "Solo simulation".
  */
 @Component
 public final class PlansFirst {
 
-  /** A leader that is stuck must not stop the simulations. */
+  /** Bounds the delay, so that a stuck leader cannot block users' simulations. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
   private final Duration longestWait;
@@ -28,7 +28,7 @@ public final class PlansFirst {
     this.longestWait = longestWait;
   }
 
-  /** Names the rollups whose planning nodes the leader needs from now on. */
+  /** Sets the rollups whose planning nodes are reserved for the leader. */
   public synchronized void need(Set<ChainId> chains) {
     if (!chains.equals(needed)) {
       needed = Set.copyOf(chains);

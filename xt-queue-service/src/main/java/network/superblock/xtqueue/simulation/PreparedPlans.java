@@ -10,9 +10,9 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import org.springframework.stereotype.Component;
 
 /**
- * Remembers the messages that {@code prepare} has found. An xT that is signed as it was prepared
- * needs no second screening, and its plan starts from these messages. Each replica remembers only
- * its own, and an xT that is not found here is merely slower. Safe for many threads.
+ * Caches the mailbox messages found by {@code prepare}. An xT signed exactly as prepared needs no
+ * further solo simulation, and its plan starts from these messages. The cache is per replica, and
+ * an uncached xT is only slower. Thread-safe.
  */
 @Component
 public final class PreparedPlans {
@@ -31,7 +31,7 @@ public final class PreparedPlans {
     byBinding.put(binding.hash(), messages);
   }
 
-  /** Returns the messages of a prepared xT once, so an xT that is sent again gets screened. */
+  /** Removes and returns a prepared xT's messages, so a resubmitted xT is simulated again. */
   public Optional<List<MailboxMessage>> take(Hash32 binding) {
     return Optional.ofNullable(byBinding.remove(binding));
   }

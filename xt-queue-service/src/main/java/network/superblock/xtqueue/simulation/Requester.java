@@ -3,17 +3,17 @@ package network.superblock.xtqueue.simulation;
 import network.superblock.service.simulation.SimulationPurpose;
 
 /**
- * Says for whom the queue calls a rollup. Callers take turns there by their names.
+ * The party on whose behalf the queue calls a rollup, which serves names round-robin.
  *
- * @param name a user's address or the name of a user's API key, or else the queue's own name
+ * @param name a user's IP address or API key name, or the queue's own name
  */
 record Requester(SimulationPurpose purpose, String name) {
 
-  /** The queue plans a bundle. */
+  /** The requester for bundle planning. */
   static final Requester PLANNER =
       new Requester(SimulationPurpose.PLAN, SimulationPurpose.PLAN.callerName().value());
 
-  /** The queue calls for itself, to screen an xT and at admission. */
+  /** The requester for the queue's own solo simulations and admission checks. */
   static final Requester QUEUE =
       new Requester(SimulationPurpose.OFFER, SimulationPurpose.OFFER.callerName().value());
 

@@ -31,14 +31,14 @@ import reactor.core.scheduler.Schedulers;
 
 /**
  * Calls the rollups' sequencers, and proves to them that the queue is calling. A user chooses what
- * a call costs, so no call is retried and none can open a circuit breaker. Safe for many threads.
+ * a call costs, so no call is retried and none can open a circuit breaker. Thread-safe.
  */
 @Component
 final class SequencerClients {
 
   private static final long MAX_ANSWER = 2 << 20;
 
-  /** The callers bound the calls. A pool would let users' calls delay the queue's own. */
+  /** Unbounded, since callers limit concurrency. A pool would let users delay the queue's calls. */
   static final Scheduler THREADS =
       Schedulers.fromExecutorService(Executors.newVirtualThreadPerTaskExecutor());
 
@@ -74,7 +74,7 @@ final class SequencerClients {
   /**
    * Runs calls to one sequencer, or fails with a {@link SimulationException} that names it.
    *
-   * @param calls may throw an {@link IllegalArgumentException} for an answer that it cannot read
+   * @param calls may throw an {@link IllegalArgumentException} for an unparsable response
    */
   <T> Mono<T> ask(ChainId chain, Requester requester, Function<JsonRpcClient, T> calls) {
     return Mono.defer(() -> Mono.justOrEmpty(endpoints.endpointOf(chain)))
@@ -84,11 +84,11 @@ final class SequencerClients {
         .onErrorResume(failure ->
             switch (failure) {
               case UnavailableException _ ->
-                  fail(Kind.SEQUENCER_SILENT, chain, "it does not answer");
+                  fail(Kind.SEQUENCER_SILENT, chain, "it does not respond");
               case JsonRpcException e ->
                   fail(Kind.SEQUENCER_DECLINED, chain, UntrustedText.clean(e.nodeMessage()));
               case MalformedResponseException _, IllegalArgumentException _ ->
-                  fail(Kind.SEQUENCER_DECLINED, chain, "its answer cannot be read");
+                  fail(Kind.SEQUENCER_DECLINED, chain, "its response cannot be read");
               default -> Mono.error(failure);
             });
   }

@@ -51,7 +51,7 @@ final class ServeLegs implements Simulation.Legs {
 
   static final int MAX_ADDED = 8;
 
-  /** A Call and a Post begin with these bytes. */
+  /** The type bytes of the router's Call and Post messages. */
   private static final Set<Byte> CALLS = Set.of((byte) 0, (byte) 2);
 
   private static final Bytes SECOND_TRANSACTION =
@@ -66,13 +66,13 @@ final class ServeLegs implements Simulation.Legs {
   private final Predicate<ChainId> isActive;
   private final ViewCalls views;
 
-  /** Each added rollup serves one call from each of these chains, in order. */
+  /** For each automatically added rollup, the source chains of its incoming calls, in order. */
   private final SortedMap<ChainId, List<ChainId>> callers = new TreeMap<>();
 
-  /** These added rollups check the minimum of an order that runs on another chain. */
+  /** Maps each added rollup that checks an order's minimum output to the order's source chain. */
   private final Map<ChainId, ChainId> origins = new HashMap<>();
 
-  /** These calls have reverted for a missing view, so they revert outside an xT too. */
+  /** The calls that reverted for lack of a remote view result, and so revert outside an xT too. */
   private final Set<UnsignedCall> needingViews = Collections.newSetFromMap(new IdentityHashMap<>());
 
   ServeLegs(UnsignedXt xt, Address mailbox, Predicate<ChainId> isActive) {
@@ -135,18 +135,17 @@ final class ServeLegs implements Simulation.Legs {
     if (askedMore) {
       planner.runAgain(round.chain());
     } else if (!partners.equals(round.partners()) && planner.hasSucceeded(round.chain())) {
-      // Its gas is not right yet: begin pays for a pair's first roots, but only if it names the
-      // pair.
+      // Simulate again for exact gas: begin() initializes mailbox roots only for listed peers.
       planner.runAgain(round.chain());
     }
     callers.forEach((chain, served) -> serveNextCall(planner, chain, served));
-    // A minimum may be met only by the last call, so its check comes when all calls are known.
+    // Add an order's minimum-output check last, since only the final call may satisfy it.
     if (all().stream().allMatch(leg -> planner.hasSucceeded(leg.chainId()))) {
       callers.keySet().forEach(chain -> checkMinimum(planner, chain));
     }
   }
 
-  /** Has the rollups answer what a leg has missed, and says whether a question is new. */
+  /** Adds the remote view calls whose results a leg lacks. Returns true if any is new. */
   private boolean askForViews(Planner planner, ChainId asker, SimulatedLeg answer) {
     var missed = ViewCalls.missedIn(answer);
     if (!missed.isEmpty() && answer.result() instanceof SimulationResult.Failed(var refusal)) {
@@ -170,7 +169,7 @@ final class ServeLegs implements Simulation.Legs {
     return askedMore;
   }
 
-  /** Says whether a transaction needs its xT for a view, which leaves no trace in the mailbox. */
+  /** Returns whether a transaction depends on a remote view, which mailbox events do not show. */
   boolean needsAView(TransactionPlace place) {
     return callAt(place.chainId(), place.index()).filter(needingViews::contains).isPresent();
   }
@@ -187,8 +186,8 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   /**
-   * Lets a leg serve the sender of its next unread call, and has it run again. A leg that waits
-   * serves callbacks by itself, so only a finished leg gets another caller.
+   * Extends a leg to serve its next unread incoming call, and simulates it again. A leg that awaits
+   * a result handles callbacks itself, so only a finished leg is extended.
    */
   private void serveNextCall(Planner planner, ChainId chain, List<ChainId> served) {
     var call = planner.unreadBy(chain).stream().filter(this::isCall).findFirst();
@@ -206,7 +205,9 @@ final class ServeLegs implements Simulation.Legs {
     }
   }
 
-  /** Says why the finished simulation would not commit, and what to do if a call is the cause. */
+  /**
+   * Returns why the finished simulation would not commit, and what to do if a call is the cause.
+   */
   Optional<AbortReason> objection(Planner planner) {
     return planner
         .objection()
@@ -238,7 +239,7 @@ final class ServeLegs implements Simulation.Legs {
     var data = refusal.revertData();
     if (!CallRouterContract.missesIn(data).isEmpty()) {
       return Optional.of(
-          "it misses a view; with serveFrom, one leg gets up to %d views from active rollups"
+          "it lacks the result of a remote view call; with serveFrom, one leg gets up to %d views from active rollups"
               .formatted(CallRouterContract.MAX_QUESTIONS));
     }
     return data.size() >= 4 && data.slice(0, 4).equals(SECOND_TRANSACTION)

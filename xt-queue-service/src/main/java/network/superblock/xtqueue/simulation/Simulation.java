@@ -19,8 +19,8 @@ import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import reactor.core.publisher.Mono;
 
 /**
- * Runs the rounds of one xT, each rollup's in one block. Its methods fail with a {@link
- * SimulationException}.
+ * Runs the simulation rounds of one xT, always in the same block per rollup. Methods fail with a
+ * {@link SimulationException}.
  */
 final class Simulation {
 
@@ -29,7 +29,7 @@ final class Simulation {
 
     SimulateLegRequest question(Round round, AnnouncedBlock block);
 
-    /** Passes an answer to the planner. Legs that grow with the answers do more here. */
+    /** Passes a simulation result to the planner. Overrides may also extend the legs. */
     default void answered(Planner planner, Round round, SimulatedLeg answer) {
       planner.answered(round, answer);
     }
@@ -54,7 +54,7 @@ final class Simulation {
         .then(Mono.fromCallable(() -> requirePrediction(planner)));
   }
 
-  /** Runs one round. */
+  /** Simulates one leg once, in its rollup's next block. */
   Mono<SimulatedLeg> run(Round round, Legs legs) {
     var chain = round.chain();
     return Mono.justOrEmpty(blocks.get(chain))
@@ -62,7 +62,7 @@ final class Simulation {
         .flatMap(block -> nodes.run(legs.question(round, block), requester));
   }
 
-  /** Returns the block of a rollup whose leg has run. */
+  /** Returns the block in which a rollup's leg was simulated. */
   AnnouncedBlock blockOf(ChainId chain) {
     return requireNonNull(blocks.get(chain));
   }
@@ -72,8 +72,8 @@ final class Simulation {
   }
 
   /**
-   * Throws if a rollup has refused its leg only for now, which says nothing about the xT. A missing
-   * earlier nonce does, and so passes.
+   * Throws if a rollup refused its leg temporarily, which predicts nothing about the xT. A nonce
+   * gap is specific to the xT, so it does not throw.
    */
   private static Planner requirePrediction(Planner planner) {
     if (planner.objection().orElse(null) instanceof AbortReason.VotedDown(var chain, var refusal)

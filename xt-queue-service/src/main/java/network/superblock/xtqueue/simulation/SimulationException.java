@@ -6,13 +6,13 @@ import network.superblock.xtqueue.admission.Overload;
 /** A simulation ended without a prediction. */
 public final class SimulationException extends RuntimeException {
 
-  /** The names are the values of a metric's tag. */
+  /** The causes of a failed simulation. The names are used as metric tag values. */
   public enum Kind {
     SEQUENCER_SILENT,
     SEQUENCER_DECLINED,
     PLANNING_NODE_UNAVAILABLE,
     TOO_SLOW,
-    /** Too many xTs wait for its rollups. */
+    /** Too many xTs are waiting for the requested rollups. */
     OVERLOADED,
     /** Too many simulations wait. */
     LINE_TOO_LONG

@@ -13,9 +13,9 @@ import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
 
 /**
- * Collects the views that an xT's calls miss, and puts the calls that fetch them in front of its
- * legs. Only one rollup can ask, because any message ends its answers. See docs/apps/calls.md,
- * "Views".
+ * Collects the remote view calls that an xT needs, and prepends the calls that fetch their results
+ * to its legs. Only one rollup can request views, because any further message invalidates the
+ * results. See docs/apps/calls.md, "Views".
  */
 final class ViewCalls {
 
@@ -27,7 +27,7 @@ final class ViewCalls {
     this.router = router;
   }
 
-  /** Lists the misses that a leg has reverted with, or has returned. */
+  /** Extracts the requests for missing remote views from a leg's revert or return data. */
   static List<Question> missedIn(SimulatedLeg answer) {
     var data =
         answer.result() instanceof SimulationResult.Failed(var refusal)
@@ -36,7 +36,7 @@ final class ViewCalls {
     return data.flatMap(it -> CallRouterContract.missesIn(it).stream()).toList();
   }
 
-  /** Adds a question if it is new and there is room for it, and says whether it did. */
+  /** Adds a view request if it is new and within the limit. Returns true if it was added. */
   boolean add(ChainId asker, Question question) {
     if (!home.orElse(asker).equals(asker)
         || question.chain().equals(asker)
@@ -49,8 +49,8 @@ final class ViewCalls {
   }
 
   /**
-   * Returns a rollup's calls behind its {@code take} or {@code answer}, which replaces a first
-   * {@code serve([])}.
+   * Prepends the router call that receives or provides view results to a rollup's calls, replacing
+   * a leading {@code serve([])}.
    */
   List<UnsignedCall> before(List<UnsignedCall> calls, ChainId chain, Address signer) {
     var own = questions.stream().filter(it -> it.chain().equals(chain)).toList();

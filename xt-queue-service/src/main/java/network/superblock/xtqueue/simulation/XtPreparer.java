@@ -46,7 +46,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Runs unsigned calls together, and turns them into bound transactions that are ready to sign. It
- * reserves nothing. Safe for many threads.
+ * reserves nothing. Thread-safe.
  */
 @Component
 public final class XtPreparer {
@@ -115,7 +115,8 @@ public final class XtPreparer {
       CallerName caller, UnsignedXt xt, Format format, boolean checksFunds) {
     return Mono.defer(() -> {
       requireAdmissible(xt.legs(), deadlineOf(xt), /* mayGrow= */ xt.serveFrom() != null);
-      // The overload at the arrival decides, so a later one does not waste work that has begun.
+      // Use the overload state at arrival, so that a later overload discards no work in
+      // progress.
       var atArrival = overload.current();
       Predicate<List<UnsignedLeg>> isRefused =
           legs -> atArrival.refuses(chainsOf(legs), caller, Backlog.Work.QUOTE);
@@ -249,8 +250,8 @@ public final class XtPreparer {
   }
 
   /**
-   * Adds a sender's waiting xTs. If one has its next nonce, the sequencer is asked again, because
-   * ordinary transactions may wait behind that xT.
+   * Adds the nonces of a sender's waiting xTs. If one holds the next nonce, queries the sequencer
+   * again, because ordinary transactions may be queued after that xT.
    */
   private Mono<Map.Entry<Account, Sender>> behindXts(
       Map.Entry<Account, Sender> read, Map<Account, Collection<Long>> taken, Requester requester) {

@@ -32,22 +32,19 @@ import reactor.core.publisher.Sinks;
 @Component
 public final class XtSimulator {
 
-  /** One caller may take half of the places. */
+  /** The limit on concurrent simulations, of which one caller may use half. */
   private static final int AT_A_TIME = 2 * ApiLimits.SIMULATIONS_PER_CALLER;
 
-  /** A waiting simulation holds its request. */
+  /** The limit on queued simulations, each of which keeps its request in memory. */
   private static final int WAITING = 64;
 
-  /** How long a whole simulation may take, one call to a rollup, and a user's wait in line. */
+  /** The timeouts for a whole simulation, one call to a rollup, and a user's queueing time. */
   public record Timeouts(Duration simulation, Duration call, Duration line) {
 
     static final Timeouts DEFAULT =
         new Timeouts(ApiLimits.SIMULATION, Duration.ofSeconds(3), Duration.ofSeconds(1));
 
-    /**
-     * Returns the timeouts for a purpose. A user's are longer, because all users' rounds take
-     * turns.
-     */
+    /** Returns the timeouts for a purpose. Users get longer ones, since they share the nodes. */
     Timeouts of(SimulationPurpose purpose) {
       return switch (purpose) {
         case PLAN, OFFER -> this;
@@ -74,17 +71,16 @@ public final class XtSimulator {
   /**
    * Simulates an xT for a user.
    *
-   * @param caller names the user, who gets only a part of the users' capacity
-   * @param validation yields the xT; it runs only in the caller's turn
+   * @param caller identifies the user, who gets a limited share of the capacity
+   * @param validation supplies the xT; it runs only once the request is dequeued
    */
   public Mono<SimulationReport> simulate(String caller, Mono<XtRequest> validation) {
     return forUser(caller, simulation -> validation.flatMap(xt -> report(xt, simulation)));
   }
 
   /**
-   * Runs a user's work in that user's turn, and answers within the time of one simulation, which
-   * includes the wait. It refuses the work only if the line is full or too slow. A user who hangs
-   * up frees the place.
+   * Runs a user's work with fair queueing, within the simulation timeout (including the wait).
+   * Rejects it only if the queue is full or too slow. A client disconnect cancels the work.
    */
   <T> Mono<T> forUser(String caller, Function<Simulation, Mono<T>> work) {
     var simulation = Mono.defer(() -> work.apply(new Simulation(nodes, Requester.user(caller))));

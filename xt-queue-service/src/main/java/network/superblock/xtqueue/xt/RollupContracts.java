@@ -10,15 +10,15 @@ import network.superblock.contracts.RouteContract;
 import network.superblock.ethereum.Address;
 import org.springframework.stereotype.Component;
 
-/** Remembers the addresses of the network's contracts, because each takes a hash of its code. */
+/** Caches the addresses of the network's contracts, since deriving one hashes its bytecode. */
 @Component
 public final class RollupContracts {
 
   private final Map<Address, ContractAddresses> byMailbox = new ConcurrentHashMap<>();
 
   /**
-   * Derives the addresses of our contracts from a mailbox's, and remembers them. The mailbox must
-   * be that of a registered rollup, so that strangers cannot fill the memory.
+   * Derives and caches the contract addresses for a mailbox. The mailbox must belong to a
+   * registered rollup, so that attackers cannot grow the cache.
    */
   public ContractAddresses beside(Address mailbox) {
     return byMailbox.computeIfAbsent(

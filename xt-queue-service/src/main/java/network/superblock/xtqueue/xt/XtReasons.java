@@ -46,7 +46,7 @@ public final class XtReasons {
     };
   }
 
-  /** Returns why a transition aborted an xT or took it back; empty for an ordinary step. */
+  /** Returns why a transition aborted an xT or undid its progress; empty for a normal step. */
   public static Optional<XtReason> of(XtTransition transition) {
     var event = transition.event();
     if (event instanceof XtEvent.PutOff(_, var abort)) {
@@ -65,7 +65,7 @@ public final class XtReasons {
     }
     if (event instanceof XtEvent.BrokeOn(_, var chain, var ranIn, var detail)) {
       var words =
-          "it ran in block %s of chain %s, which cannot put it back: %s"
+          "it ran in block %s of chain %s, which cannot restore it: %s"
               .formatted(ranIn, chain, detail);
       return Optional.of(about(Kind.BROKEN, words, List.of(chain), detail));
     }
@@ -120,7 +120,7 @@ public final class XtReasons {
     };
   }
 
-  /** Writes a reason for a table. It is text there, because no query looks inside it. */
+  /** Serializes a reason for storage as text, since no query inspects it. */
   public static String toJson(XtReason reason) {
     return JSON.writeValueAsString(reason);
   }

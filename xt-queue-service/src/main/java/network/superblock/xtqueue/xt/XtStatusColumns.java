@@ -94,7 +94,7 @@ public record XtStatusColumns(
     };
   }
 
-  /** Returns the instance in which the xT ran last. */
+  /** Returns the two-phase commit instance in which the xT last ran. */
   public Optional<InstanceId> instance() {
     return Optional.ofNullable(slot).map(_ -> new InstanceId(known(slot), known(sequence)));
   }
@@ -110,7 +110,7 @@ public record XtStatusColumns(
     return fact;
   }
 
-  /** Takes the instance from another status, and the number of attempts if this has none. */
+  /** Copies the slot and sequence number from another status, and its attempts if unset here. */
   public XtStatusColumns withInstanceOf(XtStatus other) {
     var columns = of(other);
     return new XtStatusColumns(
@@ -122,7 +122,7 @@ public record XtStatusColumns(
         l1Transaction);
   }
 
-  /** Tells the query that stores a status whether the xT has ended with it. */
+  /** Returns whether the status is terminal. Serialized for the query that stores the status. */
   @JsonProperty("final")
   public boolean hasEnded() {
     return status.hasEnded();

@@ -11,9 +11,9 @@ public interface BlockCheck {
   BlockValidity check(ExpectedBlock expected, L2Block block);
 
   /**
-   * Checks an OP block that breaks a rule about xTs, and that nobody can replace. A valid result
-   * names the peers that the block may have disturbed, and changes no mailbox root. By default the
-   * block gets the ordinary check.
+   * Checks an OP block that violates an xT rule but cannot be replaced. A valid result lists the
+   * peer rollups that the block may have affected, and changes no mailbox root. Defaults to the
+   * regular check.
    */
   default BlockValidity checkWithoutXts(ExpectedBlock expected, L2Block block) {
     return check(expected, block);

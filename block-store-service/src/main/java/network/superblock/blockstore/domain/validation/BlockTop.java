@@ -126,7 +126,7 @@ final class BlockTop {
       require(
           !legs.contains(other.signed()),
           BlockFault.STRAY_XT_TRANSACTION,
-          "a transaction of an xT is in the wrong place");
+          "a transaction of an xT is in the wrong position");
       for (var peer : other.resets()) {
         messages.reset(peer);
       }
@@ -135,13 +135,13 @@ final class BlockTop {
           throw strayCall(event);
         }
         throw new InvalidBlockException(
-            BlockFault.STRAY_MESSAGE, event.text() + " stands outside the xTs");
+            BlockFault.STRAY_MESSAGE, event.text() + " is outside the xTs");
       }
     }
   }
 
   private static InvalidBlockException strayCall(MailboxEvent event) {
     return new InvalidBlockException(
-        BlockFault.STRAY_COORDINATOR_CALL, event.text() + " stands in the wrong place");
+        BlockFault.STRAY_COORDINATOR_CALL, event.text() + " is in the wrong position");
   }
 }

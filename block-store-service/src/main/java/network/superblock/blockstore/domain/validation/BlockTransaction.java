@@ -6,16 +6,16 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.mailbox.MailboxEvent;
 
 /**
- * A transaction of a block and what its receipt says.
+ * A block's transaction with the data from its receipt.
  *
- * @param signed as it was signed (EIP-2718)
- * @param events what the mailbox logged about xTs
- * @param resets the peers towards which it has reset the mailbox's roots
+ * @param signed the signed transaction's encoding (EIP-2718)
+ * @param events the mailbox's xT events
+ * @param resets the peer rollups whose mailbox roots the transaction reset
  */
 public record BlockTransaction(
     Bytes signed, boolean succeeded, List<MailboxEvent> events, List<ChainId> resets) {
 
-  /** The OP Stack's deposits come first in a block, whatever else it holds. */
+  /** The transaction type of OP Stack deposits, which always come first in a block. */
   private static final byte DEPOSIT = 0x7e;
 
   public BlockTransaction {

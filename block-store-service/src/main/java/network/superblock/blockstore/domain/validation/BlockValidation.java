@@ -30,9 +30,9 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.PairChanges;
 
 /**
- * Checks a real block by the evidence that its sequencer sends with it: header, top, receipts and
- * the mailbox's storage. Only an execution client can check that the transactions lead to its
- * state. See docs/spec/block-store.md, "Verdicts".
+ * Validates a block against the evidence that its sequencer attaches: header, top, receipts and
+ * mailbox storage proofs. Only an execution client can verify the state transition itself. See
+ * docs/spec/block-store.md, "Verdicts".
  */
 public final class BlockValidation implements BlockCheck {
 
@@ -100,16 +100,13 @@ public final class BlockValidation implements BlockCheck {
     }
   }
 
-  /**
-   * Returns the chain's head after this block. Its signature was checked with the record's
-   * envelope.
-   */
+  /** Returns the block as a chain head. The signature was verified when the record was read. */
   private static ChainHead headOf(L2Block block, EthereumBlock ethereum, MailboxRoots roots) {
     var timestamp = ethereum.header().timestamp();
     return new ChainHead(block.number(), block.hash(), timestamp, roots, block.head());
   }
 
-  /** Says whether the receipts that the evidence leaves out cannot have used the mailbox. */
+  /** Returns true if the receipts omitted from the evidence cannot contain mailbox events. */
   private boolean showsAllEvents(L2Block block, EthereumBlock ethereum, List<MailboxEvent> events) {
     if (block.evidence().receipts().size() == ethereum.transactions().size()
         || !ethereum.header().mayHaveLog(mailbox, MailboxEvent.BEGUN)) {
@@ -126,7 +123,7 @@ public final class BlockValidation implements BlockCheck {
     }
   }
 
-  /** Returns the roots that the block must prove. A reset may have changed others, too. */
+  /** Returns the mailbox roots that the block must prove: only those for its xTs' peers. */
   private static MailboxRoots toProve(ExpectedBlock expected, XtMessages messages) {
     var roots = new TreeMap<>(messages.roots().pairs());
     roots.keySet().retainAll(expected.peers());
@@ -140,7 +137,8 @@ public final class BlockValidation implements BlockCheck {
       return;
     }
     for (var xt : block.includedXts()) {
-      require(due.contains(xt), BlockFault.NOT_DECIDED, "xT " + xt + " has no place in the block");
+      require(
+          due.contains(xt), BlockFault.NOT_DECIDED, "xT " + xt + " does not belong in the block");
     }
     requireEqual(due, block.includedXts(), BlockFault.MISSING_XT);
   }
@@ -177,13 +175,13 @@ public final class BlockValidation implements BlockCheck {
     require(
         !timestamp.isAfter(expected.latest()),
         BlockFault.FROM_THE_FUTURE,
-        timestamp + " lies behind " + expected.latest());
+        timestamp + " is later than " + expected.latest());
     requireEqual(schedule.slotAt(timestamp), block.slot(), BlockFault.WRONG_SLOT);
   }
 
   /**
-   * Says whether a receipt that the evidence leaves out may show a call of {@code begin}. Without
-   * one the mailbox stays closed, so nothing else can touch it.
+   * Returns true if a receipt omitted from the evidence may contain a {@code begin} call. Without
+   * such a call the mailbox stays closed, so no other transaction can use it.
    */
   private boolean mayHideBegin(ExpectedBlock expected, L2Block block, EthereumBlock ethereum) {
     return block.evidence().receipts().size() < ethereum.transactions().size()

@@ -9,7 +9,7 @@ import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.PairChanges;
 
-/** The result of checking a block against the log. */
+/** The result of validating a block against the decisions in the slot log. */
 public sealed interface BlockValidity {
 
   /**
@@ -25,7 +25,7 @@ public sealed interface BlockValidity {
       digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
     }
 
-    /** Makes the result for a block in which only xTs change the mailbox. */
+    /** Creates the result for a block in which only xTs change the mailbox. */
     public Valid(ChainHead head, SortedMap<InstanceId, Digests> digests) {
       this(head, digests, PairChanges.NONE);
     }

@@ -6,9 +6,8 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
- * Adds to another check that each xT of the block is bound, and that the block does not come after
- * its deadline. This check runs last, because recovering signatures costs the most. See
- * docs/spec/xt.md, "The binding".
+ * Wraps another block check, and also verifies each xT's binding and deadline. Runs last, because
+ * signature recovery is the most expensive step. See docs/spec/xt.md, "The binding".
  */
 public record BoundXtsCheck(BlockCheck first, BindingSource bindings) implements BlockCheck {
 

@@ -17,14 +17,14 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.block.ChainHead;
 
 /**
- * What the log demands of a rollup's next block, or next candidate block.
+ * The requirements on a rollup's next block or candidate block, derived from the slot log.
  *
- * @param parent the last accepted block, with all of its mailbox's roots
- * @param bundles what the top must hold, in this order and nothing else: the xTs decided 1 that no
- *     block holds yet; in a candidate block also the one that is voted on
+ * @param parent the last accepted block, with all of its mailbox roots
+ * @param bundles the exact content of the top, in order: the committed bundles not yet in a block,
+ *     and for a candidate block also the bundle under vote
  * @param latest the latest timestamp that the block may have
- * @param committed on an OP rollup, the bundles that are decided 1; otherwise none. Their deadlines
- *     no longer count, because a rewind may put them into a much later block
+ * @param committed on an OP rollup, the committed bundles; otherwise empty. Their deadlines no
+ *     longer apply, because a rewind may move them to a much later block
  */
 public record ExpectedBlock(
     ChainId chain,
@@ -42,7 +42,7 @@ public record ExpectedBlock(
     }
   }
 
-  /** Makes the demands on a block of a rollup on our own clock. */
+  /** Creates the requirements on a standalone rollup's block. */
   public ExpectedBlock(
       ChainId chain, ChainHead parent, SortedMap<InstanceId, Bundle> bundles, Instant latest) {
     this(chain, parent, bundles, latest, RollupKind.OWN_CLOCK, Collections.emptySortedSet());

@@ -11,8 +11,8 @@ import network.superblock.protocol.block.L1Depth;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * Adds to another check that an OP rollup's candidate block has at least this {@link L1Depth}.
- * Other blocks may have any, because nobody can replace them.
+ * Wraps another block check, and also requires a minimum age of an OP candidate block's L1 origin.
+ * Regular blocks are exempt, because they cannot be replaced.
  */
 public record L1DepthCheck(BlockCheck first, Duration minL1Depth) implements BlockCheck {
 

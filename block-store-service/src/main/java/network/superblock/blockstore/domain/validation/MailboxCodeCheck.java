@@ -11,10 +11,10 @@ import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * Adds to another check that a block with xTs proves the mailbox's known code. Other code could
- * show any events and roots. See docs/spec/block-store.md, "The code of the mailbox".
+ * Wraps another block check, and also requires a block with xTs to prove the mailbox's code hash.
+ * Other code could forge events and roots. See docs/spec/block-store.md, "The code of the mailbox".
  *
- * @param first must demand proofs of the mailbox's storage from a block whose xTs have messages
+ * @param first must require mailbox storage proofs from a block whose xTs have messages
  */
 public record MailboxCodeCheck(BlockCheck first, Address mailbox, Hash32 codeHash)
     implements BlockCheck {
@@ -22,7 +22,7 @@ public record MailboxCodeCheck(BlockCheck first, Address mailbox, Hash32 codeHas
   @Override
   public BlockValidity check(ExpectedBlock expected, L2Block block) {
     var validity = first.check(expected, block);
-    // A mailbox need not exist before the first xT, and any user can make a block prove that.
+    // Skip blocks without xTs: any user can force a mailbox proof, even before it is deployed.
     if (!(validity instanceof BlockValidity.Valid)
         || expected.xts().isEmpty()
         || block.evidence().mailboxSlots().isEmpty()) {

@@ -52,7 +52,7 @@ final class MailboxProofs {
     if (slots.isEmpty()) {
       return;
     }
-    // A rollup's anchor may lie before its mailbox exists, and any user can fill a bloom filter.
+    // The mailbox may not be deployed yet, and any user can force a proof via the logs bloom.
     var mayBeMissing = expected.isEmpty() && begins.orElse(0) == 0;
     var storageRoot = storageRoot(contract, header.stateRoot(), evidence, mayBeMissing);
     var proven = new TreeMap<Hash32, Hash32>();

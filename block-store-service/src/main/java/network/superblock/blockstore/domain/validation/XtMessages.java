@@ -14,10 +14,10 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.Bundle;
 
-/** Folds a block's xTs and their messages into mailbox roots, and the messages into digests. */
+/** Computes the mailbox roots and message digests that result from a block's xTs. */
 public final class XtMessages {
 
-  /** A verdict names at most this many chains with which the rollup has never run an xT. */
+  /** Caps how many chains a verdict lists that the rollup has never shared an xT with. */
   public static final int MAX_STRANGERS = 64;
 
   private final SortedMap<ChainId, PairRoots> roots = new TreeMap<>();
@@ -43,9 +43,9 @@ public final class XtMessages {
     return reset;
   }
 
-  /** Sets the roots towards a peer to zero, as the rollup's admin has done. */
+  /** Applies an admin's reset, which zeroes the mailbox roots for a peer. */
   void reset(ChainId peer) {
-    // The admin may name any number of chains, so only those with roots are sure to be listed.
+    // An admin can reset any number of chain ids, so cap the listed peers that have no roots.
     var hasRoots = roots.containsKey(peer) || parent.pairs().containsKey(peer);
     if (hasRoots) {
       roots.put(peer, PairRoots.NONE);
@@ -60,7 +60,7 @@ public final class XtMessages {
     return digests;
   }
 
-  /** Takes the mailbox accesses of each xT of a bundle, in order. */
+  /** Applies the mailbox reads and writes of each xT of a bundle, in order. */
   void add(InstanceId instance, Bundle bundle, List<List<MailboxAccess>> xts)
       throws InvalidBlockException {
     for (var place = 0; place < xts.size(); place++) {

@@ -33,7 +33,7 @@ public record BlockEvent(
     @Nullable String reason,
     @Nullable String detail) {
 
-  /** Says what has happened to a block. */
+  /** The type of a block event. */
   public enum Kind {
     /** The block is valid and stored. */
     ACCEPTED,
@@ -41,11 +41,11 @@ public record BlockEvent(
 
     /** An OP rollup has rewound to an earlier block, so this one is no longer in its chain. */
     DROPPED,
-    /** A superblock settles it. */
+    /** A superblock settles the block. */
     INCLUDED,
-    /** A rollback voided its superblock. A later superblock settles it again. */
+    /** A rollback voided the block's superblock. A later superblock settles the block again. */
     ROLLED_BACK,
-    /** Its superblock is final on L1. */
+    /** The block's superblock is final on L1. */
     FINALIZED
   }
 }

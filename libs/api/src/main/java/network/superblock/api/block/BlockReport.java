@@ -45,11 +45,11 @@ public record BlockReport(
     @Nullable SuperblockNumber superblock,
     Instant storedAt) {
 
-  /** Says how far a block has settled. */
+  /** A block's settlement status. */
   public enum Finality {
-    /** No superblock settles it yet. */
+    /** No superblock settles the block yet. */
     ACCEPTED,
-    /** It is in a superblock that is not final on L1 yet. */
+    /** The block is in a superblock that is not final on L1 yet. */
     INCLUDED,
     FINALIZED
   }

@@ -16,10 +16,10 @@ import network.superblock.ethereum.ChainId;
  */
 public record VerifyingClientReport(boolean required, State state, String reason) {
 
-  /** The health check {@code verifyingClients} holds these reports in this detail, by rollup. */
+  /** The key under which the {@code verifyingClients} health check lists these reports. */
   public static final String DETAIL = "rollups";
 
-  /** Only the leader asks its clients, so those of another replica stay {@code UNASKED}. */
+  /** A verifying client's state. Only the leader calls clients; others report {@code UNASKED}. */
   public enum State {
     NOT_CONFIGURED,
     UNASKED,
@@ -32,9 +32,9 @@ public record VerifyingClientReport(boolean required, State state, String reason
           SortedMap<ChainId, VerifyingClientReport> rollups) {}
 
   /**
-   * Reads the reports of that health check.
+   * Parses the per-rollup reports of the {@code verifyingClients} health check.
    *
-   * @throws tools.jackson.core.JacksonException if one is malformed
+   * @throws tools.jackson.core.JacksonException if a report is malformed
    */
   public static SortedMap<ChainId, VerifyingClientReport> allIn(HealthReport health) {
     return ApiJson.MAPPER.convertValue(health.details(), Details.class).rollups();

@@ -11,7 +11,7 @@ import network.superblock.ethereum.Hash32;
  * @param blockNumber the number of the promised block
  * @param timestamp the promised block's timestamp, in Unix seconds
  * @param submissionWindowEnd when the sequencer's slot ends, in Unix seconds
- * @param eop whether the sequencer's turn ends with this block
+ * @param eop end of preconfirmation: whether the sequencer hands over after this block
  * @param rawTxListHash the Keccak-256 of the compressed transaction list; all zeros if there is
  *     none
  * @param parentPreconfirmationHash the {@code hash} of the preconfirmation before this one

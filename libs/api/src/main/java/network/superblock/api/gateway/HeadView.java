@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import network.superblock.ethereum.ChainId;
 
 /**
- * The end of a chain as the gateway knows it, and whether the gateway has caught up.
+ * The head of a chain as the gateway knows it, and whether the gateway has caught up.
  *
  * @param blockNumber the highest preconfirmed block of the latest slot, or the confirmed tip if
  *     that is higher; 0 if none is known

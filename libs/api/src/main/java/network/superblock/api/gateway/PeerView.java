@@ -9,7 +9,7 @@ import java.util.List;
  * @param addresses its multiaddrs
  * @param score its gossipsub score, which includes {@code conduct}
  * @param conduct the gateway's own score of its behaviour, from -10 to 10
- * @param agent the name and version of its software; empty until it has told them
+ * @param agent the name and version of its software; empty until the peer has identified itself
  */
 public record PeerView(
     String id, List<String> addresses, double score, double conduct, String agent) {}

@@ -24,7 +24,7 @@ public record HealthReport(
     return status.equals("UP");
   }
 
-  /** Says why the check, or each check of the group, is not up. It is empty if none says why. */
+  /** Returns why the health check, or each check of a group, is not up; empty if unstated. */
   public String reason() {
     var own = details.get("reason");
     if (own != null && !isUp()) {

@@ -9,7 +9,7 @@ import network.superblock.ethereum.ChainId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a network behind its one address.
+ * The services that a network exposes under its base URL.
  *
  * @param name the network's name, for people
  * @param relayer whether it has a relayer, which {@code services} does not list
@@ -34,7 +34,7 @@ public record NetworkReport(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record ServiceReport(Kind kind, String name, @Nullable ChainId chainId) {}
 
-  /** Says what a service serves. */
+  /** The API that a service provides. */
   public enum Kind {
     SLOTS,
     XTS,

@@ -1,2 +1,2 @@
-/** The records that list a network's services and tell their health. */
+/** The API records that list a network's services and report their health. */
 package network.superblock.api.network;

@@ -4,9 +4,10 @@ import java.math.BigInteger;
 import network.superblock.ethereum.Bytes;
 
 /**
- * What an order would do and cost on the rollups' newest blocks. It is no promise.
+ * A non-binding estimate of an order's result and fee, at the rollups' latest blocks.
  *
- * @param fee the fee to sign, in the token's smallest unit; it lets gas become dearer by a quarter
+ * @param fee the fee to sign, in the token's smallest unit; includes a 25% margin for rising gas
+ *     prices
  * @param leastFee the same without that margin
  * @param returnData what the app has returned
  */

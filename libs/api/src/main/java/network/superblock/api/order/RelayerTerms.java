@@ -4,7 +4,7 @@ import java.util.List;
 import network.superblock.ethereum.Address;
 
 /**
- * What an app must know of the relayer before its user signs an order.
+ * The relayer's terms, which an app needs before its user signs an order.
  *
  * @param address gets the fees, and so must be the {@code relayer} of an order
  * @param orders the contract {@code Orders}, which must be the {@code spender} of the signed permit

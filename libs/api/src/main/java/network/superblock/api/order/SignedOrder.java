@@ -34,7 +34,7 @@ public record SignedOrder(
     Bytes signature,
     @Nullable Approval approval) {
 
-  /** An OP rollup charges for each byte beside the gas, so the limit on gas does not bound it. */
+  /** Limits an order's size, because an OP rollup's L1 data fee is not bounded by the gas limit. */
   static final int MAX_BYTES = 8 << 10;
 
   private static final BigInteger LAST_SECOND = BigInteger.valueOf(Instant.MAX.getEpochSecond());
@@ -100,7 +100,7 @@ public record SignedOrder(
         user, permit, order, signature, approval == null ? Bytes.EMPTY : approval.callFor(user));
   }
 
-  /** Names the order. It covers the signature, so a forgery is never taken for the real order. */
+  /** Returns the order's id. It covers the signature, so a forgery cannot share a real id. */
   public Hash32 id() {
     var withoutApproval = OrdersContract.execute(user, permit, order, signature, Bytes.EMPTY);
     return Keccak256.hash(AbiWord.of(chainId.value()).bytes().concat(withoutApproval));

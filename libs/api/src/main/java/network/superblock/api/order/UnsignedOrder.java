@@ -7,7 +7,7 @@ import network.superblock.ethereum.ChainId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the relayer needs to quote an order.
+ * A request for the relayer's quote of an order.
  *
  * @param chainId the rollup that holds the tokens
  * @param user the account that owns the tokens and will sign

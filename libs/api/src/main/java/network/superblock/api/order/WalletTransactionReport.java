@@ -8,15 +8,15 @@ import network.superblock.protocol.XtId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the relayer knows of a transaction that its JSON-RPC for wallets has held within the last
+ * The status of a sponsored transaction that the relayer's wallet JSON-RPC has held within the last
  * day.
  *
  * @param hash the transaction's hash
  * @param held whether the relayer still holds it; otherwise a block or the mempool has it, or it
  *     was replaced
  * @param xtId its last xT; absent if it had none
- * @param reason why its last try to cross has failed, in one sentence; absent if none has
- * @param revertData what a contract has reverted with in that try; absent if there is nothing
+ * @param reason why the last attempt to run it in an xT failed, in one sentence; absent if none has
+ * @param revertData what a contract has reverted with in that attempt; absent if there is nothing
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record WalletTransactionReport(

@@ -3,13 +3,13 @@ package network.superblock.api.sequencer;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** How much a sequencer behind op-node does. */
+/** The operating mode of a sequencer that op-node drives. */
 public enum Mode {
-  /** It only forwards op-node's calls, and needs neither Kafka nor L1. */
+  /** The sequencer only forwards op-node's calls, and needs neither Kafka nor L1. */
   OFF,
-  /** It also tries each block and reports on it. op-node gets the client's own blocks. */
+  /** The sequencer also dry-runs each block. op-node gets the execution client's own blocks. */
   OBSERVE,
-  /** It takes part in xTs. */
+  /** The sequencer takes part in xTs. */
   ON;
 
   /** Finds a mode by its label, or throws an {@link IllegalArgumentException}. */

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The mode of a sequencer behind op-node, and what it has seen since that mode or the process
- * began.
+ * The mode of a sequencer behind op-node, and its statistics since that mode or the process began.
  *
  * @param mode {@code "off"} only forwards op-node's calls, {@code "observe"} also makes a trial of
  *     each block, and {@code "on"} takes part in xTs
@@ -46,7 +45,7 @@ public record ModeReport(
   public record Times(String of, long count, double p50Ms, double p99Ms, double maxMs) {}
 
   /**
-   * The results of the trials.
+   * The results of the observe mode's trials, which are dry runs of block building.
    *
    * @param same how many blocks the mode {@code "on"} would have left as they are
    * @param different how many blocks it would have changed, or had a trial that failed

@@ -10,12 +10,12 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.WaitingTransaction;
 
 /**
- * Where the sequencer stands.
+ * The sequencer's status.
  *
  * @param state {@code WAITING} while it takes no xT, {@code BUILDING_LOCKED} while one runs, {@code
  *     SUBMISSION} while an xT of a sealed slot is in no accepted block yet, and otherwise {@code
  *     BUILDING_FREE}
- * @param head the execution client's head; absent before the client has answered
+ * @param head the execution client's head; absent before the client has responded
  * @param headAt the head's timestamp; present with {@code head}
  * @param blockTime the time between the rollup's blocks, in seconds
  * @param maxBlockDelayMs how long an OP Stack rollup waits for a decision, in milliseconds; absent
@@ -25,10 +25,10 @@ import network.superblock.protocol.block.WaitingTransaction;
  * @param blocksKeptBack how many blocks of its chain it has not sent to the block store yet
  * @param blocksWithoutVerdict how many blocks are sent and wait for the block store's verdict
  * @param rejection the block that the block store rejects, and why; absent if there is none. The
- *     rollup keeps its chain and gets no xTs until somebody mends the cause
+ *     rollup keeps its chain and gets no xTs until the cause is fixed
  * @param waitingTransactions the first local transactions that stay in the mempool while a vote is
  *     in doubt
- * @param alarms the last things that an operator must look at, newest first
+ * @param alarms the latest alarms, newest first
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
 public record SequencerReport(
@@ -47,7 +47,7 @@ public record SequencerReport(
     List<AlarmReport> alarms) {
 
   /**
-   * Something that an operator must look at.
+   * A fault that needs an operator's attention.
    *
    * @param at when the sequencer raised the alarm
    * @param kind the alarm's name, such as {@code BlockLate}

@@ -5,7 +5,7 @@ import java.util.List;
 import network.superblock.protocol.XtId;
 
 /**
- * Something that the sequencer did.
+ * An event in the sequencer's stream.
  *
  * @param xts the xTs that it is about
  * @param detail what happened, in words

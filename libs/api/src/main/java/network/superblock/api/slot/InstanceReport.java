@@ -17,7 +17,7 @@ import network.superblock.protocol.message.vote.ReasonText;
  *
  * @param xtId the bundle's first xT
  * @param xtCount how many xTs the bundle has
- * @param sequence its place in the slot, from 0
+ * @param sequence its position in the slot, from 0
  * @param chains the rollups that vote on it
  * @param decision {@code VOTING}, {@code COMMITTED}, {@code ABORTED}, or {@code PUT_OFF} if its xTs
  *     run again in other bundles

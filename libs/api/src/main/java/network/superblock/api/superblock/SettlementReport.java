@@ -6,31 +6,31 @@ import network.superblock.protocol.SuperblockNumber;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the publishing of superblocks to L1 goes.
+ * The status of superblock publishing to L1.
  *
  * @param contract the settlement contract on L1
- * @param status the state as the answering replica sees it; one that does not lead says {@code
+ * @param status the state as the responding replica sees it; one that does not lead says {@code
  *     STARTING}
  * @param publishing the details of {@code status}
  */
 public record SettlementReport(
     Address contract, PublishingState status, PublishingFacts publishing) {
 
-  /** The state of publishing, as the answering replica sees it. */
+  /** The state of publishing, as the responding replica sees it. */
   public enum PublishingState {
-    /** This replica does not lead, or has not looked at L1 yet. */
+    /** This replica is not the leader, or has not read L1 yet. */
     STARTING,
-    /** Everything that can be published is on its way. */
+    /** Superblocks are being published normally. */
     WORKING,
     /** A settlement rollback is not final yet, so nothing is published. */
     HELD,
     /** L1 holds superblocks that were not read from the slot topic yet. */
     BEHIND,
-    /** L1 does not take the next superblock now. */
+    /** L1 currently does not accept the next superblock. */
     STUCK,
     /** Publishing has stopped until an operator acts. */
     HALTED,
-    /** L1 or the database does not answer. */
+    /** L1 or the database does not respond. */
     AWAY
   }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param slot the slot that it was built for
  * @param blocksRoot the root of the Merkle tree of {@code blocks}
  * @param xtsHash the Keccak-256 of the ids in {@code includedXts}, concatenated
- * @param status how far it has come on its way to L1
+ * @param status its publication status on L1
  * @param refusal why it failed the check before publishing; absent if it did not
  * @param fault why it failed a check after publishing; absent if it did not
  * @param l1 the L1 transaction that publishes it; absent until one is sent

@@ -2,16 +2,16 @@ package network.superblock.api.superblock;
 
 /** The state of a superblock. */
 public enum SuperblockState {
-  /** It passed the check, and no L1 transaction was sent for it yet. */
+  /** The superblock passed validation, and its L1 transaction has not been sent yet. */
   QUEUED,
-  /** An L1 transaction was sent for it, and is in no canonical block. */
+  /** The superblock's L1 transaction was sent, but is in no canonical block. */
   SENT,
-  /** It stands in an L1 block that is not final. */
+  /** The superblock is in an L1 block that is not finalized. */
   INCLUDED,
-  /** It stands in a final L1 block. */
+  /** The superblock is in a finalized L1 block. */
   FINALIZED,
-  /** A settlement rollback has made it void. */
+  /** A settlement rollback has voided the superblock. */
   ROLLED_BACK,
-  /** It failed the check, or builds on a superblock that did. */
+  /** The superblock or one of its ancestors failed validation. */
   REFUSED
 }

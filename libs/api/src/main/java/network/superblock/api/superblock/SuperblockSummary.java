@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number its height; after a settlement rollback, two superblocks may have the same one
  * @param slot the slot that it was built for
- * @param status how far it has come on its way to L1
+ * @param status its publication status on L1
  * @param l1Transaction the L1 transaction that publishes it; absent until one is sent
  * @param closedAt when its slot was closed
  * @param blocks how many rollups it holds a block of

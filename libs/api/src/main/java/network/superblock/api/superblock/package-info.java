@@ -1,2 +1,2 @@
-/** The records of superblocks and of their way to L1. */
+/** The API records of superblocks and their publication on L1. */
 package network.superblock.api.superblock;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param status the xT's status after the step
  * @param attempts how often the xT has started; absent once it has committed or ended
  * @param slot the slot of the instance in which the xT runs or has committed; absent otherwise
- * @param sequence its instance's place in the slot, from 0; present with {@code slot}
+ * @param sequence its instance's position in the slot, from 0; present with {@code slot}
  * @param superblock the superblock that settles the xT; only in the statuses {@code SETTLED},
  *     {@code PUBLISHED} and {@code FINALIZED}
  * @param l1Transaction the L1 transaction that published its superblock; only in the statuses

@@ -24,7 +24,7 @@ public record LegCalls(
   /**
    * One transaction, without its arguments.
    *
-   * @param index its place in the leg, from 0
+   * @param index its position in the leg, from 0
    * @param from the account that signed it
    * @param to the account that it calls; absent if it creates a contract
    * @param selector the first four bytes of its data; absent if it has fewer, or creates a contract

@@ -14,7 +14,7 @@ import org.web3j.crypto.Keys;
 /**
  * An xT that is ready to sign, or the reason why its calls would not commit.
  *
- * @param wouldCommit whether the xT would commit on the rollups' newest blocks; it is no promise
+ * @param wouldCommit whether the xT would commit on the rollups' newest blocks; not a guarantee
  * @param reason why it would not commit; absent if it would
  * @param binding ties the transactions to each other; absent if the xT would not commit
  * @param legs the transactions to sign, with any legs that {@code serveFrom} has added; absent if
@@ -30,7 +30,7 @@ public record PreparedXt(
     @Nullable List<PreparedLeg> legs,
     @Nullable List<TransactionPlace> unsafeAlone) {
 
-  /** The libraries differ in one name, and each fails on the other's. */
+  /** Selects the gas limit's field name, on which signing libraries are incompatible. */
   public enum Format {
     /** The gas limit is {@code gas}, as viem and web3.py want it. */
     STANDARD,
@@ -39,8 +39,8 @@ public record PreparedXt(
   }
 
   /**
-   * What a signer needs to check the binding. Each transaction carries {@code hash} and {@code
-   * deadline} in its access list, so whoever signs one signs the whole xT.
+   * The data that a signer needs to verify the binding. Each transaction carries {@code hash} and
+   * {@code deadline} in its access list, so each signature covers the whole xT.
    *
    * @param networkId the ID of the network for which the xT is valid
    * @param hash the binding hash, which covers the network, the deadline and all transactions, but
@@ -60,8 +60,8 @@ public record PreparedXt(
       ChainId chainId, List<PreparedTransaction> transactions, List<PredictedResult> results) {}
 
   /**
-   * A call's result on the rollup's newest block. It is a quote and no promise, because the state
-   * may change before the xT runs.
+   * A call's result on the rollup's newest block. It is only an estimate, because the state may
+   * change before the xT runs.
    *
    * @param gasUsed the gas that the call used, without the 6,200 that the binding adds
    * @param l1Fee the most that an OP Stack rollup would charge beside the gas, in wei as a decimal

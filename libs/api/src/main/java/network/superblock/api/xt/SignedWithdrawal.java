@@ -3,7 +3,7 @@ package network.superblock.api.xt;
 import network.superblock.ethereum.Bytes;
 
 /**
- * A signer's request to withdraw an xT.
+ * A signer's request to cancel an xT.
  *
  * @param signature a {@code personal_sign} (EIP-191) by one of the xT's signers, 65 bytes. The text
  *     is "Withdraw the Superblock xT with the binding hash", a space, and the xT's {@code

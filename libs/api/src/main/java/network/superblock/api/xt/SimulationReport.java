@@ -26,7 +26,7 @@ public record SimulationReport(
     @Nullable List<TransactionPlace> unsafeAlone) {
 
   /**
-   * How far one leg came in the simulation.
+   * The simulated outcome of one leg.
    *
    * @param commits whether the leg ran to its end and succeeded
    * @param cause why the leg failed or still waits; absent if it succeeded, or if another leg's

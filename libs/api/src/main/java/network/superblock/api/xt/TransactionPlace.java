@@ -3,8 +3,8 @@ package network.superblock.api.xt;
 import network.superblock.ethereum.ChainId;
 
 /**
- * The place of a transaction in an xT.
+ * The position of a transaction in an xT.
  *
- * @param index its place in the rollup's leg, from 0
+ * @param index its position in the rollup's leg, from 0
  */
 public record TransactionPlace(ChainId chainId, int index) {}

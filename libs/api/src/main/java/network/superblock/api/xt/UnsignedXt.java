@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 public record UnsignedXt(
     List<UnsignedLeg> legs, @Nullable Long deadline, @Nullable Address serveFrom) {
 
-  /** Each sender costs two calls to a sequencer. */
+  /** Limits the calls to prepare, because each sender costs two requests to a sequencer. */
   private static final int MAX_CALLS = 64;
 
-  /** JavaScript's numbers are exact up to this one. */
+  /** JavaScript's largest safe integer. */
   public static final long MAX_NUMBER = (1L << 53) - 1;
 
   /**
@@ -53,8 +53,8 @@ public record UnsignedXt(
    * @param gas the gas limit with the binding's 6,200, from 27,200 to 4,500,000; absent to have it
    *     estimated
    * @param nonce absent for the sender's next free one
-   * @param maxPriorityFeePerGas the lowest tip, in wei per gas; the answer has a higher one if the
-   *     rollup's costs demand it
+   * @param maxPriorityFeePerGas the lowest tip, in wei per gas; the response has a higher one if
+   *     the rollup's costs demand it
    */
   public record UnsignedCall(
       Address from,
@@ -98,7 +98,7 @@ public record UnsignedXt(
     requireRange(deadline, 0, 9_999_999_999L, "deadline");
   }
 
-  /** Makes an xT of one call. Its sender also serves it on each rollup that it reaches. */
+  /** Creates an xT from one call. Its sender also signs the legs added on the called rollups. */
   public static UnsignedXt of(ChainId chain, UnsignedCall call) {
     return new UnsignedXt(List.of(new UnsignedLeg(chain, List.of(call))), null, call.from());
   }

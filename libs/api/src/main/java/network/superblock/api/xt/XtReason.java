@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param kind what happened, as a stable name for programs
  * @param summary the whole reason in one sentence, for people
  * @param chains the rollups that it is about, such as those that voted against the xT, disagreed or
- *     were silent; absent if there are none
+ *     did not respond; absent if there are none
  * @param cause why the rollup voted against the xT; only with {@code VOTED_DOWN}. Later versions
  *     may add values
- * @param detail the rollup's own words, or the rule that its candidate block breaks; absent if
+ * @param detail the rollup's error message, or the rule that its candidate block breaks; absent if
  *     there are none
  * @param transaction the transaction of that rollup's leg that caused the vote; absent if none is
  *     named
@@ -49,13 +49,13 @@ public record XtReason(
     @Nullable Wei missingTip,
     @Nullable Boolean blamed) {
 
-  /** Says what has stopped an xT. */
+  /** The category of an xT's failure. */
   public enum Kind {
-    /** A rollup has refused it; {@code cause} says why. */
+    /** A rollup voted against the xT; {@code cause} says why. */
     VOTED_DOWN,
     /** The messages that one rollup wrote are not those that the other read. */
     MAILBOX_MISMATCH,
-    /** Two of its rollups disagree about their earlier xTs. It runs again. */
+    /** Two of the xT's rollups disagree about their earlier xTs. The xT is retried. */
     ROOTS_DIFFER,
     /** The votes or their checks did not come in time. */
     TIMEOUT,
@@ -65,18 +65,18 @@ public record XtReason(
     CUTOVER,
     /** The publisher got a new leader before the decision. */
     LEADER_CHANGED,
-    /** The superblock that held it was rolled back on L1. */
+    /** The xT's superblock was rolled back on L1. */
     ROLLED_BACK,
-    /** A rewind of an OP rollup has dropped its block. The rollup puts it back. */
+    /** An OP rollup's reorg dropped the xT's block. The rollup will include the xT again. */
     REWOUND,
-    /** An OP rollup could not put it back. */
+    /** An OP rollup could not restore the xT after a reorg. */
     BROKEN
   }
 
   /**
    * The transaction that caused a vote against an xT.
    *
-   * @param index its place in the leg, from 0
+   * @param index its position in the leg, from 0
    * @param hash absent if the transaction is not signed yet
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  * An xT as its user sees it.
  *
  * @param xtId the hash of the signed xT; it is not the hash of any of its transactions
- * @param bindingHash the hash that ties its transactions together; a withdrawal signs a text that
+ * @param bindingHash the hash that ties its transactions together; a cancellation signs a text that
  *     names it
  * @param status how far it has come; from {@code COMMITTED} on it cannot be aborted
  * @param attempts how often it has started since it was last submitted
  * @param slot the slot of the instance in which it runs or ran last; absent until it starts
- * @param sequence its instance's place in the slot, from 0; present with {@code slot}
+ * @param sequence its instance's position in the slot, from 0; present with {@code slot}
  * @param superblock the superblock that settles it; only in the statuses {@code SETTLED}, {@code
  *     PUBLISHED} and {@code FINALIZED}
  * @param l1Transaction the L1 transaction that published its superblock; only in the statuses
@@ -33,15 +33,15 @@ import org.jspecify.annotations.Nullable;
  * @param hasEnded whether it has ended, so that only a settlement rollback or a new submission can
  *     still change the status
  * @param chains the rollups on which it has a leg
- * @param signers the senders of its transactions; each may withdraw it
+ * @param signers the senders of its transactions; each may cancel it
  * @param users the users whose orders it executes; absent if it has none, and until it has
  *     committed
  * @param queuedAt when the queue last admitted it
  * @param deadline the latest timestamp of a block that may hold it
- * @param covered whether its signers' credit covers its gas limits; only while it is {@code QUEUED}
- *     and not held back
+ * @param covered whether its signers' reputation covers its gas limits; only while it is {@code
+ *     QUEUED} and not held back
  * @param heldBack {@code true} while it is {@code QUEUED} but waits for an earlier nonce, for
- *     credit, or for a new check; absent otherwise
+ *     reputation, or for a new check; absent otherwise
  * @param replacedBy the xT that has taken one of its nonces with a higher tip; absent if none has
  * @param reason why its last step aborted it, set it back or broke it; absent after an ordinary
  *     step
@@ -82,7 +82,7 @@ public record XtReport(
   /**
    * An instance in which an xT ran in one bundle with others.
    *
-   * @param sequence the instance's place in its slot, from 0
+   * @param sequence the instance's position in its slot, from 0
    * @param ranWith the other xTs of the bundle
    */
   public record SharedInstance(Slot slot, SequenceNumber sequence, List<XtId> ranWith) {}

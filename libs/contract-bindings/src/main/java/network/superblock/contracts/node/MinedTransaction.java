@@ -7,7 +7,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.ContractLog;
 
 /**
- * What a transaction in a block has done, as a node's receipt tells it.
+ * The result of a mined transaction, from its receipt.
  *
  * @param height the number of its block
  * @param created the new contract; empty if the transaction is a call

@@ -39,15 +39,15 @@ import org.web3j.protocol.core.DefaultBlockParameter;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads accounts and contracts, and sends transactions, at one node's JSON-RPC. Its methods block,
- * and many threads may share it. A method that takes no block reads the latest one.
+ * Reads accounts and contracts, and sends transactions, through one node's JSON-RPC. Blocking and
+ * thread-safe. A method that takes no block reads the latest one.
  *
- * <p>Each method throws {@link NodeException.Refused} if the node answers with an error, and {@link
- * NodeException.Unreachable} if its answer is missing or malformed. No message shows the URL, which
- * may hold an API key.
+ * <p>Each method throws {@link NodeException.Refused} if the node returns an error, and {@link
+ * NodeException.Unreachable} if its response is missing or malformed. No message shows the URL,
+ * which may hold an API key.
  */
 public final class NodeClient {
-  /** Such a call needs about 600,000 gas. */
+  /** The batch size for reading balances. A full batch needs about 600,000 gas. */
   private static final int BALANCES_PER_CALL = 64;
 
   private final String name;
@@ -55,12 +55,12 @@ public final class NodeClient {
   private final JsonRpcClient rpc;
   private volatile @Nullable ChainId chain;
 
-  /** Makes a client that waits 30 s for each answer. */
+  /** Creates a client with a request timeout of 30 s. */
   public NodeClient(URI url) {
     this(JsonRpcClient.of(url));
   }
 
-  /** Makes a client with the limits of {@code rpc}. */
+  /** Creates a client with the timeout and size limits of {@code rpc}. */
   public NodeClient(JsonRpcClient rpc) {
     this("the node", "its address", rpc);
   }
@@ -68,7 +68,7 @@ public final class NodeClient {
   /**
    * Makes a client whose errors tell a user which node has failed.
    *
-   * @param name stands for the node at the start of a sentence, such as {@code L1}
+   * @param name the node's name in error messages, such as {@code L1}
    * @param source the option or setting that gave the URL, such as {@code --l1}
    */
   public NodeClient(String name, String source, URI url) {
@@ -81,12 +81,12 @@ public final class NodeClient {
     this.rpc = rpc;
   }
 
-  /** Names the block of a number, for the methods that also take a tag. */
+  /** Converts a block number to a block parameter. */
   public static DefaultBlockParameter at(long height) {
     return DefaultBlockParameter.valueOf(BigInteger.valueOf(height));
   }
 
-  /** Returns the words that stand for the node in messages. */
+  /** Returns the node's name for error messages. */
   public String name() {
     return name;
   }
@@ -96,7 +96,7 @@ public final class NodeClient {
     return source;
   }
 
-  /** Returns the node's chain. Only the first call asks. */
+  /** Returns the node's chain id, which is cached after the first call. */
   public ChainId chain() {
     var known = chain;
     if (known == null) {
@@ -118,7 +118,7 @@ public final class NodeClient {
         it -> new BlockRef(new BlockNumber(number(it.path("number"))), hash(it.path("hash"))));
   }
 
-  /** Returns the block of a number, and is refused if the node lacks it. */
+  /** Returns the block at a height, or throws if the node does not have it. */
   public BlockRef blockAt(long height) {
     return block(at(height)).orElseThrow(() -> lacks(height));
   }
@@ -127,18 +127,18 @@ public final class NodeClient {
     return blockAt(0);
   }
 
-  /** Returns the time that a block bears, and is refused if the node lacks the block. */
+  /** Returns a block's timestamp, or throws if the node does not have the block. */
   public Instant timestampOf(long height) {
     return header(at(height), it -> Instant.ofEpochSecond(number(it.path("timestamp"))))
         .orElseThrow(() -> lacks(height));
   }
 
-  /** Returns the nonce that follows the account's transactions in blocks and in the mempool. */
+  /** Returns the account's next nonce, counting pending transactions. */
   public long nextNonce(Address account) {
     return nonce(account, PENDING);
   }
 
-  /** Returns the nonce that follows the account's transactions in blocks. */
+  /** Returns the account's next nonce, counting only mined transactions. */
   public long minedNonce(Address account) {
     return nonce(account, LATEST);
   }
@@ -147,12 +147,12 @@ public final class NodeClient {
     return ask(NodeClient::number, "eth_getTransactionCount", account.toString(), block.getValue());
   }
 
-  /** Says whether the account's next transaction waits in the mempool. */
+  /** Returns true if the account's next transaction is pending in the mempool. */
   public boolean hasPending(Address account) {
     return nextNonce(account) > minedNonce(account);
   }
 
-  /** Reads many balances in few calls: each runs a contract's creation that only returns them. */
+  /** Reads balances in batches, each with one {@code eth_call} of init code that returns them. */
   public List<Wei> balances(List<Address> accounts) {
     var balances = new ArrayList<Wei>();
     for (var some : accounts.stream().gather(Gatherers.windowFixed(BALANCES_PER_CALL)).toList()) {
@@ -195,9 +195,7 @@ public final class NodeClient {
         LATEST.getValue());
   }
 
-  /**
-   * Calls a contract without a transaction. It is refused if the contract reverts or is missing.
-   */
+  /** Calls a contract with {@code eth_call}. Throws if the contract reverts or is missing. */
   public <R> R read(Address contract, ContractCall<R> function) {
     return read(contract, function, LATEST);
   }
@@ -218,12 +216,12 @@ public final class NodeClient {
     return ask(NodeClient::bytes, "eth_call", call, block.getValue());
   }
 
-  /** Returns what the node suggests to pay for one gas, with the tip. */
+  /** Returns the node's suggested gas price, including the priority fee. */
   public Wei gasPrice() {
     return ask(NodeClient::wei, "eth_gasPrice");
   }
 
-  /** Returns the gas that a call needs, and is refused if the call reverts. */
+  /** Estimates the gas of a call. Throws if the call reverts. */
   public long estimate(Address from, Address contract, Bytes data) {
     return estimate(from, Optional.of(contract), Wei.ZERO, data);
   }
@@ -257,13 +255,13 @@ public final class NodeClient {
   }
 
   /**
-   * Calls a contract with twice the gas and the price that the node asks now, and waits five
-   * minutes for a block. It is refused if the key lacks the funds, or the call reverts.
+   * Sends a contract call with twice the estimated gas and the suggested price, and waits up to
+   * five minutes for its receipt. Throws if the account lacks funds, or the call reverts.
    *
    * @return the transaction's hash
    */
   public Hash32 transact(SigningKey key, Address contract, Bytes data) {
-    // The pending nonce would let a repeated command queue a second call behind the first.
+    // Use the mined nonce, so that repeating a command cannot queue a duplicate transaction.
     return transact(key, minedNonce(key.address()), Optional.of(contract), Wei.ZERO, data);
   }
 
@@ -276,22 +274,22 @@ public final class NodeClient {
       throw new NodeException.Refused(
           "%s needs %d more wei on %s".formatted(key.address(), missing, name));
     }
-    // A higher tip would raise a quiet node's next suggestion, and so double with each transaction.
+    // Do not double the tip: on an idle chain it feeds the next suggestion, and would compound.
     var tip = ask(NodeClient::wei, "eth_maxPriorityFeePerGas");
     var body =
         new Transaction(
             Transaction.Type.DYNAMIC_FEE, nonce, gas, price, tip, to, value, data, List.of());
     var hash = send(SignedTransaction.sign(body, key, chain()).raw());
-    // Providers of L1 limit the calls in a second.
+    // Poll only once a second, because L1 providers enforce rate limits.
     return awaitSuccess(hash, Duration.ofMinutes(5), Duration.ofSeconds(1)).hash();
   }
 
-  /** Returns what a transaction has done; empty while no block holds it. */
+  /** Returns a transaction's receipt; empty until it is mined. */
   public Optional<MinedTransaction> receipt(Hash32 transaction) {
     try {
       return find(NodeClient::mined, "eth_getTransactionReceipt", transaction.toString());
     } catch (NodeException.Refused e) {
-      // A new geth answers so for an unknown transaction until it has indexed its blocks.
+      // geth returns this error for unknown transactions until it has indexed its blocks.
       if (String.valueOf(e.getMessage()).contains("transaction indexing is in progress")) {
         return Optional.empty();
       }
@@ -310,11 +308,11 @@ public final class NodeClient {
   }
 
   /**
-   * Asks for a transaction's receipt after each {@code pause}, until a block holds it.
+   * Polls for a transaction's receipt every {@code pause}, until it is mined.
    *
    * @throws NodeException.Refused if it has reverted
-   * @throws NodeException.Unreachable if its fate is unknown, because the limit has passed, a call
-   *     has failed or the thread is interrupted
+   * @throws NodeException.Unreachable if its outcome is unknown after a timeout, a failed request
+   *     or an interrupt
    */
   public MinedTransaction awaitSuccess(Hash32 transaction, Duration limit, Duration pause) {
     var unseen = "sent %s, but saw no receipt. Look it up at %s".formatted(transaction, name);
@@ -367,7 +365,7 @@ public final class NodeClient {
         | DateTimeException e) {
       var why = UntrustedText.clean(String.valueOf(e.getMessage()));
       throw new NodeException.Unreachable(
-          "%s does not answer (%s). Check %s".formatted(name, why, source), e);
+          "%s does not respond (%s). Check %s".formatted(name, why, source), e);
     }
   }
 

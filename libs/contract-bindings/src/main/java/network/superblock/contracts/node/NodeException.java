@@ -14,7 +14,7 @@ public abstract sealed class NodeException extends RuntimeException {
     super(message, cause);
   }
 
-  /** The node has answered with an error, or lacks what the call needs. */
+  /** The node returned an error, or lacks the data or funds that the call needs. */
   public static final class Refused extends NodeException {
 
     Refused(String message) {
@@ -25,7 +25,7 @@ public abstract sealed class NodeException extends RuntimeException {
       super(node + " refuses: " + inWords(error), error);
     }
 
-    /** Returns the contract's reason; empty if the node has sent no data of a revert. */
+    /** Returns the revert reason; empty if the node sent no revert data. */
     public Optional<Revert> revert() {
       return getCause() instanceof JsonRpcException error ? revertOf(error) : Optional.empty();
     }
@@ -43,7 +43,7 @@ public abstract sealed class NodeException extends RuntimeException {
     }
   }
 
-  /** No usable answer has come in time. A transaction that was sent may still run. */
+  /** No valid response arrived in time. A transaction that was sent may still be mined. */
   public static final class Unreachable extends NodeException {
 
     Unreachable(String message, @Nullable Throwable cause) {

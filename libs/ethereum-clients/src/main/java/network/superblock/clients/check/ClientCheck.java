@@ -47,9 +47,9 @@ import network.superblock.protocol.planning.LegPolicy;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds out whether an execution client can do all that the network needs, by making each kind of
- * call with the services' own code. It adopts no block and sends no transaction. The command line
- * runs it too, so it must load no class of Spring.
+ * Checks that an execution client supports every call that the network needs, using the services'
+ * own code. Never changes the head or sends a transaction. The CLI also runs it, so it must not
+ * load Spring classes.
  */
 public final class ClientCheck {
 
@@ -63,12 +63,12 @@ public final class ClientCheck {
   public record Result(String ability, Optional<String> failure, String remedy) {}
 
   /**
-   * A sequencer that has been away proves its blocks late. Even a client that prunes keeps so many
-   * states.
+   * How many blocks back state proofs must work, for a sequencer that catches up after downtime.
+   * Even a pruning client keeps this many states.
    */
   private static final int PROOF_DEPTH = 32;
 
-  /** A live chain may get a new block during each attempt to build on its head. */
+  /** The retry limit for the test build, which can fail if a live chain's head moves meanwhile. */
   private static final int ATTEMPTS = 10;
 
   private static final String DEBUG =
@@ -88,9 +88,9 @@ public final class ClientCheck {
   private final boolean isOpStack;
 
   /**
-   * Asks the client for its chain, and fails as the calls of {@code node} do if it gets no answer.
+   * Reads the client's chain id, and throws if the client does not respond.
    *
-   * @param node the client's own JSON-RPC, not a sequencer's
+   * @param node the execution client's own JSON-RPC, not a sequencer's
    */
   public ClientCheck(JsonRpcClient node) {
     this.node = node;
@@ -100,7 +100,7 @@ public final class ClientCheck {
         !Hex.bytes(node.call("eth_getCode", Deposit.L1_BLOCK.toString(), "latest")).isEmpty();
   }
 
-  /** Checks what needs no Engine API. anvil is only for development, and gets no check. */
+  /** Runs the checks that need no Engine API. Skips anvil, which is only for development. */
   public List<Result> reading() {
     if (answers("anvil_nodeInfo")) {
       return List.of();
@@ -126,7 +126,7 @@ public final class ClientCheck {
             () ->
                 rpc.prove(Hex.of(old.value()), SENDER, List.of(Hash32.ZERO))
                     .startsAt(Hex.hash(anyBlock(rpc, old).path("stateRoot")))),
-        check("tell prices and accounts", VERSION, () -> tellsPrices(client, head)),
+        check("report prices and accounts", VERSION, () -> tellsPrices(client, head)),
         check(
             "simulate the next block",
             // Since Jovian op-geth needs the parent's first deposit, and a genesis block has none.
@@ -146,8 +146,7 @@ public final class ClientCheck {
             () ->
                 client.mempoolNonces(SENDER).isEmpty()
                     && rpc.call("txpool_contentFrom", SENDER.toString()).has("pending")));
-    // Only geth and op-geth show their database. With the right options each state root is a key in
-    // it.
+    // Only geth and op-geth expose their database. With the right flags, each state root is a key.
     if (answers("debug_dbAncients")) {
       results.add(
           check(
@@ -159,8 +158,8 @@ public final class ClientCheck {
   }
 
   /**
-   * Builds a block on the client's head, and checks what a vote needs of it. That block stays on a
-   * geth's disk.
+   * Builds a block on the client's head, and checks the calls that voting needs: execution, proofs,
+   * receipts and traces. geth keeps the block on disk.
    *
    * @param engine the client's own Engine API, with its token
    */
@@ -168,7 +167,7 @@ public final class ClientCheck {
     var client = client(engine);
     var reached =
         check(
-            "answer on its Engine API",
+            "respond on its Engine API",
             "Check that address, and the file of its --authrpc.jwtsecret.",
             () -> genesisOf(new EthereumRpc(engine, chain, NO_HINT)).equals(genesisOf(rpc)));
     if (reached.failure().isPresent()) {
@@ -342,14 +341,13 @@ public final class ClientCheck {
   }
 
   /**
-   * Runs one check. A client of any version may answer anything, so each exception counts as its
-   * failure.
+   * Runs one check. Any exception counts as a failure, as an unknown client may return anything.
    */
   private static Result check(String ability, String remedy, BooleanSupplier isRight) {
     try {
       return new Result(
           ability,
-          isRight.getAsBoolean() ? Optional.empty() : Optional.of("its answer is wrong"),
+          isRight.getAsBoolean() ? Optional.empty() : Optional.of("its response is wrong"),
           remedy);
     } catch (UncheckedIOException e) {
       return new Result(

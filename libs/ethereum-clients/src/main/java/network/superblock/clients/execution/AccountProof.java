@@ -19,7 +19,7 @@ public record AccountProof(List<Bytes> account, List<StorageProof> slots) {
     slots = List.copyOf(slots);
   }
 
-  /** Says whether the proof begins at this block's state root. It checks no further node. */
+  /** Returns true if the proof starts at the block's state root. Does not verify further nodes. */
   public boolean isOf(BlockHeader block) {
     return startsAt(block.stateRoot());
   }

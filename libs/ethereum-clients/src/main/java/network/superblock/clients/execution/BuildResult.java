@@ -9,21 +9,21 @@ import network.superblock.ethereum.Hash32;
 /** The result of building a block. */
 public sealed interface BuildResult {
 
-  /** The block is built. The client has neither executed it again nor adopted it. */
+  /** The block was built, but the client has neither imported it nor made it the head. */
   record Built(Payload payload) implements BuildResult {}
 
   /** The block's parent is not the client's head. */
   record OtherHead() implements BuildResult {}
 
-  /** The pool part would run so long that the block would be late, so no block was built. */
+  /** No block was built, because its mempool transactions would take too long to execute. */
   record TooSlow() implements BuildResult {}
 
   /**
-   * The client refused a transaction and built no block. A build without that sender's transactions
-   * may succeed.
+   * The client rejected a transaction and built no block. A build without that sender's
+   * transactions may succeed.
    *
-   * @param sender whose transaction it is, where the client says so
-   * @param reason in the client's words
+   * @param sender the transaction's sender, if the client reports it
+   * @param reason the client's error message
    */
   record Refused(Cause cause, Optional<Address> sender, String reason) implements BuildResult {
 
@@ -59,13 +59,13 @@ public sealed interface BuildResult {
 
   /** Why a transaction cannot be in a block. */
   enum Cause {
-    /** The sender cannot pay for it. If that is the coordinator, an operator must fund it. */
+    /** The sender has insufficient funds. If it is the coordinator, an operator must fund it. */
     UNFUNDED,
-    /** The block has no gas left for it, which says nothing of the transaction itself. */
+    /** The block has too little gas left for the transaction, which may be valid otherwise. */
     BLOCK_FULL,
-    /** An earlier transaction of its sender is missing. */
+    /** The transaction's nonce leaves a gap. */
     NONCE_TOO_HIGH,
-    /** Anything else, such as a nonce that is used. */
+    /** The transaction is invalid for another reason, such as a used nonce. */
     INVALID
   }
 }

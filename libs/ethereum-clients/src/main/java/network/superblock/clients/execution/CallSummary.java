@@ -9,16 +9,16 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
- * Sums up one transaction's execution. The client makes it without copying the input of any inner
- * call, so a transaction cannot blow it up beyond what it pays in gas.
+ * Summarizes one transaction's execution. The client traces it without copying the input of inner
+ * calls, so its size is bounded by the gas paid.
  *
- * @param failure the client's words for why the transaction failed; empty if it succeeded
+ * @param failure the client's error message; empty if the transaction succeeded
  * @param output its return data or revert data
  * @param gasUsed as in its receipt
- * @param callsBySelector counts the calls by the first four bytes of their input, whoever was
- *     called and whether or not they were reverted. It includes the transaction itself, and may
- *     leave out precompiles and shorter inputs
- * @param inputBytes the size of those calls' inputs in total
+ * @param callsBySelector counts the calls by selector, for all targets and including reverted
+ *     calls. It includes the transaction itself, and may omit precompiles and inputs under four
+ *     bytes
+ * @param inputBytes the total size of those calls' inputs
  */
 public record CallSummary(
     Optional<String> failure,
@@ -28,7 +28,7 @@ public record CallSummary(
     long inputBytes) {
 
   public CallSummary {
-    // A leg chooses the keys, and a HashMap stays fast when their hash codes collide.
+    // The selectors are attacker-controlled, and a HashMap stays fast under hash collisions.
     callsBySelector = Collections.unmodifiableMap(new HashMap<>(callsBySelector));
   }
 
@@ -36,12 +36,15 @@ public record CallSummary(
     return failure.isPresent();
   }
 
-  /** Says why the transaction has failed. */
+  /** Converts the transaction's failure to the reason for an abort vote. */
   public VoteRefusal refusal(VoteRefusal.Cause cause) {
     return refusal(cause, failure.orElse(""), output);
   }
 
-  /** Says why any call has failed. One that ran out of gas returns no data, so the client says. */
+  /**
+   * Builds an abort reason from revert data, or from the client's error if there is none (out of
+   * gas).
+   */
   public static VoteRefusal refusal(VoteRefusal.Cause cause, String clientsWords, Bytes output) {
     var words = output.isEmpty() ? clientsWords : Revert.of(output).text();
     return new VoteRefusal(cause, words).withRevertData(output);

@@ -4,7 +4,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 
 /**
- * Asks for the first call of one function that fails inside a transaction, caught or not. The
+ * A query for the first call of one function that fails inside a transaction, caught or not. The
  * client runs a JavaScript tracer for it, which takes some 20 ms to start.
  *
  * @param maxCalls the tracer gives up after this many inner calls
@@ -12,15 +12,15 @@ import network.superblock.ethereum.Bytes;
  */
 public record CallWatch(Address contract, Bytes selector, long maxCalls, long maxBytes) {
 
-  /** The tracer's finding. */
+  /** The result of tracing a transaction for failed calls of the watched function. */
   public sealed interface Result {}
 
   public record NoFailure() implements Result {}
 
   /**
-   * A call of the function failed.
+   * A call of the watched function failed.
    *
-   * @param reason in the client's words
+   * @param reason the client's error message
    * @param output the revert data
    */
   public record Failure(String reason, Bytes output) implements Result {}

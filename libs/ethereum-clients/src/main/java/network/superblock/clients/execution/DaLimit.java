@@ -15,15 +15,15 @@ import network.superblock.ethereum.transaction.L1Fees;
  */
 public record DaLimit(long limit, long perByte) {
 
-  /** A rollup on our own clock has no such limit. */
+  /** No data availability limit, as on a standalone rollup. */
   public static final DaLimit NONE = new DaLimit(Long.MAX_VALUE, 0);
 
-  /** Returns the largest footprint that a signed transaction of this size can have. */
+  /** Returns an upper bound for the DA footprint of a signed transaction of this size. */
   public long atMost(Bytes transaction) {
     return perByte * L1Fees.largestCompressed(transaction.size());
   }
 
-  /** Returns a test that accepts transactions as long as they surely fit. It counts those. */
+  /** Returns a stateful filter that accepts transactions while they surely fit the DA limit. */
   public Predicate<PoolTransaction> roomAfter(long used) {
     var left = new AtomicLong(limit - used);
     return transaction -> {

@@ -18,29 +18,27 @@ import network.superblock.protocol.queue.AccountStates;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A rollup's execution client: it builds and executes blocks, and it alone judges what is valid. A
- * sequencer builds with one; a verifying client executes what others have built. See
+ * A rollup's execution client, which builds and executes blocks and alone decides their validity.
+ * Sequencers use it to build blocks, and the block store to re-execute them. See
  * docs/spec/execution-clients.md, "Execution clients".
  *
- * <p>Nothing but {@link #adopt} moves the head. No block is taken back: going back is adopting
- * another one.
+ * <p>Only {@link #adopt} moves the head. To reorg, adopt another block.
  *
- * <p>Every method blocks until the client has answered. It throws an {@link
- * network.superblock.service.lifecycle.UnavailableException} when no answer comes in time, a {@link
- * WrongClientException} when a person must change a setting first, and a {@link
- * network.superblock.ethereum.jsonrpc.JsonRpcException} for an error that no client should give.
+ * <p>Every method blocks until the client responds. It throws an {@link
+ * network.superblock.service.lifecycle.UnavailableException} on a timeout, a {@link
+ * WrongClientException} if the client is misconfigured, and a {@link
+ * network.superblock.ethereum.jsonrpc.JsonRpcException} for an unexpected error.
  */
 public interface ExecutionClient {
 
-  /** Returns the newest adopted block, and checks the client's chain and our credentials. */
+  /** Returns the head block, and checks the client's chain id and our credentials. */
   BlockHeader head();
 
-  /** Returns the adopted block of this height; empty above the head. */
+  /** Returns the canonical block at this height; empty above the head. */
   Optional<BlockHeader> block(BlockNumber number);
 
   /**
-   * Returns the adopted block of this height with its transactions and requests; empty above the
-   * head.
+   * Returns a canonical block with its transactions and EIP-7685 requests; empty above the head.
    */
   Optional<Payload> payload(BlockNumber number);
 
@@ -49,14 +47,14 @@ public interface ExecutionClient {
     return new BlockStart(new Wei(parent.nextBaseFee()), 0, L1Fees.NONE);
   }
 
-  /** Builds a block of exactly these transactions, in this order, behind the deposits. */
+  /** Builds a block of exactly these transactions, in this order, after the deposits. */
   BuildResult build(BlockAttributes attributes, List<Bytes> transactions);
 
   /**
    * Builds a block of {@code top}, followed by the mempool transactions that {@code admitted}
-   * accepts. A transaction of the mempool that is not valid behind the top is left out.
+   * accepts. Mempool transactions that are invalid after the top are skipped.
    *
-   * @param admitted is not asked about transactions of the top: they are never in the block twice
+   * @param admitted is not called for transactions of the top, which are never included twice
    */
   BuildResult build(
       BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted);
@@ -64,35 +62,36 @@ public interface ExecutionClient {
   PayloadStatus execute(Payload payload);
 
   /**
-   * Returns the receipts of a block that this client has found valid, adopted or not, as the
-   * header's root has them (EIP-2718).
+   * Returns the EIP-2718 encoded receipts of a block that the client has validated, canonical or
+   * not.
    */
   List<Bytes> receipts(Payload executed);
 
   /**
    * Proves an account and some storage slots in the state of an executed block (EIP-1186).
    *
-   * @throws network.superblock.ethereum.jsonrpc.JsonRpcException if the client has forgotten that
-   *     state, or shows it only once the block is adopted
+   * @throws network.superblock.ethereum.jsonrpc.JsonRpcException if the client has pruned that
+   *     state, or serves it only for canonical blocks
    */
   AccountProof prove(Payload executed, Address account, List<Hash32> slots);
 
   /**
-   * Sums up each transaction of a block that this client has built on its head. Geth stores nothing
-   * for it, so the block need not be executed first. The list may end before a transaction whose
-   * calls pass too many bytes to be traced.
+   * Traces each transaction of a block that this client has built on its head. Geth stores nothing
+   * for this, so the block need not be imported first. The list may end before a transaction whose
+   * calls have too much input to trace.
    */
   List<CallSummary> trace(Payload built);
 
   /**
-   * Says whether these transactions, behind the deposits, run within {@code limit}. Only a client
-   * whose build holds up the next block finds out, and it does so without building them.
+   * Returns true if these transactions execute within {@code limit} after the deposits. Only
+   * clients on which a slow build delays the next block measure this, and they do so without
+   * building.
    */
   default boolean runsWithin(BlockAttributes attributes, List<Bytes> transactions, Duration limit) {
     return true;
   }
 
-  /** Returns the attributes to expect for a block that our own clock would give {@code planned}. */
+  /** Predicts the next block's attributes, given those that a standalone rollup would use. */
   default BlockAttributes expectedAttributes(BlockHeader parent, BlockAttributes planned) {
     return planned;
   }
@@ -105,17 +104,17 @@ public interface ExecutionClient {
 
   /**
    * Executes a block and makes it the head. It may be a child of the head, a sibling, or an older
-   * block. Transactions of the blocks that it replaces are in the mempool again.
+   * block. Transactions of reorged blocks return to the mempool.
    */
   PayloadStatus adopt(Payload payload);
 
-  /** Calls a read-only method for a user. The answer reflects only adopted blocks. */
+  /** Forwards a user's read-only RPC call. The response reflects only canonical blocks. */
   JsonNode read(String method, Object... parameters);
 
-  /** Reads the nonces and balances of accounts at the head, and its base fee, in one exchange. */
+  /** Reads the head's base fee and the accounts' nonces and balances, in one batch request. */
   AccountStates accounts(List<Address> accounts);
 
-  /** Lists the nonces of a sender's transactions in the mempool, also those behind a gap. */
+  /** Lists the nonces of a sender's mempool transactions, including those after a nonce gap. */
   List<Long> mempoolNonces(Address sender);
 
   /**

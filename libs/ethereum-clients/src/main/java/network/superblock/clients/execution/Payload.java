@@ -7,11 +7,11 @@ import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.block.EthereumBlock;
 
 /**
- * All that a client needs to execute a block.
+ * The data that an execution client needs to execute a block.
  *
- * @param requests what contracts asked of the consensus layer in the block (EIP-7685), each with
- *     its type first. The header names their hash, but they are no part of the block's RLP. Anyone
- *     may make such a request, so they must go where the block goes.
+ * @param requests the block's execution requests (EIP-7685), each prefixed with its type. The
+ *     header has their hash, but the block's RLP omits them. Any user can create such a request, so
+ *     they must always accompany the block.
  */
 public record Payload(EthereumBlock block, List<Bytes> requests) {
 

@@ -9,12 +9,12 @@ public sealed interface PayloadStatus {
   /**
    * The block breaks a rule, or its builder lied about the result.
    *
-   * @param reason in the client's words
+   * @param reason the client's error message
    */
   record Invalid(String reason) implements PayloadStatus {}
 
   /**
-   * The client cannot tell yet. It says nothing of the block.
+   * The client cannot validate the block yet, so its validity is unknown.
    *
    * @param remedy what the client lacks, and what to do
    */

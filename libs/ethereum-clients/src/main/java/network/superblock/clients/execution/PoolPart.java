@@ -15,14 +15,14 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 
 /**
- * The part of a block that comes from the mempool, behind the top. A transaction that is left out
- * takes the later ones of its sender with it: their nonces would leave a gap.
+ * The mempool transactions of a block, which follow the top. Excluding a transaction also excludes
+ * its sender's later ones, to avoid a nonce gap.
  *
- * @param leftOut the senders of transactions that may not be in the block, whatever room it has
+ * @param leftOut the senders whose transactions were excluded regardless of the block's capacity
  */
 public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut) {
 
-  /** EIP-4844. A rollup's blocks hold none: nobody keeps the blobs. */
+  /** The type of blob transactions (EIP-4844), which rollups reject because nobody stores blobs. */
   private static final byte BLOB_TYPE = 3;
 
   public PoolPart {
@@ -31,7 +31,7 @@ public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut)
   }
 
   /**
-   * Keeps a transaction that no block would hold out of the mempool.
+   * Keeps blob transactions, which no block could include, out of the mempool.
    *
    * @throws JsonRpcException if it carries blobs
    */
@@ -81,20 +81,20 @@ public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut)
         transactions.stream().filter(each -> !senders.contains(each.sender())).toList(), all);
   }
 
-  /** Moves the transactions of these senders behind all others. */
+  /** Moves the transactions of these senders to the end. */
   public PoolPart withLast(Set<Address> senders) {
     var order = Comparator.<PoolTransaction, Boolean>comparing(it -> senders.contains(it.sender()));
     return new PoolPart(transactions.stream().sorted(order).toList(), leftOut);
   }
 
-  /** Keeps the transactions before the sender's first one. */
+  /** Truncates the list at the sender's first transaction, and excludes that sender. */
   public PoolPart before(Address sender) {
     return new PoolPart(
         transactions.stream().takeWhile(each -> !each.sender().equals(sender)).toList(),
         and(sender));
   }
 
-  /** Keeps the transactions before the one with this index, and leaves its sender out. */
+  /** Truncates the list at this index, and excludes the sender of the transaction there. */
   public PoolPart before(int index) {
     return new PoolPart(transactions.subList(0, index), and(transactions.get(index).sender()));
   }
@@ -107,10 +107,7 @@ public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut)
     return new PoolPart(kept.transactions, all);
   }
 
-  /**
-   * Keeps transactions whose gas limits fit together. A high limit costs nothing, so the highest
-   * ones go.
-   */
+  /** Drops the highest gas limits, which are free to declare, until the sum fits in {@code gas}. */
   public PoolPart within(long gas) {
     var limits = new LinkedHashMap<Bytes, Long>();
     raw().forEach(raw -> limits.put(raw, TransactionDecoder.gasLimitOf(raw)));
@@ -130,7 +127,6 @@ public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut)
     return new PoolPart(transactions.subList(0, Math.max(0, transactions.size() - count)), leftOut);
   }
 
-  /** Appends transactions. */
   public PoolPart followedBy(List<PoolTransaction> more) {
     return new PoolPart(Stream.concat(transactions.stream(), more.stream()).toList(), leftOut);
   }

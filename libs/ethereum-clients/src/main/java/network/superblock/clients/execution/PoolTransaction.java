@@ -5,7 +5,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.TransactionSender;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction of the client's mempool. Safe for many threads. */
+/** A transaction in the execution client's mempool. Thread-safe. */
 public final class PoolTransaction {
 
   private final Bytes raw;

@@ -1,6 +1,6 @@
 package network.superblock.clients.execution;
 
-/** A transaction whose summary counts its calls. */
+/** A transaction that was executed with a tracer, so its summary counts its inner calls. */
 public interface TracedTransaction extends ExecutedTransaction {
 
   /** Executes the transaction again, and looks for the first failure of the watched function. */

@@ -2,7 +2,7 @@ package network.superblock.clients.execution;
 
 import network.superblock.service.lifecycle.UnavailableException;
 
-/** The execution client will not do its work before a person has changed a setting. */
+/** Thrown if the execution client is unusable until an operator fixes the configuration. */
 public final class WrongClientException extends UnavailableException {
 
   /** Makes an exception whose message tells an operator what is wrong and what to do. */

@@ -7,7 +7,8 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import network.superblock.jsonrpc.CallGuard;
 
 /**
- * Makes guards in the service's registries, which measure them and apply an operator's settings.
+ * Creates retry and circuit breaker wrappers for RPC calls, with the service's metrics and
+ * settings.
  */
 public final class CallGuardFactory {
 
@@ -28,7 +29,9 @@ public final class CallGuardFactory {
         CircuitBreakerRegistry.ofDefaults(), RetryRegistry.ofDefaults(), new SimpleMeterRegistry());
   }
 
-  /** Makes a guard. Metrics and messages call the node by {@code name}. */
+  /**
+   * Creates the retry and circuit breaker for a node, labelled {@code name} in metrics and errors.
+   */
   public CallGuard create(String name) {
     return new ResilientCallGuard(name, circuitBreakers, retries, meters);
   }

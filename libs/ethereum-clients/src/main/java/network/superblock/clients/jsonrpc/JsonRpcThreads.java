@@ -6,7 +6,7 @@ import reactor.core.scheduler.Schedulers;
 /** Lets reactive code make JSON-RPC calls, which block. */
 public final class JsonRpcThreads {
 
-  /** Its threads are virtual, so cancelling a call also ends the socket's read. */
+  /** Runs blocking calls on virtual threads, so cancelling a call also aborts its socket read. */
   public static final Scheduler SCHEDULER =
       Schedulers.newBoundedElastic(64, 1_000, Thread.ofVirtual().name("json-rpc").factory(), 60);
 

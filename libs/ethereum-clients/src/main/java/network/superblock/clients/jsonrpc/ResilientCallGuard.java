@@ -22,8 +22,8 @@ import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the calls to one node, and adds a circuit breaker and retries. If the node does not
- * answer, a call throws an {@link UnavailableException}. The node's own errors pass through.
+ * Adds metrics, a circuit breaker and retries to the calls to one node. Throws an {@link
+ * UnavailableException} if the node does not respond. The node's own errors pass through.
  */
 final class ResilientCallGuard implements CallGuard {
 
@@ -68,7 +68,7 @@ final class ResilientCallGuard implements CallGuard {
           case REPEATABLE ->
               retry.decorateCallable(circuitBreaker.decorateCallable(timed(method, attempt)));
           case ONCE -> circuitBreaker.decorateCallable(timed(method, attempt));
-          // A user's slow calls must not cut the service off its node, nor name a metric.
+          // A user's calls must not trip the circuit breaker, nor choose a metric's tag.
           case FORWARDED -> timed("forwarded", attempt);
         });
   }
@@ -98,18 +98,19 @@ final class ResilientCallGuard implements CallGuard {
       // The operator needs the failure that opened the breaker. Logs and health show the cause.
       var cause = Objects.requireNonNullElse(lastFault, e);
       throw new UnavailableException(
-          name + " does not answer, so calls to it are paused: " + Failures.describe(cause), cause);
+          name + " does not respond, so calls to it are paused: " + Failures.describe(cause),
+          cause);
     } catch (Exception e) {
       if (e instanceof RuntimeException answer && isAnswer(e)) {
         throw answer;
       }
-      throw new UnavailableException(name + " does not answer: " + Failures.describe(e), e);
+      throw new UnavailableException(name + " does not respond: " + Failures.describe(e), e);
     }
   }
 
   /**
-   * Says whether a failure counts against the node. A user who hangs up interrupts the call, and
-   * that must not cut the service off its node.
+   * Returns true if a failure counts toward the circuit breaker. Interrupts do not, because any
+   * user can cause one by disconnecting.
    */
   private static boolean isNodesFault(Throwable failure) {
     return !isAnswer(failure) && !Thread.currentThread().isInterrupted();

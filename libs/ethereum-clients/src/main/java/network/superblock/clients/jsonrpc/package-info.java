@@ -1,2 +1,2 @@
-/** What a service adds to its JSON-RPC calls: retries, a circuit breaker, metrics and threads. */
+/** Adds retries, a circuit breaker, metrics and threads to a service's JSON-RPC calls. */
 package network.superblock.clients.jsonrpc;

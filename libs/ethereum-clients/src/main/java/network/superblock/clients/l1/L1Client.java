@@ -36,14 +36,14 @@ import org.web3j.protocol.core.methods.response.Log;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Reads from L1, where several nodes may stand behind one address and some of them may lag. Every
- * call blocks, and throws an {@link UnavailableException} if no node gives an answer.
+ * Reads from L1, where one URL may balance over several nodes, some of which may lag. Every call
+ * blocks, and throws an {@link UnavailableException} if no node responds.
  */
 public final class L1Client {
 
   private static final int ATTEMPTS = 6;
 
-  /** Every provider takes a query of so many blocks, so its refusal has another cause. */
+  /** A block range that every provider accepts for log queries, so it is never split further. */
   private static final int SMALLEST_RANGE = 5;
 
   private static final int RESOURCE_UNAVAILABLE = -32002;
@@ -58,8 +58,8 @@ public final class L1Client {
   public record PlacedLog(L1BlockRef block, Hash32 transaction, ContractLog log) {}
 
   /**
-   * Runs calls that change nothing. After a node's error it runs them again at once, because the
-   * next node may not lag.
+   * Runs read-only calls. Retries immediately after an error response, because the next request may
+   * reach a node that does not lag.
    *
    * @throws UnavailableException with the last error as its cause, if all attempts fail
    */
@@ -75,25 +75,27 @@ public final class L1Client {
     }
   }
 
-  /** Asks for something that exists, so a node that answers with null is behind. */
+  /**
+   * Requests a value that is known to exist. A null result means a lagging node, and is retried.
+   */
   public <T, R extends Response<T>> T get(Function<Web3j, Request<?, R>> method) {
     return ask(node ->
         Optional.ofNullable(node.call(method).getResult()).orElseThrow(() -> noResult("a call")));
   }
 
-  /** Does the same for parameters that web3j cannot express. The result is a string. */
+  /** Requests a string that is known to exist, with parameters that web3j cannot express. */
   public String get(String method, Object... params) {
     return ask(
         node -> node.call(method, params).stringValueOpt().orElseThrow(() -> noResult(method)));
   }
 
-  /** Asks for something that may not exist; empty if the node answers with null. */
+  /** Requests a value that may not exist; empty if the node returns null. */
   public <T, R extends Response<T>> Optional<T> find(Function<Web3j, Request<?, R>> method) {
     return ask(node -> Optional.ofNullable(node.call(method).getResult()));
   }
 
   /**
-   * Sends a signed transaction, at most once. After an outage the node may still have it.
+   * Sends a signed transaction, at most once. It may arrive even if the call fails.
    *
    * @throws JsonRpcException if the node refuses it
    */
@@ -101,7 +103,7 @@ public final class L1Client {
     try {
       rpc.callOnce("eth_sendRawTransaction", transaction.toString());
     } catch (MalformedResponseException e) {
-      throw new UnavailableException("L1's node gives no answer: " + e.getMessage(), e);
+      throw new UnavailableException("L1's node gives no response: " + e.getMessage(), e);
     }
   }
 
@@ -158,17 +160,17 @@ public final class L1Client {
   }
 
   /**
-   * Reads the registry's changes from a node that has reached a block. It needs no older state than
-   * the node's newest.
+   * Reads the registry's changes from a node that has reached the given block. Needs only the
+   * node's latest state.
    *
-   * @param skipped how many changes the caller has already
+   * @param skipped how many changes the caller already has
    */
   List<RegistryContract.Change> registryChanges(
       Address registry, long skipped, int most, long reached) {
     var function = RegistryContract.changes(skipped, most);
     var call = Map.of("to", registry.toString(), "data", function.input().toString());
     return ask(node -> {
-      // A node that has not reached the deployment returns nothing.
+      // A lagging node returns no data if it has not reached the registry's deployment.
       var returned =
           node.call("eth_call", call, "latest")
               .stringValueOpt()
@@ -201,8 +203,8 @@ public final class L1Client {
   }
 
   /**
-   * Reads the logs of a range of blocks, in as many queries as it takes. Providers limit a query's
-   * blocks or its results, each in its own words. So any refusal halves the range.
+   * Reads the logs of a block range, in as many queries as needed. Providers limit a query's range
+   * or results with differing errors, so any error halves the range.
    */
   private List<PlacedLog> scan(
       Address contract, List<Consumer<EthFilter>> filters, long first, long last) {

@@ -25,13 +25,13 @@ import org.slf4j.LoggerFactory;
 import org.web3j.protocol.Web3j;
 
 /**
- * Sends each call to the first L1 endpoint that answers, runs the right chain and does not lag. A
+ * Sends each call to the first L1 endpoint that responds, runs the right chain and does not lag. A
  * single endpoint has nothing to be compared with, so it gets every call.
  */
 final class L1Endpoints implements Interceptor {
   private static final Logger log = LoggerFactory.getLogger(L1Endpoints.class);
 
-  // Healthy nodes do not get a new block at the same moment.
+  // The tolerated lag in blocks, since even healthy nodes receive a block at different times.
   private static final int MAX_LAG = 2;
   private static final long UNKNOWN = -1;
   private static final int ERROR_BYTES = 512;
@@ -50,7 +50,7 @@ final class L1Endpoints implements Interceptor {
       return;
     }
     for (var url : properties.url()) {
-      // The position names an endpoint, because its URL may hold a secret.
+      // Identify an endpoint by its position in the list, because its URL may hold a secret.
       var position = Integer.toString(endpoints.size() + 1);
       var endpoint = new Endpoint("L1 endpoint " + position, url);
       endpoints.add(endpoint);
@@ -69,7 +69,7 @@ final class L1Endpoints implements Interceptor {
         first, properties.timeout(), LARGEST_RESPONSE, guard, this, retryAfter);
   }
 
-  /** Wraps {@code l1}, so that the endpoints are compared before it is opened or probed. */
+  /** Wraps {@code l1} so that each startup or health check first compares the endpoints' heads. */
   Dependency before(Dependency l1) {
     return new Dependency() {
       @Override
@@ -92,12 +92,12 @@ final class L1Endpoints implements Interceptor {
   }
 
   /**
-   * Sends a call to the usable endpoint whose last error is the oldest. A failed call leaves its
-   * endpoint out until the next comparison. The caller tries again.
+   * Sends a call to the usable endpoint whose last error is the oldest. A failure excludes the
+   * endpoint until the next health check. Retrying is up to the caller.
    */
   @Override
   public Response intercept(Chain chain) throws IOException {
-    // L1 is far away, so OkHttp may ask for a compressed answer.
+    // L1 nodes are remote, so let OkHttp request a compressed response.
     var request = chain.request().newBuilder().removeHeader("Accept-Encoding");
     if (endpoints.isEmpty()) {
       return successful(chain.proceed(request.build()));
@@ -111,7 +111,7 @@ final class L1Endpoints implements Interceptor {
                     String.join("; ", endpoints.stream().map(each -> each.fault).toList())));
     try {
       var response = successful(chain.proceed(request.url(endpoint.url).build()));
-      // A provider that is out of quota answers 200 with an error. The next call goes elsewhere.
+      // A provider that is out of quota returns HTTP 200 with an error. Prefer another next time.
       var start = response.peekBody(ERROR_BYTES).string();
       if (start.contains("\"error\":") && !start.contains("revert")) {
         endpoint.lastError = errors.incrementAndGet();
@@ -123,9 +123,9 @@ final class L1Endpoints implements Interceptor {
     }
   }
 
-  /** Makes every other status an outage, so that the call is tried again, at another endpoint. */
+  /** Throws for an HTTP error status, so that the call is retried at another endpoint. */
   private static Response successful(Response response) throws IOException {
-    // Some providers refuse a range of blocks with these, and a JSON-RPC error.
+    // Some providers reject a large block range with HTTP 400 or 413 and a JSON-RPC error.
     var isRefusal =
         Set.of(400, 413).contains(response.code())
             && response.peekBody(ERROR_BYTES).string().contains("\"error\":");
@@ -186,7 +186,10 @@ final class L1Endpoints implements Interceptor {
       outage.failed(fault);
     }
 
-    /** Makes the endpoint usable. Its outage ends only after a whole round without a failure. */
+    /**
+     * Marks the endpoint usable. Recovery is logged only after a full poll interval without
+     * failure.
+     */
     void takeIn() {
       if (isUsable()) {
         outage.worked();

@@ -24,7 +24,7 @@ import org.springframework.validation.annotation.Validated;
  * @param settlement the address of SuperblockSettlement; for the services that use it
  * @param deployedAt the L1 block from which the settlement contract's events are read
  * @param poll how often the service looks for new final blocks
- * @param timeout of one call
+ * @param timeout the timeout of one call
  * @param logRange how many blocks one query of events spans at most; a refused query is halved
  */
 @Validated

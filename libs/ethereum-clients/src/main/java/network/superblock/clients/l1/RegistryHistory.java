@@ -13,8 +13,8 @@ import network.superblock.messages.Sender;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /**
- * The registry at every final L1 block, folded from its changes. The map holds the registry after
- * each block that changed it.
+ * The registry's state at every finalized L1 block, built by applying its changes. The map holds
+ * the state after each block that changed it.
  */
 record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> changes) {
 
@@ -22,7 +22,7 @@ record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> chang
     return new RegistryHistory(RegistryView.empty(first), new TreeMap<>());
   }
 
-  /** Returns the registry at a block; at the last final one for a block that is not final yet. */
+  /** Returns the registry's state at a block, or at the last finalized block if that is earlier. */
   RegistryView at(long block) {
     if (block >= head.at().number()) {
       return head;
@@ -31,7 +31,7 @@ record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> chang
     return change == null ? RegistryView.empty(head.at()) : change.getValue();
   }
 
-  /** Returns the history up to a later final block. */
+  /** Returns the registry's history, extended with the changes up to a later finalized block. */
   RegistryHistory extended(List<RegistryContract.Change> later, L1BlockRef until) {
     var extended = later.isEmpty() ? changes : new TreeMap<>(changes);
     var view = head;

@@ -22,9 +22,9 @@ import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 
 /**
- * Follows the changes that the registry stores, up to the last final L1 block. So the registry is
- * known as it stood at any final block, without old logs or old states, and a start takes no longer
- * in an old network.
+ * Follows the registry's stored changes up to the last finalized L1 block. This gives its state at
+ * any finalized block without historical logs or state, so startup time does not grow with the
+ * network's age.
  */
 public final class RegistryReader implements Dependency, KeyRing {
 
@@ -35,7 +35,7 @@ public final class RegistryReader implements Dependency, KeyRing {
   // Ethereum makes this many blocks in a week, which is how long Kafka keeps the votes.
   private static final long RECENT_BLOCKS = 50_400;
 
-  // A page of whole entries takes about 3 million gas.
+  // The number of registry changes read per call. A full page takes about 3 million gas.
   private static final int PAGE = 64;
 
   private final L1Client l1;
@@ -43,7 +43,7 @@ public final class RegistryReader implements Dependency, KeyRing {
   private final InstantSource clock;
   private volatile @Nullable RegistryHistory history;
 
-  /** These final changes are not in the history yet. They outlast a failure on a later page. */
+  /** Finalized registry changes that are read but not yet applied. Kept if a later page fails. */
   private final List<RegistryContract.Change> unapplied = new ArrayList<>();
 
   private long changesRead;
@@ -62,8 +62,8 @@ public final class RegistryReader implements Dependency, KeyRing {
   }
 
   /**
-   * Reads the registry for the first time. With the wrong registry a service would take every
-   * record for forged.
+   * Reads the registry at startup. With the wrong registry a service would reject every record as
+   * forged.
    *
    * @throws IllegalStateException if the node runs another chain, or the registry is missing or
    *     empty
@@ -105,9 +105,10 @@ public final class RegistryReader implements Dependency, KeyRing {
   }
 
   /**
-   * Returns the registry at a final block; at the last one that was seen for a later block.
+   * Returns the registry's state at a block, or at the last known finalized block if that is
+   * earlier.
    *
-   * @throws UnavailableException if none was seen since the service started
+   * @throws UnavailableException if the registry has not been read since startup
    */
   public RegistryView at(L1BlockRef block) {
     var known = known();
@@ -132,8 +133,8 @@ public final class RegistryReader implements Dependency, KeyRing {
   }
 
   /**
-   * Returns the keys that may sign in this slot. A deactivated rollup keeps its key as long as
-   * slots name it, because it still owes blocks.
+   * Returns the keys that may sign in this slot. A deactivated rollup's key stays valid while slots
+   * still list the rollup, because it must still deliver blocks.
    */
   @Override
   public SenderKeys in(SlotOpening slot) {

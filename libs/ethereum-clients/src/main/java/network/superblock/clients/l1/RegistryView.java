@@ -29,7 +29,7 @@ import network.superblock.protocol.message.settlement.L1BlockRef;
  *
  * @param rollups every rollup ever registered, the inactive ones too
  * @param publisherKeys who may sign for each of the publisher's services
- * @param waived the rollups that may go without a verifying client
+ * @param waived the rollups whose blocks are accepted without re-execution
  * @param mailboxCode the hash of the code that every rollup's mailbox must have; empty before the
  *     registry's deployment
  */
@@ -63,7 +63,7 @@ public record RegistryView(
     return Optional.ofNullable(rollups.get(chain));
   }
 
-  /** Says whether a verifying client must execute the rollup's blocks before they are accepted. */
+  /** Returns true if the rollup's blocks must be re-executed before they are accepted. */
   public boolean mustBeVerified(ChainId chain) {
     return !waived.contains(chain);
   }

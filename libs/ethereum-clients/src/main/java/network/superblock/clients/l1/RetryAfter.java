@@ -11,17 +11,17 @@ import okhttp3.Interceptor;
 import okhttp3.Response;
 
 /**
- * Leaves a node alone for as long as its last answer 429 asks (RFC 9110, "Retry-After"). A call
- * waits out a short pause, and fails during a long one. Safe for many threads.
+ * Backs off from a node as long as its last HTTP 429 response requests (RFC 9110, "Retry-After"). A
+ * call sleeps through a short backoff, and fails during a long one. Thread-safe.
  */
 final class RetryAfter implements Interceptor {
 
   private static final int TOO_MANY_REQUESTS = 429;
 
-  /** Most limits count the calls of one second. This also stands in for a date. */
+  /** The backoff if Retry-After is missing or a date. Most rate limits are per second. */
   private static final long DEFAULT_SECONDS = 1;
 
-  /** An operator who has raised the quota must not have to restart the service. */
+  /** Caps the backoff, so that a raised quota takes effect without a restart. */
   private static final long MOST_SECONDS = 60;
 
   private final Map<HttpUrl, Long> untilNanos = new ConcurrentHashMap<>();

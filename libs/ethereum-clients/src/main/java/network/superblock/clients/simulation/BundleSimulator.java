@@ -29,19 +29,19 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 
 /**
- * Runs the rounds of one rollup's bundles, each as a single {@code eth_simulateV1}. It checks only
- * a guest's nonce, because the queue holds the others, and the client refuses the whole round for a
- * sender without funds. Safe for many threads. See docs/spec/queue.md, "Plans".
+ * Simulates one rollup's legs of a bundle, with one {@code eth_simulateV1} per round. Checks only
+ * the nonces of sponsored transactions: the queue tracks the other nonces, and the client rejects
+ * the whole round for a sender without funds. Thread-safe. See docs/spec/queue.md, "Plans".
  */
 public final class BundleSimulator {
 
-  /** Says whether a leg runs in the round. */
+  /** A leg that is either included in a simulation or excluded from it. */
   private sealed interface PreparedLeg {}
 
-  /** The first of the calls is the leg's {@code begin}. */
+  /** A leg to simulate. Its first call is the coordinator's {@code begin} on the mailbox. */
   private record Included(List<Call> calls) implements PreparedLeg {}
 
-  /** No state could make the leg valid in this block. */
+  /** A leg that is excluded from the simulation because it cannot be valid in this block. */
   private record LeftOut(VoteRefusal refusal) implements PreparedLeg {}
 
   private final MailboxView mailbox;
@@ -61,11 +61,13 @@ public final class BundleSimulator {
   }
 
   /**
-   * Runs a round. If the client refuses a single leg without a draft, that leg is traced instead.
+   * Runs one simulation round. If the client rejects a single leg without a draft, that leg is
+   * traced instead.
    *
-   * @param block simulates the round's block, and has run nothing yet
-   * @return one result for each of the round's legs; empty if the client refuses the whole call
-   * @throws network.superblock.service.lifecycle.UnavailableException if the client does not answer
+   * @param block a fresh simulation of the round's block
+   * @return one result for each of the round's legs; empty if the client rejects the whole call
+   * @throws network.superblock.service.lifecycle.UnavailableException if the client does not
+   *     respond
    * @throws network.superblock.ethereum.jsonrpc.JsonRpcException if it lacks the parent's state
    */
   public Optional<List<SimulatedLeg>> run(BlockSimulation block, BundleRound round) {
@@ -84,9 +86,9 @@ public final class BundleSimulator {
   }
 
   /**
-   * Prepares the new legs, and leaves out each guest that a block would refuse for its nonce. A
-   * vote would blame all xTs of that sender, who may have chosen none of this. So a guest also
-   * gives way to its sender's other xTs.
+   * Prepares the new legs, and excludes each sponsored transaction with an invalid nonce. A vote
+   * would blame all xTs of its sender, who may not have asked for the sponsorship. For the same
+   * reason, the sender's other xTs take precedence.
    */
   private List<PreparedLeg> withValidGuests(
       BlockSimulation block, BundleRound round, List<Call> draft) {
@@ -108,7 +110,8 @@ public final class BundleSimulator {
       if (guest.body().nonce() != block.nonce(guest.sender()) + drafted
           || !senders.add(guest.sender())) {
         var invalid =
-            new VoteRefusal(INVALID_TRANSACTION, "the guest's nonce is not free, or not next");
+            new VoteRefusal(
+                INVALID_TRANSACTION, "the sponsored transaction's nonce is not free, or not next");
         legs.set(place, new LeftOut(naming(round.legs().get(place), invalid, GuestForm.INDEX)));
       }
     });
@@ -119,7 +122,7 @@ public final class BundleSimulator {
     return leg instanceof Included(var calls) ? calls : List.of();
   }
 
-  /** The policy does not judge the draft, because a committed leg always runs. */
+  /** Prepares a new leg and applies the rollup's policy, from which committed legs are exempt. */
   private PreparedLeg prepareNew(SignedLeg leg, AnnouncedBlock block) {
     var prepared = prepare(leg, block);
     return block
@@ -196,8 +199,8 @@ public final class BundleSimulator {
   }
 
   /**
-   * Cuts a leg off behind its first failed transaction. The client also runs the transactions
-   * behind a failed one, which say nothing about the leg.
+   * Truncates a leg's results after its first failed transaction. The client also runs the later
+   * ones, but their results are meaningless.
    */
   private static List<ExecutedTransaction> upToFirstFailure(List<ExecutedTransaction> leg) {
     var succeeded = (int) leg.stream().takeWhile(each -> !each.summary().failed()).count();

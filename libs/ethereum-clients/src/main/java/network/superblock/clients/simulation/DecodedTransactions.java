@@ -9,17 +9,17 @@ import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionDecoding;
 
 /**
- * Remembers the transactions that were decoded last. Each round and each draft repeats them, and
- * recovering a sender takes longer than running a transfer. Safe for many threads.
+ * Caches decoded transactions. Simulations repeat them often, and recovering a sender takes longer
+ * than executing a transfer. Thread-safe.
  */
 final class DecodedTransactions {
 
-  /** Users choose the size of a transaction, so the limit counts bytes. */
+  /** The cache's capacity, in bytes because users choose the size of a transaction. */
   private static final long MAX_BYTES = 4 << 20;
 
   private static final int BYTES_OF_AN_ENTRY = 512;
 
-  /** A full cache favours what was often used, so finished xTs must leave it to the new ones. */
+  /** Expires idle entries, or the frequency-based cache would prefer finished xTs to new ones. */
   private static final Duration KEPT_UNUSED = Duration.ofSeconds(5);
 
   private final LoadingCache<Bytes, TransactionDecoding> recent;

@@ -25,9 +25,10 @@ import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
 /**
- * Reads the result of one execution of one leg, for a trial or a simulation. The leg's first failed
- * {@code read} decides, caught or not. Counting the calls of {@code read} mostly shows that none
- * was caught, so only unusual legs need a trace. See docs/spec/sequencer.md, "Executing a leg".
+ * Interprets one execution of a leg, for a vote or a simulation. The leg's first failed mailbox
+ * {@code read} determines the result, even if the leg caught it. Counting the calls of {@code read}
+ * usually rules out a caught failure, so only unusual legs need a trace. See
+ * docs/spec/sequencer.md, "Executing a leg".
  */
 public final class LegResultReader {
 
@@ -51,7 +52,7 @@ public final class LegResultReader {
     this.naming = naming;
   }
 
-  /** Refuses a leg whose transactions have together done more than its budget allows. */
+  /** Returns a refusal if a leg's total gas, calls or bytes exceed its budget. */
   public static Optional<VoteRefusal> overBudget(List<CallSummary> leg) {
     return LegBudget.toWork(
         leg.stream().mapToLong(CallSummary::gasUsed).sum(),
@@ -59,7 +60,7 @@ public final class LegResultReader {
         leg.stream().mapToLong(it -> it.inputBytes() + it.output().size()).sum());
   }
 
-  /** Reads the leg's transactions up to the first one that misses a message or fails. */
+  /** Interprets the leg's transactions, up to the first that fails or reads a missing message. */
   public SimulationResult read(List<TracedTransaction> leg) {
     for (index = 0; index < leg.size(); index++) {
       var end = next(leg.get(index));
@@ -94,7 +95,7 @@ public final class LegResultReader {
     }
     var mayUseMailbox = reads > 0 || summary.callsOf(MailboxView.WRITE) > 0;
     var own = mayUseMailbox ? mailbox.accessesOf(transaction.logs()) : List.<MailboxAccess>of();
-    // Each read that succeeds and lasts leaves one event.
+    // Each successful, unreverted mailbox read emits one event. Trace only if the counts differ.
     var end = reads == consumed(own) ? Optional.<SimulationResult>empty() : trace(transaction);
     accesses.addAll(own);
 
@@ -103,7 +104,7 @@ public final class LegResultReader {
 
   private SimulationResult afterFailure(TracedTransaction transaction, long reads) {
     var summary = transaction.summary();
-    // If the leg has read each delivered message, exactly one more read is the only miss.
+    // If reads exceed delivered messages by one, only one message was missing: no trace is needed.
     var isOnlyMiss = consumed(accesses) + reads == delivered + 1;
     var miss = isOnlyMiss ? mailbox.missingReadIn(summary.output()) : Optional.<MissingRead>empty();
     return miss.map(this::waiting)
@@ -149,7 +150,7 @@ public final class LegResultReader {
     return new MissingMessage(miss.header(), written);
   }
 
-  /** Blames the transaction that is being read. */
+  /** Returns a failure that is attributed to the leg's current transaction. */
   private SimulationResult failed(VoteRefusal refusal) {
     return new Failed(naming.apply(refusal, index));
   }

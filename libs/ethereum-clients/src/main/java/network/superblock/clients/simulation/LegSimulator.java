@@ -39,14 +39,14 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 
 /**
- * Runs one round of a leg on an execution client. Nobody signs {@code begin}, and the client stores
- * nothing. A leg of one transaction needs a single {@code eth_simulateV1}. Any other leg is traced,
- * one transaction after the other, so that it stops at the end of its budget. So is a leg that the
- * client refuses to simulate, because only a trace says why. See docs/spec/queue.md, "Screening".
+ * Simulates one leg on an execution client. The coordinator's {@code begin} is unsigned, and the
+ * client stores nothing. A leg of one transaction needs a single {@code eth_simulateV1}. Other legs
+ * are traced transaction by transaction, so that they stop when their budget is used up. A leg that
+ * the client rejects is also traced, to find the reason. See docs/spec/queue.md, "Solo simulation".
  */
 public final class LegSimulator {
 
-  /** Says whether a block could hold a transaction behind those that have run. */
+  /** Whether a transaction could be included in a block after those already simulated. */
   private sealed interface Validity {}
 
   private record Valid(Call call) implements Validity {}
@@ -61,9 +61,9 @@ public final class LegSimulator {
   private final Set<SignedTransaction> placed = new HashSet<>();
 
   /**
-   * Prepares one round.
+   * Prepares one simulation of a leg.
    *
-   * @param block simulates the block that the request names, and has run nothing yet
+   * @param block a fresh simulation of the requested block
    */
   public LegSimulator(BlockSimulation block, Address mailbox, SimulateLegRequest leg) {
     this.block = block;
@@ -81,9 +81,10 @@ public final class LegSimulator {
   }
 
   /**
-   * Runs the round. Call it once.
+   * Simulates the leg. Call it once.
    *
-   * @throws network.superblock.service.lifecycle.UnavailableException if the client does not answer
+   * @throws network.superblock.service.lifecycle.UnavailableException if the client does not
+   *     respond
    * @throws network.superblock.ethereum.jsonrpc.JsonRpcException if it cannot trace in this block
    */
   public SimulatedLeg run() {
@@ -156,7 +157,7 @@ public final class LegSimulator {
     return new Call(block.coordinator(), Transaction.call(0, gas, price, price, mailbox, input));
   }
 
-  /** Adds a transaction to {@code executed}, or says why no block would allow it. */
+  /** Executes a transaction and adds it to {@code executed}, or returns why it is rejected. */
   private Optional<VoteRefusal> execute(int index, List<TracedTransaction> executed) {
     return switch (validity(index)) {
       case Refused(var refusal) -> Optional.of(naming(refusal, index));
@@ -191,8 +192,8 @@ public final class LegSimulator {
   }
 
   /**
-   * Checks a transaction's nonce, fee and funds. A block would check the nonce and the fee, but a
-   * call does not. The words are geth's.
+   * Checks a transaction's nonce, fee and funds, with geth's error messages. Unlike a block, a
+   * simulated call checks neither the nonce nor the fee.
    */
   private Validity placed(SignedTransaction signed) {
     var sender = signed.sender();
@@ -223,8 +224,8 @@ public final class LegSimulator {
   }
 
   /**
-   * Returns the L1 fees of a transaction and of its sender's earlier ones, which a simulation does
-   * not take.
+   * Sums the L1 fees of a transaction and its sender's earlier ones, which simulation does not
+   * charge.
    */
   private Wei l1FeesUpTo(SignedTransaction signed) {
     placed.add(signed);
@@ -265,7 +266,9 @@ public final class LegSimulator {
     return new SimulatedLeg(result, results, isTraced);
   }
 
-  /** Checks the tips of a leg that has succeeded. A leg of unsigned calls owes none. */
+  /**
+   * Checks that a successful leg's tips cover the coordinator's cost. Unsigned calls are exempt.
+   */
   static Optional<VoteRefusal> toTips(
       AnnouncedBlock prices,
       SortedSet<ChainId> partners,
@@ -294,9 +297,7 @@ public final class LegSimulator {
     return new Refused(new VoteRefusal(INVALID_TRANSACTION, reason));
   }
 
-  /**
-   * Answers that the leg is refused. No trace could change such an answer, so it counts as traced.
-   */
+  /** Returns the result for a rejected leg. It is marked as traced, as no trace could change it. */
   static SimulatedLeg refused(VoteRefusal refusal) {
     return new SimulatedLeg(new SimulationResult.Failed(refusal), List.of(), true);
   }

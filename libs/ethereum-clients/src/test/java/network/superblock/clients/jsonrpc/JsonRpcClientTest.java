@@ -192,7 +192,7 @@ class JsonRpcClientTest {
     node = _ -> new Answer(503, "busy");
     assertThatThrownBy(() -> client().callOnce("eth_sendRawTransaction", "0x02"))
         .isInstanceOf(UnavailableException.class)
-        .hasMessageContaining("node does not answer");
+        .hasMessageContaining("node does not respond");
     assertThat(requests).hasSize(1);
   }
 

@@ -38,7 +38,7 @@ public final class AbiReader {
   /**
    * Reads the {@code bytes} at {@code index}.
    *
-   * @throws MalformedAbiException if its place or its length points beyond the encoding
+   * @throws MalformedAbiException if its offset or its length points beyond the encoding
    */
   public Bytes bytes(int index) throws MalformedAbiException {
     var place = size(word(index));

@@ -138,14 +138,14 @@ public record BlockHeader(
   private static Instant timestamp(RlpString field) throws MalformedRlpException {
     var seconds = field.toLong();
     if (seconds > LATEST_SECOND) {
-      throw new MalformedRlpException("no clock shows " + seconds);
+      throw new MalformedRlpException("the timestamp is out of range: " + seconds);
     }
     return Instant.ofEpochSecond(seconds);
   }
 
   /**
-   * Says whether the block may hold a log of this contract with this topic. The bloom filter misses
-   * none, but anybody can make it say yes. See the yellow paper, section 4.4.1.
+   * Returns true if the block may hold a log of this contract with this topic. The bloom filter has
+   * no false negatives, but anybody can cause false positives. See the yellow paper, section 4.4.1.
    */
   public boolean mayHaveLog(Address contract, Hash32 topic) {
     return LogsBloom.mayHold(logsBloom, contract.bytes())

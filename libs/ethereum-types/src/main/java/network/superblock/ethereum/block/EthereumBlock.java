@@ -57,12 +57,12 @@ public record EthereumBlock(BlockHeader header, List<Bytes> transactions) {
     return RlpList.of(transactions.stream().map(EthereumBlock::item).toList());
   }
 
-  /** Says whether this is a block of an OP Stack rollup, which always begins with a deposit. */
+  /** Returns whether this is a block of an OP Stack rollup, which always begins with a deposit. */
   public boolean isOpStack() {
     return !transactions.isEmpty() && Deposit.is(transactions.getFirst());
   }
 
-  /** Returns the root that the header must name. */
+  /** Computes the transactions root, which must match the header's. */
   public Hash32 transactionsRoot() {
     return OrderedRoot.of(transactions);
   }

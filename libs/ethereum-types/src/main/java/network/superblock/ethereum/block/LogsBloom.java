@@ -16,7 +16,7 @@ public final class LogsBloom {
 
   private LogsBloom() {}
 
-  /** Returns the 256 bytes that hold each log's contract and topics. */
+  /** Returns the 256-byte bloom filter of the logs' addresses and topics. */
   public static Bytes of(List<ContractLog> logs) {
     var bloom = new byte[BYTES];
     logs.stream()

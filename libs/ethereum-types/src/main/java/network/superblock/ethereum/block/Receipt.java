@@ -68,7 +68,7 @@ public record Receipt(
         deposit);
   }
 
-  /** Returns the value in the receipts trie, whose root a header names. */
+  /** Returns the receipt's encoding in the receipts trie (EIP-2718). */
   public Bytes encoded() {
     var fields = new ArrayList<RlpItem>();
     fields.add(succeeded ? SUCCESS : RlpString.EMPTY);

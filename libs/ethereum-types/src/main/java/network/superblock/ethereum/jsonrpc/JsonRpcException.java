@@ -2,7 +2,7 @@ package network.superblock.ethereum.jsonrpc;
 
 import org.jspecify.annotations.Nullable;
 
-/** A JSON-RPC call ends with an error, at a node or at one of our servers. */
+/** A JSON-RPC error, from a node or from one of our servers. */
 public final class JsonRpcException extends RuntimeException {
 
   private final int code;
@@ -22,12 +22,12 @@ public final class JsonRpcException extends RuntimeException {
     this.data = data;
   }
 
-  /** Refuses a call with the code that go-ethereum gives to a transaction that it refuses. */
+  /** Creates an error with the code that go-ethereum uses for a rejected transaction. */
   public static JsonRpcException refused(String message) {
     return own(-32000, message);
   }
 
-  /** Refuses a call that may come again later (EIP-1474). */
+  /** Creates a "limit exceeded" error (EIP-1474). The caller may retry later. */
   public static JsonRpcException limitExceeded(String message) {
     return own(-32005, message);
   }
@@ -49,10 +49,7 @@ public final class JsonRpcException extends RuntimeException {
     return new JsonRpcException("JSON-RPC", code, message, null);
   }
 
-  /**
-   * Says whether the code is that of {@link #limitExceeded} or {@link #internal}, which blame no
-   * call.
-   */
+  /** Returns true for "limit exceeded" and internal errors, after which a retry may succeed. */
   public boolean isTemporary() {
     return code == -32005 || code == -32603;
   }

@@ -1,6 +1,6 @@
 package network.superblock.ethereum.jsonrpc;
 
-/** The node's response is too large, or does not answer the call. */
+/** The node's response is too large, is malformed, or does not match the request. */
 public sealed class MalformedResponseException extends RuntimeException
     permits ResponseTooLargeException {
 

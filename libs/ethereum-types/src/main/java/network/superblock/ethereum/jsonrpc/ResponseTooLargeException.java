@@ -1,6 +1,6 @@
 package network.superblock.ethereum.jsonrpc;
 
-/** The node's answer has more bytes than the caller allows, so it was not read. */
+/** The node's response has more bytes than the caller allows, so it was not read. */
 public final class ResponseTooLargeException extends MalformedResponseException {
 
   public ResponseTooLargeException(String message) {

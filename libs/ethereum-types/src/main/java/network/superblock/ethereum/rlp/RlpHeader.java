@@ -16,7 +16,7 @@ final class RlpHeader {
     return payloadLength <= MAX_SHORT_LENGTH ? 1 : 1 + bytesOf(payloadLength);
   }
 
-  /** Returns an array that starts with the header and has room for the payload behind it. */
+  /** Allocates an array for an RLP header and its payload, and writes the header. */
   static byte[] framed(int shortPrefix, int payloadLength) {
     var headerSize = sizeFor(payloadLength);
     var frame = new byte[Math.addExact(headerSize, payloadLength)];

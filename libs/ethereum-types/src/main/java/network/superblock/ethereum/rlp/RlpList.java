@@ -3,7 +3,7 @@ package network.superblock.ethereum.rlp;
 import java.util.Arrays;
 import java.util.List;
 
-/** A list of strings and lists. */
+/** An RLP list, whose items are byte strings or other lists. */
 public final class RlpList extends RlpItem {
 
   private final List<RlpItem> items;

@@ -17,7 +17,7 @@ public record Signature(Bytes bytes) {
 
   private static final int S = 32;
 
-  // This is half the group's order. Anyone can derive a second signature with a larger s.
+  // Half the curve order. A larger s is rejected, because it makes signatures malleable.
   private static final Bytes MAX_S =
       Bytes.fromHex("7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0");
 
@@ -67,7 +67,7 @@ public record Signature(Bytes bytes) {
       return Optional.of(
           SigningKey.addressOf(Secp256k1.get().ecdsaRecover(rs, digest.toArray(), parity)));
     } catch (Secp256k1Exception e) {
-      // No curve point has r as its x, or s is zero.
+      // The signature is invalid: r is not the x coordinate of a curve point, or s is zero.
       return Optional.empty();
     }
   }

@@ -6,20 +6,22 @@ import network.superblock.ethereum.Hash32;
 
 /**
  * Signs a service's records, with a local key or through a remote signer. A remote signer hashes
- * its input first, so it signs {@code keccak256(digest)}. Envelopes accept both forms.
+ * its input first, so it signs {@code keccak256(digest)}. Kafka readers accept both forms.
  */
 public interface Signer {
 
   /** Returns the Ethereum address that the registry knows the key by. */
   Address address();
 
-  /** Signs the digest, or its keccak256. */
+  /** Signs the digest. A remote signer signs its keccak256 instead. */
   Signature sign(Hash32 digest);
 
   /** Signs the content's keccak256, for readers that accept only this form. */
   Signature signHashOf(Bytes content);
 
-  /** Returns the signer with the current key. Use one result for all parts of a message. */
+  /**
+   * Returns a signer pinned to the current key, so that all parts of a message use the same key.
+   */
   default Signer current() {
     return this;
   }

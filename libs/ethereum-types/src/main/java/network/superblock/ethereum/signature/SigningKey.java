@@ -13,7 +13,6 @@ import network.superblock.ethereum.hash.Keccak256;
 public final class SigningKey implements Signer {
 
   private static final int SIZE = 32;
-  // A key file holds only 64 hex digits, a prefix and a line break.
 
   private final byte[] secret;
   private final Address address;

@@ -17,13 +17,13 @@ public record Deposit(Address sender, long gasLimit, Bytes input) {
   /** The transaction type (EIP-2718). */
   public static final byte TYPE = 0x7e;
 
-  /** Every OP Stack chain has the contract that takes the L1 attributes at this address. */
+  /** The address of the OP Stack's L1Block predeploy, which receives the L1 attributes. */
   public static final Address L1_BLOCK =
       Address.fromHex("0x4200000000000000000000000000000000000015");
 
   private static final int FIELDS = 8;
 
-  /** Says whether an encoded transaction has the type of a deposit. */
+  /** Returns whether an encoded transaction has the type of a deposit. */
   public static boolean is(Bytes raw) {
     return !raw.isEmpty() && raw.get(0) == TYPE;
   }
@@ -33,7 +33,7 @@ public record Deposit(Address sender, long gasLimit, Bytes input) {
     return (int) transactions.stream().takeWhile(Deposit::is).count();
   }
 
-  /** Decodes the fields that we need. */
+  /** Decodes a deposit's sender, gas limit and input. */
   public static Deposit decode(Bytes raw) throws MalformedRlpException {
     if (!is(raw)) {
       throw new MalformedRlpException("the transaction is no deposit");

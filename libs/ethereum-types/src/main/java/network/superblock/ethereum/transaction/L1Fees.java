@@ -19,7 +19,7 @@ public record L1Fees(Wei perMillionBytes, Wei perMillionGas, Wei perTransaction)
   private static final long MILLION = 1_000_000;
   private static final int ISTHMUS_SIZE = 176;
 
-  // The rollup estimates a compressed size from FastLZ's. These are in millionths of a byte.
+  // Fjord's linear estimate of compressed size from FastLZ size, in millionths of a byte.
   private static final long SIZE_INTERCEPT = -42_585_600;
   private static final long SIZE_PER_BYTE = 836_500;
   private static final long SMALLEST_SIZE = 100 * MILLION;
@@ -44,7 +44,7 @@ public record L1Fees(Wei perMillionBytes, Wei perMillionGas, Wei perTransaction)
   }
 
   /**
-   * Returns the most that a transaction pays, whatever its bytes are.
+   * Returns an upper bound for a transaction's L1 data fee and operator fee.
    *
    * @param size of the signed transaction, in bytes
    * @param gas the gas that it uses
@@ -55,12 +55,12 @@ public record L1Fees(Wei perMillionBytes, Wei perMillionGas, Wei perTransaction)
         .plus(perTransaction);
   }
 
-  /** Returns the most that a transaction's sender must own for these fees. */
+  /** Returns an upper bound for the balance that the sender needs for L1 data and operator fees. */
   public Wei atMost(SignedTransaction signed) {
     return atMost(signed.raw().size(), signed.body().gasLimit());
   }
 
-  /** Returns the most bytes that the rollup counts for a signed transaction of this size. */
+  /** Returns an upper bound for the estimated compressed size of a transaction of this size. */
   public static long largestCompressed(long size) {
     return millionthsOfBytes(size) / MILLION;
   }

@@ -30,12 +30,12 @@ public record Transaction(
     List<AccessListEntry> accessList,
     List<Authorization> authorizations) {
 
-  /** The EIP-2718 kinds that a rollup takes. */
+  /** The EIP-2718 transaction types that a rollup accepts. */
   public enum Type {
     LEGACY,
     ACCESS_LIST,
     DYNAMIC_FEE,
-    /** EIP-7702. */
+    /** A transaction that delegates accounts to contract code (EIP-7702). */
     SET_CODE
   }
 

@@ -21,7 +21,7 @@ import network.superblock.ethereum.transaction.TransactionDecoding.WrongChain;
  */
 public final class TransactionDecoder {
 
-  /** Bytes of the largest transaction that go-ethereum's pool takes. */
+  /** The maximum transaction size in bytes, as in go-ethereum's mempool. */
   public static final int MAX_SIZE = 128 * 1024;
 
   private static final int FIRST_LIST_PREFIX = 0xc0;
@@ -66,13 +66,13 @@ public final class TransactionDecoder {
     }
   }
 
-  /** Reads only the gas limit, which is much cheaper than decoding. Returns 0 for other bytes. */
+  /** Reads only the gas limit, which is much cheaper than decoding. Returns 0 if malformed. */
   public static long gasLimitOf(Bytes raw) {
     try {
       var isTyped = !raw.isEmpty() && raw.get(0) >= 0;
       var rlp = isTyped ? raw.slice(1, raw.size()) : raw;
       var fields = RlpDecoder.decode(rlp, RlpLimits.TRANSACTION).asList();
-      // Typed transactions begin with the chain, and those after EIP-2930 have two prices.
+      // Typed transactions begin with the chain id, and those after EIP-2930 have two fee fields.
       var index = !isTyped ? 2 : raw.get(0) == TransactionFields.ACCESS_LIST ? 3 : 4;
       return index < fields.size() ? fields.string(index).toLong() : 0;
     } catch (MalformedRlpException _) {
@@ -89,7 +89,7 @@ public final class TransactionDecoder {
       var isTyped = !raw.isEmpty() && raw.get(0) >= 0;
       var rlp = isTyped ? raw.slice(1, raw.size()) : raw;
       var fields = RlpDecoder.decode(rlp, RlpLimits.TRANSACTION).asList();
-      // The one price of an older transaction is both its tip cap and its fee cap.
+      // Before EIP-1559, the gas price is both the tip cap and the fee cap.
       var tipCap = isTyped ? 2 : 1;
       var feeCap = isTyped && raw.get(0) != TransactionFields.ACCESS_LIST ? 3 : tipCap;
       if (feeCap >= fields.size()) {

@@ -9,14 +9,14 @@ public sealed interface TransactionDecoding {
   /** A transaction that its sender meant for the decoder's chain. */
   record Decoded(SignedTransaction transaction) implements TransactionDecoding {}
 
-  /** No transaction of the decoder's chain. */
+  /** The bytes are not a valid transaction for the decoder's chain. */
   sealed interface Refused extends TransactionDecoding {
 
-    /** Gives the reason in go-ethereum's words, which wallets and libraries recognise. */
+    /** Returns go-ethereum's error message, which wallets and libraries recognise. */
     String message();
   }
 
-  /** It was signed for another chain. */
+  /** The transaction was signed for another chain. */
   record WrongChain(BigInteger signedFor, ChainId chain) implements Refused {
 
     @Override
@@ -26,6 +26,6 @@ public sealed interface TransactionDecoding {
     }
   }
 
-  /** Not a transaction that a rollup takes. */
+  /** The transaction is malformed, or of an unsupported type. */
   record Malformed(String message) implements Refused {}
 }

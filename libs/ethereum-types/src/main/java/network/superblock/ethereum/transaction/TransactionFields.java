@@ -29,7 +29,7 @@ final class TransactionFields {
 
   private TransactionFields() {}
 
-  /** Returns how many fields stand before the signature. */
+  /** Returns the number of RLP fields before the signature. */
   static int countOf(Transaction.Type type) {
     return switch (type) {
       case LEGACY -> 6;
@@ -82,7 +82,7 @@ final class TransactionFields {
     return new Authorization(chain, delegate, nonce, parity, r, s.clearBit(PARITY_BIT));
   }
 
-  /** Returns what the sender signs. */
+  /** Returns the hash that the sender signs. */
   static Hash32 signingHash(Transaction body, BigInteger chain) {
     return Keccak256.hash(unsigned(body, chain));
   }

@@ -39,14 +39,14 @@ public final class TransactionSender {
   }
 
   /**
-   * Says whether the account's key has signed this transaction, or one of its authorizations
+   * Returns whether the account's key has signed this transaction, or one of its authorizations
    * (EIP-7702), whatever their chain and nonce. It recovers each signature, and is false for a
    * deposit and for bytes that are no transaction.
    */
   public static boolean usesKeyOf(Address account, Bytes raw) {
     var wanted = Optional.of(account);
     try {
-      // Our own limits on sizes and numbers must not hide a signature that a client would take.
+      // Decode with generous limits, so that no signature that a client accepts is overlooked.
       var fields = fieldsOf(raw, RlpLimits.BLOCK);
       if (raw.get(0) == TransactionFields.SET_CODE) {
         for (var entry : fields.list(AUTHORIZATIONS_FIELD).items()) {

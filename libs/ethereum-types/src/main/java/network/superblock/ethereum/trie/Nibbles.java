@@ -3,7 +3,7 @@ package network.superblock.ethereum.trie;
 import java.util.Arrays;
 import network.superblock.ethereum.Bytes;
 
-/** A key or a part of one, by half bytes. */
+/** A trie key or a part of one, as a sequence of half bytes. */
 final class Nibbles {
 
   /** Flags of the hex-prefix form. See the Ethereum yellow paper, appendix C. */
@@ -38,7 +38,7 @@ final class Nibbles {
     return new Nibbles(Arrays.copyOfRange(values, from, to));
   }
 
-  /** Says whether {@code part} occurs at {@code index}. */
+  /** Returns whether {@code part} occurs at {@code index}. */
   boolean has(Nibbles part, int index) {
     var end = index + part.size();
     return end <= size() && Arrays.equals(values, index, end, part.values, 0, part.size());

@@ -16,7 +16,7 @@ import network.superblock.ethereum.rlp.RlpString;
 /** The root of an ordered list, under which a header commits to transactions and receipts. */
 public final class OrderedRoot {
 
-  /** Stands for a value that a proof leaves out. It is never hashed. */
+  /** A placeholder for a value that a Merkle proof omits. It is never hashed. */
   private static final Bytes UNKNOWN = Bytes.of((byte) 0);
 
   private OrderedRoot() {}

@@ -34,7 +34,7 @@ public final class PatriciaTrie {
   /**
    * Makes a trie of which a proof may show only some entries.
    *
-   * @param isShown tells these entries by their keys
+   * @param isShown selects these entries by their keys
    * @param hidden gives the hash of each largest subtree without such an entry, in the order of the
    *     keys. It may compute that hash with its argument, if the values are known
    */

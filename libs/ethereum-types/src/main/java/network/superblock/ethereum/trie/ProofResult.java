@@ -1,6 +1,6 @@
 package network.superblock.ethereum.trie;
 
-/** What a Merkle proof says of one key. */
+/** The result of verifying a Merkle proof for one key. */
 public sealed interface ProofResult<T> {
 
   /** The key has this value under the root. */

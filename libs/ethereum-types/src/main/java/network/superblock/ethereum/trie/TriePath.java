@@ -95,7 +95,7 @@ final class TriePath {
     return item.asList();
   }
 
-  // Some clients also list an embedded node separately.
+  // Some clients list an embedded trie node as a separate element of the proof too.
   private RlpList embedded(RlpList node) throws MalformedRlpException {
     if (node.encodedSize() >= PatriciaTrie.HASH_SIZE) {
       throw new MalformedRlpException("an embedded node is as long as a hash");

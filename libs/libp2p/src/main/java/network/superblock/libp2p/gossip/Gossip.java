@@ -37,8 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes messages to topics and delivers those of others. Safe for any thread; one thread of its
- * own steps the router, and nothing here blocks.
+ * Publishes and receives gossipsub messages. Thread-safe and non-blocking: a dedicated thread runs
+ * the router.
  */
 public final class Gossip implements AutoCloseable {
 
@@ -56,7 +56,7 @@ public final class Gossip implements AutoCloseable {
   private final Map<PeerId, GossipLink> links = new ConcurrentHashMap<>();
 
   private final Swarm swarm;
-  // Holds the peers that had no room for the message that the actor is publishing.
+  // The peers whose outbound queue was too full for the message being published.
   private final SortedSet<PeerId> saturated = new TreeSet<>();
 
   /** A topic's validator and the executor that calls it in order. */
@@ -88,10 +88,9 @@ public final class Gossip implements AutoCloseable {
   }
 
   /**
-   * Joins a topic. The validator sees each of its messages once, in the order in which they came
-   * and one at a time, and decides what becomes of it.
+   * Subscribes to a topic. The validator is called once per message, serially and in arrival order.
    *
-   * @throws IllegalStateException when the topic is subscribed already
+   * @throws IllegalStateException if the topic is already subscribed
    */
   public void subscribe(String topic, Validator validator) {
     var added = new TopicValidator(validator, new SerialExecutor(validation));
@@ -125,7 +124,7 @@ public final class Gossip implements AutoCloseable {
     });
   }
 
-  /** Sets the application's part of a peer's score. */
+  /** Sets the application-specific component of a peer's gossipsub score. */
   public void score(PeerId peer, double score) {
     post(new GossipEvent.ApplicationScored(peer, score));
   }
@@ -258,7 +257,7 @@ public final class Gossip implements AutoCloseable {
     }
   }
 
-  /** Our gossip stream to a peer. It opens again a few times if the peer resets it. */
+  /** The outbound gossip stream to a peer. Reopened a few times if the peer resets it. */
   private final class GossipLink implements StreamOpener, StreamListener {
 
     private static final Duration RETRY = Duration.ofSeconds(1);

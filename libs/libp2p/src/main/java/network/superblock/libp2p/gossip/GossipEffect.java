@@ -6,7 +6,7 @@ import network.superblock.libp2p.gossip.api.ReceivedMessage;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.Rpc;
 
-/** A command from the router to its driver. */
+/** A side effect that the gossip router asks its caller to perform. */
 sealed interface GossipEffect {
 
   /** The constants are in descending order of priority. */
@@ -18,9 +18,9 @@ sealed interface GossipEffect {
 
   record Send(SortedSet<PeerId> to, Rpc rpc, Priority priority) implements GossipEffect {}
 
-  /** Ask the application for its verdict. */
+  /** Asks the application to validate a received message. */
   record Judge(LocalId id, ReceivedMessage message) implements GossipEffect {}
 
-  /** The outcome of an authored message. */
+  /** The id and recipients of a message that this host published. */
   record Authored(ByteString id, SortedSet<PeerId> recipients) implements GossipEffect {}
 }

@@ -5,7 +5,7 @@ import network.superblock.libp2p.gossip.api.Verdict;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.Rpc;
 
-/** An input of the router. */
+/** An input to the gossip router's state machine. */
 sealed interface GossipEvent {
 
   /** A peer has connected. Its gossip version is not known yet. */
@@ -14,7 +14,7 @@ sealed interface GossipEvent {
   /** Our stream to the peer is open. */
   record VersionAgreed(PeerId peer, boolean speaksIDontWant) implements GossipEvent {}
 
-  /** The last connection is lost, or the peer does not gossip. */
+  /** The last connection to the peer has closed, or the peer does not support gossipsub. */
   record PeerLost(PeerId peer) implements GossipEvent {}
 
   record RpcReceived(PeerId peer, Rpc rpc) implements GossipEvent {}

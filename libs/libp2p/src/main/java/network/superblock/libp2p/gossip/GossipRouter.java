@@ -73,7 +73,7 @@ final class GossipRouter {
     }
     rpc.getSubscriptionsList().forEach(change -> meshes.onSubscription(peer, sender, change));
     for (var message : rpc.getPublishList()) {
-      // Check this for each message, because one RPC may hold thousands of forgeries.
+      // Recheck the graylist per message, because one RPC may hold thousands of forgeries.
       if (state.scores.isGraylisted(peer)) {
         return;
       }

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the stream on which a peer gossips. The window is opened again only when the router has
- * dealt with what came, so that a peer cannot fill the router's queue.
+ * Reads a peer's inbound gossip stream. For back-pressure, the receive window is replenished only
+ * after the router has processed an RPC, so a peer cannot fill the router's queue.
  */
 final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceiver {
 
@@ -27,7 +27,7 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
   /** Window updates are sent in batches of this size, because each wakes the event loop. */
   private static final int RETURNED_AT_ONCE = 16 * 1024;
 
-  /** Takes an RPC, and runs {@code done} when the router is through with it. */
+  /** Receives an RPC, and runs {@code done} once the router has processed it. */
   @FunctionalInterface
   interface RpcSink {
     void accept(Connection from, Rpc rpc, Runnable done);
@@ -64,12 +64,12 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
         }
       }
     } catch (ProtocolViolation e) {
-      // An honest peer never sends this, so close the whole connection.
+      // An honest peer never violates the protocol, so close the whole connection.
       log.debug("gossip of {}: {}", connection.peer(), e.getMessage());
       connection.close();
       throw e;
     }
-    // This call comes last, because it may end the stream.
+    // Update the reassembly budget last, because exceeding it may reset this stream.
     if (frames.held() > 0) {
       reassembly.hold(this, frames.held());
     }

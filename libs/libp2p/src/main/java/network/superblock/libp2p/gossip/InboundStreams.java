@@ -10,12 +10,12 @@ import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 
 /**
- * Takes the streams on which peers gossip to us, one of each connection at a time: a new one
- * replaces the old one, as it does with the Go and Rust nodes.
+ * Accepts inbound gossip streams, one per connection at a time. A new stream replaces the old one,
+ * as in the Go and Rust nodes.
  */
 final class InboundStreams implements StreamHandler, SwarmListener {
 
-  /** Limits the streams of a connection, because each new one brings a new receive window. */
+  /** Limits gossip streams per connection, because each gets a fresh receive window. */
   private static final int MOST = 5;
 
   private static final int MORE_WINDOW = 768 * 1024;
@@ -24,7 +24,7 @@ final class InboundStreams implements StreamHandler, SwarmListener {
   private final InboundRpcs.RpcSink sink;
   private final Map<Connection, LatestStream> latest = new ConcurrentHashMap<>();
 
-  /** A connection's stream; {@code number} counts from 1. */
+  /** A connection's latest inbound gossip stream and its ordinal, counted from 1. */
   private record LatestStream(YamuxStream stream, int number) {}
 
   InboundStreams(ReassemblyBudget reassembly, InboundRpcs.RpcSink sink) {
@@ -39,7 +39,7 @@ final class InboundStreams implements StreamHandler, SwarmListener {
     var number = replaced == null ? 1 : replaced.number() + 1;
     if (number > MOST) {
       connection.close();
-      throw new ProtocolViolation("gossip streams opened again and again");
+      throw new ProtocolViolation("gossip stream reopened too often");
     }
     latest.put(connection, new LatestStream(stream, number));
     if (replaced != null) {

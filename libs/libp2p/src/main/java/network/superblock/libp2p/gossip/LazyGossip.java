@@ -16,7 +16,7 @@ final class LazyGossip {
   /** Limits the bytes that one IWANT can make us send. */
   private static final long MAX_ANSWER = 16L << 20;
 
-  /** js-libp2p has the same limit. */
+  /** The maximum IDONTWANT ids per peer and heartbeat, as in js-libp2p. */
   private static final int MAX_NOT_WANTED = 512;
 
   private static final int IDS_PER_HEARTBEAT = 5000;
@@ -49,7 +49,7 @@ final class LazyGossip {
     }
     sender.usage.idsAskedOfIt += ask.size();
     state.controlTo(peer).addIWantBuilder().addAllIds(ask);
-    // Tracking one id of each request saves memory, and the peer cannot know which.
+    // Track only one random id per IWANT: this saves memory, and the peer cannot predict it.
     var deadline = state.now + FOLLOW_UP.toNanos();
     state.awaited.put(ask.getFirst(), new RouterState.AwaitedMessage(peer, deadline));
   }
@@ -106,7 +106,7 @@ final class LazyGossip {
     }
   }
 
-  /** Advertises the topic's latest messages to some peers that are not {@code served} anyway. */
+  /** Sends IHAVE for the topic's recent messages to some subscribers outside {@code served}. */
   void advertise(String topic, SortedSet<PeerId> served) {
     var ids = state.cache.recent(topic);
     if (ids.isEmpty()) {

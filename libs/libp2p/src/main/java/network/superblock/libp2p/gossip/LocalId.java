@@ -2,5 +2,5 @@ package network.superblock.libp2p.gossip;
 
 import com.google.protobuf.ByteString;
 
-/** Adds the topic to a message id, so that a replay on another topic cannot hide the message. */
+/** A message id scoped by topic, so a replay on another topic cannot suppress the message. */
 record LocalId(String topic, ByteString id) {}

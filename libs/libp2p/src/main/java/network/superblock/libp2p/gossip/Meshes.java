@@ -21,7 +21,7 @@ final class Meshes {
   private static final int LOW = 6;
   private static final int HIGH = 12;
 
-  /** We dial some mesh peers ourselves, so that an attacker cannot surround us. */
+  /** The minimum number of outbound peers in a mesh, as a defence against eclipse attacks. */
   private static final int OUTBOUND = 2;
 
   private static final int BEST_KEPT = 4;
@@ -115,8 +115,8 @@ final class Meshes {
   }
 
   /**
-   * Adds a peer that asks for it to the topic's mesh, or answers with a PRUNE. It never answers
-   * with a GRAFT, because two peers would then loop for ever.
+   * Handles a GRAFT: adds the peer to the topic's mesh, or responds with a PRUNE. Never responds
+   * with a GRAFT, because two peers would then loop forever.
    */
   void onGraft(PeerId peer, String topic) {
     var inMesh = state.mesh.get(topic);

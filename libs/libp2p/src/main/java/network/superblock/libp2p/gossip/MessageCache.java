@@ -9,16 +9,16 @@ import java.util.Optional;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.GossipMessage;
 
-/** Keeps recent messages for peers that ask. It drops the oldest when it is full. */
+/** Caches recent messages to serve IWANT requests. Evicts the oldest when full. */
 final class MessageCache {
 
-  /** Estimates the bytes that a message takes beside its data. */
+  /** The estimated memory overhead of a cached message, in bytes. */
   private static final int OVERHEAD = 512;
 
   private final int length;
   private final int advertised;
   private final long budget;
-  // The oldest first.
+  // Cached messages by id, oldest first.
   private final LinkedHashMap<ByteString, CachedMessage> entries = new LinkedHashMap<>();
   private long beat;
   private long bytes;

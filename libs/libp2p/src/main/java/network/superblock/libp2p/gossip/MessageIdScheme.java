@@ -14,7 +14,7 @@ final class MessageIdScheme {
 
   private static final int SIZE = 20;
 
-  /** No valid snappy block expands more than this. */
+  /** An upper bound on the decompression ratio of a valid snappy block. */
   private static final long MAX_RATIO = 64;
 
   private MessageIdScheme() {}
@@ -27,7 +27,7 @@ final class MessageIdScheme {
     return ByteString.copyFrom(Sha256.of(domain, plain.orElse(data)), 0, SIZE);
   }
 
-  /** Checks the declared length before it allocates. Returns nothing if the data is not snappy. */
+  /** Decompresses snappy data, checking its declared length first. Empty if invalid. */
   static Optional<byte[]> decompress(byte[] data) {
     try {
       var declared = CodedInputStream.newInstance(data).readRawVarint64();

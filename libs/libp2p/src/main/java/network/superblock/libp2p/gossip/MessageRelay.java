@@ -48,7 +48,7 @@ final class MessageRelay {
     if (message.getFrom().equals(signer.self().multihash())) {
       return;
     }
-    // Check before marking it as seen, or a forgery would keep the genuine message out.
+    // Verify before marking the id as seen, or a forgery would suppress the genuine message.
     if (!signer.accepts(message)) {
       invalid++;
       state.scores.deliveredInvalid(sender, message.getTopic());
@@ -79,7 +79,7 @@ final class MessageRelay {
     }
   }
 
-  // A message that finds no room is not marked as seen, so it can come again.
+  // A message dropped for lack of capacity is not marked as seen, so it can be received again.
   private void hold(PeerId sender, LocalId id, GossipMessage message) {
     if (!pending.hasRoom(sender, message.getData().size())) {
       return;
@@ -106,7 +106,7 @@ final class MessageRelay {
     state.send(to, held.message(), GossipEffect.Priority.FORWARD);
   }
 
-  /** Tells the mesh that a large message has arrived and need not be sent once more. */
+  /** Sends IDONTWANT for a large message, so that mesh peers do not send duplicates. */
   private void discourage(PeerId sender, LocalId id, GossipMessage message) {
     if (message.getData().size() < I_DONT_WANT_FROM_BYTES) {
       return;

@@ -20,7 +20,7 @@ final class MessageSigner {
   private long sequence;
 
   /**
-   * @param firstSequence from the wall clock, so that numbers grow across restarts
+   * @param firstSequence derived from the clock, so that sequence numbers grow across restarts
    */
   MessageSigner(SignaturePolicy policy, Identity identity, long firstSequence) {
     this.policy = policy;

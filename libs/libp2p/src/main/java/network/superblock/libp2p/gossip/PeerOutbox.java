@@ -9,12 +9,12 @@ import network.superblock.libp2p.wire.FrameAssembler;
 import network.superblock.libp2p.yamux.YamuxStream;
 
 /**
- * Queues RPCs for one peer by priority, within a budget of bytes. It drops only forwarded messages
- * to make room, the oldest first.
+ * Queues RPCs for one peer by priority, up to a byte limit. When full, it evicts only forwarded
+ * messages, oldest first.
  */
 final class PeerOutbox {
 
-  /** This keeps the connection busy. The rest waits here, where priorities still apply. */
+  /** Bytes buffered in the stream to keep it busy. Further RPCs stay in the priority queues. */
   private static final int STREAM_FILL = 64 * 1024;
 
   private final long budget;
@@ -29,9 +29,9 @@ final class PeerOutbox {
   }
 
   /**
-   * Queues an encoded RPC. Any thread.
+   * Queues an encoded RPC. Thread-safe.
    *
-   * @return false when there is no room for it, and it is dropped
+   * @return false if the queue is full and the RPC was dropped
    */
   synchronized boolean offer(ByteString rpc, GossipEffect.Priority priority) {
     while (queued + rpc.size() > budget && !forwarded.isEmpty()) {
@@ -56,7 +56,7 @@ final class PeerOutbox {
     stream = Optional.empty();
   }
 
-  /** Fills the stream. Runs on its event loop. */
+  /** Moves queued RPCs into the stream's buffer. Runs on the stream's event loop. */
   synchronized void flush() {
     if (stream.isEmpty()) {
       return;

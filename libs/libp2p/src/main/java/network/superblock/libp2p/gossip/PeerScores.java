@@ -111,7 +111,7 @@ final class PeerScores {
     }
   }
 
-  /** Lets all counters fade, once for every interval that has passed. */
+  /** Decays all score counters, once per elapsed decay interval. */
   void decay(long now) {
     var interval = DECAY_INTERVAL.toNanos();
     while (now - decayedAt >= interval) {

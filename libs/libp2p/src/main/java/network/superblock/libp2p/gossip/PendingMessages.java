@@ -9,14 +9,14 @@ import java.util.TreeSet;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.GossipMessage;
 
-/** Messages that are held back until the application has judged them, within a budget. */
+/** A bounded buffer of messages that await validation by the application. */
 final class PendingMessages {
 
   private static final Duration LONGEST = Duration.ofMinutes(2);
   private static final int PENDING_MESSAGES = 2048;
   private static final long PENDING_BYTES = 128L << 20;
 
-  /** One peer may not use more than this share of the budget. */
+  /** One peer may use at most 1/PEER_SHARE of the validation buffer. */
   private static final int PEER_SHARE = 4;
 
   private final LinkedHashMap<LocalId, HeldMessage> pending = new LinkedHashMap<>();
@@ -24,7 +24,7 @@ final class PendingMessages {
   private final Map<PeerId, Long> bytesBySource = new LinkedHashMap<>();
   private long bytes;
 
-  /** A message, the peer that brought it first, and all that brought it since. */
+  /** A message awaiting validation, its first sender, and all peers that delivered it. */
   record HeldMessage(
       GossipMessage message, PeerId source, SortedSet<PeerId> carriers, long since) {}
 
@@ -59,7 +59,7 @@ final class PendingMessages {
     return held;
   }
 
-  /** Drops what the application has not judged for too long. */
+  /** Drops the messages whose validation has timed out. */
   void expire(long now) {
     while (!pending.isEmpty()
         && now - pending.firstEntry().getValue().since() >= LONGEST.toNanos()) {

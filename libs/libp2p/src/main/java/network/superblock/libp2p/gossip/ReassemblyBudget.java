@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Limits the incomplete frames of all peers together. Over the limit it drops the frame that began
- * first, because the newest sender is rarely at fault. Safe for any thread.
+ * Limits the total size of all peers' incomplete frames. Over the limit it drops the oldest frame,
+ * because the newest sender is rarely at fault. Thread-safe.
  */
 final class ReassemblyBudget {
 
   interface FrameReceiver {
-    /** Drops the frame and its sender. Any thread may call it, also twice. */
+    /** Drops the incomplete frame and disconnects its sender. Thread-safe and idempotent. */
     void giveUp(String reason);
   }
 
@@ -24,12 +24,12 @@ final class ReassemblyBudget {
     this.budget = budget;
   }
 
-  /** Notes the current size of the receiver's frame. This may drop the receiver. */
+  /** Records the size of an incomplete frame. Over budget, evicts the oldest, maybe this one. */
   void hold(FrameReceiver receiver, int size) {
     held(receiver, size).ifPresent(oldest -> oldest.giveUp("too many incomplete frames"));
   }
 
-  /** Frees the receiver's share, because its frame is complete or lost. */
+  /** Releases the memory reserved for a frame that is complete or aborted. */
   synchronized void release(FrameReceiver receiver) {
     var gone = frames.remove(receiver);
     if (gone != null) {

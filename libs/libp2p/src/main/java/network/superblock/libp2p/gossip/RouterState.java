@@ -43,7 +43,7 @@ final class RouterState {
   final List<GossipEffect> effects = new ArrayList<>();
   private final SortedMap<PeerId, Rpc.Builder> controls = new TreeMap<>();
 
-  /** Holds the time of the current step, in nanoseconds. */
+  /** The time of the event being processed, in nanoseconds. */
   long now;
 
   /** Peers for a topic that we publish to without being subscribed. */
@@ -52,7 +52,7 @@ final class RouterState {
     long publishedAt;
   }
 
-  /** The peer advertised a message, we asked for it, and it must arrive in time. */
+  /** A message requested with IWANT, which the peer must deliver by the deadline. */
   record AwaitedMessage(PeerId peer, long deadline) {}
 
   RouterState(GossipConfig config, Random random, long now) {
@@ -90,17 +90,14 @@ final class RouterState {
     return shuffled.subList(0, Math.clamp(count, 0, shuffled.size()));
   }
 
-  /** Drops the peers that may not get our messages, and fills up with other subscribers. */
+  /** Removes peers below the publish threshold, and adds subscribers up to the mesh degree. */
   void refill(String topic, SortedSet<PeerId> chosen) {
     chosen.removeIf(peer -> !scores.mayPublishTo(peer));
     var others = subscribers(topic, peer -> !chosen.contains(peer) && scores.mayPublishTo(peer));
     chosen.addAll(pick(others, Meshes.DEGREE - chosen.size()));
   }
 
-  /**
-   * Returns the RPC that collects this step's control messages to a peer, so that they leave
-   * together.
-   */
+  /** Returns the RPC that batches the current event's control messages to a peer. */
   Rpc.Builder rpcTo(PeerId peer) {
     return controls.computeIfAbsent(peer, _ -> Rpc.newBuilder());
   }

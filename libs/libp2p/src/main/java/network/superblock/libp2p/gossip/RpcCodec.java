@@ -29,7 +29,7 @@ final class RpcCodec {
     return Protobuf.parse(Rpc.parser(), encoded);
   }
 
-  /** Checks the limits before the parser allocates: two bytes on the wire can make an object. */
+  /** Checks element limits before parsing, since two wire bytes can allocate a whole object. */
   private static int countElements(CodedInputStream in, Descriptor type) throws IOException {
     var elements = 0;
     for (var tag = in.readTag(); tag != 0; tag = in.readTag()) {

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Runs tasks in order, one at a time, on another executor. */
 final class SerialExecutor {
 
-  /** It yields the thread after this many tasks. */
+  /** The number of tasks to run before yielding the thread. */
   private static final int TURN = 64;
 
   private final Executor threads;
@@ -27,7 +27,7 @@ final class SerialExecutor {
     }
   }
 
-  /** Runs one turn of tasks. Any others go to the back of the executor's queue. */
+  /** Runs one batch of tasks, and reschedules itself if more are waiting. */
   private void drain() {
     var done = 0;
     try {

@@ -25,7 +25,7 @@ public final class Identify implements SwarmListener {
   private static final String PROTOCOL_VERSION = "preconf-p2p/0.1";
   private static final String AGENT = "superblock/0.1";
 
-  // js-libp2p's limit. We send less, for rust-libp2p reads 4096 bytes only.
+  // js-libp2p's size limit for identify. We send less, as rust-libp2p reads only 4096 bytes.
   private static final int MAX_RECEIVED = 8192;
   private static final PeerDescription UNKNOWN =
       new PeerDescription("", "", new TreeSet<>(), List.of(), Optional.empty());

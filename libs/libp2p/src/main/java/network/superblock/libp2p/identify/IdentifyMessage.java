@@ -10,10 +10,10 @@ import network.superblock.libp2p.proto.IdentifyFields;
 import network.superblock.libp2p.wire.Protobuf;
 import network.superblock.libp2p.wire.ProtocolViolation;
 
-/** The Identify message. Fields that are absent leave what is known as it is. */
+/** The libp2p Identify message. Absent fields keep their previously known values. */
 final class IdentifyMessage {
 
-  /** rust-libp2p reads no more than this. */
+  /** The largest identify message that rust-libp2p reads, in bytes. */
   static final int MAX_SENT = 4096;
 
   private static final int MAX_TEXT = 1024;
@@ -37,7 +37,7 @@ final class IdentifyMessage {
     return encoded;
   }
 
-  /** Adds one message; js-libp2p may send its description in several. */
+  /** Merges one identify message, since js-libp2p may split its data across several. */
   void merge(ByteString encoded) {
     fields.mergeFrom(Protobuf.parse(IdentifyFields.parser(), encoded));
     if (fields.getListeningCount() + fields.getProtocolsCount() > MAX_ENTRIES) {
@@ -50,7 +50,7 @@ final class IdentifyMessage {
     }
   }
 
-  /** Applies the message to what is known, if it comes from the key's owner. */
+  /** Returns the peer's updated description. Throws if the message's key is not the sender's. */
   PeerDescription applyTo(PeerDescription known, PublicKey sender) {
     if (fields.hasPublicKey() && !fields.getPublicKey().equals(sender.toProtobuf())) {
       throw new ProtocolViolation("identify names another key than the connection's");

@@ -6,7 +6,7 @@ import java.util.SortedSet;
 import network.superblock.libp2p.peer.Multiaddr;
 
 /**
- * A peer's own description. Only its identity is proven.
+ * A peer's self-reported identify data. Only the peer id is authenticated.
  *
  * @param observed our own address as the peer sees it
  */

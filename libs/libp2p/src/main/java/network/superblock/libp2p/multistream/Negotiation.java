@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import network.superblock.libp2p.wire.ProtocolViolation;
 
 /**
- * Runs one side of a negotiation without I/O. It leaves any bytes after the agreement to the agreed
- * protocol, because a lazy dialer sends them without waiting.
+ * Runs one side of multistream-select without I/O. Bytes after the negotiation are left for the
+ * selected protocol, because an optimistic dialer sends them without waiting.
  */
 public final class Negotiation {
 
@@ -40,8 +40,8 @@ public final class Negotiation {
   }
 
   /**
-   * Writes what this side sends before it hears anything. A dialer with a single proposal may send
-   * that protocol's first bytes right behind it.
+   * Writes the opening lines of the negotiation. A dialer with a single proposal may send that
+   * protocol's first bytes immediately afterwards.
    */
   public void open(ByteBuf out) {
     Line.write(out, Line.HEADER);
@@ -51,7 +51,7 @@ public final class Negotiation {
   }
 
   /**
-   * Reads on. The answers that are due are written to {@code out}.
+   * Processes the received negotiation lines, and writes any responses to {@code out}.
    *
    * @return the agreed protocol, once there is one
    * @throws NoCommonProtocol when all proposals were refused
@@ -83,7 +83,7 @@ public final class Negotiation {
       return Optional.of(line);
     }
     if (!line.equals(Line.NOT_AVAILABLE)) {
-      throw new ProtocolViolation("answer to no proposal");
+      throw new ProtocolViolation("response does not match the proposal");
     }
     var refused = proposals.remove();
     if (proposals.isEmpty()) {

@@ -4,7 +4,7 @@ import java.security.SecureRandom;
 import network.superblock.libp2p.wire.ProtocolViolation;
 import org.bouncycastle.math.ec.rfc7748.X25519;
 
-/** An X25519 key pair, by BouncyCastle: raw keys, and twice as fast as the JDK. */
+/** An X25519 key pair. BouncyCastle takes raw keys and is twice as fast as the JDK. */
 final class DhKeyPair {
 
   static final int SIZE = X25519.POINT_SIZE;

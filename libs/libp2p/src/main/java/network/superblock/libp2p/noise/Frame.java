@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import java.util.Optional;
 import network.superblock.libp2p.wire.ProtocolViolation;
 
-/** A Noise message behind its length, 16 bits, most significant byte first. */
+/** A Noise message with a 16-bit big-endian length prefix. */
 final class Frame {
 
   static final int LENGTH_SIZE = 2;

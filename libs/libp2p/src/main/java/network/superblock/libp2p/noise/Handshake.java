@@ -101,7 +101,7 @@ final class Handshake {
     }
   }
 
-  /** Sends no extensions: every peer can agree on the muxer by multistream-select. */
+  /** Builds the Noise payload without extensions, since multistream-select negotiates the muxer. */
   static ByteString payload(Identity identity, byte[] staticKey) {
     return HandshakePayload.newBuilder()
         .setIdentityKey(identity.publicKey().toProtobuf())

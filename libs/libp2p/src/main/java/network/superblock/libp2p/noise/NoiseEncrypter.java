@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Encrypts outgoing bytes. Writes that are flushed together share Noise messages. */
 final class NoiseEncrypter extends ChannelOutboundHandlerAdapter {
 
-  /** rust-libp2p sends this much. The protocol allows 65519. */
+  /** The maximum plaintext per Noise message, as in rust-libp2p. The protocol allows 65519. */
   static final int MAX_PLAIN = 0xffff - 1024;
 
   private static final byte[] NO_DATA = {};

@@ -15,7 +15,7 @@ public final class NoiseHandler extends ByteToMessageDecoder {
 
   public static final String PROTOCOL = "/noise";
 
-  // A payload is a key and a signature; extensions of other implementations are small as well.
+  // A handshake payload holds only a key, a signature and possibly small extensions.
   private static final int MAX_HANDSHAKE_MESSAGE = 4096;
 
   private final Handshake handshake;

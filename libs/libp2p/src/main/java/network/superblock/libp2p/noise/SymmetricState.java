@@ -9,7 +9,7 @@ import org.bouncycastle.crypto.params.HKDFParameters;
 /** The chaining key and transcript hash of a handshake. See Noise, section 5.2. */
 final class SymmetricState {
 
-  /** Exactly 32 bytes, so that it is its own initial hash. */
+  /** The Noise protocol name. It is exactly 32 bytes, so it is the initial hash unchanged. */
   private static final String NAME = "Noise_XX_25519_ChaChaPoly_SHA256";
 
   private byte[] chainingKey = NAME.getBytes(StandardCharsets.US_ASCII);

@@ -6,7 +6,7 @@ import io.netty.util.NetUtil;
 import network.superblock.libp2p.wire.ProtocolViolation;
 import network.superblock.libp2p.wire.Varint;
 
-/** The parts of a multiaddr that are understood here. See multiformats, "multicodec" table. */
+/** The supported multiaddr protocols. See multiformats, "multicodec" table. */
 public enum AddressProtocol {
   IP4("ip4", 4, 4),
   TCP("tcp", 6, 2),
@@ -77,7 +77,7 @@ public enum AddressProtocol {
   ByteString read(ByteBuf in) {
     var length = isSized() ? Varint.readLength(in, MAX_NAME) : size;
     if (length < 0 || length > in.readableBytes()) {
-      throw new ProtocolViolation("cut multiaddr");
+      throw new ProtocolViolation("truncated multiaddr");
     }
     var value = new byte[length];
     in.readBytes(value);
@@ -132,7 +132,7 @@ public enum AddressProtocol {
     return ByteString.copyFrom(new byte[] {(byte) (port >> 8), (byte) port});
   }
 
-  // Names reach resolvers and logs, so only the characters of host names pass.
+  // Allows only host name characters, because the name is passed to DNS resolvers and logs.
   private static void requireName(String name) {
     if (name.length() > MAX_NAME || !name.matches("[A-Za-z0-9._-]+")) {
       throw new ProtocolViolation("bad name in a multiaddr");

@@ -57,7 +57,7 @@ public final class Identity {
     return publicKey.peerId();
   }
 
-  /** Names the peer only: a key must not reach a log. */
+  /** Returns only the peer id, so that the private key is never logged. */
   @Override
   public String toString() {
     return "Identity[" + peerId() + "]";

@@ -62,7 +62,7 @@ public enum KeyType {
         return false;
       }
       try {
-        // Peers may send a high s, which the library refuses.
+        // Normalize the signature: peers may send a high s value, which libsecp256k1 rejects.
         var compact = Secp256k1.get().signatureNormalize(signature).getFirst();
         return Secp256k1.get().verify(compact, Sha256.of(message), key.toByteArray());
       } catch (Secp256k1Exception | IllegalArgumentException _) {

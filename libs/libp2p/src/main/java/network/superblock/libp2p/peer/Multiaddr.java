@@ -33,9 +33,9 @@ public record Multiaddr(List<AddressPart> parts) {
   }
 
   /**
-   * Reads the text form.
+   * Parses a multiaddr string.
    *
-   * @throws IllegalArgumentException when the text is not a multiaddr of known protocols
+   * @throws IllegalArgumentException if the text is malformed or uses an unknown protocol
    */
   public static Multiaddr parse(String text) {
     try {
@@ -56,10 +56,10 @@ public record Multiaddr(List<AddressPart> parts) {
   }
 
   /**
-   * Reads the binary form.
+   * Parses a binary multiaddr.
    *
-   * @throws ProtocolViolation when the bytes are malformed or name a protocol that is unknown here;
-   *     readers of a list skip such an address
+   * @throws ProtocolViolation if the bytes are malformed or use an unknown protocol; callers that
+   *     read a list skip such an address
    */
   public static Multiaddr fromBytes(ByteString bytes) {
     if (bytes.size() > MAX_SIZE) {

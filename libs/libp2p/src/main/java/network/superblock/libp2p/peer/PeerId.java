@@ -8,7 +8,7 @@ import org.bouncycastle.util.encoders.Base32;
 import org.bouncycastle.util.encoders.DecoderException;
 
 /**
- * A peer's name: the multihash of its public key. Short keys (Ed25519, secp256k1) are contained in
+ * A peer's id: the multihash of its public key. Short keys (Ed25519, secp256k1) are contained in
  * it. See libp2p "peer-ids".
  */
 public record PeerId(ByteString multihash) implements Comparable<PeerId> {
@@ -23,10 +23,7 @@ public record PeerId(ByteString multihash) implements Comparable<PeerId> {
     requireMultihash(multihash);
   }
 
-  /**
-   * Returns the id that contains this key. Both supported kinds of keys are short enough for the id
-   * to contain them.
-   */
+  /** Returns the peer id of a key. Both supported key types are short enough to be inlined. */
   static PeerId of(PublicKey key) {
     var encoded = key.toProtobuf();
     var head = new byte[] {IDENTITY, (byte) encoded.size()};

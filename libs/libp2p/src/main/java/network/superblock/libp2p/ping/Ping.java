@@ -21,8 +21,8 @@ import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 
 /**
- * Answers pings, and pings every connection each 5 seconds: one that does not answer within 20
- * seconds is closed. See libp2p "ping".
+ * Responds to pings, and pings each connection every 5 seconds. Closes a connection that does not
+ * respond within 20 seconds. See libp2p "ping".
  */
 public final class Ping implements SwarmListener {
 
@@ -43,7 +43,7 @@ public final class Ping implements SwarmListener {
     swarm.watch(this);
   }
 
-  /** Measures one round trip. Fails when the peer is not connected or does not answer. */
+  /** Measures one round trip. Fails if the peer is not connected or does not respond. */
   public CompletionStage<Duration> ping(PeerId peer) {
     return swarm
         .connection(peer)
@@ -87,14 +87,14 @@ public final class Ping implements SwarmListener {
     return new Echo(() -> inbound.computeIfPresent(connection, (_, count) -> count - 1));
   }
 
-  /** Sends back what arrives until the peer closes. */
+  /** Echoes received bytes until the peer closes the stream. */
   private record Echo(Runnable ended) implements StreamListener {
 
     @Override
     public void received(YamuxStream stream, ByteBuf bytes) {
-      // A peer that does not read its echoes gets no more window either.
+      // Reset the stream if the peer keeps pinging without reading the responses.
       if (stream.queuedBytes() > 64 * SIZE) {
-        throw new ProtocolViolation("echoes are not read");
+        throw new ProtocolViolation("the peer does not read ping responses");
       }
       var length = bytes.readableBytes();
       stream.write(bytes.readRetainedSlice(length));
@@ -146,7 +146,7 @@ public final class Ping implements SwarmListener {
       if (answer.equals(Unpooled.wrappedBuffer(token))) {
         result.complete(Duration.ofNanos(System.nanoTime() - sentAt));
       } else {
-        result.completeExceptionally(new IOException("ping came back changed"));
+        result.completeExceptionally(new IOException("ping response does not match"));
       }
       stream.closeWrite();
     }

@@ -13,7 +13,10 @@ import network.superblock.libp2p.wire.ProtocolViolation;
 import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 
-/** Makes one request. It sends proposal, request and half-close at once, and reads one frame. */
+/**
+ * One outbound request. Sends the protocol proposal, the request and the half-close together, then
+ * reads one response frame.
+ */
 public final class OutboundExchange implements StreamOpener, StreamListener {
 
   private static final int INITIAL_WINDOW = 256 * 1024;
@@ -33,7 +36,7 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
     this.frames = new FrameAssembler(protocol.maxResponse());
   }
 
-  /** Sends the request. The future never fails, because a failure is a result too. */
+  /** Sends the request. Failures are returned as results, so the future never fails. */
   public CompletableFuture<RequestResult> start() {
     connection.open(List.of(protocol.name()), this);
     return result;
@@ -47,7 +50,7 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
   }
 
   private void expire(YamuxStream stream) {
-    end(RequestResult.RequestFailure.TIMEOUT, "no answer within " + protocol.timeout());
+    end(RequestResult.RequestFailure.TIMEOUT, "no response within " + protocol.timeout());
     stream.reset();
   }
 
@@ -87,15 +90,15 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
 
   @Override
   public void remoteClosed(YamuxStream from) {
-    end(RequestResult.RequestFailure.DROPPED, "closed without an answer");
+    end(RequestResult.RequestFailure.DROPPED, "closed without a response");
   }
 
   @Override
   public void aborted(YamuxStream from) {
-    end(RequestResult.RequestFailure.DROPPED, "reset without an answer");
+    end(RequestResult.RequestFailure.DROPPED, "reset without a response");
   }
 
-  /** Grows the window only for large answers, because each growth costs a frame. */
+  /** Grows the receive window, but only for large responses, since an update costs a frame. */
   private void widen(YamuxStream from) {
     if (isWide || frames.expected() <= INITIAL_WINDOW) {
       return;

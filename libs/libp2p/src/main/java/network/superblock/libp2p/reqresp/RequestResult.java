@@ -7,16 +7,16 @@ public sealed interface RequestResult {
 
   record Received(ByteString body) implements RequestResult {}
 
-  /** No response; {@code detail} is for the log. */
+  /** A request that got no valid response. {@code detail} is for logging. */
   record Failed(RequestFailure reason, String detail) implements RequestResult {}
 
   enum RequestFailure {
     NOT_CONNECTED,
     /** The peer does not speak the protocol. */
     UNSUPPORTED,
-    /** The peer did not answer in time. */
+    /** The peer did not respond in time. */
     TIMEOUT,
-    /** The peer closed or reset the stream: it refuses, or is over its limits. */
+    /** The peer closed or reset the stream, because it refused the request or hit a limit. */
     DROPPED,
     /** The response is malformed or larger than the protocol allows. */
     INVALID

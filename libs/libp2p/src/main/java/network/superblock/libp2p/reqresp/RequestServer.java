@@ -44,8 +44,8 @@ public final class RequestServer implements StreamHandler {
   }
 
   /**
-   * Counts a request against the peer's rate, and returns whether it got a permit. Only whole
-   * requests within the rate take a permit, so one peer cannot shut out the others.
+   * Applies the peer's rate limit, and returns whether the request got a concurrency permit. Only
+   * complete requests within the limit take a permit, so one peer cannot starve the others.
    */
   private synchronized boolean admit(PeerId peer) {
     var now = System.nanoTime();
@@ -66,7 +66,7 @@ public final class RequestServer implements StreamHandler {
       }
       stream.execute(() -> response.ifPresentOrElse(body -> send(body, stream), stream::reset));
     } catch (RuntimeException e) {
-      log.warn("{} cannot be answered", protocol.name(), e);
+      log.warn("failed to respond to a {} request", protocol.name(), e);
       stream.execute(stream::reset);
     }
   }
@@ -76,7 +76,7 @@ public final class RequestServer implements StreamHandler {
     stream.closeWrite();
   }
 
-  /** The answer does not wait for the peer's half-close, and a half-close does not cancel it. */
+  /** One inbound request. The peer's half-close neither delays nor cancels the response. */
   private final class InboundExchange implements StreamListener {
 
     private final PeerId peer;

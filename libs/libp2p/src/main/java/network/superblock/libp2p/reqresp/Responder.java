@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.Optional;
 import network.superblock.libp2p.peer.PeerId;
 
-/** Answers requests. Called on a virtual thread of its own, so it may block. */
+/** Handles requests. Each call runs on its own virtual thread, so it may block. */
 @FunctionalInterface
 public interface Responder {
 

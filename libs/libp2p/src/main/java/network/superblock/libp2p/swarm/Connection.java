@@ -20,7 +20,7 @@ import network.superblock.libp2p.yamux.YamuxLimits;
 import network.superblock.libp2p.yamux.YamuxSession;
 import network.superblock.libp2p.yamux.YamuxStream;
 
-/** An authenticated, encrypted connection to a peer, carrying streams. Safe for any thread. */
+/** An authenticated, encrypted and multiplexed connection to a peer. Thread-safe. */
 public final class Connection {
 
   private final Channel channel;
@@ -71,7 +71,7 @@ public final class Connection {
     return direction;
   }
 
-  /** Returns the address of the other end. That of an inbound connection cannot be dialled. */
+  /** Returns the remote address, which is not dialable if the connection is inbound. */
   public Multiaddr remoteAddress() {
     return remoteAddress;
   }
@@ -79,7 +79,7 @@ public final class Connection {
   /**
    * Opens a stream for the first of {@code proposals} that the peer supports.
    *
-   * @param opener hears the outcome, within ten seconds
+   * @param opener is notified of the outcome within ten seconds
    */
   public void open(List<String> proposals, StreamOpener opener) {
     if (!session.execute(() -> openNow(proposals, opener))) {
@@ -103,7 +103,7 @@ public final class Connection {
     try {
       return channel.eventLoop().schedule(whileActive, delay.toNanos(), TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException e) {
-      // The host is closed, and with it the connection.
+      // The host has shut down, so the connection is closed too.
       return CompletableFuture.failedFuture(e);
     }
   }

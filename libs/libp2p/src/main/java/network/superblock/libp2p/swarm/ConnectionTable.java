@@ -30,7 +30,7 @@ final class ConnectionTable {
     listeners.add(listener);
   }
 
-  /** Reserves a handshake. The caller must end it only if this returns true. */
+  /** Takes a handshake permit. If this returns true, the caller must call endHandshake. */
   synchronized boolean startHandshake(Direction direction) {
     if (direction == Direction.INBOUND && isFull(direction)) {
       return false;

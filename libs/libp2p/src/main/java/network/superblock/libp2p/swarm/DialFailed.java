@@ -2,7 +2,7 @@ package network.superblock.libp2p.swarm;
 
 import java.io.IOException;
 
-/** A peer could not be reached, or is not who it should be, or must not be connected. */
+/** A dial failed: the peer is unreachable, has the wrong id, is banned or exceeds a limit. */
 public final class DialFailed extends IOException {
 
   public DialFailed(String message) {

@@ -3,15 +3,18 @@ package network.superblock.libp2p.swarm;
 import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 
-/** Opens a stream. The event loop calls exactly one of {@code opened} and {@code failed}. */
+/**
+ * Callbacks for opening a stream. The event loop calls exactly one of {@code opened} and {@code
+ * failed}.
+ */
 public interface StreamOpener {
 
-  /** Called when the only proposal is sent. Bytes written now go with it and save a round trip. */
+  /** Called after a single protocol was proposed. Writing data now saves a round trip. */
   default void proposed(YamuxStream stream) {}
 
   /** Called when the peer has agreed to a protocol. Returns the listener for the stream. */
   StreamListener opened(YamuxStream stream, String protocol);
 
-  /** Called when the peer has refused or not answered in time, or the connection has ended. */
+  /** Called if the peer rejects the stream, negotiation times out, or the connection closes. */
   default void failed(Throwable cause) {}
 }

@@ -42,7 +42,7 @@ import network.superblock.libp2p.swarm.Connection.Direction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Dials, listens, upgrades and keeps connections within their limits. Safe for any thread. */
+/** Dials, listens, upgrades and keeps connections within their limits. Thread-safe. */
 public final class Swarm implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(Swarm.class);
@@ -50,7 +50,7 @@ public final class Swarm implements AutoCloseable {
   private static final int EVENT_LOOPS = 2;
   private static final int EXTRA_WINDOW_BYTES = 64 << 20;
 
-  /** One system call reads several Noise messages. */
+  /** The maximum read buffer size, so that one system call reads several Noise messages. */
   private static final int MOST_READ = 256 * 1024;
 
   private static final WriteBufferWaterMark WRITES =
@@ -84,7 +84,7 @@ public final class Swarm implements AutoCloseable {
     return identity;
   }
 
-  /** Serves a protocol on every connection, the present ones too. */
+  /** Registers a protocol handler for all current and future connections. */
   public void handle(String protocol, StreamHandler handler) {
     if (!protocol.startsWith("/")) {
       throw new IllegalArgumentException("no slash: " + protocol);
@@ -94,7 +94,7 @@ public final class Swarm implements AutoCloseable {
     }
   }
 
-  /** Serves a protocol no more; streams that were opened for it go on. */
+  /** Unregisters a protocol handler. Streams that are already open continue. */
   public void unhandle(String protocol) {
     protocols.remove(protocol);
   }
@@ -124,10 +124,10 @@ public final class Swarm implements AutoCloseable {
   }
 
   /**
-   * Connects to a peer. An address that names a peer reaches only that one, and is not dialled
-   * while it is connected already.
+   * Connects to a peer. If the address has a peer id, the remote id must match, and an existing
+   * connection is reused.
    *
-   * @return fails with {@link DialFailed}
+   * @return the connection, or fails with {@link DialFailed}
    */
   public CompletionStage<Connection> dial(Multiaddr address) {
     var existing = address.peerId().flatMap(this::connection);
@@ -195,7 +195,7 @@ public final class Swarm implements AutoCloseable {
     table.of(peer).forEach(Connection::close);
   }
 
-  /** Disconnects a peer and keeps it away for a while. */
+  /** Disconnects a peer and rejects its connections for the given time. */
   public void ban(PeerId peer, Duration time) {
     bans.ban(peer, time);
     disconnect(peer);

@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * Limits a host's connections.
+ * A host's connection limits.
  *
- * @param perDirection the most inbound connections, and the most outbound ones
- * @param perPeer the most connections to one peer; two hosts may dial each other at once
- * @param redial the first wait before a static peer is dialled again; failures double it
+ * @param perDirection the maximum number of inbound connections, and of outbound ones
+ * @param perPeer the maximum connections to one peer; two hosts may dial each other at once
+ * @param redial the initial delay before redialling a static peer; doubles after each failure
  */
 public record SwarmConfig(int perDirection, int perPeer, Duration redial) {
 
-  /** The Rust nodes of the network use these limits. */
+  /** The connection limits that the network's Rust nodes use. */
   public static final SwarmConfig DEFAULT =
       new SwarmConfig(
           /* perDirection= */ 110, /* perPeer= */ 4, /* redial= */ Duration.ofSeconds(1));
@@ -26,7 +26,7 @@ public record SwarmConfig(int perDirection, int perPeer, Duration redial) {
     }
   }
 
-  /** Adds jitter, so that two peers that lost each other do not collide again. */
+  /** Returns the redial back-off, with jitter so that two peers do not redial simultaneously. */
   long redialMillis(int failures, RandomGenerator random) {
     var wait = IntervalFunction.ofExponentialBackoff(redial, 2, LONGEST_REDIAL).apply(failures);
     return wait - random.nextLong(wait / 2 + 1);

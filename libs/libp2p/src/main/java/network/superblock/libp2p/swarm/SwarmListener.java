@@ -1,6 +1,6 @@
 package network.superblock.libp2p.swarm;
 
-/** Hears of connections in order, one call at a time. It must neither block nor call the swarm. */
+/** Receives connection events serially and in order. Must not block or call the swarm. */
 public interface SwarmListener {
 
   /** Called for each new connection. {@code first} says that the peer had no other connection. */

@@ -43,7 +43,7 @@ final class Upgrade extends ChannelInboundHandlerAdapter {
   private final Multiaddr remoteAddress;
   private final CompletableFuture<Connection> result = new CompletableFuture<>();
 
-  /** Accepts only the peer that the address names, if it names one. */
+  /** If the address contains a peer id, the upgrade accepts only that peer. */
   Upgrade(
       Identity identity,
       Map<String, StreamHandler> protocols,

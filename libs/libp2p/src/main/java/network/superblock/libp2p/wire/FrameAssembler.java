@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Puts length-prefixed frames together from pieces. Memory grows with the bytes that came, never
- * with the length that was announced.
+ * Reassembles length-prefixed frames. Memory grows with the bytes received, never with the declared
+ * length.
  */
 public final class FrameAssembler {
 
@@ -28,7 +28,7 @@ public final class FrameAssembler {
     this.limit = limit;
   }
 
-  /** Frames a message for the other side. */
+  /** Prefixes a message with its varint length. */
   public static ByteBuf frame(ByteString message) {
     var length = Unpooled.buffer(Integer.BYTES);
     Varint.write(length, message.size());
@@ -36,9 +36,9 @@ public final class FrameAssembler {
   }
 
   /**
-   * Takes bytes off {@code in} until a frame is whole.
+   * Reads from {@code in} until a frame is complete.
    *
-   * @throws ProtocolViolation when its announced length is malformed or over the limit
+   * @throws ProtocolViolation if the declared length is malformed or over the limit
    */
   public Optional<ByteString> next(ByteBuf in) {
     if (length == NO_FRAME && !readPrefix(in)) {

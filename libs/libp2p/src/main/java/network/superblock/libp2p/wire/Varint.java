@@ -29,10 +29,9 @@ public final class Varint {
   }
 
   /**
-   * Reads one number, or nothing ({@link #INCOMPLETE}, the reader index unmoved) until all its
-   * bytes are there.
+   * Reads a varint. If bytes are missing, returns {@link #INCOMPLETE} and consumes nothing.
    *
-   * @throws ProtocolViolation when it is longer than nine bytes or not in its shortest form
+   * @throws ProtocolViolation if the varint exceeds nine bytes or is not minimally encoded
    */
   public static long read(ByteBuf in) {
     var start = in.readerIndex();
@@ -56,7 +55,7 @@ public final class Varint {
   }
 
   /**
-   * Reads a length prefix and refuses it before anything of that size is allocated.
+   * Reads a length prefix, and throws before any allocation if it exceeds the limit.
    *
    * @param limit the largest length allowed, in bytes
    */

@@ -5,9 +5,9 @@ import java.util.List;
 import network.superblock.libp2p.wire.ProtocolViolation;
 
 /**
- * The twelve bytes in front of every yamux frame.
+ * The 12-byte header of a yamux frame.
  *
- * @param length bytes of body for {@code DATA}; else a window's growth, a ping's token or a reason
+ * @param length the body size for {@code DATA}; otherwise a window delta, ping value or error code
  */
 record FrameHeader(FrameType type, int flags, int stream, long length) {
 
@@ -24,7 +24,7 @@ record FrameHeader(FrameType type, int flags, int stream, long length) {
     GO_AWAY
   }
 
-  /** A type's position is its code on the wire. */
+  /** The frame types, indexed by their wire code. */
   private static final List<FrameType> TYPES = List.of(FrameType.values());
 
   static FrameHeader read(ByteBuf in) {

@@ -11,7 +11,7 @@ public interface StreamListener {
    */
   void received(YamuxStream stream, ByteBuf bytes);
 
-  /** Called when the peer will send no more. It still reads. */
+  /** Called when the peer half-closes the stream: it sends no more data, but still reads. */
   default void remoteClosed(YamuxStream stream) {}
 
   /** Called when the stream is reset or its connection is lost, before both sides closed it. */
@@ -20,6 +20,6 @@ public interface StreamListener {
   /** Called when everything that was queued has been handed to the connection. */
   default void drained(YamuxStream stream) {}
 
-  /** Called when everything that was queued, and the half-close behind it, is on its way. */
+  /** Called when all queued data and the following FIN have been written to the connection. */
   default void finished(YamuxStream stream) {}
 }

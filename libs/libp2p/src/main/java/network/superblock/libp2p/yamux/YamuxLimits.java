@@ -1,13 +1,12 @@
 package network.superblock.libp2p.yamux;
 
 /**
- * The limits of one connection.
+ * The yamux limits of one connection.
  *
- * @param inboundStreams streams the peer may have open at a time; more are reset
- * @param unacknowledgedStreams our streams that the peer has not answered yet
- * @param opensPerSecond how many streams the peer may open a second, with a burst of five times
- *     that
- * @param queuedBytes what may wait for a slow reader on one stream before it is reset
+ * @param inboundStreams the maximum open inbound streams; further streams are reset
+ * @param unacknowledgedStreams the maximum outbound streams that await the peer's ACK
+ * @param opensPerSecond the rate limit for new inbound streams; bursts may be five times as large
+ * @param queuedBytes the maximum unsent bytes on one stream before it is reset
  */
 public record YamuxLimits(
     int inboundStreams, int unacknowledgedStreams, int opensPerSecond, long queuedBytes) {

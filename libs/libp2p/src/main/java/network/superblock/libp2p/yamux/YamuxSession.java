@@ -24,9 +24,9 @@ public final class YamuxSession extends ByteToMessageDecoder {
 
   public static final String PROTOCOL = "/yamux/1.0.0";
 
-  // Larger frames would hold up the other streams and their window updates.
+  // Keep sent frames small, or they would delay other streams and their window updates.
   private static final int MAX_SENT_BODY = 16 * 1024;
-  // A body is passed on as it comes, and js-libp2p fills the window with one frame.
+  // js-libp2p fills its whole window with one frame. Bodies are streamed, so large ones are safe.
   private static final int MAX_RECEIVED_BODY = 16 << 20;
   private static final int GOODBYE_SECONDS = 5;
   private static final int NORMAL = 0;
@@ -54,11 +54,11 @@ public final class YamuxSession extends ByteToMessageDecoder {
   private boolean broken;
 
   /**
-   * Takes over a connection.
+   * Starts a yamux session on a channel.
    *
-   * @param dialer whether this side opened the connection; its streams have odd numbers
-   * @param windows the bytes by which all streams of the host may grow their receive windows
-   * @param acceptor gives each stream of the peer its first listener
+   * @param dialer whether this side opened the connection, and so uses odd stream ids
+   * @param windows the host-wide budget of bytes for growing receive windows
+   * @param acceptor returns the initial listener for each inbound stream
    */
   public YamuxSession(
       Channel channel,
@@ -76,7 +76,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
     this.localParity = nextId & 1;
   }
 
-  /** Opens a stream, unless the connection is ending or too many are still unanswered. */
+  /** Opens a stream, unless the connection is closing or too many streams are unacknowledged. */
   public Optional<YamuxStream> open(StreamListener listener) {
     if (goingAway || !channel.isActive() || unacknowledged >= limits.unacknowledgedStreams()) {
       return Optional.empty();
@@ -110,7 +110,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
     }
   }
 
-  /** Holds back replies until the read is over, so that they leave together. */
+  /** Defers flushing until the read completes, so that replies are sent in one batch. */
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
     if (!reading) {
@@ -163,7 +163,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
     }
   }
 
-  // A peer that does not read gets no answer, so that answers cannot pile up.
+  // Ignores pings while the channel is not writable, so that responses cannot pile up.
   private void onPing(FrameHeader header) {
     if (!header.has(FrameHeader.SYN) || !channel.isWritable()) {
       return;
@@ -342,7 +342,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
     }
   }
 
-  /** Sends one frame of each stream in turn, for as long as the connection takes them. */
+  /** Sends the streams' frames round-robin while the channel is writable. */
   private void pump() {
     if (pumping) {
       return;
@@ -361,7 +361,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
     }
   }
 
-  // The end gets a frame of its own: js-libp2p loses data that comes in one frame with it.
+  // Sends FIN in a separate frame, because js-libp2p loses data that shares a frame with FIN.
   private void sendFrom(YamuxStream stream) {
     if (stream.canSend()) {
       var piece = stream.take(MAX_SENT_BODY);

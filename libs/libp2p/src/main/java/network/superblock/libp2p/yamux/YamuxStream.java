@@ -6,8 +6,8 @@ import java.util.Queue;
 import network.superblock.libp2p.wire.ProtocolViolation;
 
 /**
- * One stream: an ordered byte pipe with a half-close in each direction. Confined to the
- * connection's event loop; {@link #execute} gets there.
+ * A yamux stream: an ordered byte pipe with a half-close in each direction. Confined to the
+ * connection's event loop; other threads must use {@link #execute}.
  */
 public final class YamuxStream {
 
@@ -36,12 +36,12 @@ public final class YamuxStream {
     this.listener = listener;
   }
 
-  /** Hands the stream to another listener, as once its protocol is agreed on. */
+  /** Replaces the stream's listener, for example after protocol negotiation. */
   public void listen(StreamListener next) {
     listener = next;
   }
 
-  /** Runs a task on the event loop to which this stream is confined, unless that has ended. */
+  /** Runs a task on this stream's event loop, unless the loop has shut down. */
   public void execute(Runnable task) {
     var _ = session.execute(task);
   }
@@ -65,7 +65,7 @@ public final class YamuxStream {
     session.flush(this);
   }
 
-  /** Sends what is queued, then tells the peer that no more will come. Reading goes on. */
+  /** Half-closes the stream after sending the queued data. Reading continues. */
   public void closeWrite() {
     if (closing || localClosed) {
       return;
@@ -74,7 +74,7 @@ public final class YamuxStream {
     session.flush(this);
   }
 
-  /** Gives the stream up in both directions at once. */
+  /** Aborts the stream immediately in both directions. */
   public void reset() {
     if (!isOpen()) {
       return;
@@ -84,7 +84,7 @@ public final class YamuxStream {
     abort();
   }
 
-  /** Returns bytes that were received to the window, so that the peer can send as many more. */
+  /** Marks received bytes as processed, which replenishes the receive window. */
   public void consumed(int bytes) {
     consumed += bytes;
     if (consumed >= windowSize / 2 && !remoteClosed && isOpen()) {
@@ -94,7 +94,7 @@ public final class YamuxStream {
     }
   }
 
-  /** Lets the peer send {@code bytes} more ahead of the reader, if the pool has them. */
+  /** Grows the receive window by {@code bytes}, if the host-wide budget allows. */
   public void growWindow(int bytes) {
     if (!isOpen() || remoteClosed || !session.windows().tryAcquire(bytes)) {
       return;
@@ -105,7 +105,7 @@ public final class YamuxStream {
     session.sendWindow(id, 0, bytes);
   }
 
-  /** Returns the bytes written that the connection has not taken yet. */
+  /** Returns the number of queued bytes not yet passed to the connection. */
   public long queuedBytes() {
     return queued;
   }
@@ -118,10 +118,7 @@ public final class YamuxStream {
     return id;
   }
 
-  /**
-   * Returns the next piece to send, at most {@code limit} bytes; nothing when window or queue is
-   * empty.
-   */
+  /** Dequeues the next chunk to send, bounded by {@code limit} and the send window. */
   ByteBuf take(int limit) {
     var head = queue.element();
     var length = (int) Math.min(Math.min(limit, sendWindow), head.readableBytes());
@@ -159,7 +156,7 @@ public final class YamuxStream {
     sendWindow = Math.min(sendWindow + bytes, 0xffff_ffffL);
   }
 
-  /** Accounts for a body before any byte of it is taken. */
+  /** Deducts a data frame's length from the receive window before its body is read. */
   void expectBody(long length) {
     if (remoteClosed) {
       throw new ProtocolViolation("data after the end of a yamux stream");
@@ -188,7 +185,7 @@ public final class YamuxStream {
     forgetIfDone();
   }
 
-  /** Notes the peer's answer to our stream, and returns true the first time. */
+  /** Marks the stream as acknowledged. Returns true on the first call. */
   boolean acknowledge() {
     var first = !acknowledged;
     acknowledged = true;

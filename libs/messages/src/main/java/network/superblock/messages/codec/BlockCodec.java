@@ -24,17 +24,17 @@ import network.superblock.protocol.message.block.BlockEvidence.StorageProof;
 import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.message.block.PairChanges;
 
-/** Converts blocks, their evidence and their verdicts. */
+/** Converts blocks, their receipts and proofs, and verdicts to and from protobuf. */
 final class BlockCodec {
 
   private static final int MAX_RECEIPTS = 1 << 16;
-  // The first receipts have two edges in their trie, with up to 15 siblings on each of 8 levels.
+  // A proof of a block's first receipts has two trie edges, each up to 8 levels of 15 siblings.
   private static final int MAX_LATER_RECEIPTS = 256;
-  // A block has one entry for each request type. Ethereum has three types so far.
+  // A block has one entry per EIP-7685 request type. Ethereum has three types so far.
   private static final int MAX_REQUESTS = 256;
-  // A block proves two roots for each peer, and how often it opens the mailbox.
+  // Storage proofs cover two mailbox roots per peer rollup, plus the mailbox's count of openings.
   private static final int MAX_STORAGE_PROOFS = 2 * Scalars.MAX_CHAINS + 1;
-  // No path in a trie of 32-byte keys is longer.
+  // The maximum path length in a Merkle Patricia trie with 32-byte keys.
   private static final int MAX_PROOF_NODES = 65;
 
   private BlockCodec() {}
@@ -99,7 +99,7 @@ final class BlockCodec {
         in.getRewinds(), hash(in.getMailboxRoots(), "mailbox_roots"), bytes(in.getSignature()));
   }
 
-  /** Reads a block, or a candidate block if it is marked so. */
+  /** Decodes a block, or a candidate block if {@code candidate_of} is set. */
   static ProtocolMessage fromWire(RollupV1.L2Block in) {
     return in.hasCandidateOf()
         ? new CandidateBlock(
@@ -109,7 +109,7 @@ final class BlockCodec {
 
   private static L2Block block(RollupV1.L2Block in) {
     return new L2Block(
-        // A rollup may make blocks before the network's first slot.
+        // Slot 0 is allowed, because a rollup may produce blocks before the network's first slot.
         new Slot(in.getSlot()),
         chainId(in.getChainId(), "chain_id"),
         new BlockNumber(in.getBlockNumber()),

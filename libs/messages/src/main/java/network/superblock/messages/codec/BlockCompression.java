@@ -4,12 +4,12 @@ import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
 
 /**
- * Compresses blocks into one zstd frame, because receipts and calldata are mostly zeroes. A frame
- * starts with 0x28, which no Message does: it would be field 5 as a varint.
+ * Compresses a block message into one zstd frame, because receipts and calldata are mostly zeroes.
+ * A frame starts with 0x28, which no protobuf Message does: it would mean field 5 as a varint.
  */
 final class BlockCompression {
 
-  /** The largest Message that a frame may hold. */
+  /** The maximum decompressed size of a block message, in bytes. */
   static final int MAX_DECOMPRESSED = 24 << 20;
 
   private static final int LEVEL = 3;

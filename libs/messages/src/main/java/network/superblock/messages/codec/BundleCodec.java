@@ -30,14 +30,15 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.RequestLimits;
 
 /**
- * Converts offers and starts, which carry a bundle and its plan. Both have one wire form, so the
- * leader can write the start of each offer that it has read. Only the sequencers judge a plan.
+ * Encodes and decodes XtOffer and StartSC, which carry a bundle and its planned mailbox messages.
+ * They share one wire format, so the leader can encode a StartSC for any offer that it has decoded.
+ * Only the sequencers validate the plan.
  */
 final class BundleCodec {
 
   private static final int MAX_MESSAGES_OF_XT = RequestLimits.MAX_CHAINS * InboxLimits.MAX_MESSAGES;
 
-  /** The queue's bundles reach their limit of bytes with far fewer messages. */
+  /** The cap on mailbox messages per bundle. The queue's byte limit is reached much earlier. */
   private static final int MAX_MESSAGES = 16 * MAX_MESSAGES_OF_XT;
 
   private BundleCodec() {}
@@ -54,9 +55,10 @@ final class BundleCodec {
   }
 
   /**
-   * Writes a start.
+   * Encodes a StartSC message.
    *
-   * @throws IllegalArgumentException if a label is not UTF-8: the planner must have failed the xT
+   * @throws IllegalArgumentException if a mailbox label is not UTF-8; the planner must reject such
+   *     xTs
    */
   static RollupV1.StartSC toWire(StartSc start) {
     var bundle = start.bundle();
@@ -117,7 +119,7 @@ final class BundleCodec {
         new Bundle(xts, byXt(in.getCircMessagesList(), ids), bases, logs));
   }
 
-  /** Splits the plan into the messages of each xT. */
+  /** Groups a bundle's planned mailbox messages by xT. */
   private static List<List<MailboxMessage>> byXt(List<RollupV1.CIRCMessage> in, List<XtId> xts) {
     var plan = new ArrayList<List<MailboxMessage>>();
     var end = 0;

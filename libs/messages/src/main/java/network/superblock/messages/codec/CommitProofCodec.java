@@ -15,7 +15,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.vote.CommitProof;
 import network.superblock.protocol.message.vote.SignedVote;
 
-/** Converts the ledger's proofs of commits. */
+/** Converts commit proofs, the signed votes for a bundle, to and from protobuf. */
 final class CommitProofCodec {
 
   private CommitProofCodec() {}

@@ -11,7 +11,7 @@ public sealed interface Decoding {
   /**
    * The value is not a message of this protocol.
    *
-   * @param reason for people and the dead-letter topic; names the field where it can
+   * @param reason human-readable text for the dead-letter topic; names the field if possible
    */
   record Malformed(String reason) implements Decoding {}
 }

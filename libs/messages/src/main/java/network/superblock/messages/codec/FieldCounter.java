@@ -22,7 +22,7 @@ final class FieldCounter {
   /**
    * Counts the fields of an encoded message without building it.
    *
-   * @throws IllegalArgumentException if there are too many fields, too deep
+   * @throws IllegalArgumentException if there are too many fields or nesting levels
    * @throws IOException if the bytes are not protobuf
    */
   static void require(byte[] message, Descriptor type) throws IOException {

@@ -31,7 +31,7 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CandidateRef;
 import network.superblock.protocol.message.vote.Decision;
 
-/** Converts the votes and the decision of an instance. */
+/** Converts the votes and the decision on a bundle to and from protobuf. */
 final class InstanceCodec {
 
   private static final int MAX_DIGESTS = 4096;
@@ -83,7 +83,7 @@ final class InstanceCodec {
 
   private static Ballot ballot(RollupV1.Vote in) {
     if (in.getVote()) {
-      require(!in.hasReason(), "reason", "stands on a vote for");
+      require(!in.hasReason(), "reason", "is set on a commit vote");
       return new Ballot.Commit(
           candidate(in.hasCandidate(), in.getCandidate()),
           digests(in.getMailboxDigestsList()),
@@ -92,7 +92,7 @@ final class InstanceCodec {
           plan(in.getPlanHash()),
           signature(in.getSignature()));
     }
-    require(in.getMailboxDigestsCount() == 0, "mailbox_digests", "stand on a vote against");
+    require(in.getMailboxDigestsCount() == 0, "mailbox_digests", "are set on an abort vote");
     return new Ballot.Abort(
         ReasonCodec.fromWire(in.hasReason(), in.getReason()),
         Scalars.xtIds(in.getBlamedXtIdsList(), "blamed_xt_ids"));
@@ -106,7 +106,7 @@ final class InstanceCodec {
     return in.isEmpty() ? Hash32.ZERO : hash(in, "plan_hash");
   }
 
-  /** Whether a signature is there and valid is for those who know the keys. */
+  /** Checks only the signature's maximum size. Consumers that know the keys must verify it. */
   static Bytes signature(ByteString in) {
     require(in.size() <= Signature.SIZE, "signature", "is too long");
     return bytes(in);
@@ -236,12 +236,12 @@ final class InstanceCodec {
 
   private static Decision decision(RollupV1.Decided in) {
     if (!in.getDecision()) {
-      require(in.getVotesCount() == 0, "votes", "stand on decision 0");
+      require(in.getVotesCount() == 0, "votes", "are set on an abort decision");
       return new Decision.Abort(
           ReasonCodec.fromWire(in.hasReason(), in.getReason()),
           Scalars.xtIds(in.getBlamedXtIdsList(), "blamed_xt_ids"));
     }
-    require(!in.hasReason(), "reason", "stands on decision 1");
+    require(!in.hasReason(), "reason", "is set on a commit decision");
     return new Decision.Commit(
         Scalars.map(
             in.getVotesList(),

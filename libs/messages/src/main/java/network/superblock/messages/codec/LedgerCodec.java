@@ -35,7 +35,7 @@ import network.superblock.protocol.message.settlement.Rewinds;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 
-/** Converts the ledger. */
+/** Converts the ledger, which holds the settlement state, to and from protobuf. */
 final class LedgerCodec {
 
   /** A rollup's ledger holds about one accepted block for each slot that is not closed. */
@@ -71,7 +71,7 @@ final class LedgerCodec {
     return out.build();
   }
 
-  /** Groups the outstanding candidate blocks by xT, as the wire format does. */
+  /** Groups the candidate block hashes of committed but not yet included bundles by instance id. */
   private static Map<InstanceId, List<RollupV1.CommittedXt.Outstanding>> outstandingOf(
       Ledger ledger) {
     var byXt = new TreeMap<InstanceId, List<RollupV1.CommittedXt.Outstanding>>();

@@ -35,19 +35,19 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 
 /**
- * Turns messages into a record's value and back. Decoding is strict and bounded, and yields only
- * valid protocol values. See docs/spec/messages.md, "Messages".
+ * Converts protocol messages to and from Kafka record values. Decoding is strict and bounded, and
+ * yields only valid protocol values. See docs/spec/messages.md, "Messages".
  *
- * <p>An {@link L2Block} is written as a zstd frame of its Message and read either way. Texts for
- * people are cut at 256 bytes when they are written. A field that a later version added is skipped,
- * except in an XTRequest, whose identity would not cover it.
+ * <p>An {@link L2Block} is written zstd-compressed, and read with or without compression.
+ * Human-readable text is truncated to 256 bytes on encoding. Unknown fields are skipped, except in
+ * an XTRequest, whose id would not cover them.
  */
 public final class MessageCodec {
 
   private MessageCodec() {}
 
   /**
-   * Returns the value of a record.
+   * Encodes a message as a Kafka record value.
    *
    * @throws IllegalArgumentException if the message has no wire form: a mailbox label that is not
    *     UTF-8, a block message over 24 MiB
@@ -83,7 +83,7 @@ public final class MessageCodec {
     return Bytes.of(XtCodec.toWire(request).toByteArray());
   }
 
-  /** Reads a bare XTRequest as users send it. Only the canonical form; never throws. */
+  /** Decodes a user's XTRequest, accepting only the canonical encoding. Never throws. */
   public static XtDecoding decodeXtRequest(Bytes value) {
     try {
       var bytes = value.toArray();

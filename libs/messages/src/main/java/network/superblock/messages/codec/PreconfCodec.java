@@ -9,7 +9,7 @@ import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.message.PreconfirmationRecord.Commitment;
 import network.superblock.protocol.message.PreconfirmationRecord.TxList;
 
-/** Converts preconfirmation records. */
+/** Converts preconfirmation records to and from protobuf. */
 final class PreconfCodec {
 
   private PreconfCodec() {}

@@ -19,7 +19,7 @@ import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.message.vote.VoteRefusal.LegTransaction;
 
-/** Converts the reasons for votes against an xT and for aborts. */
+/** Converts the reasons for abort votes and abort decisions to and from protobuf. */
 final class ReasonCodec {
 
   private ReasonCodec() {}

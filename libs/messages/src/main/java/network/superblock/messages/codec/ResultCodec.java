@@ -10,7 +10,7 @@ import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.message.block.LegResult;
 import network.superblock.protocol.message.block.LegResult.TransactionResult;
 
-/** Converts the results of xTs in a verdict. */
+/** Converts the xT execution results in a verdict to and from protobuf. */
 final class ResultCodec {
 
   private static final int MAX_TOPICS = 4;

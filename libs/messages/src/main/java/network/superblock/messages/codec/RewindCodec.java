@@ -21,7 +21,7 @@ import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.protocol.message.block.LostBundle;
 import network.superblock.protocol.message.settlement.ChainPair;
 
-/** Converts the messages about rewinds, broken xTs and suspended pairs. */
+/** Encodes and decodes messages about rollup reorgs, broken xTs and suspended rollup pairs. */
 final class RewindCodec {
   private RewindCodec() {}
 

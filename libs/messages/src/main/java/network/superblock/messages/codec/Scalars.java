@@ -162,7 +162,7 @@ final class Scalars {
     return new VoteNumber(value);
   }
 
-  /** Reads a text for people. Its sender may be hostile, and readers log it. */
+  /** Decodes and sanitizes human-readable text, which is untrusted and gets logged. */
   static String text(ByteString value, String field) {
     var max = UntrustedText.MAX_BYTES;
     require(value.size() <= max, field, "is longer than " + max + " bytes");
@@ -177,7 +177,7 @@ final class Scalars {
     var map = new TreeMap<K, V>();
     for (var item : items) {
       var before = map.put(key.apply(item), value.apply(item));
-      require(before == null, field, "names one twice");
+      require(before == null, field, "has the same key twice");
     }
     return map;
   }

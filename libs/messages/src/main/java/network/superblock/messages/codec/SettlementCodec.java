@@ -11,7 +11,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SuperblockStatus;
 
-/** Converts superblock statuses and settlement rollbacks. */
+/** Converts superblock statuses and settlement rollbacks to and from protobuf. */
 final class SettlementCodec {
 
   private SettlementCodec() {}

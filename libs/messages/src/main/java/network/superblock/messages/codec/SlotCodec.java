@@ -27,7 +27,7 @@ import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.protocol.message.slot.SlotOpening;
 
-/** Converts leader claims and the start, seal and close of a slot. */
+/** Converts leadership claims and a slot's start, seal and close records to and from protobuf. */
 final class SlotCodec {
 
   private static final int MAX_PARTITIONS = 4096;
@@ -78,8 +78,8 @@ final class SlotCodec {
   }
 
   /**
-   * Reads a slot's opening. The superblock's number and hash are repeated for other readers. We use
-   * the ledger's.
+   * Decodes a StartSlot. The superblock number and hash are read from its ledger field; the
+   * top-level copies exist only for other consumers.
    */
   static StartSlot fromWire(RollupV1.StartSlot in) {
     return new StartSlot(
@@ -121,7 +121,7 @@ final class SlotCodec {
         new TreeSet<>(Scalars.xtIds(in.getVoidXtsList(), "void_xts")));
   }
 
-  /** Converts each head to a request for the block after it, as the specification wants. */
+  /** Converts each chain head to a request for the next block, as the specification requires. */
   private static List<RollupV1.L2BlockRequest> requests(SortedMap<ChainId, BlockRef> heads) {
     return heads.entrySet().stream()
         .map(head ->

@@ -12,10 +12,10 @@ import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 
-/** Converts xT requests and withdrawals. */
+/** Converts xT requests and cancellations to and from protobuf. */
 final class XtCodec {
 
-  // The queue has tighter limits of its own.
+  // Decoding limits only. The xT queue enforces tighter limits on admission.
   private static final int MAX_LEGS = 256;
   private static final int MAX_TRANSACTIONS = 1024;
 

@@ -2,15 +2,15 @@ package network.superblock.messages.envelope;
 
 /** The record headers, all text, so that stock tools can show and filter them. */
 public enum EnvelopeHeader {
-  /** The name of the message's arm in the .proto file. */
+  /** The name of the message's oneof field in the .proto file. */
   MESSAGE_TYPE("sbcp-message-type"),
   /** The sender id, {@code role/name}. */
   SENDER("sbcp-sender"),
   /** The signing key's Ethereum address in 0x-hex. */
   KEY_ID("sbcp-key-id"),
-  /** 64 bytes in hex, as EIP-2098 packs them. */
+  /** The 64-byte compact signature (EIP-2098), in hex. */
   SIGNATURE("sbcp-signature"),
-  /** The writer's term in decimal where one is claimed, 0 elsewhere. */
+  /** The writer's leadership term in decimal, or 0 if it has none. */
   TERM("sbcp-term"),
   /** W3C trace context; not signed. */
   TRACE_PARENT("traceparent"),

@@ -8,7 +8,7 @@ import network.superblock.messages.MessageType;
 import network.superblock.messages.Sender;
 import network.superblock.protocol.Term;
 
-/** The parsed headers of an envelope. Each must be present once and be canonical. */
+/** The parsed headers of a signed Kafka record. Each must occur once and be canonical. */
 record EnvelopeReading(
     MessageType type, Sender sender, Address keyId, Signature signature, Term term) {
 

@@ -20,10 +20,10 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.vote.Ballot;
 
-/** Signs what one sender writes. Safe for any number of threads. */
+/** Signs the Kafka records of one sender. Thread-safe. */
 public final class EnvelopeSigner {
 
-  /** The term of records on topics that have no terms. */
+  /** The placeholder term for records on topics without leadership terms. */
   static final Term NO_TERM = new Term(0);
 
   private final NetworkId network;
@@ -42,18 +42,18 @@ public final class EnvelopeSigner {
     return sender;
   }
 
-  /** Signs a message for a topic without terms. */
+  /** Signs a message for a topic without leadership terms. */
   public SignedRecord sign(Topic topic, ProtocolMessage message) {
     return sign(topic, NO_TERM, message);
   }
 
   /**
-   * Encodes and signs a message as a record. A vote 1 without a signature gets one, by the same
+   * Encodes and signs a message as a Kafka record. Also signs an unsigned commit vote with the same
    * key.
    *
-   * @param term the writer's own where one is claimed, 0 elsewhere
-   * @throws IllegalArgumentException if no reader would take it: this sender may not write such a
-   *     message there, it is too large for the topic, or it has no wire form
+   * @param term the writer's leadership term, or 0 if it has none
+   * @throws IllegalArgumentException if this sender may not write the message to the topic, or the
+   *     message is too large or cannot be encoded
    */
   public SignedRecord sign(Topic topic, Term term, ProtocolMessage message) {
     var type = MessageType.of(message);

@@ -19,8 +19,8 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.superblock.HeadDomain;
 
 /**
- * Verifies a record. It checks the signature before it parses the value. It is safe for many
- * threads if the keys are.
+ * Verifies a Kafka record, checking its signature before parsing its value. Thread-safe if the
+ * {@link SenderKeys} are.
  */
 public final class EnvelopeVerifier {
 
@@ -58,7 +58,7 @@ public final class EnvelopeVerifier {
       return misplaced;
     }
     if (!keys.keysOf(envelope.sender()).contains(envelope.keyId())) {
-      var detail = envelope.keyId() + " is no key of " + envelope.sender();
+      var detail = envelope.keyId() + " is not a key of " + envelope.sender();
       return Optional.of(new Refused(Fault.UNKNOWN_KEY, detail));
     }
     return isSigned(received, envelope)
@@ -108,7 +108,7 @@ public final class EnvelopeVerifier {
     if (!RecordKey.of(message).equals(received.key())) {
       return new Refused(Fault.WRONG_RECORD_KEY, received.key().toString());
     }
-    // The partners would refuse a commit that rests on such a vote.
+    // The other rollups would reject a commit decision based on a wrongly signed vote.
     if (message instanceof Vote vote && !hasSignedBallot(vote, envelope.keyId())) {
       return new Refused(Fault.BAD_SIGNATURE, "the ballot is not signed by " + envelope.keyId());
     }
@@ -127,9 +127,9 @@ public final class EnvelopeVerifier {
   }
 
   /**
-   * Whether a block from a sequencer has a head that one of its keys has signed. L1 would refuse a
-   * whole superblock for one bad head. The blocks that the block store returns always pass: they
-   * may be candidate blocks, or have a key that was replaced since.
+   * Checks that a sequencer's block has a head signature by one of its keys, because L1 rejects a
+   * whole superblock for one bad signature. Blocks from the block store always pass: they may be
+   * unsigned candidate blocks, or be signed with a key that has since been rotated.
    */
   private boolean hasSignedHead(Sender sender, L2Block block) {
     return !(sender instanceof Sender.Sequencer)

@@ -13,7 +13,7 @@ public final class KeyFile {
   private KeyFile() {}
 
   /**
-   * Reads a file of hex digits and white space around them.
+   * Reads a hex-encoded private key from a file, ignoring surrounding whitespace.
    *
    * @throws IOException if the file cannot be read
    * @throws IllegalArgumentException if it does not hold a private key

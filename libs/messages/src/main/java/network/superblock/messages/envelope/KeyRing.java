@@ -2,7 +2,7 @@ package network.superblock.messages.envelope;
 
 import network.superblock.protocol.message.slot.SlotOpening;
 
-/** Knows the signing keys that L1 has registered. See docs/spec/messages.md, "Envelopes". */
+/** Provides the signing keys registered on L1. See docs/spec/messages.md, "Envelopes". */
 public interface KeyRing {
 
   /**
@@ -11,31 +11,29 @@ public interface KeyRing {
    */
   SenderKeys since(long l1Block);
 
-  /**
-   * Returns the keys that count in a slot. By default these are the keys since the slot's L1 block.
-   */
+  /** Returns the keys valid in a slot: by default, those registered from its L1 block onwards. */
   default SenderKeys in(SlotOpening slot) {
     return since(slot.l1Block().number());
   }
 
   /**
-   * Returns the keys under which a vote or a head still counts as evidence after its slot, and so
-   * after a rotation. By default these are all keys that were ever registered.
+   * Returns the keys for verifying votes and head signatures from earlier slots, including rotated
+   * keys. By default, these are all keys ever registered.
    */
   default SenderKeys recent() {
     return since(0);
   }
 
-  /** Says whether the registry is read up to this final L1 block. */
+  /** Returns whether the L1 registry has been read up to the given finalized block. */
   default boolean hasReached(long l1Block) {
     return true;
   }
 
   /**
-   * Reads the keys that became final on L1 since the last call. Blocks.
+   * Loads the keys finalized on L1 since the last call. Blocks.
    *
-   * @throws network.superblock.service.lifecycle.UnavailableException if L1 does not answer, or not
-   *     as it should
+   * @throws network.superblock.service.lifecycle.UnavailableException if L1 does not respond, or
+   *     its response is invalid
    */
   void refresh();
 }

@@ -27,7 +27,7 @@ import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 
-/** Checks that a sender does not speak for another role, chain, replica or term. */
+/** Checks that a sender does not impersonate another role, chain, replica or leadership term. */
 final class SenderClaims {
 
   private SenderClaims() {}
@@ -45,7 +45,7 @@ final class SenderClaims {
     return Optional.empty();
   }
 
-  /** Refuses a message that speaks for somebody other than its sender. */
+  /** Rejects a message that names a chain, replica or term other than its sender's. */
   static Optional<Refused> againstContent(Term term, Sender sender, ProtocolMessage message) {
     return switch (sender) {
       case Sender.Sequencer(var own) ->
@@ -90,7 +90,7 @@ final class SenderClaims {
       case SequencerClaim m -> Optional.of(m.chain());
       case PreconfirmationRecord m -> Optional.of(m.chain());
 
-      // No sequencer may write these anywhere.
+      // Sequencers may not write these message types to any topic.
       case XtRequest _,
           SlotRecord _,
           BlockVerdict _,

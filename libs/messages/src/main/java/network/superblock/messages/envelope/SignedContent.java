@@ -13,7 +13,7 @@ import network.superblock.messages.Topic;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.Term;
 
-/** Everything that a signature covers. */
+/** The fields that a Kafka record's signature covers. */
 record SignedContent(
     NetworkId network,
     Topic topic,
@@ -38,7 +38,7 @@ record SignedContent(
     return Hash32.of(sha256.digest());
   }
 
-  /** Adds the length first, so that no byte can move from one field to the next. */
+  /** Hashes a field with a length prefix, so that field boundaries are unambiguous. */
   private static void add(MessageDigest digest, byte[] field) {
     digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(field.length).array());
     digest.update(field);

@@ -12,13 +12,13 @@ import network.superblock.messages.Topic;
  * A Kafka record that is about to be written, or was read and is not verified yet.
  *
  * @param key empty stands for Kafka's null
- * @param headers in the record's order; a reader passes on all of them, a repeated one too
+ * @param headers all headers in their original order, including duplicates
  */
 public record SignedRecord(Topic topic, Bytes key, List<Header> headers, Bytes value) {
 
-  // A batch's own 61 bytes and the record's lengths, offsets and counts.
+  // Kafka's 61-byte batch header, plus the record's length, offset and count fields.
   private static final int BATCH_OVERHEAD = 100;
-  // The two lengths of a header.
+  // The bytes for the key length and value length of one Kafka header.
   private static final int LENGTHS = 10;
 
   public SignedRecord {
@@ -40,9 +40,7 @@ public record SignedRecord(Topic topic, Bytes key, List<Header> headers, Bytes v
         : Optional.empty();
   }
 
-  /**
-   * Returns the bytes in Kafka's record batch, rounded up: what {@code max.message.bytes} bounds.
-   */
+  /** Returns an upper bound of the Kafka batch size, which {@code max.message.bytes} limits. */
   int size() {
     var headerBytes =
         headers.stream()

@@ -10,32 +10,32 @@ public sealed interface Verification {
   /**
    * The sender signed the message for this topic and may write it there.
    *
-   * @param term the writer's term where one is claimed, 0 elsewhere
+   * @param term the writer's leadership term, or 0 if it has none
    */
   record Verified(ProtocolMessage message, Sender sender, Term term) implements Verification {}
 
-  /** The record is counted and goes to the dead-letter topic. */
+  /** A rejected record, which is counted in a metric and sent to the dead-letter topic. */
   record Refused(Fault reason, String detail) implements Verification {}
 
-  /** The kinds of refusal; their names are metric labels. */
+  /** The reasons for rejecting a record. Their names are metric labels. */
   enum Fault {
-    /** Larger than the topic allows. */
+    /** The record exceeds the topic's size limit. */
     TOO_LARGE,
     /** A header of the envelope is missing, repeated or not canonical. */
     BAD_HEADER,
     /** The sender's role may not write such a message to this topic. */
     NOT_ALLOWED_HERE,
-    /** The key is not, or no longer, one of the sender's. */
+    /** The signing key is not currently registered for the sender. */
     UNKNOWN_KEY,
-    /** The signature is not by the named key over this record. */
+    /** The signature does not match the record and the declared key. */
     BAD_SIGNATURE,
-    /** The value is no message of this protocol. */
+    /** The record's value is not a valid protocol message. */
     MALFORMED,
     /** The value's sender or type is not the one that the headers name. */
     HEADER_MISMATCH,
-    /** The message speaks for another chain, replica or term than its sender's. */
+    /** The message names a chain, replica or term other than its sender's. */
     IMPERSONATION,
-    /** A sequencer's block comes without a head that a key of this sequencer has signed. */
+    /** A block's head signature is missing, or was not made with its sequencer's key. */
     BAD_HEAD_SIGNATURE,
     /** The record has the wrong key for its message, so it may be in the wrong partition. */
     WRONG_RECORD_KEY

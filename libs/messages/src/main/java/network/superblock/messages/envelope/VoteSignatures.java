@@ -15,8 +15,8 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.SignedVote;
 
 /**
- * Signs a network's votes 1 and recovers their signers. The signature outlives the vote's envelope,
- * because the decision repeats it. See docs/spec/sequencer.md, "A commit proves itself".
+ * Signs commit votes and recovers their signers. This signature is separate from the Kafka
+ * record's, because the decision includes it. See docs/spec/sequencer.md, "A commit proves itself".
  */
 public final class VoteSignatures {
 
@@ -27,15 +27,15 @@ public final class VoteSignatures {
         Keccak256.hash(Bytes.of(("superblock.vote.v1 " + network.value()).getBytes(UTF_8))).bytes();
   }
 
-  /** Signs a vote 1. A remote signer blocks the caller, and throws if it does not answer. */
+  /** Signs a commit vote. With a remote signer, this blocks and throws if there is no response. */
   public Ballot.Commit sign(Vote vote, Ballot.Commit ballot, Signer signer) {
     var statement = vote.statementWith(ballot);
     return ballot.signed(signer.signHashOf(prefix.concat(statement.bytes())).bytes());
   }
 
   /**
-   * Recovers who signed a {@link SignedVote#statement statement}; empty if these bytes are no
-   * signature. Almost any 64 bytes yield some address, so the caller must compare it.
+   * Recovers the signer of a vote's {@link SignedVote#statement statement}; empty if the signature
+   * is malformed. Almost any 64 bytes yield some address, so the caller must check the result.
    */
   public Optional<Address> signerOf(Hash32 statement, Bytes signature) {
     return signature.size() == Signature.SIZE

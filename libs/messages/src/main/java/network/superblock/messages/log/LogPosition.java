@@ -4,9 +4,9 @@ import java.util.TreeMap;
 import network.superblock.protocol.message.slot.InputOffsets;
 
 /**
- * How far a service has read the topics.
+ * A service's read position in all Kafka topics.
  *
- * @param slot the place after the last record of the slot topic
+ * @param slot the position after the last record read from the slot topic
  * @param others the next offset in each partition of the other topics
  */
 public record LogPosition(SlotLogPosition slot, InputOffsets others) {

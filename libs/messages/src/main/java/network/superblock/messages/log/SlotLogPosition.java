@@ -4,15 +4,15 @@ import java.util.Optional;
 import network.superblock.protocol.leadership.Leader;
 
 /**
- * A place in the slot topic, with all that a reader must know to go on from there.
+ * A position in the slot topic, with the state that a consumer needs to resume from it.
  *
  * @param next the offset of the next record
- * @param leader whose records count; empty before the first claim
- * @param l1Block the L1 block whose registry holds, as the last slot's opening names it
+ * @param leader the leader whose records are accepted; empty before the first leader claim
+ * @param l1Block the L1 block at which to read the registry, from the latest slot's start record
  */
 public record SlotLogPosition(long next, Optional<Leader> leader, long l1Block) {
 
-  /** The topic's first record, or the oldest that is kept. */
+  /** The position of the topic's oldest retained record. */
   public static final SlotLogPosition BEGINNING = new SlotLogPosition(0, Optional.empty(), 0);
 
   public SlotLogPosition {

@@ -1,2 +1,2 @@
-/** Records as a reader receives them, and its place in the topics. */
+/** Consumed Kafka records, and a consumer's position in the topics. */
 package network.superblock.messages.log;

@@ -2,7 +2,7 @@ package network.superblock.preconfirmation.api;
 
 import network.superblock.libp2p.reqresp.RequestProtocol;
 
-/** The names under which a chain's preconfirmations travel. */
+/** The gossip topics and request protocols for one chain's preconfirmations. */
 public record ChainProtocols(
     String commitmentTopic,
     String txListTopic,

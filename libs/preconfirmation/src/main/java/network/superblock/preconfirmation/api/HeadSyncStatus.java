@@ -5,19 +5,19 @@ import network.superblock.preconfirmation.ssz.UInt256;
 /** The progress of a node's catch-up. */
 public sealed interface HeadSyncStatus {
 
-  /** It waits until the execution node is in sync with its chain. */
+  /** The node waits for the execution client to sync. */
   record Idle() implements HeadSyncStatus {}
 
-  /** It asks peers how far they are. */
+  /** The node requests its peers' head blocks. */
   record Discovering() implements HeadSyncStatus {}
 
-  /** It knows blocks up to {@code local} and fetches up to {@code remote}. */
+  /** The node has blocks up to {@code local}, and is fetching those up to {@code remote}. */
   record Syncing(UInt256 local, UInt256 remote) implements HeadSyncStatus {}
 
   /** The node has all blocks that its peers could serve, and follows gossip. */
   record Live(UInt256 head) implements HeadSyncStatus {}
 
-  /** Describes the status in a few words, for people. */
+  /** Returns a short human-readable description of the sync status. */
   default String text() {
     return switch (this) {
       case Idle _ -> "waiting for the execution node";

@@ -10,7 +10,7 @@ import network.superblock.libp2p.peer.PeerId;
  *
  * @param score its gossipsub score, which includes our application score
  * @param conduct our application score alone, -10 to 10
- * @param agent name and version of its software, once it has told them
+ * @param agent name and version of its software, once reported through identify
  */
 public record PeerInfo(
     PeerId id, List<Multiaddr> addresses, double score, double conduct, Optional<String> agent) {}

@@ -52,7 +52,7 @@ public final class PeerReputation {
     return records.containsKey(peer) ? at(peer, now).score : 0;
   }
 
-  /** Says whether other peers should be asked first. */
+  /** Returns whether the peer's score is so low that requests should prefer other peers. */
   public boolean isAvoided(PeerId peer, Instant now) {
     return scoreOf(peer, now) < AVOIDED_BELOW;
   }

@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * The ids of the published messages.
  *
- * @param peers it was sent to; of two messages the lower number
+ * @param peers the number of recipients; the lower count if two messages were published
  */
 public record PublishReceipt(
     Optional<MessageId> txList, Optional<MessageId> commitment, int peers) {}

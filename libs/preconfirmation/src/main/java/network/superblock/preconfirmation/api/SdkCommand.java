@@ -12,9 +12,9 @@ import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.preconfirmation.storage.ConfirmedTip;
 
 /**
- * A request to a node.
+ * A command to a preconfirmation node.
  *
- * @param <R> what comes back
+ * @param <R> the result type
  */
 public sealed interface SdkCommand<R> {
 
@@ -22,11 +22,11 @@ public sealed interface SdkCommand<R> {
 
   record PublishTxList(RawTxList txList) implements SdkCommand<PublishReceipt> {}
 
-  /** Publishes the list and then the commitment, or neither if one is invalid. */
+  /** Publishes a transaction list and then its commitment, or neither if one is invalid. */
   record PublishBlock(SignedCommitment commitment, RawTxList txList)
       implements SdkCommand<PublishReceipt> {}
 
-  /** Asks one peer, or some peer of the chain. */
+  /** Requests the head block from the given peer, or from any peer of the chain if empty. */
   record RequestHead(Optional<PeerId> peer) implements SdkCommand<PreconfHead> {}
 
   record RequestCommitments(Optional<PeerId> peer, CommitmentsRequest request)
@@ -37,9 +37,12 @@ public sealed interface SdkCommand<R> {
   /** Sets the last block that L1 has confirmed. */
   record UpdateHead(ConfirmedTip tip) implements SdkCommand<ConfirmedTip> {}
 
-  /** The execution node is in sync with its chain: catch up from now on. */
+  /** Starts fetching missed commitments. Send it once the execution client is in sync. */
   record StartCatchUp() implements SdkCommand<HeadSyncStatus> {}
 
-  /** Validates again from this block on. Send {@link UpdateHead} first if the tip went back. */
+  /**
+   * Revalidates commitments from this block onwards after a reorg. Send {@link UpdateHead} first if
+   * the confirmed tip moved back.
+   */
   record NoticeReorg(UInt256 from) implements SdkCommand<UInt256> {}
 }

@@ -13,7 +13,7 @@ import network.superblock.preconfirmation.ssz.RawTxList;
  * The settings of a node on one chain. See {@link Builder}.
  *
  * @param slasher the only slashing contract that commitments may name
- * @param maxCommitmentsPerPage in requests and in answers, 1 to 256
+ * @param maxCommitmentsPerPage the page size of requests and responses, 1 to 256
  */
 public record SdkConfig(
     ChainId chain,
@@ -34,10 +34,10 @@ public record SdkConfig(
   }
 
   /**
-   * Bounded queues. A full one is reported, never overrun.
+   * The capacities of the node's queues. An overflow is reported.
    *
-   * @param commands that wait for the node's one writer, gossip included
-   * @param events that wait for one subscriber
+   * @param commands the maximum tasks queued for the writer thread, including gossip
+   * @param events the maximum events queued per subscriber
    */
   public record Channels(int commands, int events) {
     public Channels {
@@ -47,14 +47,15 @@ public record SdkConfig(
   }
 
   /**
-   * The limits of the storage.
+   * The storage limits.
    *
-   * @param commitments above the confirmed tip
-   * @param txListBytes of all transaction lists together, each counted with {@link #LIST_OVERHEAD}
-   * @param pending commitments that wait for a parent or a schedule
-   * @param pendingPerPeer of those that one peer may bring
-   * @param pendingTtl after which a waiting commitment is forgotten, and a list that none names
-   * @param seenTtl for which message ids are remembered, over restarts too
+   * @param commitments the maximum commitments above the confirmed tip
+   * @param txListBytes the maximum total size of transaction lists, each plus {@link
+   *     #LIST_OVERHEAD}
+   * @param pending the maximum commitments that wait for a parent or the signer schedule
+   * @param pendingPerPeer the maximum pending commitments from one peer
+   * @param pendingTtl how long pending commitments and unreferenced lists are kept
+   * @param seenTtl how long message ids are remembered, also across restarts
    */
   public record Caches(
       int commitments,
@@ -64,26 +65,29 @@ public record SdkConfig(
       Duration pendingTtl,
       Duration seenTtl) {
 
-    /** Each list counts this many extra bytes, so that tiny lists are limited too. */
+    /**
+     * Extra bytes charged per transaction list, so that tiny lists also use up the storage limit.
+     */
     public static final int LIST_OVERHEAD = 1024;
 
     public Caches {
-      require(commitments > 0, "a commitment at least must fit");
+      require(commitments > 0, "at least one commitment must fit");
       require(
           txListBytes >= RawTxList.MAX_TXLIST + LIST_OVERHEAD, "a whole transaction list must fit");
-      require(pending > 0, "a pending commitment at least must fit");
-      require(pendingPerPeer > 0 && pendingPerPeer <= pending, "a peer's share is 1 to all");
+      require(pending > 0, "at least one pending commitment must fit");
+      require(
+          pendingPerPeer > 0 && pendingPerPeer <= pending, "pendingPerPeer must be 1 to pending");
       require(pendingTtl.isPositive() && seenTtl.isPositive(), "times must be positive");
     }
   }
 
   /**
-   * The node's timeouts and pauses.
+   * The node's timeouts and retry delays.
    *
-   * @param request for one exchange
-   * @param bootstrap until catch-up has heard of peers' heads
-   * @param firstBackOff after no progress, doubled up to {@code longestBackOff}
-   * @param publishRetry between attempts to publish while no peer listens
+   * @param request the timeout for one request and its response
+   * @param bootstrap how long catch-up waits for peers to report their heads
+   * @param firstBackOff the initial retry delay, doubled up to {@code longestBackOff}
+   * @param publishRetry the delay between attempts to publish while no peer subscribes
    */
   public record Timeouts(
       Duration request,
@@ -96,7 +100,9 @@ public record SdkConfig(
       require(request.isPositive() && bootstrap.isPositive(), "timeouts must be positive");
       require(firstBackOff.toMillis() > 0, "the first back-off must be 1 ms or more");
       require(firstBackOff.compareTo(longestBackOff) <= 0, "back-off must not shrink");
-      require(publishRetry.isPositive() && publishAttempts > 0, "publish at least once");
+      require(
+          publishRetry.isPositive() && publishAttempts > 0,
+          "publishRetry and publishAttempts must be positive");
     }
 
     public Duration backOff(int doublings) {
@@ -106,12 +112,13 @@ public record SdkConfig(
   }
 
   /**
-   * The options of validation.
+   * The validation options.
    *
-   * @param gossipsubValidationSoftFail whether schedule errors wait instead of being wrong
-   * @param executorSlotGrace by which a slot's end may differ and the commitment still count here
-   * @param sameNumberAfterEop whether a block may have its parent's number after one that only ends
-   *     a turn
+   * @param gossipsubValidationSoftFail whether a schedule mismatch is pending instead of invalid
+   * @param executorSlotGrace how far a commitment's slot end may be off and still be accepted
+   *     locally
+   * @param sameNumberAfterEop whether a block may reuse its parent's number if that parent only
+   *     signals end of preconfirmation (EOP)
    */
   public record Rules(
       boolean gossipsubValidationSoftFail, Duration executorSlotGrace, boolean sameNumberAfterEop) {
@@ -121,14 +128,14 @@ public record SdkConfig(
   }
 
   /**
-   * Requests of one protocol between this node and one peer in a window.
+   * Request rate limits per peer, protocol and window.
    *
-   * @param asked stays below the peer's limit, since the peer silently drops the rest
-   * @param served to a peer
+   * @param asked the outbound limit; keep it below the peer's, which drops excess requests
+   * @param served the inbound limit
    */
   public record RequestRate(int asked, int served, Duration window) {
     public RequestRate {
-      require(asked > 0 && served > 0 && window.isPositive(), "somebody must be asked");
+      require(asked > 0 && served > 0 && window.isPositive(), "request rates must be positive");
     }
   }
 
@@ -142,12 +149,12 @@ public record SdkConfig(
   public static final class Builder {
 
     /**
-     * The commitments behind a lost one must wait until L1 has confirmed its block. Ethereum needs
-     * up to 20 minutes for that.
+     * The descendants of a lost commitment stay pending until L1 confirms its block, which takes up
+     * to 20 minutes on Ethereum.
      */
     private static final Duration PENDING_TTL = Duration.ofMinutes(30);
 
-    /** A chain makes at most one block a second meanwhile. */
+    /** Covers the pending TTL, since a chain produces at most one block per second. */
     private static final int PENDING_PER_PEER = (int) PENDING_TTL.toSeconds();
 
     public SigningDomain domain = SigningDomain.DEFAULT;

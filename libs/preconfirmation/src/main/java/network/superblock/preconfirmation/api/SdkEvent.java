@@ -8,7 +8,7 @@ import network.superblock.preconfirmation.storage.Equivocation;
 import network.superblock.preconfirmation.storage.KnownCommitment;
 import network.superblock.preconfirmation.validation.ValidationReason;
 
-/** A node's notice to its subscribers. */
+/** An event that a preconfirmation node publishes to its subscribers. */
 public sealed interface SdkEvent {
 
   /**
@@ -17,17 +17,17 @@ public sealed interface SdkEvent {
    */
   record CommitmentAccepted(KnownCommitment commitment, Origin origin) implements SdkEvent {}
 
-  /** A transaction list is kept. */
+  /** A transaction list was stored. */
   record TxListAccepted(Hash32 hash, int size, Origin origin) implements SdkEvent {}
 
-  /** A commitment waits for its parent or the schedule. */
+  /** A commitment is pending until its parent or the signer schedule is known. */
   record CommitmentPending(KnownCommitment commitment, ValidationReason reason)
       implements SdkEvent {}
 
-  /** A peer brought something invalid. */
+  /** A peer sent an invalid message. */
   record Refused(PeerId peer, ValidationReason reason) implements SdkEvent {}
 
-  /** A signer promised two blocks of one number in one slot. */
+  /** A signer committed to two different blocks with the same number in one slot. */
   record EquivocationFound(Equivocation equivocation) implements SdkEvent {}
 
   /** The highest known block changed. */
@@ -39,16 +39,16 @@ public sealed interface SdkEvent {
   /** Peers claim blocks up to {@code remote}, but none serves the one after {@code local}. */
   record GapFound(UInt256 local, UInt256 remote) implements SdkEvent {}
 
-  /** L1 reorganised: promises from this block on are judged again. */
+  /** After an L1 reorg, commitments from this block onwards were revalidated. */
   record ReorgNoticed(UInt256 from) implements SdkEvent {}
 
-  /** A peer asked this node; {@code protocol} is the last part of the protocol's name. */
+  /** This node handled a peer's request. {@code protocol} is the protocol id's last segment. */
   record RequestServed(PeerId peer, String protocol, RequestOutcome outcome) implements SdkEvent {}
 
   /** A peer is banned until its ban expires. */
   record PeerBanned(PeerId peer) implements SdkEvent {}
 
-  /** The subscriber was too slow and missed this many events; the storage has what they told. */
+  /** This many events were dropped for a slow subscriber. Read the current state from storage. */
   record EventsMissed(long count) implements SdkEvent {}
 
   /** The way by which a message reached this node. */
@@ -58,7 +58,7 @@ public sealed interface SdkEvent {
     LOCAL
   }
 
-  /** A request is dropped if it is malformed, or if the storage failed. */
+  /** The outcome of an inbound request. Malformed and failed requests get no response. */
   enum RequestOutcome {
     SERVED,
     MALFORMED,

@@ -37,13 +37,13 @@ public abstract sealed class SdkException extends RuntimeException {
       super(message, cause);
     }
 
-    /** Names the cause too, because the log gets no stack trace for an outage. */
+    /** Returns the message and its cause, because outages are logged without a stack trace. */
     public String describe() {
       return getMessage() + ": " + getCause();
     }
   }
 
-  /** The peer did not answer in time. */
+  /** The peer did not respond in time. */
   public static final class Timeout extends SdkException {
     public Timeout(String message) {
       super(message, null);
@@ -57,7 +57,7 @@ public abstract sealed class SdkException extends RuntimeException {
     }
   }
 
-  /** A peer's answer is not what its protocol allows. */
+  /** A peer's response violates the protocol. */
   public static final class Decode extends SdkException {
     public Decode(String message, @Nullable Throwable cause) {
       super(message, cause);

@@ -41,7 +41,7 @@ public final class CatchUp {
 
   private static final int ASKED_AT_ONCE = 8;
 
-  /** After so many failures in a row, a peer's claim no longer keeps the node from being live. */
+  /** After this many consecutive failures, the node goes live even if peers claim higher heads. */
   private static final int BELIEVED_FAILURES = 6;
 
   private static final int STEP_BACK = 16;
@@ -63,7 +63,7 @@ public final class CatchUp {
   private final SortedSet<PeerId> peers = new TreeSet<>();
   private final List<CatchUpEffect> effects = new ArrayList<>();
 
-  /** Holds the heads from the last discovery, without those of peers that failed since. */
+  /** The head that each peer reported in the last discovery. Peers are removed when they fail. */
   private final SortedMap<PeerId, UInt256> claims = new TreeMap<>();
 
   private CatchUpPhase phase = new Idle();
@@ -112,7 +112,9 @@ public final class CatchUp {
     askHeads();
   }
 
-  /** Asks other peers each time, so that a few silent ones cannot hide the rest. */
+  /**
+   * Requests heads from a rotating subset of peers, so unresponsive peers cannot stall discovery.
+   */
   private void askHeads() {
     var all = new ArrayList<>(peers);
     Collections.rotate(all, -Math.floorMod(discoveries++ * ASKED_AT_ONCE, Math.max(all.size(), 1)));
@@ -149,7 +151,7 @@ public final class CatchUp {
         claims.put(peer, head);
         stopAwaiting(peer);
       }
-      // A late claim waits for the next discovery, or lying peers could keep displacing others.
+      // Do not fetch from a peer that reports its head late, or liars could displace honest peers.
       case Fetching _, BackingOff _ -> highestClaim = highestClaim.max(head);
       case Live _ when head.isAfter(local) -> {
         claims.clear();
@@ -210,7 +212,7 @@ public final class CatchUp {
     }
   }
 
-  /** Starts further back after failures, because peers may have built on an earlier block. */
+  /** Requests a page of commitments. Starts further back after failures, in case of a fork. */
   private void askPage(PeerId peer) {
     phase = new Fetching(peer);
     if (failures < BELIEVED_FAILURES) {
@@ -231,8 +233,8 @@ public final class CatchUp {
   }
 
   /**
-   * Gives up on a peer, and then backs off for another try or goes live. A peer that did not answer
-   * may still have the missing blocks, so the node stays behind.
+   * Drops a peer as a sync source, then backs off for a retry or goes live. An unresponsive peer
+   * may still have the missing blocks, so in that case the node keeps syncing.
    */
   private void fail(PeerId peer, UInt256 reached, boolean hasAnswered) {
     local = local.max(reached);

@@ -5,19 +5,19 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.api.HeadSyncStatus;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** A command from catch-up to its driver. */
+/** A side effect that the catch-up state machine asks its driver to perform. */
 public sealed interface CatchUpEffect {
 
   record AskHead(PeerId peer) implements CatchUpEffect {}
 
-  /** Asks for the page that begins with block {@code start}. */
+  /** Requests the page of commitments that begins at block {@code start}. */
   record AskPage(PeerId peer, UInt256 start) implements CatchUpEffect {}
 
-  /** The driver may add jitter. */
+  /** Starts a timer. The driver may add jitter to the delay. */
   record StartTimer(long timer, Duration delay) implements CatchUpEffect {}
 
   record Announce(HeadSyncStatus status) implements CatchUpEffect {}
 
-  /** Peers claim blocks up to {@code remote}, and none shows the one after {@code local}. */
+  /** Peers claim blocks up to {@code remote}, but none serves the block after {@code local}. */
   record ReportGap(UInt256 local, UInt256 remote) implements CatchUpEffect {}
 }

@@ -3,7 +3,7 @@ package network.superblock.preconfirmation.catchup;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** An input of catch-up. */
+/** An input to the catch-up state machine. */
 public sealed interface CatchUpEvent {
 
   /**
@@ -20,20 +20,21 @@ public sealed interface CatchUpEvent {
   record HeadFailed(PeerId peer) implements CatchUpEvent {}
 
   /**
-   * A page was judged; this node now knows blocks up to {@code local}, perhaps by gossip.
+   * A page of commitments was validated. The local head, which gossip may also have advanced, is
+   * now {@code local}.
    *
-   * @param isNews whether the page itself brought any
+   * @param isNews whether the page itself contained new blocks
    */
   record PageJudged(PeerId peer, UInt256 local, boolean isNews) implements CatchUpEvent {}
 
-  /** The peer sent no page or the wrong one. This node knows blocks up to {@code local}. */
+  /** The peer returned no valid page of commitments. The local head is {@code local}. */
   record PageFailed(PeerId peer, UInt256 local) implements CatchUpEvent {}
 
-  /** A local failure kept this node from requesting or validating a page. */
+  /** A local failure prevented requesting or validating a page of commitments. */
   record PageNotJudged(PeerId peer, UInt256 local) implements CatchUpEvent {}
 
   /**
-   * Gossip or the user brought blocks up to {@code local}. That number falls when a later slot
+   * Gossip or a local publish moved the head to {@code local}. The number decreases if a later slot
    * builds on a lower block.
    */
   record LocalAdvanced(UInt256 local) implements CatchUpEvent {}
@@ -41,7 +42,7 @@ public sealed interface CatchUpEvent {
   /** Gossip brought a block whose parent is unknown. */
   record ParentMissing() implements CatchUpEvent {}
 
-  /** L1 reorganised: what is above {@code local} is to be fetched again. */
+  /** After an L1 reorg, the blocks above {@code local} must be fetched again. */
   record Reorganised(UInt256 local) implements CatchUpEvent {}
 
   /** The timer with this number has fired. Older timers are ignored. */

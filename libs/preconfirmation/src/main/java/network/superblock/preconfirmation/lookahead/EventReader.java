@@ -29,16 +29,16 @@ final class EventReader implements BodySubscriber<Boolean> {
   private volatile long heard = System.nanoTime();
 
   /**
-   * Fails the stream when {@code events} throws.
+   * Creates a reader that fails the stream if the {@code events} callback throws.
    *
-   * @param most bytes of one event
+   * @param most the maximum size of one event, in bytes
    */
   EventReader(Consumer<String> events, int most) {
     this.events = events;
     this.most = most;
   }
 
-  /** Returns the time since the last byte. */
+  /** Returns the time since the last byte was received. */
   Duration silence() {
     return Duration.ofNanos(System.nanoTime() - heard);
   }
@@ -80,7 +80,7 @@ final class EventReader implements BodySubscriber<Boolean> {
     end.complete(true);
   }
 
-  /** Adds a byte to the current line. Lines end with a return, a line feed, or both. */
+  /** Adds a byte to the current line. Lines end with CR, LF or CRLF. */
   private void take(byte next) throws IOException {
     var isSecond = isAfterReturn && next == '\n';
     isAfterReturn = next == '\r';

@@ -5,14 +5,14 @@ import network.superblock.ethereum.Address;
 import network.superblock.preconfirmation.ssz.UInt256;
 
 /**
- * Slots of equal length from a genesis on, whose signers take turns in a fixed order.
+ * A signer schedule with fixed-length slots, assigned round-robin from genesis.
  *
  * <p>The commitment's timestamp selects the slot. The caller compares the commitment's window end
  * with {@link Turn.Known#windowEnd()}.
  *
  * @param genesis when the first slot begins, seconds since 1970
  * @param slotSeconds a slot's length
- * @param signers of the first slots, and again from the beginning
+ * @param signers the signers, in round-robin order
  */
 public record FixedLookahead(long genesis, long slotSeconds, List<Address> signers)
     implements Lookahead {
@@ -23,10 +23,10 @@ public record FixedLookahead(long genesis, long slotSeconds, List<Address> signe
       throw new IllegalArgumentException("genesis must not be negative");
     }
     if (slotSeconds <= 0) {
-      throw new IllegalArgumentException("a slot must last");
+      throw new IllegalArgumentException("the slot length must be positive");
     }
     if (signers.isEmpty()) {
-      throw new IllegalArgumentException("somebody must have a turn");
+      throw new IllegalArgumentException("at least one signer is required");
     }
   }
 

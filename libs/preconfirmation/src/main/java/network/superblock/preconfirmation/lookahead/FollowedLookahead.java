@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a schedule over HTTP and follows its events. It reads the whole schedule again after each
- * interruption, and keeps the known turns meanwhile.
+ * Fetches the signer schedule over HTTP and follows its server-sent events. After a disconnect it
+ * fetches the whole schedule again, and serves the cached entries meanwhile.
  */
 public final class FollowedLookahead implements Lookahead, AutoCloseable {
 
@@ -52,7 +52,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     this.thread = Thread.ofVirtual().name("schedule").unstarted(this::run);
   }
 
-  /** Starts following the source, and returns once the first read has succeeded or failed. */
+  /** Starts following the schedule's URL. Returns once the first fetch has succeeded or failed. */
   public static FollowedLookahead follow(ScheduleSource source) {
     var lookahead = new FollowedLookahead(source);
     lookahead.thread.start();
@@ -69,7 +69,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     return known.turnOf(timestamp, submissionWindowEnd);
   }
 
-  /** Returns the Unix time at which the last known turn ends, or zero. */
+  /** Returns the Unix time at which the last known slot ends, or zero. */
   public long end() {
     return known.end();
   }
@@ -99,7 +99,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
         Thread.sleep(hasEvents ? source.firstPause() : source.longestPause());
       }
     } catch (Exception _) {
-      // Only closing ends the retries.
+      // Reached only after close(), because all other failures are retried forever.
     }
   }
 
@@ -111,7 +111,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     asked.countDown();
   }
 
-  /** Returns when the events end, or with false if the source has none. */
+  /** Fetches the schedule, then reads its event stream to the end. Returns false if it has none. */
   private boolean follow() throws IOException, InterruptedException {
     var whole = ScheduleDocument.parse(read());
     whole.tell(known);
@@ -166,7 +166,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     return head.statusCode() == 200 && type.startsWith(EVENTS);
   }
 
-  /** Gives up when no time is {@code left}. */
+  /** Waits for an HTTP 200 response, and throws once {@code left} reports no remaining time. */
   private static <T> HttpResponse<T> await(
       CompletableFuture<HttpResponse<T>> answer, Supplier<Duration> left)
       throws IOException, InterruptedException {
@@ -177,12 +177,12 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
           if (response.statusCode() == 200) {
             return response;
           }
-          throw new IOException("it answers with status " + response.statusCode());
+          throw new IOException("it responds with status " + response.statusCode());
         } catch (TimeoutException _) {
           // Check the time left again, because new data may have extended it.
         }
       }
-      throw new IOException("it has fallen silent");
+      throw new IOException("it does not respond");
     } catch (ExecutionException e) {
       throw new IOException(String.valueOf(e.getCause()), e);
     } finally {

@@ -2,15 +2,15 @@ package network.superblock.preconfirmation.lookahead;
 
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** Names the signer of a slot. It answers from memory and is safe for any thread. */
+/** Looks up the scheduled signer of a slot. Thread-safe, and does no I/O. */
 @FunctionalInterface
 public interface Lookahead {
 
   /**
-   * Returns the turn that covers a block's time and ends at the given time.
+   * Returns the signer assignment of the slot that contains a block's timestamp.
    *
-   * @param timestamp the block's, seconds since 1970
-   * @param submissionWindowEnd the slot's end as the commitment states it
+   * @param timestamp the block's timestamp, in Unix seconds
+   * @param submissionWindowEnd the slot's end according to the commitment
    */
   Turn turnOf(UInt256 timestamp, UInt256 submissionWindowEnd);
 }

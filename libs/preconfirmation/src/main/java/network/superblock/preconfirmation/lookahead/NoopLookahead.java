@@ -3,7 +3,7 @@ package network.superblock.preconfirmation.lookahead;
 import network.superblock.ethereum.Address;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** Lets one signer have every turn. For tests: a real network has a schedule. */
+/** Assigns every slot to one signer. For tests only. */
 public record NoopLookahead(Address signer) implements Lookahead {
 
   @Override

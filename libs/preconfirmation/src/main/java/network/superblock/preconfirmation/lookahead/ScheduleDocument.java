@@ -9,21 +9,21 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A whole schedule or an update. The module's README describes the format.
+ * A complete signer schedule or an update. The module's README describes the format.
  *
- * @param lastEventId the last event that it takes into account; none where there are no events
+ * @param lastEventId the last event included; empty if the source has no event stream
  */
 record ScheduleDocument(Optional<String> lastEventId, List<TurnEntry> turns) {
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
-  /** A turn without a signer is vacant. */
+  /** One slot of the schedule. A slot without a signer is vacant. */
   record TurnEntry(long start, long end, Optional<Address> signer) {}
 
   /**
-   * Reads all of it or nothing.
+   * Parses a schedule from JSON.
    *
-   * @throws IllegalArgumentException saying what is wrong
+   * @throws IllegalArgumentException if any part is invalid
    */
   static ScheduleDocument parse(String json) {
     var document = tree(json);
@@ -36,7 +36,7 @@ record ScheduleDocument(Optional<String> lastEventId, List<TurnEntry> turns) {
       try {
         entries.add(entry(turn));
       } catch (IllegalArgumentException e) {
-        // The message names only the index, because the entry may be long.
+        // Report only the entry's index, because its text may be long.
         throw new IllegalArgumentException("turn " + entries.size() + ": " + e.getMessage(), e);
       }
     }
@@ -56,7 +56,7 @@ record ScheduleDocument(Optional<String> lastEventId, List<TurnEntry> turns) {
     try {
       return JSON.readTree(json);
     } catch (JacksonException e) {
-      throw new IllegalArgumentException("it is no JSON: " + e.getOriginalMessage(), e);
+      throw new IllegalArgumentException("it is not JSON: " + e.getOriginalMessage(), e);
     }
   }
 

@@ -4,13 +4,13 @@ import java.net.URI;
 import java.time.Duration;
 
 /**
- * The address of a schedule and the timeouts for reading it.
+ * The URL of a signer schedule and the timeouts for reading it.
  *
- * @param address answers GET with the schedule, and with its events where these are asked for
- * @param answer how long an answer may take
- * @param silence how long a stream may be silent
- * @param firstPause before the source is asked again, doubled with each failure
- * @param longestPause the limit of that pause; a source without events is read again after it
+ * @param address the URL that serves the schedule, or its event stream if requested
+ * @param answer the timeout for a response
+ * @param silence the idle timeout of the event stream
+ * @param firstPause the initial retry delay, doubled after each failure
+ * @param longestPause the maximum retry delay, and the poll interval for a source without events
  */
 public record ScheduleSource(
     URI address, Duration answer, Duration silence, Duration firstPause, Duration longestPause) {
@@ -21,7 +21,7 @@ public record ScheduleSource(
           "a schedule is read from an http(s) address such as https://host/schedule, not from "
               + address);
     }
-    // Addresses are logged.
+    // The URL is logged, so it must not contain credentials.
     if (address.getUserInfo() != null) {
       throw new IllegalArgumentException("the schedule's address must not hold a password");
     }
@@ -36,8 +36,8 @@ public record ScheduleSource(
   public static ScheduleSource at(URI address) {
     return new ScheduleSource(
         address,
-        /* answer= */ Duration.ofSeconds(10),
-        /* silence= */ Duration.ofMinutes(1),
+        /* responseTimeout= */ Duration.ofSeconds(10),
+        /* idleTimeout= */ Duration.ofMinutes(1),
         /* firstPause= */ Duration.ofSeconds(1),
         /* longestPause= */ Duration.ofSeconds(30));
   }

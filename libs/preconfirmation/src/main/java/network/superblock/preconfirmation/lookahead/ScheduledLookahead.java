@@ -4,7 +4,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import network.superblock.ethereum.Address;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** A schedule that its caller fills turn by turn. A time between the turns is unknown. */
+/** A signer schedule that the caller fills slot by slot. In gaps, the signer is unknown. */
 public final class ScheduledLookahead implements Lookahead {
 
   private final ConcurrentSkipListMap<Long, ScheduledTurn> slots = new ConcurrentSkipListMap<>();
@@ -23,7 +23,7 @@ public final class ScheduledLookahead implements Lookahead {
   /**
    * Sets or replaces the signer of a slot.
    *
-   * @param start of the slot, {@code end} its end, both seconds since 1970
+   * @param start the slot's start in Unix seconds, like {@code end}
    */
   public void learn(long start, long end, Address signer) {
     learn(start, new ScheduledTurn(end, new Turn.Known(signer, UInt256.of(Math.max(end, 0)))));
@@ -51,7 +51,7 @@ public final class ScheduledLookahead implements Lookahead {
 
   private void learn(long start, ScheduledTurn slot) {
     if (start < 0 || slot.end() <= start) {
-      throw new IllegalArgumentException("a slot must last, from 1970 on");
+      throw new IllegalArgumentException("a slot needs 0 <= start < end");
     }
     slots.put(start, slot);
     while (slots.size() > most) {

@@ -3,14 +3,14 @@ package network.superblock.preconfirmation.lookahead;
 import network.superblock.ethereum.Address;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** A schedule's answer for a slot. */
+/** The result of looking up a slot's signer in the schedule. */
 public sealed interface Turn {
 
   record Known(Address signer, UInt256 windowEnd) implements Turn {}
 
-  /** The schedule does not reach that far, or is not there yet. */
+  /** The schedule does not cover this time yet, or has not been loaded. */
   record Unknown() implements Turn {}
 
-  /** There is no such slot, and there will not be: before genesis, or between the slots. */
+  /** No signer can be valid at this time, because it is before genesis or the slot is vacant. */
   record Impossible() implements Turn {}
 }

@@ -24,7 +24,7 @@ public record CommitmentSignatures(SigningDomain domain) {
   private static final int S = 32;
   private static final int V = 64;
 
-  /** Signs with the lower s; with a key in this process, deterministically. */
+  /** Signs a commitment with a low-s signature, which is deterministic for a local key. */
   public SignedCommitment sign(PreconfCommitment commitment, Signer signer) {
     var content = Bytes.of(domain.contentOf(commitment).toByteArray());
     var packed = signer.signHashOf(content).bytes().toArray();
@@ -54,7 +54,7 @@ public record CommitmentSignatures(SigningDomain domain) {
       var canonical = new SignedCommitment(commitment, ByteString.copyFrom(signature));
       return new SignerRecovery.Signed(SigningKey.addressOf(key), canonical, malleated);
     } catch (Secp256k1Exception | IllegalArgumentException e) {
-      // No curve point has r as its x, or r or s is out of range.
+      // Invalid signature: r is not the x coordinate of a curve point, or r or s is out of range.
       return new SignerRecovery.Unrecoverable(String.valueOf(e.getMessage()));
     }
   }

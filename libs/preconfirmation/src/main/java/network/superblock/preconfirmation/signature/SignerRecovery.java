@@ -7,10 +7,10 @@ import network.superblock.preconfirmation.ssz.SignedCommitment;
 public sealed interface SignerRecovery {
 
   /**
-   * The signature yields an address, which must still be compared with the schedule.
+   * A recovered signer, which must still be checked against the schedule.
    *
-   * @param canonical the commitment with the lower s, the only form that is kept and served
-   * @param malleated whether it came with the higher s, which anyone can make of the lower one
+   * @param canonical the commitment with a low-s signature, the only form stored and served
+   * @param malleated whether it arrived with a high-s signature, which anyone can derive
    */
   record Signed(Address signer, SignedCommitment canonical, boolean malleated)
       implements SignerRecovery {}

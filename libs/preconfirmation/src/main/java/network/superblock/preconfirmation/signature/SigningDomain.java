@@ -6,7 +6,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.preconfirmation.ssz.PreconfCommitment;
 
-/** The 32 bytes that every signature covers before the commitment. */
+/** The 32-byte domain separator that is prepended to a commitment for signing. */
 public record SigningDomain(ByteString bytes) {
 
   public static final SigningDomain DEFAULT = ofText("TAIKO_PRECONF_DOMAIN_PLACEHOLDER");
@@ -21,7 +21,7 @@ public record SigningDomain(ByteString bytes) {
     return new SigningDomain(ByteString.copyFrom(text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** Returns the domain and the commitment's encoding. */
+  /** Returns the domain separator followed by the commitment's SSZ encoding. */
   ByteString contentOf(PreconfCommitment commitment) {
     return bytes.concat(commitment.encode());
   }

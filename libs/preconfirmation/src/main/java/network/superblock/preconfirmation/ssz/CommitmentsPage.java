@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The answer to {@link CommitmentsRequest}, in the order of block numbers. */
+/** The response to a {@link CommitmentsRequest}, ordered by block number. */
 public record CommitmentsPage(List<SignedCommitment> commitments) {
 
   public static final int MAX_COMMITMENTS = 256;

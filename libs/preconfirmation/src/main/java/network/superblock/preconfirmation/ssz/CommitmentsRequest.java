@@ -3,10 +3,10 @@ package network.superblock.preconfirmation.ssz;
 import com.google.protobuf.ByteString;
 
 /**
- * A request for commitments by number.
+ * A request for commitments by block number.
  *
- * @param start the first block, included
- * @param maxCount the most commitments wanted, 32 bits without a sign
+ * @param start the first block, inclusive
+ * @param maxCount the maximum number of commitments, as a uint32
  */
 public record CommitmentsRequest(UInt256 start, long maxCount) {
 

@@ -2,13 +2,13 @@ package network.superblock.preconfirmation.ssz;
 
 import com.google.protobuf.ByteString;
 
-/** A request for a peer's head. It is a container of one empty list. */
+/** A request for a peer's head block, encoded as an SSZ container with one empty list. */
 public record HeadRequest() {
 
   private static final int FIXED = 4;
 
   /**
-   * Reads the four bytes, or none, which some peers send.
+   * Decodes the four-byte request. Also accepts an empty body, which some peers send.
    *
    * @throws MalformedSszException when the bytes are anything else
    */

@@ -1,6 +1,6 @@
 package network.superblock.preconfirmation.ssz;
 
-/** The bytes are not a valid container. It has no stack trace, to keep bad input cheap. */
+/** Thrown for invalid SSZ. Has no stack trace, so that rejecting bad input is cheap. */
 public final class MalformedSszException extends RuntimeException {
 
   public MalformedSszException(String message) {

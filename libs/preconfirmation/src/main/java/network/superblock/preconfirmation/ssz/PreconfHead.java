@@ -3,7 +3,7 @@ package network.superblock.preconfirmation.ssz;
 import com.google.protobuf.ByteString;
 import java.util.Comparator;
 
-/** The end of the chain that a peer knows of, and its slot's end; both zero when it knows none. */
+/** A peer's head block number and the end of that block's slot; both zero if it has no block. */
 public record PreconfHead(UInt256 blockNumber, UInt256 submissionWindowEnd) {
 
   public static final int SIZE = 64;

@@ -6,13 +6,13 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 
 /**
- * The promise of one L2 block.
+ * A sequencer's preconfirmation of one L2 block.
  *
- * @param eop whether the sequencer's turn ends with it; only then may it carry no transactions
- * @param timestamp seconds since 1970, as all times of the container
+ * @param eop end of preconfirmation: the sequencer hands over; only then is the list optional
+ * @param timestamp in Unix seconds, like all times in this record
  * @param anchorBlockNumber the L1 block that the L2 block refers to
  * @param rawTxListHash keccak256 of the compressed transaction list; zero for none
- * @param parentPreconfirmationHash {@link #hash()} of the promise before this one
+ * @param parentPreconfirmationHash the {@link #hash()} of the previous preconfirmation
  * @param submissionWindowEnd when the sequencer's slot ends
  */
 public record Preconfirmation(

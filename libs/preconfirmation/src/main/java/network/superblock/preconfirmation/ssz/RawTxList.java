@@ -5,8 +5,8 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 
 /**
- * A transaction list and its hash, as gossiped and as answered (RawTxListGossip and
- * GetRawTxListResponse have one layout). An empty list in an answer says that it was not found.
+ * A transaction list and its hash: the shared layout of RawTxListGossip and GetRawTxListResponse.
+ * In a response, an empty list means "not found".
  *
  * @param hash keccak256 of {@code txList}; {@link #matches} checks it
  * @param txList the zlib-compressed RLP list, opaque here
@@ -17,7 +17,7 @@ public record RawTxList(Hash32 hash, ByteString txList) {
 
   private static final int FIXED = 36;
 
-  /** Pairs a list with its hash. */
+  /** Wraps a transaction list and computes its hash. */
   public static RawTxList of(ByteString txList) {
     return new RawTxList(Hash32.of(Keccak256.hash(txList.toByteArray())), txList);
   }
@@ -27,9 +27,9 @@ public record RawTxList(Hash32 hash, ByteString txList) {
   }
 
   /**
-   * Reads exactly one. A list that is too large is read too: the caller knows its own limit.
+   * Decodes a transaction list from SSZ. The caller must enforce the size limit.
    *
-   * @throws MalformedSszException when the bytes are anything else
+   * @throws MalformedSszException if the encoding is invalid
    */
   public static RawTxList decode(ByteString bytes) {
     var in = new SszReader(bytes);

@@ -6,7 +6,7 @@ import java.util.HexFormat;
 /**
  * A commitment and the signature over it.
  *
- * @param signature r, s and the recovery id, 65 bytes; says nothing until it was recovered
+ * @param signature r, s and the recovery id, 65 bytes; not verified by this class
  */
 public record SignedCommitment(PreconfCommitment commitment, ByteString signature) {
 

@@ -7,16 +7,16 @@ import network.superblock.ethereum.Hash32;
 import org.bouncycastle.util.Arrays;
 import org.bouncycastle.util.Pack;
 
-/** Reads the fields of a container one after the other. */
+/** Reads the fields of an SSZ container sequentially. */
 final class SszReader {
 
   private final byte[] in;
   private int at;
 
   /**
-   * Reads a container of fixed size.
+   * Returns a reader for a fixed-size SSZ container.
    *
-   * @throws MalformedSszException when the bytes are fewer or more
+   * @throws MalformedSszException if the input has another size
    */
   static SszReader exactly(int size, ByteString bytes, String container) {
     if (bytes.size() != size) {
@@ -45,10 +45,7 @@ final class SszReader {
     return Integer.toUnsignedLong(Pack.littleEndianToInt(take(Integer.BYTES), 0));
   }
 
-  /**
-   * Reads and checks the offset of the only variable part, which must follow the fixed part at
-   * once.
-   */
+  /** Checks that the only variable-size SSZ field starts directly after the fixed-size part. */
   void offset(int fixedSize) {
     if (uint32() != fixedSize) {
       throw new MalformedSszException("the offset is not " + fixedSize);

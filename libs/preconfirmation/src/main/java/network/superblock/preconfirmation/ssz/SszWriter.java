@@ -9,7 +9,7 @@ import org.bouncycastle.util.Arrays;
 import org.bouncycastle.util.BigIntegers;
 import org.bouncycastle.util.Pack;
 
-/** Writes the fields of a container one after the other, into exactly its size. */
+/** Writes the fields of an SSZ container sequentially into a buffer of its exact size. */
 final class SszWriter {
 
   private final ByteBuffer out;

@@ -2,7 +2,7 @@ package network.superblock.preconfirmation.ssz;
 
 import java.math.BigInteger;
 
-/** A number of 256 bits without a sign, which SSZ writes in 32 bytes, the lowest first. */
+/** An unsigned 256-bit integer, which SSZ encodes as 32 little-endian bytes. */
 public record UInt256(BigInteger value) implements Comparable<UInt256> {
 
   public static final int SIZE = 32;
@@ -29,7 +29,7 @@ public record UInt256(BigInteger value) implements Comparable<UInt256> {
     return sum.bitLength() > 256 ? ZERO : new UInt256(sum);
   }
 
-  /** Subtracts, but stops at zero. */
+  /** Subtracts, saturating at zero. */
   public UInt256 minus(int less) {
     return new UInt256(value.subtract(BigInteger.valueOf(less)).max(BigInteger.ZERO));
   }
@@ -42,7 +42,7 @@ public record UInt256(BigInteger value) implements Comparable<UInt256> {
     return compareTo(other) > 0;
   }
 
-  /** Returns {@code Long.MAX_VALUE} if the number is larger. */
+  /** Returns the value as a long, capped at {@code Long.MAX_VALUE}. */
   public long saturated() {
     return value.bitLength() < Long.SIZE ? value.longValue() : Long.MAX_VALUE;
   }

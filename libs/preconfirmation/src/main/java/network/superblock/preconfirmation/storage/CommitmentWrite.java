@@ -7,19 +7,19 @@ import network.superblock.preconfirmation.ssz.SignedCommitment;
 public sealed interface CommitmentWrite {
 
   /**
-   * The commitment is stored, and its signer is bound to it.
+   * The commitment was stored, so its signer may not sign another for this block and slot.
    *
-   * @param head the highest block known from now on
-   * @param withNewList whether the list that came with it was not here before
+   * @param head the head after the write
+   * @param withNewList whether the accompanying transaction list was new
    */
   record Kept(PreconfHead head, boolean withNewList) implements CommitmentWrite {}
 
-  /** The commitment was stored before. Its list is now stored too. */
+  /** The commitment was already stored. Any accompanying transaction list is now stored too. */
   record KeptBefore(boolean withNewList) implements CommitmentWrite {}
 
   /** The signer has signed another commitment for this block and slot. Nothing was stored. */
   record Contradicts(SignedCommitment first) implements CommitmentWrite {}
 
-  /** There is no room for the list that came with it: nothing was done. */
+  /** The commitment's transaction list exceeds the remaining capacity, so nothing was stored. */
   record NoRoom() implements CommitmentWrite {}
 }

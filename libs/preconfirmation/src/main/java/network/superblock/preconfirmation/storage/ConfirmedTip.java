@@ -7,7 +7,7 @@ import network.superblock.preconfirmation.ssz.UInt256;
 /**
  * The last block that L1 has confirmed.
  *
- * @param preconfirmation its promise's hash where that is known: then its child must name it
+ * @param preconfirmation the hash of its preconfirmation, if known; its child must reference it
  */
 public record ConfirmedTip(UInt256 blockNumber, Optional<Hash32> preconfirmation) {
 

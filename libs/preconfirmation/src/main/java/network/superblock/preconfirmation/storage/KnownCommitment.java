@@ -9,8 +9,8 @@ import network.superblock.preconfirmation.ssz.UInt256;
 /**
  * A commitment whose signer was recovered.
  *
- * @param hash of its preconfirmation: its name, and what its child calls its parent
- * @param signed in canonical form
+ * @param hash the preconfirmation's hash, which is its id and its children's parent hash
+ * @param signed the commitment with its canonical (low-s) signature
  */
 public record KnownCommitment(Hash32 hash, Address signer, SignedCommitment signed) {
 

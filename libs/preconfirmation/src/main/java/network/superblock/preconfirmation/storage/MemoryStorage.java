@@ -27,7 +27,7 @@ import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.preconfirmation.storage.PendingCommitment.Missing;
 
-/** Keeps everything in memory, within its caps, and loses it with the process. */
+/** A bounded in-memory store of preconfirmations. Its contents are lost on restart. */
 public final class MemoryStorage implements PreconfirmationStorage {
 
   private static final int MOST_EVIDENCE = 1000;
@@ -61,7 +61,7 @@ public final class MemoryStorage implements PreconfirmationStorage {
     if (first != null && !first.hash().equals(commitment.hash())) {
       return new CommitmentWrite.Contradicts(first.signed());
     }
-    // The time matters only for lists that no commitment names.
+    // The timestamp is irrelevant here: only unreferenced transaction lists expire.
     var stored =
         list.map(sent -> txLists.store(sent, Instant.EPOCH)).orElse(TxListWrite.KEPT_BEFORE);
     if (stored == TxListWrite.NO_ROOM) {
@@ -104,7 +104,7 @@ public final class MemoryStorage implements PreconfirmationStorage {
     if (last.isEmpty()) {
       return page.stream().map(NavigableSet::last).toList();
     }
-    // Only a number with several commitments needs the walk down from the head.
+    // Walk back from the head only on a fork, where a block number has several commitments.
     if (page.stream().anyMatch(ofOneNumber -> ofOneNumber.size() > 1)) {
       return chainTo(last.get(), from).stream().limit(most).toList();
     }
@@ -306,7 +306,7 @@ public final class MemoryStorage implements PreconfirmationStorage {
     txLists.release(known.preconfirmation().rawTxListHash(), listStaysFrom);
   }
 
-  /** Names a pending commitment. The signer counts, because anyone can sign another's block. */
+  /** The key of a pending commitment. Includes the signer, since anyone can re-sign a block. */
   private record SignedHash(Hash32 hash, Address signer) {
     static SignedHash of(KnownCommitment known) {
       return new SignedHash(known.hash(), known.signer());

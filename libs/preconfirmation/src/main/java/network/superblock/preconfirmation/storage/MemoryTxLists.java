@@ -17,7 +17,7 @@ import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.UInt256;
 import org.jspecify.annotations.Nullable;
 
-/** Transaction lists, counted by the commitments that name them, within a budget of bytes. */
+/** Stores transaction lists up to a byte limit, reference-counted by their commitments. */
 final class MemoryTxLists {
 
   private final long capacity;
@@ -38,7 +38,7 @@ final class MemoryTxLists {
     }
   }
 
-  /** A list that is not here, and the lowest block that names it. */
+  /** A missing transaction list, and the lowest block that references it. */
   private record MissingList(UInt256 block, Hash32 hash) {}
 
   MemoryTxLists(SdkConfig.Caches caches) {
@@ -59,8 +59,8 @@ final class MemoryTxLists {
   }
 
   /**
-   * Drops one reference to a list. After the last one the list is deleted, unless {@code stays}
-   * lets it remain as an unnamed list.
+   * Drops one reference to a transaction list. Deletes the list after the last reference, unless
+   * {@code stays} gives a start time for its TTL.
    */
   void release(Hash32 hash, Optional<Instant> stays) {
     var entry = entries.get(hash);
@@ -75,7 +75,7 @@ final class MemoryTxLists {
     }
   }
 
-  /** Forgets lists that no commitment has named for too long. */
+  /** Deletes the unreferenced transaction lists whose TTL has expired. */
   void forgetUnnamed(Instant now) {
     var since = now.minus(unnamedTtl);
     for (var entry : Map.copyOf(entries).entrySet()) {
@@ -118,7 +118,7 @@ final class MemoryTxLists {
     return bytes;
   }
 
-  /** Evicts lists that no commitment names, but only if that frees enough room. */
+  /** Evicts unreferenced transaction lists, but only if that frees enough capacity. */
   private boolean makeRoom(int size) {
     var free = capacity - bytes;
     var leaving = new ArrayList<Hash32>();

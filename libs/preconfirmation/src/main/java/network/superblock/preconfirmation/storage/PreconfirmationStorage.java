@@ -11,19 +11,19 @@ import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.UInt256;
 
 /**
- * Stores one chain. Its methods block; one thread writes and any may read. Each write but pruning
- * is atomic, and durable when it returns. A write that throws {@code SdkException.Storage} may have
- * happened, and is safe to repeat.
+ * Stores one chain's preconfirmations. Methods block; one thread writes and any may read. Every
+ * write except pruning is atomic, and durable on return. A write that throws {@code
+ * SdkException.Storage} may have been applied, and is safe to retry.
  */
 public interface PreconfirmationStorage {
 
   /**
-   * Stores a valid commitment and its list, moves the head, and removes it from the pending ones.
-   * It refuses a signer that has signed another commitment for the same block and slot.
+   * Stores a valid commitment and its transaction list, removes it from the pending set, and
+   * updates the head. Rejects it if its signer has signed another for the same block and slot.
    */
   CommitmentWrite storeCommitment(KnownCommitment commitment, Optional<RawTxList> list);
 
-  /** Keeps a valid commitment that came without its list. */
+  /** Stores a valid commitment that arrived without its transaction list. */
   default CommitmentWrite storeCommitment(KnownCommitment commitment) {
     return storeCommitment(commitment, Optional.empty());
   }
@@ -38,18 +38,18 @@ public interface PreconfirmationStorage {
    */
   List<KnownCommitment> allFrom(UInt256 from);
 
-  /** Removes commitments or makes them pending. Their lists stay. */
+  /** Applies a reorg: removes commitments or makes them pending, but keeps their transactions. */
   void rewind(ReorgChanges rewind);
 
   /** Returns the commitment of the highest block below this one. */
   Optional<KnownCommitment> latestBelow(UInt256 blockNumber);
 
-  /** Stores a transaction list. To make room, it evicts lists that no commitment names. */
+  /** Stores a transaction list, evicting unreferenced lists if the storage is full. */
   TxListWrite storeTxList(RawTxList txList, Instant now);
 
   Optional<ByteString> txList(Hash32 hash);
 
-  /** Lists that commitments name and that are not here, those of the lowest blocks first. */
+  /** Returns the hashes of referenced but missing transaction lists, lowest block first. */
   List<Hash32> missingTxLists(int most);
 
   /**
@@ -64,27 +64,24 @@ public interface PreconfirmationStorage {
 
   Optional<ConfirmedTip> confirmedTip();
 
-  /** Sets the tip. A head below it is raised to it. */
+  /** Sets the last block confirmed on L1, and advances the head to it if the head is lower. */
   void setConfirmedTip(ConfirmedTip tip);
 
-  /** Whether this message was seen recently. It never fails, because it answers from memory. */
+  /** Returns whether the message was seen recently. Reads only memory, so it never fails. */
   boolean hasSeen(MessageId id, Instant now);
 
   void markSeen(MessageId id, Instant until);
 
   /**
-   * Stores a pending commitment. One that is pending already keeps its place in the order. Above
-   * the total limit or the peer's share, the oldest is dropped.
+   * Stores a pending commitment. Adding it again does not change its eviction order. Evicts the
+   * oldest if the total or per-peer limit is exceeded.
    */
   void addPending(PendingCommitment pending);
 
-  /**
-   * Returns the pending commitments with this parent. This query and the next two sort by block
-   * number.
-   */
+  /** Returns a parent's pending children. Like all pending queries, it sorts by block number. */
   List<PendingCommitment> pendingChildren(Hash32 parent);
 
-  /** Returns the commitments whose parent is now stored or is the confirmed tip. */
+  /** Returns the pending commitments whose parent is now stored or is the confirmed tip. */
   List<PendingCommitment> pendingReady(int most);
 
   List<PendingCommitment> pendingSchedule(int skipped, int most);
@@ -99,10 +96,13 @@ public interface PreconfirmationStorage {
   /** Lists the equivocations, the latest first. */
   List<Equivocation> evidence(int most);
 
-  /** Deletes commitments below a block, and unused lists. Promises stay until their slot ends. */
+  /**
+   * Deletes commitments below a block, and unused transaction lists. The records for detecting
+   * equivocation remain until their slot ends.
+   */
   void prune(UInt256 below, Instant now);
 
-  /** Forgets message ids whose time is over. */
+  /** Deletes expired message ids from the seen cache. */
   void pruneSeen(Instant now);
 
   StorageSize size();

@@ -3,5 +3,5 @@ package network.superblock.preconfirmation.storage;
 import network.superblock.ethereum.Address;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** A block that a signer promises in a slot. Two different ones are an equivocation. */
+/** A signer, slot and block number. Two commitments with the same key are an equivocation. */
 public record PromiseKey(Address signer, UInt256 windowEnd, UInt256 blockNumber) {}

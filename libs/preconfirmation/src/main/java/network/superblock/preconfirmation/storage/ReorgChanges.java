@@ -7,12 +7,12 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.preconfirmation.ssz.PreconfHead;
 
 /**
- * The changes to the storage after a reorg of L1.
+ * The storage changes after an L1 reorg.
  *
- * @param gone commitments that are valid no more
- * @param waiting commitments that cannot be judged now, and what they wait for
- * @param since when these began to wait
- * @param head the highest block that still stands
+ * @param gone the commitments that are no longer valid
+ * @param waiting the commitments that become pending, with their missing dependency
+ * @param since when they became pending
+ * @param head the highest block that is still valid
  */
 public record ReorgChanges(
     Set<Hash32> gone,

@@ -1,8 +1,8 @@
 package network.superblock.preconfirmation.storage;
 
 /**
- * The size of a storage.
+ * The current usage of a preconfirmation storage.
  *
- * @param txListBytes counted as against {@code SdkConfig.Caches.txListBytes}
+ * @param txListBytes the bytes counted towards {@code SdkConfig.Caches.txListBytes}
  */
 public record StorageSize(long commitments, long txLists, long txListBytes, long pending) {}

@@ -20,7 +20,7 @@ import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.KnownCommitment;
 
-/** Judges commitments. {@link ValidationReason} names the rules. */
+/** Validates commitments. {@link ValidationReason} lists the rules. */
 public record CommitmentRules(
     SdkConfig config, Lookahead lookahead, LinkRule links, InstantSource clock) {
 
@@ -41,7 +41,7 @@ public record CommitmentRules(
   /**
    * Validates a well-formed commitment against the tip, the schedule and its parent.
    *
-   * @param parent the commitment that it names, if it is known
+   * @param parent the parent commitment, if known
    */
   public ValidationOutcome judge(
       KnownCommitment child, Optional<KnownCommitment> parent, Optional<ConfirmedTip> tip) {
@@ -123,8 +123,8 @@ public record CommitmentRules(
   }
 
   /**
-   * Judges a child whose block number does not follow its parent's. A peer with a higher tip may
-   * forward a jump in good faith, so only a step back is invalid.
+   * Handles a block number that is not its parent's plus one. An honest peer with a higher
+   * confirmed tip may forward a gap, so only a number that does not increase is penalized.
    */
   private static ValidationOutcome judgeNumber(Preconfirmation parent, Preconfirmation child) {
     return child.blockNumber().isAfter(parent.blockNumber())

@@ -2,7 +2,7 @@ package network.superblock.preconfirmation.validation;
 
 import network.superblock.preconfirmation.ssz.Preconfirmation;
 
-/** A rollup's own rule for a block and its parent. */
+/** A rollup-specific check of a block against its parent. */
 @FunctionalInterface
 public interface LinkRule {
 

@@ -3,7 +3,7 @@ package network.superblock.preconfirmation.validation;
 import network.superblock.ethereum.Hash32;
 import network.superblock.preconfirmation.ssz.RawTxList;
 
-/** Judges transaction lists. */
+/** Validates the size and hash of transaction lists. */
 public final class TxListRules {
 
   private TxListRules() {}

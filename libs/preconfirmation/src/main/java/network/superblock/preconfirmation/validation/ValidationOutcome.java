@@ -6,19 +6,19 @@ import network.superblock.libp2p.gossip.api.Verdict;
  * The result of validating a message, and its effect on the sender.
  *
  * @param penalize whether the peer is at fault
- * @param verdict whether gossip carries it on
+ * @param verdict whether gossipsub forwards the message
  */
 public record ValidationOutcome(
     Status status, boolean penalize, ValidationReason reason, Verdict verdict) {
 
   public enum Status {
-    /** It is kept. */
+    /** The message is stored. */
     VALID,
-    /** It is kept aside until it can be judged. */
+    /** The message is buffered until it can be validated. */
     PENDING,
-    /** It is dropped without a penalty. */
+    /** The message is dropped without a penalty. */
     IGNORED,
-    /** The sender broke a rule by sending it. */
+    /** The message violates a rule, and its sender is penalized. */
     INVALID
   }
 

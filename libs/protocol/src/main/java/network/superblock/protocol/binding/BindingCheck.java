@@ -8,7 +8,7 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.message.XtRequest;
 
-/** The result of checking that all transactions of an xT carry the same, right binding. */
+/** The result of checking that all transactions of an xT carry the same, correct binding. */
 public sealed interface BindingCheck {
 
   /**
@@ -21,10 +21,10 @@ public sealed interface BindingCheck {
   }
 
   /**
-   * Every sender but a guest's has signed the whole xT.
+   * A valid binding: every sender, except that of a sponsored transaction, signed the whole xT.
    *
    * @param legs in the order of the request
-   * @param home present if the xT has a guest
+   * @param home present if the xT wraps a sponsored transaction
    */
   record Bound(XtBinding binding, List<BoundLeg> legs, Optional<Home> home)
       implements BindingCheck {
@@ -33,15 +33,15 @@ public sealed interface BindingCheck {
       legs = List.copyOf(legs);
     }
 
-    /** Lists the senders, sorted and each once. A guest's is none of them. */
+    /** Returns the distinct senders, sorted, without the sender of a sponsored transaction. */
     public List<Address> signers() {
       var all = legs.stream().flatMap(leg -> leg.bound().stream());
       return all.map(SignedTransaction::sender).distinct().sorted().toList();
     }
 
     /**
-     * Refuses the xT if its entries on {@code chain} name another address than the mailbox's, or if
-     * it has a guest and calls another router.
+     * Rejects the xT if its binding entries on {@code chain} do not use the mailbox's address, or
+     * if it wraps a sponsored transaction and calls the wrong router.
      */
     public Optional<Refused> checkAddresses(ChainId chain, Address mailbox, Address router) {
       return legs.stream()
@@ -55,16 +55,16 @@ public sealed interface BindingCheck {
   }
 
   /**
-   * The rollup of a guest.
+   * The rollup on which a sponsored transaction runs.
    *
-   * @param router the contract that all other transactions of its xT call
+   * @param router the contract that all other transactions of the xT call
    */
   record Home(ChainId chain, Address router) {}
 
   /**
    * The decoded transactions for one rollup.
    *
-   * @param mailbox the address that their entries name
+   * @param mailbox the address in the access-list entries that carry the binding
    */
   record BoundLeg(ChainId chain, Address mailbox, List<SignedTransaction> transactions) {
 
@@ -72,27 +72,27 @@ public sealed interface BindingCheck {
       transactions = List.copyOf(transactions);
     }
 
-    /** Lists the transactions that carry the binding, which are all but a guest. */
+    /** Returns the transactions that carry the binding: all except a sponsored transaction. */
     public List<SignedTransaction> bound() {
       return GuestForm.isHome(this) ? transactions.subList(0, GuestForm.INDEX) : transactions;
     }
   }
 
   /**
-   * The xT can never commit. Nothing proves that its senders agreed to it, so none is to blame.
+   * The xT can never commit. No sender is penalized, since nothing proves that they agreed to it.
    *
-   * @param index the transaction's position in the leg of {@code chain}, from 0
-   * @param message a sentence for the user that names the transaction
+   * @param index the invalid transaction's zero-based position in the leg of {@code chain}
+   * @param message a user-facing message that identifies the transaction
    */
   record Refused(Fault fault, ChainId chain, int index, String message) implements BindingCheck {}
 
-  /** The kinds of refusal. */
+  /** The reasons why a binding check fails. */
   enum Fault {
     /** A transaction does not decode, is of a type that no leg may have, or has a bad signature. */
     MALFORMED,
     /** A transaction is signed for another chain than that of its leg. */
     WRONG_CHAIN,
-    /** A transaction lacks the entry, or its entry belongs to another xT. */
+    /** A transaction lacks the binding's access-list entry, or is bound to another xT. */
     UNBOUND
   }
 }

@@ -22,8 +22,8 @@ import network.superblock.protocol.binding.BindingCheck.Refused;
 import network.superblock.protocol.message.XtRequest;
 
 /**
- * Reads the binding out of a signed xT. It finds each entry by its place, the end of the access
- * list, because a sequencer does not know the addresses of the other rollups' mailboxes.
+ * Extracts the binding from a signed xT. The entry is found by position (last in the access list),
+ * because a sequencer does not know the mailbox addresses of other rollups.
  */
 final class BindingReader {
 
@@ -91,7 +91,7 @@ final class BindingReader {
         }
       }
     }
-    // A second home fails the form of the first one's other legs.
+    // A second leg with a sponsored transaction fails the format check for remote legs.
     var home = legs.stream().filter(GuestForm::isHome).findFirst();
     return home.<BindingCheck>flatMap(it -> GuestForm.refusalOf(it, legs))
         .orElseGet(() ->
@@ -101,7 +101,7 @@ final class BindingReader {
                 home.map(it -> new BindingCheck.Home(it.chain(), GuestForm.routerOf(it)))));
   }
 
-  /** Says what is wrong with the form of a transaction's entry, if anything. */
+  /** Returns the format error in a transaction's binding entry, if any. */
   private static Optional<String> flawOf(Transaction body, Address mailbox) {
     if (body.type() == Transaction.Type.LEGACY) {
       return Optional.of(" is a legacy transaction, which cannot carry the xT's binding");
@@ -141,7 +141,7 @@ final class BindingReader {
         Fault.UNBOUND,
         home.chain(),
         0,
-        " accompanies a guest, so it must call the router " + router);
+        " accompanies a sponsored transaction, so it must call the router " + router);
   }
 
   static Refused refused(Fault fault, ChainId chain, int index, String text) {

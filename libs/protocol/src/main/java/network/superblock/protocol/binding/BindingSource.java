@@ -4,11 +4,11 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.XtRequest;
 
 /**
- * Reads xTs' bindings for a sequencer or the block store. The services recover real signatures and
- * remember the results; the simulator's transactions have no signatures.
+ * Provides the bindings of xTs to a sequencer or the block store. The services recover real
+ * signatures and cache the results; the simulator's transactions are unsigned.
  */
 public interface BindingSource {
 
-  /** Returns the same result for the same xT and rollup. It never throws. */
+  /** Returns the xT's binding as seen by one rollup. Deterministic, and never throws. */
   LegBinding of(XtRequest xt, ChainId chain);
 }

@@ -17,13 +17,13 @@ import network.superblock.protocol.binding.BindingCheck.Fault;
 import network.superblock.protocol.binding.BindingCheck.Refused;
 
 /**
- * The fixed form of an xT around a <em>guest</em>, a wallet's ordinary transaction. Its sender has
- * not signed the rest, so the rest may do nothing but carry the guest's own calls. See
- * docs/spec/xt.md, "Guests".
+ * The required format of an xT that wraps a sponsored transaction (a wallet's ordinary
+ * transaction). The wallet has not signed the xT's other transactions, so they may only relay the
+ * sponsored transaction's own calls. See docs/spec/xt.md, "Sponsored transactions".
  */
 public final class GuestForm {
 
-  /** A guest is the second and last transaction of its leg. */
+  /** A sponsored transaction is the second and last transaction of its leg. */
   public static final int INDEX = 1;
 
   private static final Bytes SERVE = selector("serve(uint256[])");
@@ -32,13 +32,13 @@ public final class GuestForm {
 
   private GuestForm() {}
 
-  /** Says whether a transaction could be a guest on a rollup with this mailbox. */
+  /** Returns whether a transaction can be sponsored on a rollup with this mailbox. */
   public static boolean mayBeGuest(Transaction body, Address mailbox) {
     return body.type() != Transaction.Type.SET_CODE
         && body.accessList().stream().noneMatch(entry -> entry.account().equals(mailbox));
   }
 
-  /** Returns a valid leg's transactions without its guest, and recovers no sender for that. */
+  /** Returns a valid leg without its sponsored transaction. Needs no signature recovery. */
   public static List<Bytes> withoutGuest(List<Bytes> leg) {
     return leg.size() == INDEX + 1
             && !lastEntryOf(leg.getFirst()).equals(lastEntryOf(leg.getLast()))
@@ -51,8 +51,8 @@ public final class GuestForm {
   }
 
   /**
-   * Says whether a leg has the shape of a guest's home: {@code serve([])} or {@code take}, and the
-   * guest.
+   * Returns whether a leg is a {@code serve([])} or {@code take} call followed by a sponsored
+   * transaction.
    */
   static boolean isHome(BoundLeg leg) {
     var first = leg.transactions().getFirst().body().data();
@@ -66,7 +66,7 @@ public final class GuestForm {
     return home.transactions().getFirst().body().recipient().orElse(Address.ZERO);
   }
 
-  /** Finds the first bound transaction that breaks the form. */
+  /** Finds the first bound transaction that violates the format of a sponsored xT. */
   static Optional<Refused> refusalOf(BoundLeg home, List<BoundLeg> legs) {
     var gas = home.transactions().getLast().body().gasLimit();
     for (var leg : legs) {
@@ -85,7 +85,7 @@ public final class GuestForm {
           return refused(leg, i, "be a first answer, or a last serve that names only one rollup");
         }
         if (!isHome && body.gasLimit() != gas) {
-          return refused(leg, i, "have the guest's gas limit of " + gas);
+          return refused(leg, i, "have the sponsored transaction's gas limit of " + gas);
         }
       }
     }
@@ -100,8 +100,9 @@ public final class GuestForm {
   }
 
   /**
-   * Says whether this is a {@code serve} of one rollup. It takes only the standard encoding,
-   * because an offset could show the router another list.
+   * Returns whether the calldata is a router {@code serve} call that lists only one rollup.
+   * Requires canonical ABI encoding, since a crafted offset could make the router decode a
+   * different list.
    */
   public static boolean servesOneRollup(Bytes input) {
     var count = input.size() / AbiWord.SIZE - 2;
@@ -127,6 +128,9 @@ public final class GuestForm {
   private static Optional<Refused> refused(BoundLeg leg, int index, String duty) {
     return Optional.of(
         BindingReader.refused(
-            Fault.UNBOUND, leg.chain(), index, " accompanies a guest, so it must " + duty));
+            Fault.UNBOUND,
+            leg.chain(),
+            index,
+            " accompanies a sponsored transaction, so it must " + duty));
   }
 }

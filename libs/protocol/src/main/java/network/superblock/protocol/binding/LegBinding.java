@@ -16,16 +16,16 @@ import network.superblock.protocol.message.vote.VoteRefusal;
  */
 public sealed interface LegBinding {
 
-  /** The queue measured the hour on its own clock, which may be this far ahead of the reader's. */
+  /** Allowed clock skew: the queue checks the one-hour deadline limit on its own clock. */
   Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
   /** All transactions carry this binding, and this rollup's entries name its mailbox. */
   record Valid(XtBinding binding) implements LegBinding {}
 
-  /** No block may hold the xT. The message names the transaction. */
+  /** No block may include the xT. The message identifies the invalid transaction. */
   record Invalid(String message) implements LegBinding {}
 
-  /** Completes a check with the addresses of the rollup's mailbox and router. */
+  /** Completes a binding check by verifying the rollup's mailbox and router addresses. */
   static LegBinding of(BindingCheck check, ChainId chain, Address mailbox, Address router) {
     return switch (check) {
       case BindingCheck.Refused refused -> new Invalid(refused.message());
@@ -37,7 +37,7 @@ public sealed interface LegBinding {
     };
   }
 
-  /** Says why a block with this timestamp must not hold the xT, if it must not. */
+  /** Returns why a block with this timestamp must not include the xT, or empty if it may. */
   default Optional<VoteRefusal> refusal(Instant timestamp, Instant now) {
     return switch (this) {
       case Invalid(var message) -> Optional.of(new VoteRefusal(BAD_BINDING, message));

@@ -11,10 +11,10 @@ import network.superblock.ethereum.signature.Signature;
 import network.superblock.ethereum.signature.Signer;
 
 /**
- * A signer's request to withdraw an xT: a wallet's {@code personal_sign} (EIP-191) of a sentence
- * that names the binding hash. See docs/spec/queue.md, "Withdrawal".
+ * A signer's request to cancel an xT: a wallet's {@code personal_sign} (EIP-191) of a message that
+ * contains the binding hash. See docs/spec/queue.md, "Cancellation".
  *
- * @param bytes r, s and v, 65 bytes as wallets return them; other bytes have no signer
+ * @param bytes r, s and v, 65 bytes as wallets return them; any other format recovers no signer
  */
 public record WithdrawalSignature(Bytes bytes) {
 

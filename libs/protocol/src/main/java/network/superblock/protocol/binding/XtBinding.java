@@ -18,21 +18,21 @@ import network.superblock.protocol.NetworkId;
 
 /**
  * Ties each transaction of an xT to all the others. Each one carries these two values as the last
- * entry of its access list, so whoever signs one transaction signs the whole xT. {@link
- * BindingCheck} checks a signed xT. See docs/spec/xt.md, "The binding".
+ * entry of its access list, so signing one transaction signs the whole xT. {@link BindingCheck}
+ * checks a signed xT. See docs/spec/xt.md, "The binding".
  *
  * @param hash covers the network, the deadline and all transactions, but no bound one's signature
  * @param deadline the latest timestamp of a block that may hold the xT, in whole seconds
  */
 public record XtBinding(Hash32 hash, Instant deadline) {
 
-  /** The furthest that a deadline may be away. */
+  /** How far in the future an xT's deadline may be. */
   public static final Duration MAX_LIFETIME = Duration.ofHours(1);
 
-  /** The intrinsic gas of the entry: 2,400 for the address and 1,900 for each key (EIP-2930). */
+  /** Intrinsic gas of the binding entry: 2,400 per address and 1,900 per key (EIP-2930). */
   public static final long ENTRY_GAS = 6_200;
 
-  /** Every database and date library can hold the dates up to this one. */
+  /** The latest date that every database and date library can represent. */
   static final Instant LAST_DEADLINE = Instant.parse("9999-12-31T23:59:59Z");
 
   private static final byte[] DOMAIN = Keccak256.hash("Superblock xT binding v1".getBytes(UTF_8));
@@ -47,7 +47,7 @@ public record XtBinding(Hash32 hash, Instant deadline) {
   }
 
   /**
-   * The one transaction that may lack the entry; see {@link GuestForm}.
+   * A sponsored transaction, the only kind without a binding entry; see {@link GuestForm}.
    *
    * @param digest the transaction's hash
    */
@@ -77,7 +77,7 @@ public record XtBinding(Hash32 hash, Instant deadline) {
   /**
    * Computes the binding of an xT.
    *
-   * @param transactions all of them, leg after leg, in the order of the request
+   * @param transactions all transactions of the xT, leg by leg, in request order
    * @throws IllegalArgumentException if the deadline is not a whole second of 1970 to 9999
    */
   public static XtBinding of(
@@ -102,7 +102,7 @@ public record XtBinding(Hash32 hash, Instant deadline) {
   }
 
   /**
-   * Returns the transaction with the entry, ready to sign. The gas limit does not change.
+   * Appends the binding to a transaction's access list, without changing the gas limit.
    *
    * @throws IllegalArgumentException if it is a legacy transaction or already lists the mailbox
    */
@@ -119,20 +119,21 @@ public record XtBinding(Hash32 hash, Instant deadline) {
   }
 
   /**
-   * Says whether an access list marks its transaction as part of an xT. An entry in the wrong place
-   * or with further keys counts too, because its signer did not mean the transaction to run alone.
+   * Returns whether an access list marks its transaction as part of an xT. An entry at the wrong
+   * position or with extra keys also counts, since the signer did not intend the transaction to run
+   * alone.
    */
   public static boolean isIn(List<AccessListEntry> accessList, Address mailbox) {
     return accessList.stream()
         .anyMatch(entry -> entry.account().equals(mailbox) && entry.storageKeys().size() >= 2);
   }
 
-  /** Says whether a block with this timestamp would come too late for the xT. */
+  /** Returns whether a block with this timestamp would come too late for the xT. */
   public boolean hasExpiredAt(Instant time) {
     return time.isAfter(deadline);
   }
 
-  /** Says whether the deadline is more than {@link #MAX_LIFETIME} after {@code time}. */
+  /** Returns whether the deadline is more than {@link #MAX_LIFETIME} after {@code time}. */
   public boolean isTooFarFrom(Instant time) {
     return deadline.isAfter(time.plus(MAX_LIFETIME));
   }

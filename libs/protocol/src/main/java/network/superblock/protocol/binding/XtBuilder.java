@@ -50,7 +50,7 @@ public final class XtBuilder {
         binding -> SignedTransaction.sign(binding.attachTo(body, mailbox), key, chain).raw());
   }
 
-  /** Appends somebody's signed transaction as it is. The xT must then have {@link GuestForm}. */
+  /** Appends a signed sponsored transaction unchanged. The xT must match {@link GuestForm}. */
   public XtBuilder addGuest(ChainId chain, SignedTransaction guest) {
     return append(new XtBinding.Guest(chain, guest.sender(), guest.hash()), _ -> guest.raw());
   }
@@ -67,7 +67,7 @@ public final class XtBuilder {
   }
 
   /**
-   * Attaches the entry to each transaction and signs it.
+   * Attaches the binding to each transaction and signs it.
    *
    * @throws IllegalArgumentException with fewer than two chains, or with a legacy transaction
    */

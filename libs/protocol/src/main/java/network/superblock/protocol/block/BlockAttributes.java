@@ -17,7 +17,7 @@ import network.superblock.ethereum.hash.Keccak256;
  *
  * @param timestamp in whole seconds; the block is due when the clock reaches it
  * @param randomness what contracts read as {@code prevrandao}
- * @param op all of op-node's attributes; empty for a rollup on our own clock
+ * @param op all of op-node's attributes; empty for a standalone rollup
  */
 public record BlockAttributes(
     BlockRef parent,
@@ -26,7 +26,7 @@ public record BlockAttributes(
     Hash32 randomness,
     Optional<OpAttributes> op) {
 
-  /** Creates the attributes of a rollup on our own clock. */
+  /** Creates the attributes of a standalone rollup's block. */
   public BlockAttributes(
       BlockRef parent, Instant timestamp, Address feeRecipient, Hash32 randomness) {
     this(parent, timestamp, feeRecipient, randomness, Optional.empty());
@@ -44,7 +44,7 @@ public record BlockAttributes(
     return new BlockAttributes(parent, timestamp, feeRecipient, randomness);
   }
 
-  /** Counts the transactions that op-node puts before the top; zero on our own clock. */
+  /** Counts the transactions that op-node puts before the top; zero if standalone. */
   public int depositCount() {
     return op.map(it -> it.deposits().size()).orElse(0);
   }

@@ -4,39 +4,39 @@ import java.util.Locale;
 
 /** The rule that a rejected block breaks. */
 public enum BlockFault {
-  /** Another block of its height is accepted. */
+  /** Another block is already accepted at this height. */
   HEIGHT_TAKEN,
-  /** Its parent is not the rollup's last accepted block, in the message or in the header. */
+  /** The parent hash in the message or header is not the rollup's last accepted block. */
   WRONG_PARENT,
-  /** Its number is not the one after its parent's, in the message or in the header. */
+  /** The block number in the message or header is not the parent's number plus one. */
   WRONG_NUMBER,
-  /** It is not an Ethereum block without ommers and withdrawals. */
+  /** The block is not a well-formed Ethereum block, or has ommers or withdrawals. */
   MALFORMED_BLOCK,
-  /** The hash of its header is not the hash in the message. */
+  /** The header's hash differs from the block hash in the message. */
   WRONG_HASH,
-  /** Its timestamp is not later than its parent's. */
+  /** The block's timestamp is not later than its parent's. */
   WRONG_TIMESTAMP,
-  /** It was sent long before its timestamp. */
+  /** The block's timestamp is too far in the future. */
   FROM_THE_FUTURE,
-  /** Its timestamp does not lie in the slot that it names. */
+  /** The block's timestamp is outside its declared slot. */
   WRONG_SLOT,
   /** The header's transactions root is not that of the body. */
   WRONG_TRANSACTIONS_ROOT,
-  /** A receipt cannot be read, or the top lacks one, or their proof has the wrong length. */
+  /** A receipt is undecodable or missing for the top, or the proof has the wrong length. */
   MALFORMED_RECEIPTS,
   /** The header's receipts root is not that of the receipts. */
   WRONG_RECEIPTS_ROOT,
-  /** It holds an xT that is not decided 1, or that an earlier block holds. */
+  /** The block contains an xT that is not committed, or is already in an earlier block. */
   NOT_DECIDED,
-  /** An xT that is decided 1 is not in it, whole and in its place. */
+  /** A committed xT is missing from the block, incomplete or in the wrong position. */
   MISSING_XT,
-  /** The transactions of one of its xTs do not all carry the xT's binding. */
+  /** A transaction of an xT in the block lacks the xT's binding. */
   UNBOUND_XT,
-  /** Its timestamp is after the deadline of one of its xTs. */
+  /** The block's timestamp is after the deadline of one of its xTs. */
   DEADLINE_PASSED,
   /** A transaction of an xT has failed. */
   FAILED_XT_TRANSACTION,
-  /** A transaction of one of its xTs appears twice. */
+  /** A transaction of an xT appears twice in the block. */
   STRAY_XT_TRANSACTION,
   /** The coordinator opens or closes the mailbox outside the top, or more often than it must. */
   STRAY_COORDINATOR_CALL,
@@ -44,27 +44,25 @@ public enum BlockFault {
   STRAY_MESSAGE,
   /** An xT has exchanged other messages than in the candidate block that was voted on. */
   WRONG_MESSAGES,
-  /** The evidence does not hold exactly the proofs that the block's xTs ask for. */
+  /** The block does not come with exactly the storage proofs that its xTs require. */
   WRONG_PROOFS,
   /** A proof does not verify under the block's state root. */
   INVALID_PROOF,
-  /** The mailbox folded other messages than those of the xTs. */
+  /** The mailbox's roots do not match the messages of the block's xTs. */
   WRONG_MAILBOX,
-  /** It holds xTs, and the account at the mailbox's address does not have the mailbox's code. */
+  /** The block contains xTs, but the mailbox address does not have the expected bytecode. */
   WRONG_MAILBOX_CODE,
 
-  /** It is a candidate block of an OP rollup, and an ordinary reorg could take its L1 origin. */
+  /** An OP candidate block's L1 origin is too recent to be safe from an ordinary L1 reorg. */
   SHALLOW_L1_ORIGIN,
   /** The verifying client executed the block and got a different result. */
   INVALID_EXECUTION,
-  /** A rewind names a common block below the rollup's finalized block. */
+  /** A rewind's common ancestor is below the rollup's finalized block. */
   BELOW_FINALIZED,
-  /**
-   * A rewind comes from a rollup on our own clock, or names no accepted block as the common one.
-   */
+  /** A rewind is from a standalone rollup, or its common ancestor is not an accepted block. */
   INVALID_REWIND;
 
-  /** Says whether the block itself breaks an xT, as opposed to being malformed or unproven. */
+  /** Returns true if the block violates an xT rule, rather than being malformed or unproven. */
   public boolean breaksAnXt() {
     return switch (this) {
       case HEIGHT_TAKEN,

@@ -9,12 +9,12 @@ import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.ethereum.transaction.Deposit;
 
 /**
- * Measures how deep the L1 origin of an OP rollup's block lies, as a time. See
- * docs/spec/op-stack.md, "The depth of the L1 origin".
+ * Measures the age of an OP block's L1 origin. See docs/spec/op-stack.md, "The depth of the L1
+ * origin".
  */
 public final class L1Depth {
 
-  /** From Ecotone on, the L1 attributes have the origin's timestamp at this byte. */
+  /** The byte offset of the L1 origin's timestamp in the L1 attributes, since Ecotone. */
   private static final int TIMESTAMP_AT = 20;
 
   private L1Depth() {}

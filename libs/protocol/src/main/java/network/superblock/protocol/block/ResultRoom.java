@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import network.superblock.ethereum.block.ContractLog;
 
-/** Shares a number of bytes among the results of a leg's transactions. Confined to one thread. */
+/** A byte budget shared by the results of a leg's transactions. Confined to one thread. */
 public final class ResultRoom {
 
-  /** A log counts this many bytes beside its topics and data, so empty logs are bounded too. */
+  /** The fixed overhead charged per log, so that the number of empty logs is bounded too. */
   private static final int BYTES_OF_A_LOG = 64;
 
   private int left;
@@ -16,7 +16,7 @@ public final class ResultRoom {
     this.left = bytes;
   }
 
-  /** Takes this many bytes. It takes none and returns false if fewer are left. */
+  /** Deducts bytes from the budget. Returns false and deducts nothing if too few remain. */
   public boolean take(int bytes) {
     if (bytes > left) {
       return false;
@@ -25,7 +25,7 @@ public final class ResultRoom {
     return true;
   }
 
-  /** Takes room for the logs up to the first one that does not fit, and returns those. */
+  /** Returns the longest prefix of the logs that fits the budget, and deducts its size. */
   public List<ContractLog> takeFirst(List<ContractLog> logs) {
     var kept = new ArrayList<ContractLog>();
     for (var log : logs) {

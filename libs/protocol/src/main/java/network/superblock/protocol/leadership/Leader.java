@@ -3,8 +3,8 @@ package network.superblock.protocol.leadership;
 import network.superblock.protocol.Term;
 
 /**
- * The replica that wrote a record of the slot topic, as its envelope says.
+ * The replica that wrote a slot topic record, according to the record's signed headers.
  *
- * @param replica the replica's name, as in its claim
+ * @param replica the replica's name, as in its leadership claim
  */
 public record Leader(Term term, String replica) {}

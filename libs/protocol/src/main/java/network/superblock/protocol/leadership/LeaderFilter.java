@@ -4,16 +4,16 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 
 /**
- * Decides which records of the slot topic count. The first claim of a term wins, and records of any
- * other writer are dropped. Every reader filters every record in offset order, so all agree on
- * which records of a deposed leader count. See docs/spec/log.md, "Leadership and the log".
+ * Fences deposed leaders on the slot topic. The first claim of a term wins, and records from any
+ * other writer are dropped. All consumers filter in offset order, so they agree on which records
+ * are valid. See docs/spec/log.md, "Leadership and the log".
  */
 public sealed interface LeaderFilter {
 
-  /** No claim was read yet. */
+  /** No leadership claim has been read yet. */
   record Leaderless() implements LeaderFilter {}
 
-  /** This leader made the last winning claim. */
+  /** The current leader is the replica with the latest winning claim. */
   record LedBy(Leader leader) implements LeaderFilter {}
 
   static LeaderFilter atStart() {
@@ -25,7 +25,7 @@ public sealed interface LeaderFilter {
     return new LedBy(leader);
   }
 
-  /** Whether {@code record} counts, and the filter for the record after it. */
+  /** Accepts or drops a record based on its writer, and returns the filter's next state. */
   default Reading read(Leader writer, SlotRecord record) {
     return switch (record) {
       case LeaderClaim claim -> wins(writer, claim) ? accept(writer, claim) : drop();
@@ -39,7 +39,7 @@ public sealed interface LeaderFilter {
     }
     return switch (this) {
       case Leaderless _ -> true;
-      // The leader repeats its claim before each slot.
+      // Also accept the current leader's own claim, which it repeats before each slot.
       case LedBy(var leader) -> claim.term().compareTo(leader.term()) > 0 || writer.equals(leader);
     };
   }
@@ -59,7 +59,7 @@ public sealed interface LeaderFilter {
     return new Reading.Dropped(this);
   }
 
-  /** Says whether the filter accepted a record. */
+  /** The result of filtering a record: accepted or dropped. */
   sealed interface Reading {
 
     LeaderFilter next();

@@ -10,36 +10,37 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
- * Prices what the coordinator spends on one leg: its {@code begin} and one whole {@code end}. The
- * xTs of a block share one {@code end}, but a share would make an xT's result depend on the others.
- * See docs/policy/budgets.md, "Tips".
+ * Computes the coordinator's cost for one leg: its {@code begin} call and one full {@code end}
+ * call. A block's xTs share one {@code end}, but splitting its cost would make an xT's result
+ * depend on the others. See docs/policy/budgets.md, "Tips".
  *
- * <p>The numbers are upper bounds for the contract {@code Mailbox} from Cancun to Osaka. They
- * depend only on the number of the leg's partners and the sizes of its messages, so a user who
- * signs again owes the same.
+ * <p>The numbers are upper bounds for the {@code Mailbox} contract from Cancun to Osaka. They
+ * depend only on the number of partner rollups and the message sizes, so re-signing does not change
+ * the cost.
  */
 public final class CoordinatorCost {
 
-  /** The gas that {@code end} uses at most. */
+  /** The maximum gas used by the mailbox's {@code end} call. */
   public static final long END_GAS = 28_000;
 
-  /** The bytes that a signed {@code end} has at most. */
+  /** The maximum size in bytes of the coordinator's signed {@code end} transaction. */
   public static final long END_SIZE = 150;
 
   /**
-   * The first xT of a pair fills two empty slots, which costs {@code begin} this much more for that
-   * partner. The coordinator pays it, because a leg's price must not depend on earlier xTs.
+   * The extra gas of {@code begin} for the first xT with a partner rollup, which initializes two
+   * storage slots. The coordinator absorbs it, because a leg's price must not depend on earlier
+   * xTs.
    */
   public static final long NEW_PARTNER_GAS = 34_200;
 
   private static final long BEGIN_GAS = 31_500;
   private static final long PARTNER_GAS = 11_500;
   private static final long MESSAGE_GAS = 5_500;
-  // A label is only call data, for which EIP-7623 charges up to 40 gas a byte.
+  // A message label is only calldata, for which EIP-7623 charges up to 40 gas per byte.
   private static final long LABEL_BYTE_GAS = 40;
   private static final long DATA_BYTE_GAS = 18;
 
-  // These mirror Inbox.sol, which stores few bytes in slots and more as a contract's code.
+  // These constants mirror Inbox.sol: small inboxes use storage slots, large ones contract code.
   private static final int ENTRY_HEAD = 26;
   private static final int SLOT_SIZE = 31;
   private static final int SLOTS = 32;
@@ -47,9 +48,8 @@ public final class CoordinatorCost {
   private static final long CREATE_GAS = 38_500;
   private static final long CODE_BYTE_GAS = 201;
 
-  // The rest bounds the bytes of a signed call that compression may leave. Of a word that the ABI
-  // pads with
-  // zeros, it leaves the value and a few bytes.
+  // Upper bounds on the compressed size of a signed call. A zero-padded ABI word compresses to its
+  // value plus a few bytes.
   private static final long PADDING = 8;
   private static final long BEGIN_BYTES = 32 + 5 * PADDING;
   private static final long PARTNER_BYTES = Long.BYTES + PADDING;
@@ -72,19 +72,19 @@ public final class CoordinatorCost {
         + storing;
   }
 
-  /** Returns a gas limit for {@code begin}. It leaves room for a chain with other gas prices. */
+  /** Returns a gas limit for {@code begin}, with a margin for chains with other gas schedules. */
   public static long beginGasLimit(int partners, List<MailboxMessage> inbox) {
     return withRoom(beginGas(partners, inbox)) + NEW_PARTNER_GAS * partners;
   }
 
-  /** Returns a gas limit for {@code end}, with the same room. */
+  /** Returns a gas limit for {@code end}, with a margin for chains with other gas schedules. */
   public static long endGasLimit() {
     return withRoom(END_GAS);
   }
 
   /**
-   * Returns what the coordinator pays for one gas: the base fee, but at least 1 wei. The mailbox
-   * takes a {@code begin} without a gas price for a deposit, and refuses it.
+   * Returns the coordinator's gas price: the base fee, but at least 1 wei. The mailbox treats a
+   * {@code begin} call with a zero gas price as a deposit, and rejects it.
    */
   public static Wei gasPrice(Wei baseFee) {
     return new Wei(baseFee.amount().max(BigInteger.ONE));
@@ -94,10 +94,7 @@ public final class CoordinatorCost {
     return gas + gas / 2 + 50_000;
   }
 
-  /**
-   * Returns the bytes of a signed {@code begin} with these messages, without the zeros that
-   * compression removes.
-   */
+  /** Returns an upper bound on the compressed size of a signed {@code begin} transaction. */
   public static long beginSize(int partners, List<MailboxMessage> inbox) {
     return END_SIZE
         + BEGIN_BYTES
@@ -107,7 +104,7 @@ public final class CoordinatorCost {
             .sum();
   }
 
-  /** Returns what a leg that reads these messages must pay in tips, in total. */
+  /** Returns the total priority fee that a leg must pay for the delivery of these messages. */
   public static Wei of(int partners, List<MailboxMessage> inbox, Wei baseFee, L1Fees l1Fees) {
     var beginGas = beginGas(partners, inbox);
     return baseFee
@@ -117,10 +114,10 @@ public final class CoordinatorCost {
   }
 
   /**
-   * Returns the lowest tip per gas that is enough if every transaction of the leg pays it. Each fee
-   * cap must be at least the base fee plus this tip.
+   * Returns the lowest tip per gas that covers the coordinator's cost if every transaction of the
+   * leg pays it. Each fee cap must be at least the base fee plus this tip.
    *
-   * @param gasUsed the least gas that the leg's transactions will use together, after refunds
+   * @param gasUsed a lower bound on the leg's total gas, after refunds
    * @param baseFee the highest base fee at which the leg should still commit
    */
   public static Wei sufficientTip(
@@ -157,7 +154,7 @@ public final class CoordinatorCost {
         partners, inbox, paid, gasUsed.stream().mapToLong(gas -> gas).sum(), baseFee, l1Fees);
   }
 
-  /** Refuses a leg that used {@code gasUsed} and {@code paid} less in tips than it must. */
+  /** Returns a refusal if the tips {@code paid} by a leg do not cover the coordinator's cost. */
   public static Optional<VoteRefusal> checkTips(
       int partners,
       List<MailboxMessage> inbox,

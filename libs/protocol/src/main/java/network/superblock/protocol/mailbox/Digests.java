@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 
 /**
- * The messages of a bundle, as one participant has sent and consumed them.
+ * Hashes of the messages that one rollup sent and consumed in a bundle.
  *
- * @param byPeer for each other participant one digest for each xT, in the bundle's order. Empty
- *     digests at the end are left out, so that equal messages give equal values
+ * @param byPeer for each other participant, one digest per xT, in bundle order. Trailing empty
+ *     digests are trimmed, so that equal messages give equal values
  */
 public record Digests(SortedMap<ChainId, List<MailboxDigest>> byPeer) {
 
@@ -28,7 +28,7 @@ public record Digests(SortedMap<ChainId, List<MailboxDigest>> byPeer) {
     byPeer = Collections.unmodifiableSortedMap(trimmed);
   }
 
-  /** Folds the mailbox accesses of each xT of a bundle. */
+  /** Computes the digests from the mailbox reads and writes of each xT of a bundle. */
   public static Digests of(List<List<MailboxAccess>> xts) {
     var byPeer = new TreeMap<ChainId, List<MailboxDigest>>();
     for (var place = 0; place < xts.size(); place++) {
@@ -43,13 +43,13 @@ public record Digests(SortedMap<ChainId, List<MailboxDigest>> byPeer) {
     return new Digests(byPeer);
   }
 
-  /** Returns the digest towards {@code peer} of the xT at this place in the bundle, 0 first. */
+  /** Returns the digest of the messages exchanged with {@code peer} by the xT at this index. */
   public MailboxDigest towards(ChainId peer, int place) {
     var digests = byPeer.getOrDefault(peer, List.of());
     return place < digests.size() ? digests.get(place) : MailboxDigest.NONE;
   }
 
-  /** Returns the digests of a bundle that keeps only the xTs at these places. */
+  /** Returns the message digests of only the xTs at the given positions in the bundle. */
   public Digests at(List<Integer> places) {
     var kept = new TreeMap<>(byPeer);
     kept.replaceAll((peer, _) -> places.stream().map(place -> towards(peer, place)).toList());

@@ -9,20 +9,23 @@ import java.util.List;
  */
 public final class InboxLimits {
 
-  /** Each message may cost the planner a round, and all reads must fit a leg's budget of gas. */
+  /**
+   * The maximum number of messages per leg. Each may cost the planner another simulation, and all
+   * reads must fit the leg's gas budget.
+   */
   public static final int MAX_MESSAGES = 32;
 
-  /** The most bytes that the labels and the data of all messages may have together. */
+  /** The maximum total size of the labels and data of a leg's incoming messages. */
   public static final int MAX_BYTES = 22_000;
 
-  /** States the limits in a clause, for refusals. */
+  /** Describes the inbox limits, for error messages. */
   public static final String TEXT =
       "a leg receives at most %d messages, with %d bytes of labels and data in all"
           .formatted(MAX_MESSAGES, MAX_BYTES);
 
   private InboxLimits() {}
 
-  /** Says whether one {@code begin} may deliver all these messages. */
+  /** Returns true if the messages are within the limits for one leg. */
   public static boolean allow(List<MailboxMessage> messages) {
     return messages.size() <= MAX_MESSAGES
         && messages.stream().mapToLong(MailboxMessage::size).sum() <= MAX_BYTES;

@@ -13,12 +13,9 @@ public sealed interface MailboxAccess extends MailboxEvent {
     return this instanceof Written ? header.destination() : header.source();
   }
 
-  /** A message was written to another chain: the outbox root folded it. */
+  /** A message was written to another chain, and hashed into the outbox root. */
   record Written(MailboxMessage message) implements MailboxAccess {}
 
-  /**
-   * A message was read for the first time: the inbox root folded it. Later reads of it are no
-   * access.
-   */
+  /** A message was first read, and hashed into the inbox root. Repeated reads do not count. */
   record Consumed(MailboxMessage message) implements MailboxAccess {}
 }

@@ -3,8 +3,8 @@ package network.superblock.protocol.mailbox;
 import network.superblock.ethereum.Hash32;
 
 /**
- * Sums up the messages that one participant exchanged with one peer in one xT. Each hash folds them
- * in order, from the zero root. Two chains agree if each one sent what the other received.
+ * Running hashes, starting from zero, of the messages that one rollup exchanged with one peer in
+ * one xT. Two chains agree if each sent what the other received.
  */
 public record MailboxDigest(Hash32 sent, Hash32 received) {
 

@@ -31,7 +31,7 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
   /**
    * The coordinator has opened the mailbox for an xT.
    *
-   * @param partners the chains whose roots have taken the xT's id
+   * @param partners the peer chains into whose mailbox roots the xT's id was hashed
    */
   record Begun(XtId xt, SortedSet<ChainId> partners) implements MailboxEvent {
 
@@ -46,7 +46,7 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
       return new Begun(xt.id(), partners);
     }
 
-    /** Returns the log entry that {@link MailboxEvent#read} reads as this event. */
+    /** Encodes this event as a log entry; the inverse of {@link MailboxEvent#read}. */
     public ContractLog toLog(Address mailbox) {
       var data = AbiWord.of(AbiWord.SIZE).bytes().concat(AbiWord.of(partners.size()).bytes());
       for (var partner : partners) {
@@ -59,7 +59,7 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
   /** The coordinator has closed the mailbox. */
   record Ended() implements MailboxEvent {}
 
-  /** Lists the chains whose roots the event has changed. */
+  /** Lists the peer chains whose mailbox roots the event changed. */
   default Set<ChainId> peers() {
     return switch (this) {
       case Begun(_, var partners) -> partners;
@@ -68,7 +68,7 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
     };
   }
 
-  /** Names the event in a few words, to stand in a sentence. */
+  /** Returns a short description of the event, for use inside a sentence. */
   default String text() {
     return switch (this) {
       case Begun(var xt, _) -> "the begin of xT " + xt;
@@ -106,10 +106,7 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
     return Optional.empty();
   }
 
-  /**
-   * Reads the peer from a log entry of the mailbox that tells of a reset of its roots; empty for
-   * other entries, and for a number that is no chain id.
-   */
+  /** Decodes the peer chain of a {@code RootsReset} log; empty for other logs or an invalid id. */
   static Optional<ChainId> resetPeer(List<Hash32> topics) {
     if (topics.size() != 2 || !topics.getFirst().equals(MailboxLayout.ROOTS_RESET)) {
       return Optional.empty();

@@ -6,7 +6,7 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
 
-/** Folds a message or an xT into a mailbox root. See docs/spec/mailbox.md, "The mailbox". */
+/** Hashes a message or an xT into a mailbox root. See docs/spec/mailbox.md, "The mailbox". */
 public final class MailboxFold {
 
   /** In {@code abi.encode(root, key, data)} the data follows three words. */
@@ -14,17 +14,17 @@ public final class MailboxFold {
 
   private MailboxFold() {}
 
-  /** Returns the root after the {@code begin} of an xT. */
+  /** Returns the mailbox root after an xT's {@code begin} call. */
   public static Hash32 fold(Hash32 root, XtId xt) {
     return Keccak256.hash(root.bytes().concat(xt.hash().bytes()));
   }
 
-  /** Returns the root after {@code message}. */
+  /** Returns the mailbox root after hashing in {@code message}. */
   public static Hash32 fold(Hash32 root, MailboxMessage message) {
     return fold(root, MailboxKey.of(message.header()), message.data());
   }
 
-  /** Returns the root after the message of this key. */
+  /** Returns the mailbox root after hashing in the message with this key and data. */
   public static Hash32 fold(Hash32 root, MailboxKey key, Bytes data) {
     var padding = Math.floorMod(-data.size(), AbiWord.SIZE);
     return Hash32.of(

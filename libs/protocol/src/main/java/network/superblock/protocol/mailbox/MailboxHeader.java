@@ -8,7 +8,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.UntrustedText;
 
 /**
- * The six fields that name a mailbox message. Messages are matched by all of them, never by the
+ * The six fields that identify a mailbox message. Messages are matched by all of them, never by the
  * order of their arrival.
  *
  * @param source the rollup on which the message is written
@@ -40,7 +40,7 @@ public record MailboxHeader(
     return new MailboxHeader(source, destination, sender, receiver, session, other);
   }
 
-  /** Names the message in a few words, to stand in a sentence. */
+  /** Returns a short description of the message, for use inside a sentence. */
   public String text() {
     return "the message %s from chain %s to chain %s"
         .formatted(UntrustedText.wordOrHex(label), source, destination);

@@ -15,7 +15,7 @@ import network.superblock.ethereum.hash.Keccak256;
 /** Locates the mailbox's roots in its storage. The contract's source fixes this layout. */
 public final class MailboxLayout {
 
-  /** The storage slot that says which block called {@code begin} last, and how often. */
+  /** The storage slot with the last block that called {@code begin}, and its number of calls. */
   public static final Hash32 BEGINS = AbiWord.of(0);
 
   /** The first topic of the event that the mailbox logs when it resets the roots for a peer. */

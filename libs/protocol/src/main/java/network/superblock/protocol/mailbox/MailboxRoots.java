@@ -9,10 +9,10 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 
 /**
- * A rollup's mailbox as it is proven under a block's state root.
+ * A rollup's mailbox roots at a block: running hashes of all exchanges with each peer.
  *
- * @param pairs the roots towards other rollups: all of them, or only the changed ones, as each user
- *     of this type documents
+ * @param pairs the roots by peer rollup: either all or only the changed ones, as each user of this
+ *     type documents
  */
 public record MailboxRoots(SortedMap<ChainId, PairRoots> pairs) {
 
@@ -22,14 +22,15 @@ public record MailboxRoots(SortedMap<ChainId, PairRoots> pairs) {
     pairs = Collections.unmodifiableSortedMap(new TreeMap<>(pairs));
   }
 
-  /** Returns the roots towards {@code peer}; zero roots where no message was ever exchanged. */
+  /** Returns the inbox and outbox roots for {@code peer}; zero if nothing was exchanged. */
   public PairRoots towards(ChainId peer) {
     return pairs.getOrDefault(peer, PairRoots.NONE);
   }
 
   /**
-   * Returns the hash that a signed head holds: the Keccak-256 of the 32-byte words peer, inbox root
-   * and outbox root, by ascending peer. It leaves out the peers whose roots are both zero.
+   * Returns the hash of all roots that a sequencer signs with its head: the Keccak-256 of the
+   * 32-byte words peer, inbox root and outbox root, by ascending peer. Omits peers whose roots are
+   * both zero.
    */
   public Hash32 hash() {
     var hasher = new Keccak256();

@@ -23,7 +23,7 @@ public record PairRoots(Hash32 inbox, Hash32 outbox) {
     };
   }
 
-  /** Says whether both sides ran the same xTs, and each consumed all that the other wrote. */
+  /** Returns true if both chains ran the same xTs, and each consumed all the other's messages. */
   public boolean mirrors(PairRoots peers) {
     return equals(peers.mirrored());
   }

@@ -18,7 +18,7 @@ import network.superblock.protocol.message.block.LegResult;
 import network.superblock.protocol.message.block.LostBundle;
 import network.superblock.protocol.message.block.PairChanges;
 
-/** The block store's verdict on a block or a candidate block, or its word on an OP chain. */
+/** The block store's verdict on a block, or its notice of a rewind, broken xT or finality. */
 public sealed interface BlockVerdict extends ProtocolMessage {
 
   ChainId chain();
@@ -27,12 +27,12 @@ public sealed interface BlockVerdict extends ProtocolMessage {
   Hash32 hash();
 
   /**
-   * The block is valid, stored, and from now on the rollup's last accepted one.
+   * The block is valid, stored, and now the rollup's accepted head.
    *
-   * @param head the block; its mailbox holds the roots that it changed
-   * @param xts the instances whose xTs it holds, in the order of the log
-   * @param rewinds how many rewinds of the rollup came before it
-   * @param results those of its xTs that may have run otherwise than in their candidate block
+   * @param head the block, with only the mailbox roots that it changed
+   * @param xts the bundle instances that the block includes, in log order
+   * @param rewinds the rollup's number of rewinds before this block
+   * @param results the leg results that may differ from those in the candidate block
    */
   record Accepted(
       ChainId chain,
@@ -50,7 +50,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
       results = List.copyOf(results);
     }
 
-    /** Accepts a block without giving any results. */
+    /** Creates an acceptance without leg results. */
     public Accepted(
         ChainId chain,
         ChainHead head,
@@ -81,10 +81,10 @@ public sealed interface BlockVerdict extends ProtocolMessage {
   /**
    * The candidate block is valid and stored.
    *
-   * @param vote the number of the vote that stands for it
-   * @param digests what its receipts show that the instance sent to each other participant and
-   *     consumed from it: a vote that says anything else does not count
-   * @param results those of the instance's xTs
+   * @param vote the number of the vote that the candidate block backs
+   * @param digests the messages exchanged with each peer, according to the receipts. A vote with
+   *     other digests does not count
+   * @param results the leg results of the bundle under vote
    */
   record CandidateAccepted(
       ChainId chain,
@@ -100,7 +100,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
       results = List.copyOf(results);
     }
 
-    /** Accepts a candidate block without giving any results. */
+    /** Creates a candidate block's acceptance without leg results. */
     public CandidateAccepted(
         ChainId chain,
         InstanceId instance,
@@ -115,8 +115,8 @@ public sealed interface BlockVerdict extends ProtocolMessage {
   /**
    * The block or candidate block is invalid and changes nothing.
    *
-   * @param reason a stable name, one for each rule
-   * @param detail for people
+   * @param reason the stable name of the violated rule
+   * @param detail a human-readable explanation
    */
   record Rejected(ChainId chain, BlockRef block, String reason, String detail)
       implements BlockVerdict {
@@ -130,10 +130,10 @@ public sealed interface BlockVerdict extends ProtocolMessage {
   /**
    * The block store has dropped an OP rollup's blocks above {@code head}.
    *
-   * @param head from now on the last accepted block, with all of its mailbox's roots
-   * @param rewinds counts the rollup's rewinds, this one included
-   * @param lost the xTs of the dropped blocks, which are outstanding again
-   * @param disturbed the peers whose roots will not come out the same when the xTs are back
+   * @param head the new accepted head, with all of its mailbox roots
+   * @param rewinds the rollup's number of rewinds, including this one
+   * @param lost the xTs of the dropped blocks, which must be included again
+   * @param disturbed the peers whose mailbox roots will differ even after the xTs are restored
    */
   record Rewound(
       ChainId chain,
@@ -154,12 +154,12 @@ public sealed interface BlockVerdict extends ProtocolMessage {
   }
 
   /**
-   * Committed xTs of one instance will never be in the chain of an OP rollup, or of a rollup that
-   * has left. Each pair of the participants is suspended.
+   * Committed xTs of one bundle will never be included by an OP rollup, or by a rollup that has
+   * left the network. xTs between each pair of participants are suspended.
    *
    * @param hash the dropped block or the candidate block in which the xTs ran first
-   * @param isWhole whether the rollup owes nothing more of the instance. If not, the verdict that
-   *     accepts the rest follows
+   * @param isWhole whether all of the bundle's outstanding xTs are broken. If not, a verdict that
+   *     accepts the remaining xTs follows
    */
   record Broken(
       ChainId chain,
@@ -183,7 +183,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
     }
   }
 
-  /** Says how thoroughly the block was checked. */
+  /** How thoroughly a block was validated. */
   enum CheckedBy {
     /** Header, receipts and mailbox proofs agree; the state itself is the sequencer's claim. */
     EVIDENCE,

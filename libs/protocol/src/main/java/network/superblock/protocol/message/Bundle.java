@@ -15,14 +15,14 @@ import network.superblock.protocol.mailbox.MailboxFold;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * The xTs that one instance runs, in the order of their execution, and their plan. They all name
- * the same rollups. A plan is a prediction, and sequencers trust none of it. See
- * docs/spec/queue.md, "Plans".
+ * xTs for the same rollups that are voted on together, in execution order, and their plan: the
+ * predicted messages. Sequencers verify the plan and never trust it. See docs/spec/queue.md,
+ * "Plans".
  *
- * @param messages for each xT all its messages, each one written before it is read
- * @param bases for each rollup the {@link #baseOf state} on which the planner ran its legs. On any
- *     other state the plan is stale, and it is no xT's fault if the plan does not hold
- * @param logs for some rollups what each leg has logged in the plan. No vote signs this hint
+ * @param messages each xT's messages, ordered so that each is written before it is read
+ * @param bases for each rollup, the {@link #baseOf state} on which the planner simulated its legs.
+ *     On any other state the plan is stale, and no xT is blamed for deviating from it
+ * @param logs for some rollups, a hash of each leg's simulated logs. A hint that votes do not sign
  */
 public record Bundle(
     List<XtRequest> xts,
@@ -30,7 +30,7 @@ public record Bundle(
     SortedMap<ChainId, Hash32> bases,
     SortedMap<ChainId, List<LogsDigest>> logs) {
 
-  /** Readers refuse a bundle of more xTs. */
+  /** The maximum number of xTs in a bundle. */
   public static final int MAX_SIZE = 1024;
 
   public Bundle {
@@ -56,18 +56,18 @@ public record Bundle(
     }
   }
 
-  /** Makes a bundle whose plan says nothing about logs. */
+  /** Creates a bundle without predicted logs. */
   public Bundle(
       List<XtRequest> xts, List<List<MailboxMessage>> messages, SortedMap<ChainId, Hash32> bases) {
     this(xts, messages, bases, new TreeMap<>());
   }
 
-  /** Makes a bundle whose plan has no message and names no state. */
+  /** Creates a bundle without planned messages or base states. */
   public static Bundle of(List<XtRequest> xts) {
     return new Bundle(xts, Collections.nCopies(xts.size(), List.of()), new TreeMap<>());
   }
 
-  /** Makes a bundle whose plan has no message and names no state. */
+  /** Creates a bundle without planned messages or base states. */
   public static Bundle of(XtRequest... xts) {
     return of(List.of(xts));
   }
@@ -76,7 +76,7 @@ public record Bundle(
     return xts.stream().map(XtRequest::id).toList();
   }
 
-  /** Returns the id of the first xT, which votes repeat. */
+  /** Returns the id of the bundle's first xT, which each vote includes. */
   public XtId firstId() {
     return xts.getFirst().id();
   }
@@ -93,21 +93,19 @@ public record Bundle(
     return xts.getFirst().concerns(chain);
   }
 
-  /**
-   * Lists the messages that {@code begin} delivers on a rollup to the xT at this place, 0 first.
-   */
+  /** Lists the messages that {@code begin} delivers on a rollup to the xT at this index. */
   public List<MailboxMessage> inboxOf(int place, ChainId chain) {
     return messages.get(place).stream()
         .filter(message -> message.header().destination().equals(chain))
         .toList();
   }
 
-  /** Names the bundle's rollups and its xTs in order. Each vote for the bundle signs it. */
+  /** Hashes the bundle's rollups and ordered xT ids. Each commit vote signs this hash. */
   public Hash32 hash() {
     return hashOf(chains(), ids());
   }
 
-  /** Returns the {@link #hash()} of a bundle of which only the ids are at hand. */
+  /** Computes a bundle's {@link #hash()} from its chain ids and xT ids. */
   public static Hash32 hashOf(Collection<ChainId> chains, List<XtId> xts) {
     var hasher = new Keccak256().update(AbiWord.of(chains.size()).bytes());
     chains.stream().sorted().forEach(chain -> hasher.update(AbiWord.of(chain).bytes()));
@@ -116,8 +114,9 @@ public record Bundle(
   }
 
   /**
-   * Names all messages in their order, and the xT of each. It is zero if there is none. Each vote
-   * for the bundle signs it, or a publisher could show each rollup of a ring another order.
+   * Hashes all planned messages in order, each with its xT's position; zero if there are none. Each
+   * commit vote signs this hash, so a publisher cannot show different orders to rollups whose
+   * messages form a cycle.
    */
   public Hash32 planHash() {
     var hash = Hash32.ZERO;
@@ -131,7 +130,7 @@ public record Bundle(
   }
 
   /**
-   * Names the state on which a rollup runs a bundle.
+   * Returns a hash that identifies the state on which a rollup runs a bundle.
    *
    * @param timestamp the block's, in seconds since 1970
    * @param randomness the block's {@code prevrandao}

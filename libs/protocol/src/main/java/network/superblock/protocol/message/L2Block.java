@@ -13,15 +13,15 @@ import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.protocol.message.block.HeadSignature;
 
 /**
- * A rollup's block.
+ * A rollup's block, as sent to the block store.
  *
- * @param slot the slot in which its timestamp lies
- * @param includedXts the xTs in its top, in the order of the log
+ * @param slot the slot that contains the block's timestamp
+ * @param includedXts the xTs in the block's top, in log order
  * @param block the RLP of the Ethereum block
- * @param requests its execution layer requests (EIP-7685); the header holds their hash alone, and
- *     an execution client asks for all of them
- * @param broken the committed xTs that an OP rollup gives up with this block
- * @param head its signed head; a candidate block has none
+ * @param requests the execution layer requests (EIP-7685). The header has only their hash, but an
+ *     execution client needs them in full
+ * @param broken the committed xTs that an OP rollup abandons with this block
+ * @param head the sequencer's signature on the new head; a candidate block has none
  */
 public record L2Block(
     Slot slot,
@@ -43,7 +43,7 @@ public record L2Block(
     broken = List.copyOf(broken);
   }
 
-  /** Makes a block whose head is not signed. */
+  /** Creates a block without the sequencer's head signature. */
   public L2Block(
       Slot slot,
       ChainId chain,
@@ -69,7 +69,7 @@ public record L2Block(
         HeadSignature.NONE);
   }
 
-  /** Makes a block that gives up no xT. */
+  /** Creates a block that abandons no committed xT. */
   public L2Block(
       Slot slot,
       ChainId chain,
@@ -83,7 +83,7 @@ public record L2Block(
     this(slot, chain, number, hash, parentHash, includedXts, block, requests, evidence, List.of());
   }
 
-  /** Returns this block with the xTs that the rollup gives up. */
+  /** Returns a copy that lists the committed xTs which the rollup abandons. */
   public L2Block givingUp(List<BrokenXt> xts) {
     return new L2Block(
         slot, chain, number, hash, parentHash, includedXts, block, requests, evidence, xts, head);
@@ -109,12 +109,12 @@ public record L2Block(
         signed);
   }
 
-  /** Counts the bytes that make up nearly all of the block's record. */
+  /** Returns the approximate record size: the block, its execution requests and receipts. */
   public long size() {
     return evidence.sizeWith(block, requests);
   }
 
-  /** Names the block before this one. Block 0 has none, and is never sent. */
+  /** Returns a reference to the parent block. Block 0 has no parent, but is never sent. */
   public BlockRef parent() {
     return new BlockRef(new BlockNumber(number.value() - 1), parentHash);
   }

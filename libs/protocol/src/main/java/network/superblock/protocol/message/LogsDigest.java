@@ -8,8 +8,8 @@ import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.hash.Keccak256;
 
 /**
- * A short hash of a leg's logs. It only helps to choose whom a vote 0 blames, so eight bytes are
- * enough. See docs/spec/sequencer.md, "Spoilers".
+ * A short hash of a leg's logs. It only helps to choose which xT an abort vote blames, so eight
+ * bytes suffice. See docs/spec/sequencer.md, "Griefers".
  */
 public record LogsDigest(long value) {
 
@@ -26,7 +26,7 @@ public record LogsDigest(long value) {
     return new LogsDigest(ByteBuffer.wrap(Hash32.of(hasher.digest()).toArray()).getLong());
   }
 
-  /** Says whether both digests are known and differ. */
+  /** Returns true if both digests are known and differ. */
   public boolean contradicts(LogsDigest other) {
     return !equals(UNKNOWN) && !other.equals(UNKNOWN) && !equals(other);
   }

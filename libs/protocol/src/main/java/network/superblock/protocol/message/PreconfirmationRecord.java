@@ -19,7 +19,7 @@ public sealed interface PreconfirmationRecord extends ProtocolMessage {
    */
   record Commitment(ChainId chain, Bytes signed) implements PreconfirmationRecord {
 
-    /** Bytes of a SignedCommitment. */
+    /** The size of a SignedCommitment in bytes. */
     public static final int SIZE = 382;
 
     public Commitment {
@@ -37,7 +37,7 @@ public sealed interface PreconfirmationRecord extends ProtocolMessage {
    */
   record TxList(ChainId chain, Hash32 hash, Bytes raw) implements PreconfirmationRecord {
 
-    /** The most bytes of a list in the gossip network. */
+    /** The maximum size in bytes of a transaction list on the gossip network. */
     public static final int MAX_SIZE = 2 << 20;
 
     public TxList {

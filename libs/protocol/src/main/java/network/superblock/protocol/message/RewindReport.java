@@ -5,12 +5,12 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 
 /**
- * An OP rollup's op-node has abandoned blocks that the sequencer had sent. The report travels in
- * the block topic, ahead of the blocks that replace them.
+ * Reports that op-node has reorged blocks which the sequencer had already sent. Written to the
+ * block topic before the replacement blocks.
  *
- * @param common the last sent block that is still in the chain
- * @param dropped the last sent block that is not. The block store ignores the report if it has
- *     dropped that block already, so a repeated report costs no newer block
+ * @param common the last sent block that is still canonical
+ * @param dropped the last sent block that was abandoned. The block store ignores the report if it
+ *     has already dropped this block, so a duplicate report drops no newer block
  */
 public record RewindReport(ChainId chain, BlockRef common, Hash32 dropped)
     implements ProtocolMessage {}

@@ -4,8 +4,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Term;
 
 /**
- * A process becomes the rollup's one sequencer. It writes this to the vote topic and to the block
- * topic before anything else; from there on readers drop what comes with a lower term.
+ * A process's claim to be the rollup's only active sequencer. It is the process's first record in
+ * the vote and block topics; consumers then drop records with a lower term.
  *
  * @param process the process's name
  */

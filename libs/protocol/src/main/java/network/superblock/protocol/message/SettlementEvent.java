@@ -12,14 +12,14 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 
 /**
- * A rollback by the settlement contract: superblocks that were published are void. Rollbacks are
- * counted from 1 by {@code ordinal}, so that one read twice is applied once.
+ * A rollback in the settlement contract, which voids published superblocks. {@code ordinal} numbers
+ * the rollbacks from 1, for deduplication.
  */
 public sealed interface SettlementEvent extends ProtocolMessage {
 
   long ordinal();
 
-  /** A rollback stands in an L1 block that is not final yet. */
+  /** A settlement rollback is in an L1 block that is not final yet. */
   record RollBackSeen(long ordinal) implements SettlementEvent {}
 
   /** An L1 reorg has removed the rollback. */
@@ -48,7 +48,7 @@ public sealed interface SettlementEvent extends ProtocolMessage {
   /**
    * The state of settlement after a superblock.
    *
-   * @param slot the slot whose end made it
+   * @param slot the slot that produced the superblock
    * @param heads the settled head of each rollup that had one, with all of its mailbox's roots
    */
   record SettledState(

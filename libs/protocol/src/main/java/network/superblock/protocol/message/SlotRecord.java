@@ -23,10 +23,10 @@ import network.superblock.protocol.message.vote.Decision;
 /** A record of the slot topic, which is the publisher's log and orders the whole protocol. */
 public sealed interface SlotRecord extends ProtocolMessage {
 
-  /** A candidate takes the lead; the first claim of a term in log order wins. */
+  /** A replica claims leadership. The first claim of a term in log order wins. */
   record LeaderClaim(Term term, String leader) implements SlotRecord {}
 
-  /** A record that belongs to one slot. Only claims do not. */
+  /** A record that belongs to one slot: every record except a leadership claim. */
   sealed interface InSlot extends SlotRecord {
     Slot slot();
   }
@@ -44,10 +44,10 @@ public sealed interface SlotRecord extends ProtocolMessage {
   record StartSlot(SlotOpening opening) implements Opens {}
 
   /**
-   * A slot starts after a settlement rollback: superblocks are void, and what they held is
-   * unsettled again in the opening's ledger. No rollup's chain goes back.
+   * Starts a slot after a settlement rollback. The contents of the void superblocks are unsettled
+   * again in the opening's ledger. No rollup's chain is reorged.
    *
-   * @param lastVoid the last void superblock; the first one follows the ledger's
+   * @param lastVoid the last void superblock; the first is the one after the ledger's superblock
    * @param xts the xTs of the void superblocks
    */
   record RollBackAndStartSlot(SlotOpening opening, SuperblockNumber lastVoid, SortedSet<XtId> xts)
@@ -58,7 +58,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
     }
   }
 
-  /** A record about one instance. */
+  /** A record about one instance, that is, one two-phase commit of a bundle. */
   sealed interface OfInstance extends InSlot {
     InstanceId instance();
 
@@ -68,17 +68,17 @@ public sealed interface SlotRecord extends ProtocolMessage {
     }
   }
 
-  /** An instance starts. */
+  /** Starts the two-phase commit of a bundle. */
   record StartSc(InstanceId instance, Bundle bundle) implements OfInstance {}
 
   /**
-   * The publisher has read a withdrawal in time: the rollup's votes up to the number count no more,
-   * and it may vote again.
+   * Confirms a vote withdrawal that arrived before the decision. The rollup's votes up to this
+   * number no longer count, and it may vote again.
    */
   record VoteReleased(InstanceId instance, ChainId chain, VoteNumber number)
       implements OfInstance {}
 
-  /** The one decision on an instance, and so on all xTs of its bundle. */
+  /** The final commit or abort decision on a bundle instance and all of its xTs. */
   record Decided(InstanceId instance, List<XtId> xts, Decision decision) implements OfInstance {
 
     public Decided {
@@ -86,8 +86,8 @@ public sealed interface SlotRecord extends ProtocolMessage {
     }
 
     /**
-     * Says whether the xTs just run again. A 0 counts against an xT only if it ran alone, on the
-     * state for which it was planned, and no clock has decided.
+     * Returns true if the xTs are simply retried. An abort counts against an xT only if it ran
+     * alone, on the state for which it was planned, and its execution did not time out.
      */
     public boolean putsOff() {
       return decision instanceof Decision.Abort abort
@@ -96,18 +96,18 @@ public sealed interface SlotRecord extends ProtocolMessage {
   }
 
   /**
-   * A rollup has owed committed xTs for too long, so its partners settle without it. The block
-   * store breaks those xTs if the rollup has left the network.
+   * A rollup has not included committed xTs in time, so its partners settle without it. The block
+   * store declares those xTs broken if the rollup has left the network.
    *
-   * @param instance the last of those xTs
+   * @param instance the last overdue bundle instance
    * @param hasLeft whether the registry no longer lists the rollup as active
    */
   record XtsOverdue(InstanceId instance, ChainId chain, boolean hasLeft) implements OfInstance {}
 
   /**
-   * The slot takes no xT any more; the next one starts with the next record.
+   * Seals the slot: it accepts no more xTs, and the next record starts the next slot.
    *
-   * @param includedXts the xTs decided 1 in it, in sequence order
+   * @param includedXts the xTs committed in the slot, in sequence order
    */
   record RequestSeal(Slot slot, List<XtId> includedXts) implements InSlot {
 
@@ -117,10 +117,10 @@ public sealed interface SlotRecord extends ProtocolMessage {
   }
 
   /**
-   * Everything decided up to a sealed slot is settled, as far as its blocks are there.
+   * Closes a sealed slot, and settles the xTs committed up to it whose blocks were accepted.
    *
-   * @param leftOut rollups whose settled head stays where it is: they have not delivered a block
-   *     with an xT of the slot or an earlier one, or share an unsettled xT with such a rollup
+   * @param leftOut rollups whose settled head does not advance: they have not delivered a block
+   *     with an xT of this or an earlier slot, or share an unsettled xT with such a rollup
    */
   record SlotClosed(Slot slot, Outcome outcome, SortedSet<ChainId> leftOut) implements InSlot {
 
@@ -156,7 +156,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
         suspended = Collections.unmodifiableSortedSet(new TreeSet<>(suspended));
       }
 
-      /** Makes a superblock while no pair is suspended. */
+      /** Creates a superblock outcome without suspended rollup pairs. */
       public Built(
           SuperblockNumber number,
           Hash32 hash,

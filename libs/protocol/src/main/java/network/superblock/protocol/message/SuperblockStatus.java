@@ -6,8 +6,8 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /**
- * How far a superblock has come on L1. A fee bump replaces the transaction, so each status names
- * the one it speaks of. See docs/spec/settlement.md, "On L1".
+ * A superblock's publication status on L1. Statuses include the transaction hash, because a fee
+ * bump replaces the transaction. See docs/spec/settlement.md, "On L1".
  */
 public sealed interface SuperblockStatus extends ProtocolMessage {
 
@@ -15,20 +15,20 @@ public sealed interface SuperblockStatus extends ProtocolMessage {
 
   Hash32 hash();
 
-  /** Its L1 transaction was sent, and may never be mined. */
+  /** The superblock's L1 transaction was sent, but may never be mined. */
   record Sent(SuperblockNumber number, Hash32 hash, Slot slot, Hash32 l1Transaction)
       implements SuperblockStatus {}
 
-  /** Its L1 transaction stands in an L1 block that is not final yet. */
+  /** The superblock's transaction is in an L1 block that is not final yet. */
   record Included(
       SuperblockNumber number, Hash32 hash, Slot slot, Hash32 l1Transaction, L1BlockRef l1Block)
       implements SuperblockStatus {}
 
-  /** The L1 block that holds it is final. */
+  /** The L1 block that contains the superblock is final. */
   record Finalized(
       SuperblockNumber number, Hash32 hash, Slot slot, Hash32 l1Transaction, L1BlockRef l1Block)
       implements SuperblockStatus {}
 
-  /** The L1 block that held it is gone; it will be sent again. */
+  /** An L1 reorg removed the superblock, so it will be sent again. */
   record Reorged(SuperblockNumber number, Hash32 hash) implements SuperblockStatus {}
 }

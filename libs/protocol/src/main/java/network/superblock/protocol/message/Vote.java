@@ -26,17 +26,17 @@ public record Vote(
     Optional<Duration> lifetime)
     implements ProtocolMessage {
 
-  /** Makes a vote for which no block waits, such as a vote 0. */
+  /** Creates a vote that does not expire, such as an abort vote. */
   public Vote(InstanceId instance, XtId xt, ChainId from, VoteNumber number, Ballot ballot) {
     this(instance, xt, from, number, ballot, Optional.empty());
   }
 
-  /** Says whether the vote's block is overdue once the instance has run for this long. */
+  /** Returns true if the vote has expired {@code age} after the bundle instance started. */
   public boolean isOverdueAt(Duration age) {
     return lifetime.filter(limit -> age.compareTo(limit) >= 0).isPresent();
   }
 
-  /** Returns this vote with a lifetime, cut to what a record can hold: 1 ms to 24 days. */
+  /** Returns a copy with the lifetime, clamped to the wire format's range of 1 ms to 24 days. */
   public Vote lasting(Duration time) {
     var limit = Duration.ofMillis(Math.clamp(time.toMillis(), 1, Integer.MAX_VALUE));
     return new Vote(instance, xt, from, number, ballot, Optional.of(limit));

@@ -4,13 +4,12 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 
 /**
- * The queue offers a planned bundle, and the publisher starts it or not. See
- * docs/spec/publisher.md, P2.
+ * The queue's request that the leader start a planned bundle. See docs/spec/publisher.md, P2.
  *
  * @param earliest the first instance whose start the queue had not read. The offer is void in any
- *     other slot, and once this instance or a later one has started on one of its rollups. So a
- *     late or repeated offer starts nothing. The leader does not check that it has come this far: a
- *     queue that names a later instance gains only what a second offer would give it
+ *     other slot, and once this or a later instance has started on one of its rollups, so a late or
+ *     duplicate offer has no effect. The leader does not check for an id in the future: that gains
+ *     the queue no more than a second offer would
  */
 public record XtOffer(InstanceId earliest, Bundle bundle) implements ProtocolMessage {
 

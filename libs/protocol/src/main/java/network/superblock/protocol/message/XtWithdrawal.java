@@ -3,5 +3,5 @@ package network.superblock.protocol.message;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 
-/** The queue takes back the waiting offer that holds the xT. One that has started runs on. */
+/** Cancels the pending offer that contains the xT. A bundle that has started is unaffected. */
 public record XtWithdrawal(Slot slot, XtId xt) implements ProtocolMessage {}

@@ -15,18 +15,18 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
- * A rollup's next block, as its sequencer expects it. All rounds of one simulation run in it, so a
- * busy contract holds still.
+ * A rollup's next block, as its sequencer expects it. All rounds of a simulation run in this block,
+ * so they see the same contract state.
  *
- * @param timestamp in seconds since 1970
- * @param gasLimit its parent's, from which it hardly differs
+ * @param timestamp in Unix seconds
+ * @param gasLimit the parent's gas limit, a close approximation
  * @param randomness what contracts read as {@code prevrandao}
- * @param l1Fees the prices that the rollup charges beside gas; the tips must cover them too
+ * @param l1Fees the fees that the rollup charges in addition to gas; tips must cover them too
  * @param coordinator the account that calls {@code begin}
  * @param policy the operator's rules for new legs
- * @param dueIn how long after this announcement the block is due; zero if it is late
- * @param votesFor how long after this announcement the sequencer still votes for this block; may be
- *     zero. Both are durations, so the clocks of the queue and the sequencer need not agree
+ * @param dueIn time from this announcement until the block is due; zero if it is late
+ * @param votesFor time from this announcement until the sequencer stops voting for this block; may
+ *     be zero. Both are durations, so the queue's and the sequencer's clocks need not agree
  */
 public record AnnouncedBlock(
     BlockRef parent,
@@ -41,23 +41,20 @@ public record AnnouncedBlock(
     Duration dueIn,
     Duration votesFor) {
 
-  /** This JSON-RPC method of a sequencer returns the block. It has no parameter. */
+  /** The sequencer's JSON-RPC method that returns its next block. It has no parameters. */
   public static final String METHOD = "superblock_getNextBlock";
 
   public BlockNumber number() {
     return parent.number().next();
   }
 
-  /** Refuses a signed leg that the policy keeps out of this block. */
+  /** Returns why the operator's policy excludes a signed leg from this block, if it does. */
   public Optional<VoteRefusal> objectionTo(
       int partners, List<MailboxMessage> inbox, List<Bytes> leg) {
     return policy.objectionTo(partners, inbox, leg, baseFee, gasLimit);
   }
 
-  /**
-   * Says whether the policy and the prices let a signed leg in, as far as that shows without
-   * running it.
-   */
+  /** Returns whether a signed leg passes the policy and fee checks that need no execution. */
   public boolean admits(int partners, List<MailboxMessage> inbox, List<Bytes> leg) {
     var owed = CoordinatorCost.of(partners, inbox, baseFee, l1Fees);
     return objectionTo(partners, inbox, leg).isEmpty() && !policy.isUnderpriced(leg, baseFee, owed);

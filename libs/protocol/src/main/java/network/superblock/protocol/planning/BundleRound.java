@@ -10,11 +10,11 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * Asks a rollup's planning node to run {@code [draft][begin, leg]...} once. The answer is one
- * {@link SimulatedLeg} for each of {@code legs}, without the transactions' return data and logs.
+ * A request that a planning node simulate {@code [draft][begin, leg]...} once. The response has one
+ * {@link SimulatedLeg} for each of {@code legs}, without return data and logs.
  *
- * @param draft the xTs that have committed for this block; their results do not matter
- * @param legs the bundle's legs, in order. One that fails does not stop those behind it
+ * @param draft the xTs already committed for this block; their results are ignored
+ * @param legs the bundle's legs, in order. A failing leg does not stop later ones
  */
 public record BundleRound(
     ChainId chain, AnnouncedBlock block, List<SignedLeg> draft, List<SignedLeg> legs) {

@@ -16,12 +16,12 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 
 /**
- * The rules by which a rollup's operator takes new legs, which never pass its mempool. Quotes,
- * plans and votes all ask this class. See docs/policy/operator.md.
+ * A rollup operator's admission rules for legs, which never pass through the mempool. Quotes, plans
+ * and votes all use this class. See docs/policy/operator.md.
  *
- * @param requiresTips whether a leg's tips must cover what the coordinator pays for it
- * @param minTip the least that each transaction must pay above the base fee, for each gas
- * @param blockShare how many percent of a block's gas all xTs may have together, from 1 to 100
+ * @param requiresTips whether a leg's tips must cover the coordinator's cost for that leg
+ * @param minTip the minimum priority fee per gas of each transaction
+ * @param blockShare the percentage of a block's gas available to xTs, from 1 to 100
  */
 public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Throttle throttle) {
 
@@ -36,9 +36,9 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
   }
 
   /**
-   * The most room that a leg takes together with its {@code begin}.
+   * An upper bound on the block space of a leg and its {@code begin} call.
    *
-   * @param bytes of each transaction, after compression
+   * @param bytes the compressed size of each transaction
    */
   public record Size(long gas, List<Long> bytes) {
 
@@ -82,12 +82,12 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
     return gasLimit / 100 * blockShare;
   }
 
-  /** Returns the bytes that all legs of a block may have. Their one {@code end} takes the rest. */
+  /** Returns the bytes available to a block's legs, after reserving the {@code end} call. */
   public long bytesOfXts() {
     return throttle.blockBytes() - L1Fees.largestCompressed(CoordinatorCost.END_SIZE);
   }
 
-  /** Refuses a signed leg before it runs, in a block with this base fee and gas limit. */
+  /** Checks a signed leg against the policy without executing it, and returns any violation. */
   public Optional<VoteRefusal> objectionTo(
       int partners, List<MailboxMessage> inbox, List<Bytes> leg, Wei baseFee, long gasLimit) {
     for (var index = 0; index < leg.size(); index++) {
@@ -106,15 +106,15 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
     return objectionTo(Size.of(partners, inbox, leg), gasLimit);
   }
 
-  /** Says whether a signed leg offers any tip. If not, no lower base fee lets it pay its way. */
+  /** Returns whether a signed leg offers any tip. If not, a lower base fee cannot help it. */
   public static boolean offersTips(List<Bytes> leg) {
     return leg.stream().anyMatch(raw -> !TransactionDecoder.tipOf(raw, Wei.ZERO).equals(Wei.ZERO));
   }
 
   /**
-   * Says whether a signed leg must wait for lower prices, even if it uses all its gas.
+   * Returns whether a leg's tips are too low at current prices, even if it uses all its gas.
    *
-   * @param owed what the coordinator pays for it
+   * @param owed the coordinator's cost for the leg
    */
   boolean isUnderpriced(List<Bytes> leg, Wei baseFee, Wei owed) {
     var most =
@@ -137,7 +137,7 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
     return objectionToBytes(leg.totalBytes());
   }
 
-  /** Refuses legs that have so many bytes together. */
+  /** Rejects legs whose total size exceeds the batcher's limit for a block. */
   public Optional<VoteRefusal> objectionToBytes(long bytes) {
     return bytes > bytesOfXts()
         ? forNow("its batcher allows %d bytes in a block".formatted(throttle.blockBytes()))
@@ -145,9 +145,9 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
   }
 
   /**
-   * Says whether a transaction can execute a message of the OP Stack's interop, for which its
-   * access list must name the inbox. The chain drops each block with an invented message, and only
-   * its mempool checks them.
+   * Returns whether a transaction's access list contains the OP Stack interop inbox, which lets it
+   * execute an interop message. The chain drops any block with a forged message, and only the
+   * mempool validates such messages.
    */
   public static boolean namesInteropInbox(Bytes transaction) {
     return TransactionDecoder.accessListOf(transaction).orElse(List.of()).stream()

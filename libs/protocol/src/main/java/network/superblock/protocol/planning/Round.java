@@ -10,20 +10,20 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.queue.RequestLimits;
 
 /**
- * Asks a rollup's planning node to run its leg of an xT once.
+ * A request that a rollup's planning node simulate one leg of an xT once.
  *
- * @param partners the xT's other rollups, which change the leg's gas and the tips that it owes
- * @param inbox the messages that {@code begin} delivers: all that the partners last wrote to it
- * @param traced whether the node must also look into the calls, for a failed {@code read} that a
- *     contract has caught or has wrapped in an error of its own
+ * @param partners the xT's other rollups, which affect the leg's gas and required tips
+ * @param inbox the messages that {@code begin} delivers: the other legs' latest writes to this leg
+ * @param traced whether the node must trace the calls, to find a failed {@code read} that a
+ *     contract caught or wrapped in its own error
  */
 public record Round(
     ChainId chain, SortedSet<ChainId> partners, List<MailboxMessage> inbox, boolean traced) {
 
   /**
-   * Checks the round.
+   * Validates the simulation request.
    *
-   * @throws IllegalArgumentException if no {@code begin} could deliver it
+   * @throws IllegalArgumentException if the partners or the inbox are invalid for {@code begin}
    */
   public Round {
     partners = Collections.unmodifiableSortedSet(new TreeSet<>(partners));

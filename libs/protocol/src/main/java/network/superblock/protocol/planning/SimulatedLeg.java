@@ -9,11 +9,11 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 
 /**
- * A planning node's answer to a {@link Round}.
+ * A planning node's result for a simulation {@link Round}.
  *
- * @param transactions one entry for each transaction if the leg has succeeded, else none
- * @param traced whether the node has looked into the calls, as it also may when nobody asked
- * @param logs covers all logs of a leg that has succeeded in a bundle's round
+ * @param transactions one entry per transaction if the leg succeeded, otherwise empty
+ * @param traced whether the node traced the calls, which may happen without being requested
+ * @param logs the digest of all logs, for a leg that succeeded in a bundle simulation
  */
 public record SimulatedLeg(
     SimulationResult result, List<CallResult> transactions, boolean traced, LogsDigest logs) {
@@ -25,12 +25,12 @@ public record SimulatedLeg(
   private static final long LEAST_GAS = 10_000;
 
   /**
-   * Says what one transaction did.
+   * The result of one transaction.
    *
    * @param gasUsed as in a receipt, after refunds. A gas limit must be higher: refunds reach a
-   *     fifth (EIP-3529), and each nested call keeps back 1/64 (EIP-150)
+   *     fifth (EIP-3529), and each nested call retains 1/64 (EIP-150)
    * @param usedMailbox whether it read or wrote a message. Only then does it fail when sent alone
-   * @param cut whether its return data or its last logs are left out, for lack of room
+   * @param cut whether its return data or last logs were omitted because of the size limit
    */
   public record CallResult(
       long gasUsed, boolean usedMailbox, Bytes returnData, List<ContractLog> logs, boolean cut) {
@@ -42,7 +42,7 @@ public record SimulatedLeg(
       }
     }
 
-    /** Keeps as much of a transaction's return data and logs as there is room for. */
+    /** Creates a result, truncating return data and logs to the remaining byte budget. */
     public static CallResult within(
         ResultRoom room, long gasUsed, boolean usedMailbox, Bytes output, List<ContractLog> logs) {
       var returned = room.take(output.size()) ? output : Bytes.EMPTY;
@@ -52,13 +52,13 @@ public record SimulatedLeg(
     }
   }
 
-  /** Makes an answer without a digest of the logs. */
+  /** Creates a result without a logs digest. */
   public SimulatedLeg(SimulationResult result, List<CallResult> transactions, boolean traced) {
     this(result, transactions, traced, LogsDigest.UNKNOWN);
   }
 
   /**
-   * Checks the answer, which a hostile rollup may have written.
+   * Validates the result, which may come from a malicious rollup.
    *
    * @throws IllegalArgumentException if it exceeds {@link #RESULT_BYTES}
    */

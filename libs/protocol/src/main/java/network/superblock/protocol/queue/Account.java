@@ -6,7 +6,7 @@ import network.superblock.ethereum.ChainId;
 /** A signer on one rollup, where it has a nonce and a balance. */
 public record Account(ChainId chain, Address signer) {
 
-  /** Names the account for people. */
+  /** Returns a human-readable name for the account. */
   public String text() {
     return signer + " on chain " + chain;
   }

@@ -10,19 +10,19 @@ import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 
 /**
- * The accounts of an xT, as their sequencers have just reported them. A sequencer that did not
- * answer is missing. A false answer harms only xTs that name its rollup.
+ * The current state of an xT's accounts, as reported by the sequencers. Rollups that did not
+ * respond are absent. A false response harms only xTs that involve that rollup.
  *
- * @param prices of each rollup's newest block
+ * @param prices the prices of each rollup's latest block
  */
 public record AccountStates(Map<ChainId, Prices> prices, Map<Account, State> states) {
 
   public static final AccountStates UNKNOWN = new AccountStates(Map.of(), Map.of());
 
   /**
-   * What a rollup asks of a leg's transactions.
+   * The fees that a rollup charges for a leg's transactions.
    *
-   * @param minTip its operator's lowest tip, for each gas
+   * @param minTip the operator's minimum priority fee per gas
    */
   public record Prices(Wei baseFee, Wei minTip, L1Fees l1Fees) {
     public Prices(Wei baseFee) {
@@ -38,7 +38,7 @@ public record AccountStates(Map<ChainId, Prices> prices, Map<Account, State> sta
     states = Map.copyOf(states);
   }
 
-  /** Combines answers. A later one counts where two differ. */
+  /** Merges the sequencers' responses. On a conflict, the later response wins. */
   public static AccountStates of(Collection<AccountStates> parts) {
     var prices = new HashMap<ChainId, Prices>();
     var states = new HashMap<Account, State>();
@@ -53,7 +53,7 @@ public record AccountStates(Map<ChainId, Prices> prices, Map<Account, State> sta
     return Optional.ofNullable(states.get(account));
   }
 
-  /** Returns a rollup's prices; all zero if it has not answered. */
+  /** Returns a rollup's prices; all zero if the rollup did not respond. */
   public Prices pricesOf(ChainId chain) {
     return prices.getOrDefault(chain, new Prices(Wei.ZERO));
   }

@@ -2,7 +2,7 @@ package network.superblock.protocol.queue;
 
 /**
  * Identifies the sender of a request, which is never a wallet. See docs/policy/credit.md,
- * "Strikes".
+ * "Penalties".
  */
 public sealed interface CallerName {
 

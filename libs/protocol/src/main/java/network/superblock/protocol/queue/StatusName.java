@@ -18,7 +18,7 @@ public enum StatusName {
   WITHDRAWN,
   REPLACED;
 
-  /** Says whether only a settlement rollback or a new submission can still change the status. */
+  /** Returns whether only a settlement rollback or a new submission can still change the status. */
   public boolean hasEnded() {
     return switch (this) {
       case FINALIZED, BROKEN, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> true;
@@ -26,7 +26,7 @@ public enum StatusName {
     };
   }
 
-  /** Says whether the xT was decided 1, which makes its transactions public. */
+  /** Returns whether the xT was committed, which makes its transactions public. */
   public boolean wasCommitted() {
     return switch (this) {
       case COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED, BROKEN -> true;
@@ -34,7 +34,7 @@ public enum StatusName {
     };
   }
 
-  /** Says whether this is {@code goal}, or comes after it on the way from the queue to L1. */
+  /** Returns whether this is {@code goal}, or comes after it on the way from the queue to L1. */
   public boolean hasReached(StatusName goal) {
     var way = List.of(QUEUED, STARTED, COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED);
     return this == goal || (way.contains(goal) && way.indexOf(this) > way.indexOf(goal));

@@ -1,9 +1,9 @@
 package network.superblock.protocol.queue;
 
-/** What the registry's halt switch shows. The names are part of the API. */
+/** The state of the L1 registry's switch that halts all xTs. The names are part of the API. */
 public enum XtTraffic {
   OPEN,
   HALTED,
-  /** The switch may be set, so no xT starts. */
+  /** The halt switch has not been read yet, so no xT may start. */
   NOT_READ_YET
 }

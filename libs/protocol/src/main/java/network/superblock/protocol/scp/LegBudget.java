@@ -9,34 +9,33 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
- * Limits the work that one leg may cause. No limit depends on a clock, so a leg gets the same
- * answer on every machine, and a leg over a limit aborts for good. See docs/policy/budgets.md,
- * "Budgets".
+ * Limits the work that one leg may cause. No limit depends on a clock, so the result is the same on
+ * every machine, and a leg over a limit aborts permanently. See docs/policy/budgets.md, "Budgets".
  */
 public final class LegBudget {
 
   /**
-   * The sum of a leg's gas limits. It is half as much again as {@link #GAS_USED}, because refunds
-   * reach a fifth of the gas (EIP-3529), and nested calls keep some back (EIP-150).
+   * The maximum sum of a leg's gas limits: 1.5 times {@link #GAS_USED}, because refunds reach a
+   * fifth of the gas (EIP-3529), and nested calls retain some (EIP-150).
    */
   public static final long GAS_LIMITS = 4_500_000;
 
-  /** The gas that a leg uses. A trial builds and imports it, and must fit between two blocks. */
+  /** The most gas a leg may use. Building and importing it must fit between two blocks. */
   public static final long GAS_USED = 3_000_000;
 
-  /** The calls that a leg makes, at any depth. */
+  /** The maximum number of calls that a leg may make, at any depth. */
   public static final long CALLS = 1_000;
 
-  /** The bytes of those calls' inputs, and of the data that the leg's transactions return. */
+  /** The maximum total bytes of a leg's call inputs and its transactions' return data. */
   public static final long BYTES = 1 << 20;
 
-  /** The transactions of a leg that need a trace of their own in one trial. */
+  /** How many of a leg's transactions may need a separate trace in one trial execution. */
   public static final int TRACES = 2;
 
-  /** Geth needs about this long for the slowest gas (ecrecover, modexp) on a small machine. */
+  /** Geth's time per gas for the slowest operations (ecrecover, modexp) on a small machine. */
   private static final Duration SLOWEST_GAS = Duration.ofNanos(50);
 
-  /** The slowest gas that we have seen on any client took op-geth about this long. */
+  /** The worst time per gas observed on any execution client (op-geth). */
   private static final Duration WORST_GAS = Duration.ofNanos(550);
 
   private LegBudget() {}
@@ -58,29 +57,29 @@ public final class LegBudget {
     return SLOWEST_GAS.multipliedBy(gas);
   }
 
-  /** Says whether the worst code on the worst client could run longer than {@code time}. */
+  /** Returns whether this much gas could take longer than {@code time} in the worst case. */
   public static boolean mayOutlast(long gas, Duration time) {
     return WORST_GAS.multipliedBy(gas).compareTo(time) > 0;
   }
 
-  /** Refuses a leg that must not even be executed. */
+  /** Rejects a leg whose total gas limit exceeds the budget, before it is executed. */
   public static Optional<VoteRefusal> toGasLimits(long sum) {
     return over(sum, GAS_LIMITS, "its gas limits add up to %s; a leg may have %s");
   }
 
-  /** Refuses a leg that has done too much in one execution. */
+  /** Rejects a leg whose execution exceeded the budget of gas, calls or bytes. */
   public static Optional<VoteRefusal> toWork(long gasUsed, long calls, long bytes) {
     return over(gasUsed, GAS_USED, "it uses at least %s gas; a leg may use %s")
         .or(() -> over(calls, CALLS, "it makes at least %s calls; a leg may make %s"))
         .or(() -> over(bytes, BYTES, "its calls pass at least %s bytes; a leg may pass %s"));
   }
 
-  /** Refuses a leg that needs its n-th trace. */
+  /** Rejects a leg that needs more traces than the budget allows. */
   public static Optional<VoteRefusal> toTraces(int count) {
     return over(count, TRACES, "%s of its transactions need a trace; a leg may have %s");
   }
 
-  /** Refuses a leg on which the tracer gave up. */
+  /** Returns the refusal for a leg that exceeded the tracer's call or byte limit. */
   public static VoteRefusal untraceable() {
     return new VoteRefusal(
         VoteRefusal.Cause.OVER_BUDGET,

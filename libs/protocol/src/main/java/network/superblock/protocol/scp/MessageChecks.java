@@ -20,7 +20,7 @@ import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
-/** Finds the writes and reads that no xT may have, for the planner and for a sequencer. */
+/** Validates a leg's mailbox writes and reads, for the planner and for sequencers. */
 public final class MessageChecks {
 
   /** Tells an app's author how to avoid a leg whose messages differ from one run to the next. */
@@ -49,12 +49,12 @@ public final class MessageChecks {
     var byPeer = written.stream().collect(groupingBy(message -> message.header().destination()));
     return byPeer.values().stream().allMatch(InboxLimits::allow)
         ? Optional.empty()
-        : refusal(OVER_BUDGET, "it writes too much, for " + InboxLimits.TEXT);
+        : refusal(OVER_BUDGET, "it writes too much: " + InboxLimits.TEXT);
   }
 
   /**
-   * Refuses a leg that writes the same header twice. The mailbox refuses a second write, but a
-   * contract can forge a miss that lists one.
+   * Rejects a leg that writes the same header twice. The mailbox prevents that, but a contract can
+   * forge a missing-message error that lists a duplicate.
    */
   private static Optional<VoteRefusal> toRepeats(List<MailboxMessage> written) {
     var headers = new HashSet<MailboxHeader>();
@@ -88,7 +88,7 @@ public final class MessageChecks {
         .flatMap(it -> refusal(EXECUTION_FAILED, it.header().text() + " was not delivered for it"));
   }
 
-  /** Refuses a leg that has missed a message for which it makes no sense to wait. */
+  /** Rejects a leg that waits for a message that cannot arrive or was already delivered. */
   public static Optional<VoteRefusal> toMiss(
       ChainId chain, Set<ChainId> peers, List<MailboxMessage> delivered, MailboxHeader header) {
     if (!header.destination().equals(chain) || !peers.contains(header.source())) {
@@ -97,7 +97,7 @@ public final class MessageChecks {
     if (!isUtf8(header.label())) {
       return miss(LABEL_NOT_UTF8, header, "");
     }
-    // Refuse a miss of a delivered message, or a contract could fake misses and run for ever.
+    // Reject a delivered message reported as missing, or a contract could force endless retries.
     return delivered.stream().anyMatch(message -> message.header().equals(header))
         ? miss(EXECUTION_FAILED, header, " although that was delivered")
         : Optional.empty();

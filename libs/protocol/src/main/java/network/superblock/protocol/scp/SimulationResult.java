@@ -12,16 +12,16 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 public sealed interface SimulationResult {
 
   /**
-   * Every transaction succeeded.
+   * Every transaction of the leg succeeded.
    *
-   * @param accesses what they did to the mailbox, in order
+   * @param accesses the leg's mailbox reads and writes, in order
    */
   record Succeeded(List<MailboxAccess> accesses) implements SimulationResult {
     public Succeeded {
       accesses = List.copyOf(accesses);
     }
 
-    /** Returns the messages that they wrote, in order. */
+    /** Returns the messages that the leg wrote, in order. */
     public List<MailboxMessage> written() {
       return accesses.stream()
           .filter(Written.class::isInstance)
@@ -29,7 +29,7 @@ public sealed interface SimulationResult {
           .toList();
     }
 
-    /** Returns the messages that they read, in order. */
+    /** Returns the messages that the leg read, in order. */
     public List<MailboxMessage> consumed() {
       return accesses.stream()
           .filter(Consumed.class::isInstance)
@@ -39,11 +39,11 @@ public sealed interface SimulationResult {
   }
 
   /**
-   * A transaction failed because it read a message that is not there.
+   * A transaction failed because it read a message that has not been delivered.
    *
-   * @param header the message that it asked for
-   * @param written what was written before the miss, in order, by transactions before the failed
-   *     one and by the failed one itself
+   * @param header the header of the missing message
+   * @param written the messages that the leg wrote before that read, in order, including those of
+   *     the failed transaction
    */
   record MissingMessage(MailboxHeader header, List<MailboxMessage> written)
       implements SimulationResult {
@@ -52,6 +52,6 @@ public sealed interface SimulationResult {
     }
   }
 
-  /** A transaction failed, or cannot be included, for any other reason. */
+  /** A transaction failed or cannot be included, for a reason other than a missing message. */
   record Failed(VoteRefusal refusal) implements SimulationResult {}
 }

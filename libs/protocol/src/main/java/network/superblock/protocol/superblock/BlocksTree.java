@@ -19,7 +19,7 @@ import network.superblock.ethereum.hash.Keccak256;
  */
 public final class BlocksTree {
 
-  /** No tree has this many levels. */
+  /** An upper bound on a Merkle proof's length; no real tree is this deep. */
   private static final int MAX_PROOF_SIZE = 64;
 
   // A heap: the root at 0, the children of i at 2i + 1 and 2i + 2, the sorted leaves backwards from
@@ -62,7 +62,7 @@ public final class BlocksTree {
     return Hash32.of(nodes[0]);
   }
 
-  /** Lists the chains by the ascending hashes of their leaves. */
+  /** Lists the chains in ascending order of their Merkle leaf hashes. */
   List<ChainId> chainsByLeaf() {
     return leaves.entrySet().stream()
         .sorted(Map.Entry.<ChainId, Integer>comparingByValue().reversed())
@@ -101,7 +101,7 @@ public final class BlocksTree {
     return Hash32.of(node).equals(root);
   }
 
-  // Hashed twice, so that no inner node can be taken for a leaf.
+  // Leaves are hashed twice, so that an inner node cannot be passed off as a leaf.
   private static Hash32 leaf(Keccak256 hasher, ChainId chain, BlockRef block) {
     var inner =
         hasher

@@ -14,8 +14,8 @@ import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 
 /**
- * Follows the slot log and puts each slot's end through the {@link PrePublishCheck}. The ledger of
- * a slot's start gives the state of settlement, so a reader may resume in front of any start.
+ * Follows the slot log and runs the {@link PrePublishCheck} on each closed slot. Each slot's
+ * opening carries the settlement state, so reading can resume before any opening.
  */
 public final class ClosedSlotChecker {
 
@@ -26,12 +26,12 @@ public final class ClosedSlotChecker {
     this.settled = settled;
   }
 
-  /** Reads the log from its beginning. */
+  /** Creates a checker that reads the slot log from its beginning. */
   public static ClosedSlotChecker atGenesis(SettledState genesis) {
     return new ClosedSlotChecker(Optional.of(genesis));
   }
 
-  /** Reads the log from the middle, and skips what precedes the first start of a slot. */
+  /** Creates a checker that starts mid-log and skips records until the first slot opening. */
   public static ClosedSlotChecker resuming() {
     return new ClosedSlotChecker(Optional.empty());
   }

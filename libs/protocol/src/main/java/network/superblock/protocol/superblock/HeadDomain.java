@@ -17,8 +17,8 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.HeadSignature;
 
 /**
- * A network's EIP-712 domain for the heads of its rollups, as {@code SuperblockSettlement} has it.
- * It is safe for many threads. See docs/spec/settlement.md, "Signed heads".
+ * The EIP-712 domain in which sequencers sign their chain heads, matching {@code
+ * SuperblockSettlement}. Thread-safe. See docs/spec/settlement.md, "Signed heads".
  */
 public final class HeadDomain {
 
@@ -40,17 +40,17 @@ public final class HeadDomain {
   }
 
   /**
-   * Returns the block with its head signed. It keeps the block's count of rewinds. A remote signer
-   * blocks the caller, and throws if it does not answer.
+   * Returns the block with a head signature, keeping its rewind count. With a remote signer, the
+   * call blocks, and throws if the signer does not respond.
    *
-   * @param mailboxRoots the hash of all of the mailbox's roots after the block
+   * @param mailboxRoots the hash of all mailbox roots after the block
    */
   public L2Block sign(L2Block block, Hash32 mailboxRoots, Signer signer) {
     return block.withHead(
         sign(block.chain(), block.ref(), mailboxRoots, block.head().rewinds(), signer));
   }
 
-  /** Signs a head, for a caller that has no whole block. */
+  /** Signs a chain head given only the block's number and hash. */
   public HeadSignature sign(
       ChainId chain, BlockRef block, Hash32 mailboxRoots, long rewinds, Signer signer) {
     var unsigned = new HeadSignature(rewinds, mailboxRoots, Bytes.EMPTY);

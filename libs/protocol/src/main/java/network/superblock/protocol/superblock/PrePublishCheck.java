@@ -13,19 +13,19 @@ import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 
 /**
- * Checks a superblock before it is published, from the log alone: that it follows the one before,
- * that its hash is that of its content, and that it is a consistent cut. See
- * docs/spec/publisher.md, "The settlement cut".
+ * Checks a superblock before publication, using only the slot log: it must follow its parent, match
+ * its hash, and have consistent mailbox roots across rollups. See docs/spec/publisher.md, "The
+ * settlement cut".
  */
 public final class PrePublishCheck {
 
   private PrePublishCheck() {}
 
   /**
-   * Checks a slot's end.
+   * Checks a closed slot's superblock, if any.
    *
-   * @param before the state of settlement before it; a retired rollup has no head there, since its
-   *     mailbox need not agree with the others any more
+   * @param before the settlement state before the slot. Omits retired rollups, whose mailboxes need
+   *     no longer agree with the others
    * @param rollBacks how many settlement rollbacks the publisher had applied
    */
   public static SlotCheckResult of(
@@ -43,7 +43,7 @@ public final class PrePublishCheck {
     };
   }
 
-  /** Returns the superblock that a slot's end describes. */
+  /** Returns the superblock that a {@code SlotClosed} record describes. */
   public static Superblock superblock(Slot slot, Outcome.Built built) {
     var blocks = new TreeMap<ChainId, BlockRef>();
     built.heads().forEach((chain, head) -> blocks.put(chain, head.ref()));

@@ -23,7 +23,7 @@ public record Publication(SuperblockHeader header, List<SignedHead> heads) {
   }
 
   /**
-   * Puts the heads of a superblock into the contract's order.
+   * Creates a publication with the heads sorted as the settlement contract requires.
    *
    * @throws IllegalArgumentException if there is no head
    */

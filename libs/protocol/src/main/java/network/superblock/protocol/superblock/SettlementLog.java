@@ -13,7 +13,7 @@ public sealed interface SettlementLog {
    * The superblocks above {@code lastValid} are void.
    *
    * @param ordinal 1 for the contract's first rollback
-   * @param previous the head before
+   * @param previous the latest superblock before the rollback
    */
   record RolledBack(
       long ordinal, SuperblockNumber lastValid, Hash32 lastValidHash, SuperblockNumber previous)

@@ -12,30 +12,30 @@ public sealed interface SlotCheckResult {
 
   Instant at();
 
-  /** It has a superblock. */
+  /** The closed slot produced a superblock. */
   sealed interface Built extends SlotCheckResult {
 
-    /** Returns the superblock as the record describes it. */
+    /** Returns the superblock that the {@code SlotClosed} record describes. */
     Superblock superblock();
 
     /** Returns the state of settlement after the superblock. */
     SettledState settled();
 
-    /** Returns how many settlement rollbacks the publisher had applied before it. */
+    /** Returns how many settlement rollbacks the publisher had applied before this superblock. */
     long rollBacks();
 
-    /** Returns the superblock's hash, as the record says. */
+    /** Returns the superblock hash stated in the {@code SlotClosed} record. */
     default Hash32 hash() {
       return settled().hash();
     }
   }
 
-  /** Its superblock is sound. */
+  /** The slot's superblock passed the checks and may be published. */
   record Sound(
       SlotClosed closed, Superblock superblock, SettledState settled, long rollBacks, Instant at)
       implements Built {}
 
-  /** The superblock does not match its content, so publishing stops here. */
+  /** The slot's superblock failed the checks, so publishing stops before it. */
   record Unsound(
       SlotClosed closed,
       Superblock superblock,
@@ -45,6 +45,6 @@ public sealed interface SlotCheckResult {
       Instant at)
       implements Built {}
 
-  /** Nothing had to settle. */
+  /** The slot had nothing to settle and produced no superblock. */
   record Unbuilt(SlotClosed closed, Instant at) implements SlotCheckResult {}
 }

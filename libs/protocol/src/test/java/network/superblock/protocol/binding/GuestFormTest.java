@@ -99,7 +99,8 @@ class GuestFormTest {
         home(OPEN, GUEST).add(A, WRAPPER, OPEN).add(B, WRAPPER, SERVE).sign(),
         "lacks the xT's binding");
     assertRefused(
-        home(OPEN, GUEST).add(B, WRAPPER, OPEN).addGuest(B, onB).sign(), "accompanies a guest");
+        home(OPEN, GUEST).add(B, WRAPPER, OPEN).addGuest(B, onB).sign(),
+        "accompanies a sponsored transaction");
   }
 
   @Test

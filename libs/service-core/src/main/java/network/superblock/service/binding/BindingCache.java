@@ -13,23 +13,24 @@ import network.superblock.protocol.message.XtRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the checks of the latest xTs, so that a process recovers each signature once although
- * it meets an xT in several attempts, blocks and rollups. Safe for many threads.
+ * Caches the binding checks of recent xTs, so that a process recovers each signature once even if
+ * an xT appears in several attempts, blocks and rollups. Thread-safe.
  */
 public final class BindingCache {
 
-  /** This holds the xTs of over ten seconds at full load, in a few megabytes. */
+  /** The cache's capacity: over ten seconds of xTs at full load, in a few megabytes. */
   private static final int CAPACITY = 16_384;
 
   private final NetworkId network;
-  // A full Caffeine cache would turn new xTs away in favour of old ones that it has met more often.
+  // FIFO eviction: a full Caffeine cache would reject new xTs in favour of frequently used old
+  // ones.
   private final SequencedMap<XtId, CachedCheck> checks = new LinkedHashMap<>();
 
   public BindingCache(NetworkId network) {
     this.network = network;
   }
 
-  /** Returns the source for a rollup whose mailbox and router have these addresses. */
+  /** Returns a cached binding lookup for the rollup with this mailbox and router. */
   public BindingSource forRollup(Address mailbox, Address router) {
     return (xt, chain) -> LegBinding.of(check(xt), chain, mailbox, router);
   }
@@ -46,7 +47,7 @@ public final class BindingCache {
     return cached.check(network, xt);
   }
 
-  /** Has its own lock, so that one xT's recovery does not hold up the other xTs. */
+  /** A cache entry with its own lock, so that one xT's signature recovery blocks no other xT. */
   private static final class CachedCheck {
 
     private @Nullable BindingCheck result;
@@ -59,7 +60,7 @@ public final class BindingCache {
     }
   }
 
-  /** Drops the transactions from a check. They may take 128 KiB, and no caller needs them. */
+  /** Strips the transactions before caching: they may take 128 KiB, and no caller needs them. */
   private static BindingCheck withoutTransactions(BindingCheck check) {
     if (!(check instanceof BindingCheck.Bound(var binding, var legs, var home))) {
       return check;

@@ -20,22 +20,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Failpoints {
 
-  /** The directory in which a test arms points: {@code -Dsuperblock.failpoints.directory=...}. */
+  /**
+   * The directory in which a test arms failpoints: {@code -Dsuperblock.failpoints.directory=...}.
+   */
   public static final String DIRECTORY = "superblock.failpoints.directory";
 
-  /** Says that the process is a test's: {@code -Dsuperblock.failpoints.test-only=true}. */
+  /** Marks a test process: {@code -Dsuperblock.failpoints.test-only=true}. */
   public static final String TEST_ONLY = "superblock.failpoints.test-only";
 
   private static final int SIGKILL_EXIT_CODE = 137;
   private static final @Nullable String ARMED =
       Boolean.getBoolean(TEST_ONLY) ? System.getProperty(DIRECTORY) : null;
 
-  /** A test in the same JVM sets this to hold threads at a point. */
+  /** A callback with which a test in the same JVM can block threads at a failpoint. */
   static volatile @Nullable Consumer<String> observer;
 
   private Failpoints() {}
 
-  /** Ends or holds the process if a test armed this point. */
+  /** Halts or pauses the process if a test armed this failpoint. */
   public static void reach(String point) {
     if (ARMED != null) {
       obey(Path.of(ARMED, point));
@@ -45,7 +47,7 @@ public final class Failpoints {
     }
   }
 
-  /** Reaches {@code <point>.<class name>} for each of the objects. */
+  /** Triggers the failpoint {@code <point>.<class name>} for each object. */
   public static void reach(String point, Collection<?> underWay) {
     if (ARMED == null && observer == null) {
       return;
@@ -58,7 +60,7 @@ public final class Failpoints {
   /**
    * Checks the system properties when a process starts.
    *
-   * @throws IllegalStateException if a directory is named in a process that is no test's
+   * @throws IllegalStateException if a failpoint directory is set outside a test process
    */
   public static void requireAllowed() {
     if (System.getProperty(DIRECTORY) != null && !Boolean.getBoolean(TEST_ONLY)) {
@@ -84,7 +86,7 @@ public final class Failpoints {
         LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
       }
     } catch (NoSuchFileException _) {
-      // Another thread was faster.
+      // Another thread already triggered this failpoint.
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read failpoint " + armed, e);
     }

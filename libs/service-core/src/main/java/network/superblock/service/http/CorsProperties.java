@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param allowedOrigins pages that may make every call, such as {@code
  *     https://console.example.org}, without a path
  * @param anyOrigin whether all other pages may read the API, use a sequencer's JSON-RPC, and
- *     prepare, simulate, submit and withdraw xTs without an API key
+ *     prepare, simulate, submit and cancel xTs without an API key
  */
 @ConfigurationProperties("superblock.cors")
 public record CorsProperties(

@@ -5,14 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Base64;
 
 /**
- * A place in a list, opaque to the caller: the sort key of the last item that was seen.
+ * An opaque pagination cursor: the sort key of the last item returned.
  *
- * @param key the service's own notation
+ * @param key the sort key, in a service-specific format
  */
 public record Cursor(String key) {
 
   /**
-   * Reads a cursor that a page has named.
+   * Parses a cursor returned with a previous page.
    *
    * @throws ProblemException if {@code text} is not a cursor
    */
@@ -28,7 +28,7 @@ public record Cursor(String key) {
     return new Cursor(Long.toString(key));
   }
 
-  /** Reads the key as a number from 0 on, or throws a {@link ProblemException}. */
+  /** Parses the cursor's key as a non-negative number, or throws a {@link ProblemException}. */
   public long asLong() {
     try {
       var number = Long.parseLong(key);

@@ -23,8 +23,8 @@ import reactor.core.publisher.Sinks;
 import reactor.util.retry.Retry;
 
 /**
- * Serves server-sent events from a history, so that a slow or returning client misses none.
- * Comments keep a silent stream alive.
+ * Serves server-sent events from a history, so that a slow or reconnecting client loses none. SSE
+ * comments keep an idle stream alive.
  */
 public final class EventStreams {
 
@@ -57,9 +57,9 @@ public final class EventStreams {
   }
 
   /**
-   * Streams the events after {@code id}, then those to come.
+   * Streams the stored events after {@code id}, then live events.
    *
-   * @return fails, before anything is sent, when the first read of the history does
+   * @return fails before anything is sent if the first read of the history fails
    */
   public <T> Flux<ServerSentEvent<T>> after(long id, EventHistory<T> history, NewEventSignal news) {
     return serve(chunks(id, history, news));
@@ -77,19 +77,17 @@ public final class EventStreams {
     });
   }
 
-  /** Serves streams that each follow one subject. */
+  /** Serves event streams that are each filtered to one subject, such as an xT. */
   public interface SubjectStreams<S, T> {
 
-    /**
-     * Streams a subject's events after {@code id}, which {@code history} holds, then those to come.
-     */
+    /** Streams a subject's events after {@code id} from {@code history}, then live events. */
     Flux<ServerSentEvent<T>> after(S subject, long id, EventHistory<T> history);
   }
 
   /**
-   * Lets one reader fetch the new events for all streams that follow a subject. Such a stream reads
-   * its own history only when it begins, and with each keep-alive. One that falls far behind ends,
-   * and its client comes back.
+   * Shares one reader of new events among all per-subject streams. Each stream reads its own
+   * history only at its start and at each keep-alive. A stream that lags too far is closed, and its
+   * client reconnects.
    *
    * @param newest reads the id of the newest event
    * @param all holds the events of all subjects
@@ -108,7 +106,8 @@ public final class EventStreams {
                     .filter(chunk -> !chunk.isEmpty())
                     .map(chunk ->
                         chunk.stream().collect(groupingBy(it -> subjectOf.apply(it.data()))))
-                    // A stream may have read before the reader found its place, so all read again.
+                    // Make all streams reread, to cover the gap before the shared reader's
+                    // offset.
                     .startWith(Mono.just(Map.of())))
             .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RECONNECT))
             .publish()
@@ -131,9 +130,7 @@ public final class EventStreams {
     return follow(id, history, withReads(ticks).onBackpressureLatest());
   }
 
-  /**
-   * Adds the first read and the regular ones. It subscribes first, so nothing is missed in between.
-   */
+  /** Adds triggers for the initial and periodic history reads. Subscribes first, to avoid gaps. */
   private <T> Flux<List<T>> withReads(Flux<List<T>> news) {
     var reads = Flux.interval(keepAlive).onBackpressureDrop().startWith(0L);
     return news.mergeWith(reads.map(_ -> List.of()));
@@ -163,7 +160,7 @@ public final class EventStreams {
 
   private static <T> List<ServerSentEvent<T>> frames(List<StreamEvent<T>> chunk, boolean first) {
     var frames = new ArrayList<ServerSentEvent<T>>(chunk.size() + 1);
-    // A client waits for the headers until something is sent.
+    // Send an SSE comment first, to flush the response headers to the client.
     if (first) {
       frames.add(ServerSentEvent.<T>builder().comment("connected").retry(RECONNECT).build());
     }
@@ -174,7 +171,7 @@ public final class EventStreams {
     return frames;
   }
 
-  /** Ends the stream. The client reconnects by itself and names its last event. */
+  /** Logs the failure and ends the stream. The client reconnects with Last-Event-ID. */
   private static <T> Flux<ServerSentEvent<T>> endAfter(Throwable failure) {
     log.warn("an event stream ended early: {}", Failures.describe(failure));
     return Flux.empty();

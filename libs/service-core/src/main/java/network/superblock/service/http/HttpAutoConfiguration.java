@@ -33,10 +33,7 @@ import reactor.core.publisher.Mono;
 @EnableConfigurationProperties({HttpProperties.class, CorsProperties.class})
 public class HttpAutoConfiguration {
 
-  /**
-   * Any page may post here without a key. The console cannot know whether the queue wants one, and
-   * need not: the queue then answers 401.
-   */
+  /** Paths to which any origin may POST without an API key. A queue that needs one returns 401. */
   private static final List<String> SUBMISSION_PATHS =
       List.of(
           "/api/v1/xts",
@@ -46,17 +43,14 @@ public class HttpAutoConfiguration {
           "/api/v1/orders",
           "/api/v1/orders/quote");
 
-  /**
-   * Bounds the bytes that wait for slow readers. The limit fits two of the largest JSON-RPC
-   * answers.
-   */
+  /** Limits the bytes buffered for slow readers, to about two maximal JSON-RPC responses. */
   @Bean
   @ConditionalOnMissingBean
   SlowReaders slowReaders() {
     return new SlowReaders(64 << 20, Duration.ofSeconds(30));
   }
 
-  /** Refuses a body by its announced length, before reading it. */
+  /** Rejects an oversized body by its Content-Length, before reading it. */
   @Bean
   WebFilter bodyLimit(HttpProperties properties) {
     var limit = properties.maxBody().toBytes();
@@ -104,10 +98,7 @@ public class HttpAutoConfiguration {
     };
   }
 
-  /**
-   * Tells browsers which origins may call which paths. This filter runs first, because a page can
-   * read a refusal only if it carries these headers too.
-   */
+  /** Applies CORS. Runs first, because a page can read an error only if it has CORS headers too. */
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)
   CorsWebFilter corsFilter(CorsProperties properties) {
@@ -127,7 +118,8 @@ public class HttpAutoConfiguration {
     }
     CorsConfigurationSource source =
         exchange -> {
-          // Behind a proxy that ends TLS, only the browser knows that the page is our own.
+          // Behind a TLS-terminating proxy, only the browser can tell that a request is
+          // same-origin.
           if ("same-origin".equals(exchange.getRequest().getHeaders().getFirst("Sec-Fetch-Site"))) {
             return null;
           }
@@ -149,7 +141,7 @@ public class HttpAutoConfiguration {
             .anyMatch(HttpHeaders.AUTHORIZATION::equalsIgnoreCase);
   }
 
-  /** Spring's own refusal has no body. */
+  /** Rejects CORS requests with a problem body, which Spring's own rejection lacks. */
   private static final class ExplainingCorsProcessor extends DefaultCorsProcessor {
     @Override
     protected void rejectRequest(ServerHttpResponse response) {

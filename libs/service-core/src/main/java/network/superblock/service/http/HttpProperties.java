@@ -12,8 +12,8 @@ import org.springframework.validation.annotation.Validated;
  * Limits of the REST surface.
  *
  * @param maxBody the largest request body that is read
- * @param keepAlive how often a silent event stream gets a comment, and looks for events that
- *     another replica recorded
+ * @param keepAlive how often an idle event stream gets a keep-alive comment, and looks for events
+ *     that another replica recorded
  */
 @Validated
 @ConfigurationProperties("superblock.http")

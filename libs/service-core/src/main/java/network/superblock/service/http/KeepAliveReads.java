@@ -11,8 +11,8 @@ import reactor.netty.http.server.HttpServer;
 
 /**
  * Requests a read after each response, to work around reactor-netty issue 4361. Versions 1.3.6 and
- * 1.3.7 stop reading a connection when a queued request is answered at once, and so never see the
- * next request. An extra read is harmless, because a request that it brings is queued.
+ * 1.3.7 stop reading a connection when a queued request gets an immediate response, and so never
+ * see the next request. An extra read is harmless, because a request that it brings is queued.
  */
 @Sharable
 final class KeepAliveReads extends ChannelDuplexHandler implements NettyServerCustomizer {
@@ -28,7 +28,7 @@ final class KeepAliveReads extends ChannelDuplexHandler implements NettyServerCu
   }
 
   /**
-   * Resumes reading once an answer's last part is written. The future of a write is the promise
+   * Resumes reading once a response's last part is written. The future of a write is the promise
    * itself, so it can be ignored.
    */
   @Override

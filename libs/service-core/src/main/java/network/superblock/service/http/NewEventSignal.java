@@ -3,7 +3,7 @@ package network.superblock.service.http;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
-/** Tells event streams that there is something new in their history. Safe for many threads. */
+/** Notifies event streams of new events in their history. Thread-safe. */
 public final class NewEventSignal {
 
   private final Sinks.Many<Boolean> sink = Sinks.many().multicast().directBestEffort();
@@ -13,7 +13,7 @@ public final class NewEventSignal {
    * event.
    */
   public void tell() {
-    // A concurrent tick may be handled before this event is visible, so ours must not be lost.
+    // Retry on contention: a concurrent signal may be handled before this event is visible.
     while (sink.tryEmitNext(true) == Sinks.EmitResult.FAIL_NON_SERIALIZED) {
       Thread.onSpinWait();
     }

@@ -36,10 +36,10 @@ public record PageRequest(int limit, Optional<Cursor> after) {
   }
 
   /**
-   * Cuts the page that was asked for.
+   * Builds the requested page and its next cursor.
    *
    * @param fetched up to {@link #fetch} items
-   * @param key an item's place in the list
+   * @param key returns an item's cursor
    */
   public <T> Page<T> page(List<T> fetched, Function<? super T, Cursor> key) {
     if (fetched.size() <= limit) {

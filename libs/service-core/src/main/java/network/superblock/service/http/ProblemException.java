@@ -5,7 +5,7 @@ import org.springframework.http.HttpStatusCode;
 import org.springframework.http.ProblemDetail;
 import org.springframework.web.ErrorResponseException;
 
-/** A request is refused with a problem. */
+/** Rejects a request with a problem detail (RFC 9457). */
 public final class ProblemException extends ErrorResponseException {
 
   ProblemException(ProblemDetail problem) {

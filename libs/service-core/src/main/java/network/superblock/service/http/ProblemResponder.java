@@ -23,10 +23,10 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Answers every failed request with a problem detail (RFC 9457). The service's own faults are
- * logged under a reference, and the reference is all that the caller gets.
+ * Responds to every failed request with a problem detail (RFC 9457). Internal errors are logged
+ * under a reference id, which is all that the caller gets.
  */
-@Order(-2) // Spring Boot's own handler has -1.
+@Order(-2) // Precedes Spring Boot's error handler, whose order is -1.
 final class ProblemResponder implements WebExceptionHandler {
 
   private static final Logger log = LoggerFactory.getLogger(ProblemResponder.class);

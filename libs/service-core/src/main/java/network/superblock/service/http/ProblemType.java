@@ -6,8 +6,8 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 
 /**
- * A kind of problem that the API answers with (RFC 9457). Clients branch on its name, so the name
- * must never change.
+ * A kind of problem that the API returns (RFC 9457). Clients branch on its name, so the name must
+ * never change.
  *
  * @param name lower-case words with hyphens, one for each kind
  * @param title the same for every occurrence, for people
@@ -49,10 +49,10 @@ public record ProblemType(String name, HttpStatus status, String title) {
       new ProblemType(
           "unavailable",
           HttpStatus.SERVICE_UNAVAILABLE,
-          "Something that the service depends on does not answer");
+          "Something that the service depends on does not respond");
   public static final ProblemType SERVICE_UNREACHABLE =
       new ProblemType(
-          "service-unreachable", HttpStatus.SERVICE_UNAVAILABLE, "A service does not answer");
+          "service-unreachable", HttpStatus.SERVICE_UNAVAILABLE, "A service does not respond");
   public static final ProblemType OVERLOADED =
       new ProblemType("overloaded", HttpStatus.SERVICE_UNAVAILABLE, "The network is overloaded");
   public static final ProblemType INTERNAL =
@@ -63,7 +63,7 @@ public record ProblemType(String name, HttpStatus status, String title) {
     return URI.create(Problem.TYPE_PREFIX + name);
   }
 
-  /** Describes one occurrence. The detail says what is wrong and what would be right. */
+  /** Creates a problem of this type. The detail says what is wrong and how to fix it. */
   public ProblemDetail detail(String detail) {
     var problem = ProblemDetail.forStatusAndDetail(status, detail);
     problem.setType(uri());

@@ -17,12 +17,12 @@ import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 
-/** Turns failures into problem details that name nothing of the service's code. */
+/** Maps failures to problem details that leak no implementation details. */
 final class Problems {
 
   private Problems() {}
 
-  /** Returns nothing if the failure is the service's own fault. */
+  /** Returns the problem detail for a failure, or empty for an internal error. */
   static Optional<ProblemDetail> of(Throwable failure) {
     if (failure instanceof ProblemException problem) {
       return Optional.of(problem.getBody());
@@ -103,7 +103,7 @@ final class Problems {
     return subject + whyInvalid(failure).orElse(" is missing or of a wrong kind" + place);
   }
 
-  /** Returns what a value's constructor has found wrong, unless its words name a Java class. */
+  /** Returns a constructor's validation message, unless it would leak a Java class name. */
   private static Optional<String> whyInvalid(Throwable failure) {
     return Failures.find(failure, IllegalArgumentException.class)
         .map(Throwable::getMessage)

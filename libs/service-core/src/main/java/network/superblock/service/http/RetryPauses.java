@@ -3,8 +3,8 @@ package network.superblock.service.http;
 import java.time.Duration;
 
 /**
- * Tells refused users when to come back. A refusal costs processor time too, so a crowd must not
- * return at once: each user gets the next free moment. Safe for many threads.
+ * Staggers Retry-After values, so that rejected clients do not all retry at once: even a rejection
+ * costs CPU time. Thread-safe.
  */
 final class RetryPauses {
   private static final long APART = Duration.ofMillis(333).toNanos();
@@ -16,7 +16,7 @@ final class RetryPauses {
     this.lastReturn = nanoTime;
   }
 
-  /** Returns the next user's pause, from 1 to 20 s. */
+  /** Returns the Retry-After value for the next rejected request, from 1 to 20 s. */
   synchronized long nextSeconds(long nanoTime) {
     var pause = Math.clamp(lastReturn - nanoTime + APART, APART, LONGEST);
     lastReturn = nanoTime + pause;

@@ -17,9 +17,9 @@ import org.springframework.boot.reactor.netty.NettyServerCustomizer;
 import reactor.netty.http.server.HttpServer;
 
 /**
- * Bounds the bytes that wait in this process for their readers, over HTTP, event streams and
- * WebSockets alike. When there are too many, it closes the connections that have been behind for
- * the longest time. So a caller who reads its answers is never refused because others do not.
+ * Limits the outbound bytes buffered for slow clients, across HTTP, event streams and WebSockets.
+ * Above the limit, closes the connections that have lagged the longest, so slow clients never cause
+ * others to be rejected.
  */
 public final class SlowReaders implements NettyServerCustomizer {
 
@@ -32,10 +32,10 @@ public final class SlowReaders implements NettyServerCustomizer {
   private long unsent;
 
   /**
-   * Makes the limit for one server.
+   * Creates the limit for one server.
    *
-   * @param maxBytes how much may wait for all connections together
-   * @param patience how long a connection may stay behind without taking a whole write
+   * @param maxBytes the maximum of unsent bytes across all connections
+   * @param patience how long a lagging connection may go without completing a write
    */
   public SlowReaders(long maxBytes, Duration patience) {
     this.maxBytes = maxBytes;
@@ -44,11 +44,11 @@ public final class SlowReaders implements NettyServerCustomizer {
 
   @Override
   public HttpServer apply(HttpServer server) {
-    // The first handler sees the bytes last, after they were encoded and compressed.
+    // The pipeline's first handler sees outbound bytes last, after encoding and compression.
     return server.doOnChannelInit((_, channel, _) -> channel.pipeline().addFirst(new Backlog()));
   }
 
-  /** Returns how many bytes wait for their readers. */
+  /** Returns the bytes buffered across all connections. */
   public synchronized long unsentBytes() {
     return unsent;
   }
@@ -82,7 +82,7 @@ public final class SlowReaders implements NettyServerCustomizer {
         });
   }
 
-  /** Counts one connection's bytes, on its event loop. */
+  /** Counts one connection's unsent bytes, on its event loop. */
   private final class Backlog extends ChannelOutboundHandlerAdapter {
 
     private long bytes;
@@ -98,8 +98,8 @@ public final class SlowReaders implements NettyServerCustomizer {
     }
 
     /**
-     * Flushes, then counts the unsent bytes and gives them a deadline. The kernel takes most
-     * answers at once, and those never touch the shared lock.
+     * Flushes, then records the unsent bytes and starts a write timeout. The kernel accepts most
+     * responses at once, so they never take the shared lock.
      */
     @Override
     public void flush(ChannelHandlerContext context) {
@@ -119,7 +119,7 @@ public final class SlowReaders implements NettyServerCustomizer {
       }
       deadline.cancel(false);
       deadline = null;
-      // A closed connection fails all its writes, and they must not count against the others.
+      // Count a closed connection as empty, so that its failing writes evict no other connection.
       record(channel, channel.isOpen() ? bytes : 0);
       if (bytes > 0 && channel.isOpen()) {
         startDeadline(channel);

@@ -18,8 +18,8 @@ import reactor.netty.http.server.HttpServer;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Turns a refusal without a body into the problem {@code bad-request}. Netty's decoder, Spring's
- * parser of addresses and Spring Security's firewall all refuse past {@link ProblemResponder}.
+ * Turns an error response without a body into the problem {@code bad-request}. Netty's decoder,
+ * Spring's URL parser and Spring Security's firewall all bypass {@link ProblemResponder}.
  */
 @Sharable
 final class UnreadableRequests extends MessageToMessageEncoder<FullHttpResponse>

@@ -23,14 +23,14 @@ import network.superblock.service.lifecycle.Threads;
  */
 public final class Inbox<E> implements AutoCloseable {
 
-  // The machine's clock may be set while the inbox waits for a timer.
+  // Caps each wait for a timer, because the system clock may jump meanwhile.
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
   private static final Comparator<Entry<?>> BY_DUE =
       Comparator.<Entry<?>, Instant>comparing(Entry::due).thenComparingLong(Entry::order);
 
   /** Handles events on the inbox's thread. */
   public interface BatchConsumer<E> {
-    /** Takes one or more events, and blocks until their effects are durable. */
+    /** Handles a non-empty batch of events, and blocks until their effects are durable. */
     void accept(List<E> events) throws Exception;
   }
 
@@ -97,8 +97,8 @@ public final class Inbox<E> implements AutoCloseable {
   }
 
   /**
-   * Adds an event when its time has come. A timer cannot be cancelled, so the event must say what
-   * it was set for. A closed inbox ignores the call.
+   * Schedules an event. Timers cannot be cancelled, so the event must identify what it was
+   * scheduled for. A closed inbox ignores the call.
    */
   public synchronized void at(Instant instant, E event) {
     if (closed) {
@@ -157,7 +157,9 @@ public final class Inbox<E> implements AutoCloseable {
     }
   }
 
-  /** Returns no events only when the inbox is closed and empty. */
+  /**
+   * Waits for the next batch of events, which is empty only once the inbox is closed and drained.
+   */
   private synchronized List<E> awaitBatch() throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException();

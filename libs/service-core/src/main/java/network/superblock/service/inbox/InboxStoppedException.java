@@ -1,6 +1,6 @@
 package network.superblock.service.inbox;
 
-/** The inbox takes no more events: it was closed, or a step failed. */
+/** The inbox accepts no more events: it was closed, or handling a batch failed. */
 public final class InboxStoppedException extends RuntimeException {
 
   InboxStoppedException(String name) {

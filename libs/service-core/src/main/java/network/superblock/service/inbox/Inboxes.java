@@ -35,7 +35,7 @@ public final class Inboxes {
     return inbox;
   }
 
-  /** Times the steps of an inbox whose owner deals with its failure. */
+  /** Wraps an inbox's batch handler with metrics. The caller must handle the inbox's failure. */
   public <E> Inbox.BatchConsumer<E> measured(InboxOptions options, Inbox.BatchConsumer<E> step) {
     var duration =
         Timer.builder("superblock.inbox.step")

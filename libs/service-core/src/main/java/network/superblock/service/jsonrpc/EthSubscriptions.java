@@ -18,8 +18,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Answers one WebSocket connection, with {@code eth_subscribe}. Each subscription is a filter at
- * the execution client, so the client needs no WebSocket of its own.
+ * Serves one WebSocket connection, with {@code eth_subscribe}. Each subscription is a filter at the
+ * execution client, so the client needs no WebSocket of its own.
  */
 final class EthSubscriptions {
 
@@ -50,7 +50,7 @@ final class EthSubscriptions {
     };
   }
 
-  /** Gives the notifications of the subscriptions that were made since the last call. */
+  /** Returns the notifications of the subscriptions created since the last call. */
   Flux<byte[]> newNotifications() {
     var started = List.copyOf(unstarted);
     unstarted.clear();
@@ -97,7 +97,7 @@ final class EthSubscriptions {
   }
 
   private void uninstall(JsonNode id) {
-    // If this fails, the client drops the filter later by itself.
+    // Ignore a failed uninstall: the execution client expires unused filters.
     var _ = ask("eth_uninstallFilter", id).onErrorComplete().subscribe();
   }
 
@@ -108,7 +108,7 @@ final class EthSubscriptions {
   private Flux<JsonNode> notifications(JsonNode id, String kind) {
     return Flux.interval(POLL)
         .takeWhile(_ -> ids.contains(id))
-        // Blocks and logs come only with a new head. The mempool is asked twice a second.
+        // Poll blocks and logs only on a new head, and the mempool twice a second.
         .distinctUntilChanged(tick -> kind.equals(PENDING) ? tick / 5 : head.get())
         .onBackpressureLatest()
         .concatMap(_ -> ask("eth_getFilterChanges", id).flatMapIterable(JsonNode::values), 0)

@@ -15,8 +15,8 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import reactor.core.publisher.Mono;
 
 /**
- * Runs a bounded number of blocking calls at a time, each on a virtual thread. Callers take turns,
- * so one caller's many calls do not stand before another's first. Safe for many threads.
+ * Runs blocking calls on virtual threads with bounded concurrency. Callers are served round-robin,
+ * so one caller's backlog cannot starve another. Thread-safe.
  */
 public final class FairCalls {
 
@@ -24,17 +24,17 @@ public final class FairCalls {
 
   private static final int WAITING = 2_048;
 
-  /** Slow calls fill one part in this many of a paced queue's time. */
+  /** A rate-limited queue spends at most one in this many parts of its time on slow calls. */
   private static final int PARTS = 3;
 
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
   /**
-   * Bounds the calls that wait.
+   * The admission limits of the wait queue.
    *
-   * @param length beyond this number only callers with no waiting call get in
-   * @param reserved the last free places, which only callers with no running call get
-   * @param target nobody gets in behind a call that has waited for longer
+   * @param length above this length, only callers with no waiting call are admitted
+   * @param reserved the number of permits reserved for callers with no running call
+   * @param target a call is rejected if a call ahead of it has waited longer than this
    */
   private record Line(int length, int reserved, Duration target) {
     static final Line LONG = new Line(WAITING, 0, FOREVER);
@@ -49,7 +49,7 @@ public final class FairCalls {
   private final Line line;
   private final ThreadFactory threads;
 
-  /** The caller whose turn is next comes first. */
+  /** The waiting calls by caller, in round-robin order. */
   private final SequencedMap<String, Deque<Call>> waiting = new LinkedHashMap<>();
 
   private final Map<String, Integer> running = new HashMap<>();
@@ -57,12 +57,12 @@ public final class FairCalls {
   private int allRunning;
 
   /**
-   * Makes an empty queue.
+   * Creates an empty queue.
    *
    * @param name names the threads
-   * @param atATime how many calls run at once
-   * @param perCaller how many of them one caller may have
-   * @param slow after a longer call, its caller does without that place for as long again
+   * @param atATime the maximum of concurrent calls
+   * @param perCaller the maximum of concurrent calls per caller
+   * @param slow a longer call counts against its caller's limit for twice its duration
    */
   public FairCalls(String name, int atATime, int perCaller, Duration slow) {
     this(name, atATime, perCaller, slow, 0, Line.LONG);
@@ -78,21 +78,21 @@ public final class FairCalls {
   }
 
   /**
-   * Makes a queue in which calls longer than {@code slow} fill a third of the time at most, however
-   * many callers make them. A caller gets one place, and waits at least five times the length of
-   * such a call.
+   * Creates a queue in which calls longer than {@code slow} take at most a third of the time,
+   * across all callers. A caller runs one call at a time, and after a slow call waits at least five
+   * times its duration.
    */
   public static FairCalls paced(String name, int places, Duration slow) {
     return new FairCalls(name, places, 1, slow, PARTS * places - 1, Line.LONG);
   }
 
   /**
-   * Makes a queue that refuses a call rather than let it wait for long. Once half of the places are
-   * taken, the others go only to callers who have none. So a few callers with slow calls neither
-   * hold all places nor get others refused.
+   * Creates a queue that rejects calls rather than let them wait long. Half of the permits are
+   * reserved for callers with no running call, so a few slow callers can neither hold all permits
+   * nor get others rejected.
    *
-   * @param maxWaiting beyond this number only callers with no waiting call get into the line
-   * @param target a call is refused at once if one that comes before it has waited for longer
+   * @param maxWaiting above this queue length, only callers with no waiting call are admitted
+   * @param target a call is rejected if a call ahead of it has waited longer than this
    */
   public static FairCalls withShortLine(String name, int atATime, int maxWaiting, Duration target) {
     return new FairCalls(
@@ -100,12 +100,12 @@ public final class FairCalls {
   }
 
   /**
-   * Runs a call in the caller's turn, or fails with a {@link JsonRpcException} if too many wait.
-   * Cancelling drops a call that waits. A call that runs keeps its place until it ends, because the
-   * execution client may go on working after its caller has hung up.
+   * Enqueues a call, or fails with a {@link JsonRpcException} if too many wait. Cancelling drops a
+   * waiting call. A running call keeps its permit until it ends, because the execution client may
+   * keep working after the caller disconnects.
    */
   public <T> Mono<T> run(String caller, Callable<T> call) {
-    // The outcome travels as a value, since Reactor would log an error that follows a cancellation.
+    // Wrap the outcome in a value, since Reactor would log an error that follows a cancellation.
     return Mono.<Mono<T>>create(
             sink -> {
               var task = new Call(() -> sink.success(outcomeOf(call)), System.nanoTime());
@@ -140,7 +140,9 @@ public final class FairCalls {
     return true;
   }
 
-  /** Looks at the calls that come first: the caller's own, and those of callers without a place. */
+  /**
+   * Checks for an overdue call queued ahead: the caller's own, or one of a caller with no permit.
+   */
   private boolean isBehindLateCall(String caller) {
     var limit = System.nanoTime() - line.target().toNanos();
     return waiting.entrySet().stream()
@@ -181,8 +183,8 @@ public final class FairCalls {
   }
 
   /**
-   * Runs a call, and lets its place rest if it was slow. The rest lets another caller make several
-   * calls in a row between two slow ones of a hog.
+   * Runs a call, and delays the release of its permit if it was slow. This cooldown lets other
+   * callers make several calls between two slow calls of a heavy caller.
    */
   private void serve(String caller, Runnable task) {
     var start = System.nanoTime();
@@ -198,10 +200,7 @@ public final class FairCalls {
     }
   }
 
-  /**
-   * Sleeps for the whole time. A thread that has just waited for a socket may wake early, so it
-   * parks again.
-   */
+  /** Sleeps for the full duration, parking again after a spurious wakeup, as follows socket I/O. */
   private static void sleep(long nanos) {
     var end = System.nanoTime() + nanos;
     for (var left = nanos; left > 0; left = end - System.nanoTime()) {

@@ -13,9 +13,7 @@ public interface JsonRpcMethods {
   /** Gives the result of a call, or fails with a {@link JsonRpcException}. */
   Mono<JsonNode> call(Caller caller, String method, ArrayNode parameters);
 
-  /**
-   * Reads a call's first parameter, and turns an IllegalArgumentException into the caller's error.
-   */
+  /** Parses a call's first parameter, mapping IllegalArgumentException to "invalid params". */
   static <T> T parsed(Supplier<T> firstParameter) {
     try {
       return firstParameter.get();

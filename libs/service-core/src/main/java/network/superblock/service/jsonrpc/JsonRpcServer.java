@@ -31,27 +31,27 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.NullNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Answers JSON-RPC 2.0 requests, single calls and batches, whichever transport brings them. */
+/** Handles single and batch JSON-RPC 2.0 requests, independently of the transport. */
 public final class JsonRpcServer {
 
   private static final Logger log = LoggerFactory.getLogger(JsonRpcServer.class);
   private static final JsonMapper JSON = JsonMapper.shared();
 
-  /** This is geth's limit, and the size of viem's batches. */
+  /** The maximum of calls in a batch: geth's limit, and viem's batch size. */
   private static final int LARGEST_BATCH = 1000;
 
   private static final int PARSE_ERROR = -32700;
   private static final int INVALID_REQUEST = -32600;
 
-  /** This is geth's limit for the answers of a batch, in bytes. */
+  /** geth's limit on the size of a batch response, in bytes. */
   private static final int LARGEST_ANSWER = 25_000_000;
 
-  /** A parsed value takes about this many bytes, however short its text is. */
+  /** The approximate heap size of a parsed JSON value, however short its text is. */
   private static final int BYTES_PER_VALUE = 64;
 
   private static final Duration TIME_TO_SEND = Duration.ofSeconds(30);
 
-  /** These methods use shared resources: the client's memory, or our rate at the publisher. */
+  /** Methods that use shared resources: execution client memory, or our xT submission quota. */
   private static final Pattern COSTLY =
       Pattern.compile("eth_(new\\w*Filter|subscribe|sendXTransaction)");
 
@@ -73,12 +73,12 @@ public final class JsonRpcServer {
     return methods;
   }
 
-  /** Returns a server of other methods, which shares this one's memory. */
+  /** Returns a server for other methods that shares this server's memory budget. */
   public JsonRpcServer with(JsonRpcMethods others) {
     return new JsonRpcServer(others, memory);
   }
 
-  /** Answers an HTTP request whose body has at most {@code maxBytes}. */
+  /** Handles an HTTP request whose body has at most {@code maxBytes}. */
   public Mono<Void> serve(ServerWebExchange exchange, int maxBytes) {
     var response = exchange.getResponse();
     return answer(exchange.getRequest().getBody(), maxBytes, Caller.of(exchange))
@@ -95,8 +95,8 @@ public final class JsonRpcServer {
   }
 
   /**
-   * Answers a request in UTF-8. A call's failure becomes a JSON-RPC error. A request of only
-   * notifications gets no answer (JSON-RPC 2.0, section 4.1).
+   * Handles a request in UTF-8. A call's failure becomes a JSON-RPC error. A request of only
+   * notifications gets no response (JSON-RPC 2.0, section 4.1).
    *
    * @param maxBytes a longer body fails with a {@code DataBufferLimitException}
    * @param caller a batch's further calls and costly methods take extra permits of its limiter
@@ -115,7 +115,7 @@ public final class JsonRpcServer {
   }
 
   private static void charge(Lease lease, DataBuffer part) {
-    // The parsed strings take as much again.
+    // Charge double: once for the raw bytes, and once for the parsed strings.
     if (!lease.grow(2L * part.readableByteCount())) {
       throw noMemory();
     }
@@ -162,7 +162,7 @@ public final class JsonRpcServer {
     return count;
   }
 
-  /** Runs the calls one after the other. Once an answer does not fit, it runs no further call. */
+  /** Runs a batch's calls sequentially, and stops once a response exceeds a size limit. */
   private Mono<byte[]> batch(JsonNode calls, Caller caller, Lease lease) {
     var size = new AtomicLong();
     return Flux.range(0, calls.size())
@@ -225,7 +225,7 @@ public final class JsonRpcServer {
 
   private static JsonRpcException noMemory() {
     return JsonRpcException.limitExceeded(
-        "there is no room for such a large request now; send a smaller one, or try again");
+        "there is no memory for such a large request now; send a smaller one, or try again");
   }
 
   private static RuntimeException bodyIsLate() {
@@ -247,7 +247,7 @@ public final class JsonRpcServer {
     return switch (Failures.unwrapped(failure)) {
       case JsonRpcException known -> known;
       case UnavailableException _, MalformedResponseException _ ->
-          JsonRpcException.internal("the execution client does not answer");
+          JsonRpcException.internal("the execution client does not respond");
       default -> {
         var reference = UUID.randomUUID();
         log.error("a JSON-RPC call failed, reference {}", reference, failure);

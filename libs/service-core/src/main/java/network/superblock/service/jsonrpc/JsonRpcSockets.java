@@ -42,10 +42,10 @@ public final class JsonRpcSockets {
   private final Sinks.Empty<Void> stopped = Sinks.empty();
 
   /**
-   * Makes a server.
+   * Creates a server.
    *
-   * @param server answers the calls
-   * @param head gives another value whenever the chain has another head
+   * @param server handles the calls
+   * @param head returns a value that changes whenever the chain head does
    * @param maxMessage a longer message closes its connection
    */
   public JsonRpcSockets(JsonRpcServer server, Supplier<?> head, DataSize maxMessage) {
@@ -58,7 +58,7 @@ public final class JsonRpcSockets {
                 () -> WebsocketServerSpec.builder().maxFramePayloadLength(maxBytes)));
   }
 
-  /** Upgrades a request, and answers its messages until the connection closes. */
+  /** Upgrades a request to a WebSocket, and serves its messages until the connection closes. */
   public Mono<Void> accept(ServerWebExchange exchange) {
     var caller = Caller.of(exchange);
     var channel = channelOf(exchange);
@@ -153,7 +153,7 @@ public final class JsonRpcSockets {
           }
           channel.flush();
         };
-    // The task is queued on the event loop too, so that it cannot overtake an earlier message.
+    // Always queue the write on the event loop, so that it cannot overtake an earlier message.
     channel.eventLoop().execute(task);
   }
 }

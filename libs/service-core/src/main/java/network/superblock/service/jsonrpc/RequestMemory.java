@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Bounds the memory that requests hold until they are answered: their bodies, their parsed form and
- * the finished part of a batch's answer. A small request always fits. Safe for many threads.
+ * Limits the memory of in-flight requests: their bodies, their parsed form and partial batch
+ * responses. A small request always fits. Thread-safe.
  */
 final class RequestMemory {
 
@@ -20,7 +20,7 @@ final class RequestMemory {
     return new Lease(caller);
   }
 
-  /** The memory of one request. */
+  /** One request's memory reservation. */
   final class Lease {
 
     private final String caller;
@@ -31,7 +31,7 @@ final class RequestMemory {
       this.caller = caller;
     }
 
-    /** Takes more bytes; false if they do not fit. */
+    /** Reserves more bytes. Returns false if that would exceed a memory limit. */
     boolean grow(long bytes) {
       synchronized (RequestMemory.this) {
         var more = charged(size + bytes) - charged(size);

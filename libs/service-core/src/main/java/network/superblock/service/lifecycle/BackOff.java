@@ -13,21 +13,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Exceptions;
 
-/** Repeats blocking calls. The wait between attempts doubles from the first to the longest. */
+/** Retries blocking calls with a delay that doubles from {@code first} to {@code longest}. */
 public record BackOff(Duration first, Duration longest) {
 
   public static final BackOff DEFAULT = new BackOff(Duration.ofMillis(200), Duration.ofSeconds(5));
 
   private static final Logger log = LoggerFactory.getLogger(BackOff.class);
 
-  /** Repeats a call for as long as it fails with an {@link Outage}. */
+  /** Retries a call for as long as it fails with an {@link Outage}. */
   public <T> T retry(String what, Callable<T> call) throws InterruptedException {
     return retry(what, Outage::is, call);
   }
 
   /**
-   * Repeats a call for as long as its failure is temporary, and logs one warning and one all-clear.
-   * It throws any other failure, and wraps a checked one.
+   * Retries a call while its failure is temporary, logging one warning and one recovery message.
+   * Throws any other failure, wrapped if it is checked.
    *
    * @param what names the call in the log
    */
@@ -44,7 +44,7 @@ public record BackOff(Duration first, Duration longest) {
     return result;
   }
 
-  /** Does the same, but logs nothing and hands each temporary failure to {@code onRetry}. */
+  /** Retries a call without logging, and passes each temporary failure to {@code onRetry}. */
   public <T> T retry(
       String what, Predicate<Throwable> isTemporary, Consumer<Throwable> onRetry, Callable<T> call)
       throws InterruptedException {
@@ -60,7 +60,8 @@ public record BackOff(Duration first, Duration longest) {
     try {
       return retry.executeCallable(call);
     } catch (Exception e) {
-      // After an interrupted wait, resilience4j sets the flag and throws the last failure.
+      // After an interrupted wait, resilience4j sets the interrupt flag and throws the last
+      // failure.
       if (Thread.interrupted() || isInterrupt(e)) {
         throw new InterruptedException(what);
       }

@@ -11,6 +11,6 @@ public interface Dependency {
    */
   void open() throws Exception;
 
-  /** Throws if the dependency does not answer. */
+  /** Throws if the dependency does not respond. */
   void probe() throws Exception;
 }

@@ -13,7 +13,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.SmartLifecycle;
 
-/** Opens a dependency as soon as it answers, then probes it and reports its health. */
+/** Opens a dependency as soon as it responds, then probes it and reports its health. */
 public final class DependencyMonitor implements SmartLifecycle, HealthIndicator, MeterBinder {
 
   private static final Logger log = LoggerFactory.getLogger(DependencyMonitor.class);
@@ -49,7 +49,7 @@ public final class DependencyMonitor implements SmartLifecycle, HealthIndicator,
     return fault == null;
   }
 
-  /** Completes once it has been opened; it may be lost again later. */
+  /** Completes once the dependency has been opened; it may become unavailable again later. */
   public CompletionStage<Void> opened() {
     return opened.minimalCompletionStage();
   }
@@ -98,13 +98,13 @@ public final class DependencyMonitor implements SmartLifecycle, HealthIndicator,
   private void run() {
     try {
       backOff.retry("opening " + name(), _ -> true, this::open);
-      log.info("{} is there", name());
+      log.info("{} is available", name());
       while (true) {
         Thread.sleep(isAvailable() ? interval.toMillis() : Math.min(interval.toMillis(), 1000));
         probe();
       }
     } catch (InterruptedException _) {
-      // The service stops.
+      // Interrupted by the service's shutdown.
     }
   }
 

@@ -3,13 +3,13 @@ package network.superblock.service.lifecycle;
 import java.util.Optional;
 
 /**
- * Knows the exceptions of one client library, so that this module need not depend on it. A module
- * lists its classifier in {@code META-INF/spring.factories}. Both methods look at one exception,
- * not at its causes.
+ * Classifies the exceptions of one client library, so that this module need not depend on it. A
+ * module lists its classifier in {@code META-INF/spring.factories}. Both methods look at one
+ * exception, not at its causes.
  */
 public interface FailureClassifier {
 
-  /** Says whether a dependency did not answer, so that the same call may succeed later. */
+  /** Returns whether a dependency did not respond, so that a retry may succeed. */
   default boolean isOutage(Throwable failure) {
     return false;
   }

@@ -41,7 +41,7 @@ public final class Failures {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
   }
 
-  /** Finds the first of {@link #causes} that has a type. */
+  /** Returns the outermost exception of this type in a failure's cause chain. */
   public static <T> Optional<T> find(Throwable failure, Class<T> type) {
     return causes(failure).filter(type::isInstance).map(type::cast).findFirst();
   }

@@ -15,7 +15,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.http.client.ReactorResourceFactory;
 import reactor.netty.resources.ConnectionProvider;
 
-/** Starts a service's work when its dependencies are there, and stops it in order. */
+/** Starts a service's tasks once its dependencies are available, and stops them in order. */
 @AutoConfiguration(
     beforeName = {
       "org.springframework.boot.reactor.netty.autoconfigure.NettyReactiveWebServerAutoConfiguration",
@@ -34,7 +34,7 @@ public class LifecycleAutoConfiguration {
   ReactorResourceFactory reactorResourceFactory() {
     var resources = new ReactorResourceFactory();
     resources.setUseGlobalResources(false);
-    // After a failover each idle connection may be silent, and would cost one call.
+    // Evict idle connections early: after a failover, each dead one fails a call.
     resources.setConnectionProviderSupplier(() ->
         ConnectionProvider.builder("webflux")
             .maxConnections(500)
@@ -65,7 +65,7 @@ public class LifecycleAutoConfiguration {
         return;
       }
       log.error("{}: the service stops", what, failure);
-      // The closing context may wait for the caller's thread.
+      // Stop on a new thread, because closing the Spring context may wait for the calling thread.
       Thread.ofPlatform().name("service-stop").start(stop);
     };
   }

@@ -8,7 +8,7 @@ public final class Outage {
 
   private Outage() {}
 
-  /** Says whether a dependency did not answer, so that the same call may succeed later. */
+  /** Returns whether a dependency did not respond, so that a retry may succeed. */
   public static boolean is(Throwable failure) {
     return switch (failure) {
       case UnavailableException _, CallNotPermittedException _, TimeoutException _ -> true;

@@ -18,13 +18,13 @@ public final class ServiceApplication {
 
   private ServiceApplication() {}
 
-  /** Runs a service as the process itself, which ends when the service must stop. */
+  /** Runs a service in its own process, which exits when the service must stop. */
   public static ConfigurableApplicationContext run(Class<?> main, String name, String... args) {
     return application(main, name, true).run(args);
   }
 
   /**
-   * Starts a service beside others; close the context to stop it.
+   * Starts a service in a shared JVM; close the context to stop it.
    *
    * @param settings override those of the service's file
    */
@@ -34,7 +34,7 @@ public final class ServiceApplication {
   }
 
   /**
-   * Starts a service beside others, with some beans of the caller's.
+   * Starts a service in a shared JVM, with beans supplied by the caller.
    *
    * @param initializer registers beans, such as a clock, which replace the service's defaults
    */
@@ -53,8 +53,8 @@ public final class ServiceApplication {
   }
 
   /**
-   * Services in one JVM share their log, so none can count its own lines. Micrometer's counter
-   * would also stay registered with Logback, and keep a stopped service in memory.
+   * Disables log metrics, because services in one JVM share a log. Micrometer's counter would also
+   * stay registered with Logback, and keep a stopped service in memory.
    */
   private static final class NoLogMetrics extends LogbackMetrics {
     @Override

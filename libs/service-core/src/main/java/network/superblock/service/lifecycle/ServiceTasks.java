@@ -97,7 +97,7 @@ public final class ServiceTasks implements SmartLifecycle, HealthIndicator {
         log.info("at work");
       }
     } catch (InterruptedException _) {
-      // The service was stopped first.
+      // The service was shut down during startup.
     } catch (Exception e) {
       serviceStop.because("The service could not start its work", e);
     }

@@ -1,6 +1,6 @@
 package network.superblock.service.lifecycle;
 
-/** A dependency does not answer now. The same call may succeed later. */
+/** A dependency does not respond. A retry may succeed. */
 public class UnavailableException extends RuntimeException {
 
   public UnavailableException(String message) {

@@ -25,7 +25,7 @@ public final class AccountMeters {
         .register(meters);
   }
 
-  /** Takes the newest balance. A fall counts as spending, and a rise does not undo it. */
+  /** Records the latest balance. A decrease counts as spending; an increase does not offset it. */
   public synchronized void update(BigInteger wei) {
     if (balance != null && wei.compareTo(balance) < 0) {
       spent.increment(balance.subtract(wei).doubleValue() / WEI_PER_ETHER);

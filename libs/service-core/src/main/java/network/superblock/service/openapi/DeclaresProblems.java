@@ -5,11 +5,11 @@ import network.superblock.service.http.ProblemType;
 import org.springframework.http.HttpMethod;
 
 /**
- * A controller that answers with problems of its own. The OpenAPI document lists them beside those
- * that follow from an operation's method, parameters and body.
+ * A controller that returns its own RFC 9457 problem types. The OpenAPI document lists them beside
+ * those that follow from an operation's method, parameters and body.
  */
 public interface DeclaresProblems {
 
-  /** Returns the further problems of the controller's operations that have this method. */
+  /** Returns the additional problem types of the controller's operations with this HTTP method. */
   List<ProblemType> problemsOf(HttpMethod method);
 }

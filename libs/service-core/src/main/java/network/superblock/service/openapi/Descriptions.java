@@ -15,7 +15,7 @@ final class Descriptions {
 
   private Descriptions() {}
 
-  /** Returns a type's comment. An enum's ends with a list of the constants that have one. */
+  /** Returns a type's Javadoc as Markdown. For an enum, appends its documented constants. */
   static Optional<String> of(Class<?> type, JsonMapper json) {
     var text = new StringBuilder(markdownOf(RuntimeJavadoc.getJavadoc(type).getComment()) + "\n");
     if (type.isEnum()) {

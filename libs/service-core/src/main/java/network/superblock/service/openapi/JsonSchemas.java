@@ -44,7 +44,7 @@ import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
  * <p>A property is required unless it is {@code @Nullable} or an {@code Optional}. Such a property
  * may also be null, unless {@code @JsonInclude} leaves it out.
  */
-@Order(Ordered.HIGHEST_PRECEDENCE) // Swagger asks the first converter last, when Mono is unwrapped.
+@Order(Ordered.HIGHEST_PRECEDENCE) // Swagger calls this converter last, after Mono is unwrapped.
 final class JsonSchemas implements ModelConverter {
 
   private static final ProtocolJson PROTOCOL = new ProtocolJson();
@@ -61,7 +61,7 @@ final class JsonSchemas implements ModelConverter {
       AnnotatedType asked, ModelConverterContext context, Iterator<ModelConverter> chain) {
     var type = Json31.mapper().constructType(asked.getType());
     if (type.hasRawClass(byte[].class)) {
-      // Only whole bodies have this type. Swagger's format "byte" would mean Base64.
+      // byte[] occurs only as a raw HTTP body. Swagger's format "byte" would mean Base64.
       return typed("string").format("binary");
     }
     if (type.isRecordType()
@@ -111,7 +111,7 @@ final class JsonSchemas implements ModelConverter {
     if (type.isMapLikeType()) {
       return typed("object").additionalProperties(of(type.getContentType(), context));
     }
-    // Swagger shares one schema among all fields of a type, but each has its own description.
+    // Clone the schema: Swagger shares it per type, but each field has its own description.
     return AnnotationsUtils.clone(context.resolve(new AnnotatedType(raw)), true);
   }
 
@@ -186,7 +186,7 @@ final class JsonSchemas implements ModelConverter {
     return new JsonSchema().$ref(Components.COMPONENTS_SCHEMAS_REF + name);
   }
 
-  /** Gives names such as {@code XtReport}, {@code XtReportPage} and {@code PreparedXt.Binding}. */
+  /** Returns a type's schema name, such as {@code XtReportPage} or {@code PreparedXt.Binding}. */
   private String nameOf(JavaType type) {
     var outer = type.getRawClass().getEnclosingClass();
     return (outer != null && outer.isRecord() ? nameOf(json.constructType(outer)) + "." : "")

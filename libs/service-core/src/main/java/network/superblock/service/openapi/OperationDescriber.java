@@ -32,7 +32,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.method.HandlerMethod;
 
-/** Gives each operation its problems, and the formats of the parameters that all APIs share. */
+/** Adds error responses and the shared parameter formats to each OpenAPI operation. */
 final class OperationDescriber implements GlobalOperationComponentsCustomizer {
 
   @Override
@@ -66,7 +66,7 @@ final class OperationDescriber implements GlobalOperationComponentsCustomizer {
             components.addResponses(name, response);
             response = new ApiResponse().$ref("#/components/responses/" + name);
           }
-          // A controller's own @ApiResponse for the status stays.
+          // Keep a controller's own @ApiResponse for this status.
           operation.getResponses().putIfAbsent(code, response);
         });
     return operation;

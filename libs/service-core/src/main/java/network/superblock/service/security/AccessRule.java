@@ -20,9 +20,7 @@ public record AccessRule(
     return new AccessRule(method, path, role, _ -> false);
   }
 
-  /**
-   * Creates a rule that asks for a key that may submit, unless the operator lets everybody submit.
-   */
+  /** Creates a rule that requires the submit role, unless public submission is enabled. */
   public static AccessRule submission(HttpMethod method, String path) {
     return new AccessRule(method, path, ApiRole.SUBMIT, SecurityProperties::publicSubmission);
   }

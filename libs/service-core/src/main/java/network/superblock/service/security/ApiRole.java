@@ -6,11 +6,11 @@ import java.util.Locale;
 public enum ApiRole {
   /** Submits and simulates xTs. */
   SUBMIT,
-  /** Names the caller and the user of each order that it relays. */
+  /** May identify the caller and the user on whose behalf it relays an order. */
   RELAY,
   /** Publishes preconfirmations. */
   PUBLISH,
-  /** Pauses, drains and resumes, and withdraws anybody's xT. */
+  /** May pause, drain and resume services, and cancel any user's xT. */
   OPERATE,
   ADMIN;
 

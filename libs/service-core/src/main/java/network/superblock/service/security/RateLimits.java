@@ -32,10 +32,10 @@ final class RateLimits implements WebFilter {
   static final Set<HttpMethod> READING =
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
-  /** Some load balancers add the caller's port, which is another one for each connection. */
+  /** Some load balancers append the client's port, which differs for each connection. */
   private static final Pattern WITH_PORT = Pattern.compile("^([\\d.]+|\\[.+]):\\d+$");
 
-  /** A relayer may name an address or a key, but no service. */
+  /** A relayer may act on behalf of an IP address or an API key, but not of a service. */
   private static final Pattern RELAYED = Pattern.compile("(key )?\\S{1,80}");
 
   private record Allowance(CallerName name, int requests) {}
@@ -127,7 +127,7 @@ final class RateLimits implements WebFilter {
         .map(CallerName::parse);
   }
 
-  /** Takes the address that the outermost trusted proxy saw. The caller can fake earlier ones. */
+  /** Returns the client IP seen by the outermost trusted proxy. Earlier hops can be forged. */
   private String addressOf(ServerHttpRequest request) {
     var forwarded = String.join(",", request.getHeaders().getOrEmpty("X-Forwarded-For"));
     var hops = StringUtils.tokenizeToStringArray(forwarded, ",");
@@ -139,7 +139,7 @@ final class RateLimits implements WebFilter {
     try {
       return network(InetAddress.ofLiteral(hop));
     } catch (IllegalArgumentException _) {
-      // The names of keys and services have a space, so no address can pass for one of them.
+      // Replace spaces, so that no address can impersonate a key or service, whose names have one.
       return StringUtils.truncate(hop, 64).replace(' ', '_');
     }
   }

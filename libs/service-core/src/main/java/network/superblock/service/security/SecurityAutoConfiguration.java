@@ -44,10 +44,7 @@ public class SecurityAutoConfiguration {
   private static final String CONTENT =
       "frame-ancestors 'none'; object-src 'none'; base-uri 'self'; form-action 'self'";
 
-  /**
-   * Turns Spring Security's measurements off. Timing every filter of every request would cost more
-   * than it tells.
-   */
+  /** Disables Spring Security's observations: timing every filter is too expensive. */
   @Bean
   SecurityObservationSettings securityObservationSettings() {
     return SecurityObservationSettings.noObservations();
@@ -81,7 +78,7 @@ public class SecurityAutoConfiguration {
       log.warn("This is a devnet: anybody who reaches the service may do everything");
       return http.authorizeExchange(exchanges -> exchanges.anyExchange().permitAll()).build();
     }
-    // The converter checks the key, so the manager has nothing left to do.
+    // The converter validates the API key, so the authentication manager is a no-op.
     var filter = new AuthenticationWebFilter((ReactiveAuthenticationManager) Mono::just);
     filter.setServerAuthenticationConverter(exchange -> authenticate(exchange, keys.get()));
     return http.addFilterAt(filter, SecurityWebFiltersOrder.AUTHENTICATION)

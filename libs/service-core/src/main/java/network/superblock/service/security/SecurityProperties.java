@@ -17,8 +17,8 @@ import org.springframework.validation.annotation.Validated;
  * @param profile {@code network}, or {@code devnet}, where no keys are needed and anybody who
  *     reaches the service may do everything
  * @param keysFile the hashes of the API keys; needed in a network
- * @param reload how often the file is looked at
- * @param publicSubmission whether xTs are taken without a key
+ * @param reload how often the file is polled
+ * @param publicSubmission whether xTs are accepted without a key
  * @param limit how often a caller may write
  */
 @Validated

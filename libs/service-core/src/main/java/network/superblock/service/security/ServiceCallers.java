@@ -8,8 +8,8 @@ import org.springframework.http.HttpHeaders;
 public interface ServiceCallers {
 
   /**
-   * Names the service that the headers prove to be the caller, or the user for whom it calls. It
-   * must not block.
+   * Authenticates a service by its headers, and returns its name or that of the user on whose
+   * behalf it calls. Must not block.
    */
   Optional<CallerName> nameOf(HttpHeaders headers);
 }

@@ -22,7 +22,7 @@ public final class AccountKey {
   private AccountKey() {}
 
   /**
-   * Opens the one source that is set. A blank one counts as not set.
+   * Returns the signer from the one configured key source. Blank settings count as unset.
    *
    * @param prefix begins the names of the three settings
    * @throws IllegalArgumentException unless exactly one is set, and it can be read
@@ -54,8 +54,9 @@ public final class AccountKey {
   }
 
   /**
-   * A sequencer signs the same transactions again for each vote and for the block. A KMS would
-   * answer differently each time, and it may be away when the block is due.
+   * Caches signatures, because a sequencer signs the same transactions for each vote and for the
+   * block. A KMS would return a different signature each time, and may be down when the block is
+   * due.
    */
   private record CachingSigner(Address address, ConcurrentLruCache<Bytes, Signature> signatures)
       implements Signer {

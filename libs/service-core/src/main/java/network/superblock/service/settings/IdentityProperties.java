@@ -23,8 +23,8 @@ import org.springframework.validation.annotation.Validated;
  * @param sender its role and name, as {@code slot-service/a} or {@code sequencer/77777}
  * @param key its private key in hex, from the environment alone; else {@code keyFile}
  * @param keyFile a file that holds the private key in hex; read again while the service runs
- * @param reload how often the file is looked at
- * @param signer who holds the key outside this process; else {@code key} or {@code keyFile}
+ * @param reload how often the file is polled
+ * @param signer the remote signer that holds the key; else {@code key} or {@code keyFile}
  */
 @Validated
 @ConfigurationProperties("superblock.identity")
@@ -40,7 +40,7 @@ public record IdentityProperties(
       var _ = Sender.parse(sender);
     }
 
-    // An environment variable that is not set may come as an empty text.
+    // An unset environment variable may arrive as an empty string.
     key = key == null || key.isBlank() ? null : key;
     keyFile = keyFile == null || keyFile.toString().isBlank() ? null : keyFile;
 

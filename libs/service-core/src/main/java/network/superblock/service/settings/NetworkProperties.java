@@ -22,8 +22,9 @@ import org.springframework.validation.annotation.Validated;
 /**
  * The network that a service belongs to. Every service of one network must agree on all of it.
  *
- * @param id names the network; part of what is signed, so that no message counts in another one
- * @param genesis when slot 1 starts; aligned with an Ethereum slot, never the time of a start
+ * @param id names the network; part of what is signed, so that no message is valid in another
+ *     network
+ * @param genesis when slot 1 starts; aligned with an Ethereum slot, never a process's start time
  * @param genesisHash the parent of the first superblock; not zero
  * @param slotDuration a slot's length
  * @param sealCutover how far into the slot it stops taking xTs

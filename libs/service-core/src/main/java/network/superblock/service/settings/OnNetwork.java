@@ -4,10 +4,7 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/**
- * Matches if a service sets its network or its identity. The settings check then reports what is
- * missing.
- */
+/** Matches if a service configures its network or identity. Validation reports what is missing. */
 public final class OnNetwork implements Condition {
 
   @Override

@@ -20,7 +20,7 @@ import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** Asks a signer outside for each signature, by Web3Signer's {@code eth1/sign}. Blocks. */
+/** Requests each signature from a remote signer, via Web3Signer's {@code eth1/sign}. Blocks. */
 final class RemoteSigner implements Signer {
 
   private static final int SIGNATURE = 65;
@@ -36,7 +36,7 @@ final class RemoteSigner implements Signer {
     this.endpoint = URI.create(base + "/api/v1/eth1/sign/0x" + properties.publicKey());
     var hash = Keccak256.hash(HexFormat.of().parseHex(properties.publicKey()));
     this.address = Address.of(Arrays.copyOfRange(hash, 12, 32));
-    // A timeout closes a connection of HTTP/1.1. One of HTTP/2 would serve the next call too.
+    // Use HTTP/1.1, where a timeout closes the connection. HTTP/2 would reuse a dead one.
     this.http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   }
 
@@ -51,9 +51,9 @@ final class RemoteSigner implements Signer {
   }
 
   /**
-   * Sends the content itself: the signer hashes what it is sent.
+   * Sends the unhashed content, because the remote signer hashes its input.
    *
-   * @throws UnavailableException if the signer does not answer, or not with this key's signature
+   * @throws UnavailableException if the signer does not respond with this key's signature
    */
   @Override
   public Signature signHashOf(Bytes content) {
@@ -74,7 +74,7 @@ final class RemoteSigner implements Signer {
             .header("Content-Type", "application/json")
             .POST(BodyPublishers.ofString("{\"data\":\"" + content + "\"}"))
             .build();
-    // The request's own timeout would end with the answer's headers.
+    // Time out on the future: HttpRequest's timeout covers only the response headers.
     var call = http.sendAsync(request, BodyHandlers.ofString());
     try {
       var answer = call.get(properties.timeout().toNanos(), TimeUnit.NANOSECONDS);
@@ -82,18 +82,18 @@ final class RemoteSigner implements Signer {
         throw unavailable("has no key of " + address);
       }
       if (answer.statusCode() != 200) {
-        throw unavailable("answers " + answer.statusCode() + " instead of a signature");
+        throw unavailable("responded with " + answer.statusCode() + " instead of a signature");
       }
       var text = answer.body().strip().replace("\"", "");
       var bytes = Bytes.fromHex(text.startsWith("0x") ? text.substring(2) : text).toArray();
       if (bytes.length == SIGNATURE) {
         return bytes;
       }
-      throw unavailable("answers with " + bytes.length + " bytes instead of a signature");
+      throw unavailable("responded with " + bytes.length + " bytes instead of a signature");
     } catch (IllegalArgumentException e) {
-      throw unavailable("answers with something else than a signature");
+      throw unavailable("responded with something other than a signature");
     } catch (ExecutionException | TimeoutException e) {
-      throw unavailable("does not answer: " + Failures.describe(e));
+      throw unavailable("does not respond: " + Failures.describe(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw unavailable("was not waited for");
@@ -107,7 +107,7 @@ final class RemoteSigner implements Signer {
    * innermost one.
    */
   private UnavailableException unavailable(String what) {
-    // The rest of the URL may hold a token.
+    // Show only the URL's origin, because its other parts may contain an access token.
     var origin =
         UriComponentsBuilder.fromUri(endpoint).userInfo(null).replacePath("").replaceQuery("");
     return new UnavailableException("the signer at " + origin.toUriString() + " " + what);

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Names a remote signer with Web3Signer's eth1 API.
  *
- * @param url where it answers
+ * @param url the signer's base URL
  * @param publicKey the key to sign with: 64 bytes in hex, as the signer lists it
  * @param timeout how long a signature may take
  */

@@ -48,7 +48,7 @@ public final class UnknownSettings
   private final Set<String> roots = ConcurrentHashMap.newKeySet();
   private final Set<ConfigurationPropertyName> maps = ConcurrentHashMap.newKeySet();
 
-  /** The keys hold only letters, so that SLOT_DURATION and slot-duration are the same. */
+  /** Known settings by normalized name, so that SLOT_DURATION and slot-duration are equal. */
   private final Map<String, ConfigurationPropertyName> known = new ConcurrentHashMap<>();
 
   UnknownSettings() {

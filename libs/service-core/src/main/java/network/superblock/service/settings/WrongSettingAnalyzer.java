@@ -31,7 +31,7 @@ final class WrongSettingAnalyzer implements FailureAnalyzer {
     for (var cause : Failures.causes(failure).toList()) {
       if (cause instanceof BindValidationException invalid) {
         var errors = invalid.getValidationErrors();
-        // The errors come in any order, and each start should name the same one.
+        // Validation errors are unordered, so pick one deterministically.
         var first =
             errors.getAllErrors().stream()
                 .map(FieldError.class::cast)

@@ -25,8 +25,8 @@ public final class AccountsJson {
   public static final String METHOD = "superblock_getAccounts";
 
   /**
-   * Gives {@code {"nonce": "0x0", "balance": "0x0"}} for one address. That nonce counts the mempool
-   * but no waiting xT, so the sequencer need not ask the queue.
+   * The JSON-RPC method that returns {@code {"nonce": "0x0", "balance": "0x0"}} for one address.
+   * That nonce counts the mempool but no waiting xT, so the sequencer need not ask the queue.
    */
   public static final String SENDER_METHOD = "superblock_getSender";
 
@@ -44,7 +44,7 @@ public final class AccountsJson {
   }
 
   /**
-   * Reads the parameter.
+   * Parses the request's list of addresses.
    *
    * @throws IllegalArgumentException if it is no list of addresses, or too long
    */
@@ -55,7 +55,7 @@ public final class AccountsJson {
     return question.valueStream().map(each -> Address.fromHex(text(each))).toList();
   }
 
-  /** Writes the result. {@code states} holds one chain, and all the accounts. */
+  /** Encodes the response. {@code states} must hold exactly one chain, and all the accounts. */
   public static JsonNode answer(List<Address> accounts, AccountStates states) {
     var chain = states.prices().entrySet().iterator().next();
     var prices = chain.getValue();
@@ -80,14 +80,14 @@ public final class AccountsJson {
   }
 
   /**
-   * Reads the result, which a hostile rollup may have written.
+   * Parses a rollup's untrusted response.
    *
-   * @throws IllegalArgumentException if it is not an answer for these accounts
+   * @throws IllegalArgumentException if it is malformed or does not match these accounts
    */
   public static AccountStates states(ChainId chain, List<Address> accounts, JsonNode answer) {
     var list = answer.path("accounts");
     if (!list.isArray() || list.size() != accounts.size()) {
-      throw new IllegalArgumentException("the answer is about other accounts");
+      throw new IllegalArgumentException("the response is about other accounts");
     }
     var states = new HashMap<Account, AccountStates.State>();
     for (var i = 0; i < accounts.size(); i++) {

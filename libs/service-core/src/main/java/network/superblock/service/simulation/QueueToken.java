@@ -30,10 +30,10 @@ public record QueueToken(
 
   public static final String HEADER = "Superblock-Queue-Token";
 
-  /** Beside a token for {@code USER}, this header names the caller for whom the queue asks. */
+  /** Accompanies a {@code USER} token, and identifies the user on whose behalf the queue calls. */
   public static final String USER_HEADER = "Superblock-User";
 
-  /** The queue signs a new token after this time. */
+  /** The interval at which the queue renews its authentication token. */
   public static final Duration RENEWAL = Duration.ofMinutes(1);
 
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(2);
@@ -97,7 +97,7 @@ public record QueueToken(
     return Bytes.of(text.getBytes(UTF_8));
   }
 
-  /** Leaves out the signature, with which anybody could pass for the queue. */
+  /** Omits the signature, which would let anybody impersonate the queue. */
   @Override
   public String toString() {
     return "QueueToken[" + purpose + " " + replica + "]";

@@ -13,8 +13,8 @@ import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.queue.RequestLimits;
 
 /**
- * Asks a planning node to run one round of a leg, without keeping the result. The leg has either
- * signed transactions or unsigned calls. The answer is a {@link SimulatedLeg}.
+ * A request to simulate a leg once, without changing state. The leg has either signed transactions
+ * or unsigned calls. The response is a {@link SimulatedLeg}.
  *
  * @param transactions the leg's signed transactions, in order
  * @param calls the leg's unsigned calls, in order
@@ -37,7 +37,7 @@ public record SimulateLegRequest(
     }
   }
 
-  /** This JSON-RPC method makes a sequencer the planning node of its rollup. */
+  /** The JSON-RPC method through which the queue simulates a leg on a sequencer. */
   public static final String METHOD = "superblock_simulateTransactions";
 
   public SimulateLegRequest {
@@ -60,18 +60,18 @@ public record SimulateLegRequest(
     }
   }
 
-  /** Asks about a leg of signed transactions. */
+  /** Creates a request to simulate a leg of signed transactions. */
   public static SimulateLegRequest signed(Round round, AnnouncedBlock block, List<Bytes> leg) {
     return new SimulateLegRequest(round, block, leg, List.of());
   }
 
-  /** Asks for a trace of one leg of a bundle's round, without the draft and the other legs. */
+  /** Creates a request to trace one leg of a bundle alone, without the draft and the other legs. */
   public static SimulateLegRequest alone(BundleRound bundle, BundleRound.SignedLeg leg) {
     var round = new Round(bundle.chain(), leg.partners(), leg.inbox(), true);
     return signed(round, bundle.block(), leg.transactions());
   }
 
-  /** Asks about a leg of unsigned calls. */
+  /** Creates a request to simulate a leg of unsigned calls. */
   public static SimulateLegRequest unsigned(Round round, AnnouncedBlock block, List<Call> leg) {
     return new SimulateLegRequest(round, block, List.of(), leg);
   }

@@ -22,17 +22,17 @@ import tools.jackson.databind.json.JsonMapper;
 public final class SimulationJson {
 
   /**
-   * This JSON-RPC method of a sequencer runs a {@link BundleRound}, for a rollup without a planning
-   * node. Only the queue may call it.
+   * The sequencer's JSON-RPC method that simulates a {@link BundleRound}, for a rollup on which the
+   * queue has no execution client of its own. Only the queue may call it.
    */
   public static final String BUNDLE_METHOD = "superblock_simulateBundle";
 
   /**
-   * A bundle's round and its answer each fit this, which is less than a sequencer's largest body.
+   * The size limit of a bundle simulation's request and response, below a sequencer's body limit.
    */
   public static final int MAX_BUNDLE_BYTES = 1_000_000;
 
-  /** No rollup makes the queue wait longer than this for its next block. */
+  /** Caps how long a rollup can make the queue wait for its next block. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(12);
 
   private static final JsonMapper JSON =
@@ -61,14 +61,14 @@ public final class SimulationJson {
   })
   private interface Accesses {}
 
-  /** A refused round has no legs. */
+  /** The response to a bundle simulation. It has no legs if the sequencer refused the request. */
   private record BundleAnswer(boolean refused, List<SimulatedLeg> legs) {
     BundleAnswer {
       legs = List.copyOf(legs);
     }
   }
 
-  /** Says whether a bundle's round or its answer is small enough to be sent. */
+  /** Returns whether a bundle simulation's request or response is within the size limit. */
   public static boolean fits(JsonNode json) {
     return JSON.writeValueAsBytes(json).length <= MAX_BUNDLE_BYTES;
   }
@@ -77,7 +77,7 @@ public final class SimulationJson {
     return JSON.valueToTree(round);
   }
 
-  /** Writes the answer to a bundle's round, which is empty for a refusal. */
+  /** Encodes a bundle simulation's response. An empty {@code legs} means a refusal. */
   public static JsonNode writeBundleAnswer(Optional<List<SimulatedLeg>> legs) {
     return JSON.valueToTree(new BundleAnswer(legs.isEmpty(), legs.orElse(List.of())));
   }
@@ -120,7 +120,7 @@ public final class SimulationJson {
   }
 
   /**
-   * Reads a bundle's round.
+   * Parses a bundle simulation request.
    *
    * @throws IllegalArgumentException if it is malformed, or asks for too much
    */
@@ -136,7 +136,7 @@ public final class SimulationJson {
   }
 
   /**
-   * Reads the answer to a bundle's round, which a hostile rollup may have written.
+   * Parses a rollup's untrusted response to a bundle simulation.
    *
    * @return one result for each leg; empty if the rollup has refused the round
    * @throws IllegalArgumentException if it is malformed, or does not fit the round
@@ -161,7 +161,7 @@ public final class SimulationJson {
   }
 
   /**
-   * Checks that an answer describes each transaction of a leg that has succeeded, and no other.
+   * Checks that a response has one result per transaction if the leg succeeded, and none otherwise.
    *
    * @throws IllegalArgumentException if it does not
    */
@@ -173,7 +173,7 @@ public final class SimulationJson {
   }
 
   /**
-   * Reads a question.
+   * Parses a leg simulation request.
    *
    * @throws IllegalArgumentException if it is malformed, or asks for too much
    */
@@ -182,7 +182,7 @@ public final class SimulationJson {
   }
 
   /**
-   * Reads an answer.
+   * Parses a leg simulation response.
    *
    * @throws IllegalArgumentException if it is malformed
    */

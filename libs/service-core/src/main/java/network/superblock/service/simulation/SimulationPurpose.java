@@ -6,7 +6,7 @@ import network.superblock.protocol.queue.CallerName;
 public enum SimulationPurpose {
   /** The queue plans a bundle, which must be ready in time for the next block. */
   PLAN,
-  /** The queue screens one xT, or reads accounts, before it offers the xT. */
+  /** The queue simulates one xT alone, or reads accounts, before it offers the xT. */
   OFFER,
   /** A user has asked the queue to simulate or to prepare an xT. */
   USER;

@@ -39,10 +39,10 @@ import network.superblock.protocol.message.settlement.CommittedBundle;
  */
 final class MessageXts {
 
-  // This covers a slot's blocks of a hundred rollups, and many pending superblocks.
+  // Cache size: one slot's blocks of a hundred rollups, plus many pending superblocks.
   private static final int REMEMBERED = 1024;
 
-  // A full Caffeine cache would turn new blocks away before their verdicts come.
+  // FIFO eviction: a full Caffeine cache would drop new blocks before their verdicts arrive.
   private final Map<Hash32, List<XtId>> behind =
       new LinkedHashMap<>() {
         @Override
@@ -67,7 +67,7 @@ final class MessageXts {
       case SlotClosed(_, Outcome.Built built, _) ->
           remembered(built.hash(), CommittedBundle.idsOf(built.xts()));
       case SuperblockStatus status -> recall(status.hash());
-      // These messages name only an instance, or concern no xT.
+      // These messages contain no xT ids.
       case VoteWithdrawn _,
           VoteReleased _,
           XtsOverdue _,

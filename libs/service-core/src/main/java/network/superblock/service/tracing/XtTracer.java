@@ -36,7 +36,7 @@ public final class XtTracer {
 
   // A block with thousands of xTs must not flood the collector.
   private static final int XTS_PER_RECORD = 32;
-  // A restarted service reads old records again, which were traced already.
+  // Older records are not traced: a restarted service replays records that were traced already.
   private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
   private static final TextMapPropagator W3C = W3CTraceContextPropagator.getInstance();

@@ -23,18 +23,18 @@ final class ClientSettings {
   private static final int LARGEST_RECORD = Topic.BLOCK.maxMessageBytes();
 
   /**
-   * A client gives up a connection that is silent for this long, and makes a new one. A rollup that
-   * has voted may hold its block meanwhile. See docs/operators/faults.md, "Keep the wait short".
+   * A Kafka client replaces a connection that is unresponsive for this long. A rollup that has
+   * voted may delay its block meanwhile. See docs/operators/faults.md, "Keep the wait short".
    */
   private static final int SILENCE_MILLIS = 3_000;
 
-  /** A rollup may be far from Kafka, and need this long to send its largest block. */
+  /** A longer request timeout, so that a rollup far from Kafka can send its largest block. */
   private static final int FAR_REQUEST_MILLIS = 10_000;
 
-  /** A broker answers a fetch after this time even without records, and so shows that it lives. */
+  /** A broker responds to a fetch after this time even without records, which proves liveness. */
   static final int FETCH_WAIT_MILLIS = 1_000;
 
-  /** While Kafka elects a partition's leader, a client asks again at least this often. */
+  /** The maximum retry backoff, so that clients recover soon after a partition leader election. */
   private static final int LONGEST_BACK_OFF_MILLIS = 300;
 
   private final KafkaProperties properties;
@@ -48,7 +48,7 @@ final class ClientSettings {
     this.sender = sender;
   }
 
-  /** Makes up an id for a new client. The id is unique in the JVM, because senders are. */
+  /** Generates a Kafka client id, which is unique in the JVM because sender ids are. */
   String clientId(String purpose) {
     return sender.id().replace('/', '-') + "-" + purpose + "-" + clients.incrementAndGet();
   }
@@ -88,8 +88,7 @@ final class ClientSettings {
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
     settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MILLIS);
-    // Unlike a request's timeout, this spares a slow link on which a large record is still
-    // arriving.
+    // An idle timeout, unlike a request timeout, tolerates a large record on a slow link.
     settings.putIfAbsent(ConsumerConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG, SILENCE_MILLIS);
     settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 2 * LARGEST_RECORD);
     settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, LARGEST_RECORD);
@@ -100,7 +99,8 @@ final class ClientSettings {
     var settings = common(properties.buildAdminProperties(), "admin");
     settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 2000);
     settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 3000);
-    // Despite both timeouts, it can stay stuck on a connection that it opened in a partition.
+    // Despite its timeouts, the admin client can hang on a connection opened in a network
+    // partition.
     settings.putIfAbsent(AdminClientConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG, SILENCE_MILLIS);
     return settings;
   }

@@ -36,7 +36,7 @@ final class DeadLetters implements AutoCloseable {
   private final MeterRegistry meters;
   private final InstantSource clock;
 
-  /** Without a limit, one rollup's flood of bad records would use up every reader's Kafka quota. */
+  /** Rate-limits dead letters, or one rollup's bad records could exhaust every reader's quota. */
   private final ByteAllowance allowance =
       new ByteAllowance(new ByteAllowance.Rate(1 << 20, 64 << 20, 16 << 10));
 
@@ -46,7 +46,7 @@ final class DeadLetters implements AutoCloseable {
     this.template = new KafkaTemplate<>(new DefaultKafkaProducerFactory<>(producer));
     this.meters = meters;
     template.setProducerListener(null);
-    // They start at 0, so that Prometheus sees the first dead letter as an increase.
+    // Register the counters at 0, so that Prometheus sees the first dead letter as an increase.
     for (var topic : Topic.values()) {
       for (var reason : Verification.Fault.values()) {
         counter(topic, reason);
@@ -65,7 +65,7 @@ final class DeadLetters implements AutoCloseable {
       return;
     }
     log.warn("refused {}: {}, {}", origin, why.reason(), why.detail());
-    // Compaction would take a null value for a deletion.
+    // Avoid a null value, which compaction would treat as a tombstone.
     var value = Objects.requireNonNullElse(record.value(), new byte[0]);
     var content = Arrays.copyOf(value, Math.min(value.length, topic.maxMessageBytes()));
     var refusal = StringUtils.truncate(why.reason() + ": " + why.detail(), LONGEST_DETAIL);

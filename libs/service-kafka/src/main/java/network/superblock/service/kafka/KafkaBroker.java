@@ -96,7 +96,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
     return partitions;
   }
 
-  /** Returns the offsets under the names {@code topic-partition}. */
+  /** Returns the partitions' offsets, keyed by {@code topic-partition}. */
   SortedMap<String, Long> offsets(List<TopicPartition> partitions, OffsetSpec spec) {
     var query = partitions.stream().collect(toMap(partition -> partition, _ -> spec));
     var offsets = new TreeMap<String, Long>();
@@ -108,7 +108,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
   TopicReader.OffsetRange range(List<TopicPartition> partitions, ReadFrom from) {
     var ends = offsets(partitions, OffsetSpec.latest());
     var starts = offsets(partitions, from.start());
-    // Kafka answers -1 for a time after the last record.
+    // Kafka returns -1 for a timestamp after the last record.
     starts.replaceAll((name, offset) -> offset < 0 ? ends.getOrDefault(name, 0L) : offset);
     starts.replaceAll(
         (name, offset) -> Math.max(offset, from.next().next().getOrDefault(name, 0L)));
@@ -132,7 +132,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
 
   /**
    * Throws if the slot topic ends before {@code next}. Lost records count as an outage, because an
-   * operator can put them back.
+   * operator can restore them.
    */
   void requireSlotsUpTo(long next) {
     var end = offsets(List.of(SLOTS), OffsetSpec.latest()).lastEntry().getValue();
@@ -157,7 +157,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
       try {
         created.get();
       } catch (ExecutionException e) {
-        // Another service was faster.
+        // Ignore a topic that another service created concurrently.
         if (!(e.getCause() instanceof TopicExistsException)) {
           throw e;
         }
@@ -177,7 +177,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
         Thread.currentThread().interrupt();
       }
       throw new UnavailableException(
-          "Kafka does not answer: " + Failures.describe(e), Failures.unwrapped(e));
+          "Kafka does not respond: " + Failures.describe(e), Failures.unwrapped(e));
     }
   }
 

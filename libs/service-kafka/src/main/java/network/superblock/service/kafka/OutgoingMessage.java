@@ -5,10 +5,10 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
 
 /**
- * A message on its way into a topic. The record's key is derived from the message.
+ * A message to append to a topic. The record's key is derived from the message.
  *
- * @param term the leader's own on the slot topic, the sequencer's own on the topics in which it
- *     speaks for its rollup, 0 elsewhere
+ * @param term the leader's term on the slot topic, the sequencer's term on topics where it acts for
+ *     its rollup, and 0 elsewhere
  */
 public record OutgoingMessage(Topic topic, Term term, ProtocolMessage message) {
 

@@ -7,9 +7,8 @@ import network.superblock.messages.log.ReceivedRecord;
 public interface Receiver {
 
   /**
-   * Takes one or more records, in order within each partition, and may block. After an outage it
-   * gets the same records again. A stopped inbox ends the reading, and any other failure stops the
-   * service.
+   * Handles a non-empty batch, ordered per partition, and may block. The batch is redelivered after
+   * an outage. A stopped inbox ends the reader, and any other failure stops the service.
    */
   void receive(List<ReceivedRecord> records) throws Exception;
 

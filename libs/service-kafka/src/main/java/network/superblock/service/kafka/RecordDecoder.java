@@ -92,7 +92,8 @@ final class RecordDecoder {
     try {
       ring.refresh();
     } catch (UnavailableException e) {
-      // All readers must agree on the slot topic. Elsewhere, one sender must not hold up the rest.
+      // Wait for L1 only on the slot topic, on which all readers must agree. On other topics, one
+      // sender with an unknown key must not block the others.
       if (topic == Topic.SLOT) {
         throw e;
       }

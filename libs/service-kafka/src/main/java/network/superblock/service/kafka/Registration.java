@@ -42,7 +42,9 @@ public final class Registration implements HealthIndicator, SmartLifecycle {
     this.registry = registry;
   }
 
-  /** Says what the registry lacks, and what to do. It is empty before L1 has been read. */
+  /**
+   * Explains why the service's key is not in the registry; empty if it is, or L1 is not read yet.
+   */
   public Optional<String> fault() {
     try {
       return compare();

@@ -18,7 +18,7 @@ final class SenderClocks {
 
   private static final Logger log = LoggerFactory.getLogger(SenderClocks.class);
 
-  /** Synchronised clocks differ by much less. */
+  /** The tolerated clock skew, far above that of synchronised clocks. */
   private static final Duration TOLERATED = Duration.ofMillis(250);
 
   private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(10);

@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores a place in the slot topic for services without a database, as the offset of a consumer
+ * Stores a position in the slot topic for services without a database, as the offset of a consumer
  * group without members.
  */
 public final class SharedSlotLogPosition {
@@ -24,7 +24,8 @@ public final class SharedSlotLogPosition {
 
   private final KafkaBroker broker;
   private final String group;
-  private final OutageLog outage = new OutageLog(log, "the place in the slot topic is kept again");
+  private final OutageLog outage =
+      new OutageLog(log, "the position in the slot topic can be stored again");
 
   SharedSlotLogPosition(KafkaBroker broker, String group) {
     this.broker = broker;
@@ -32,10 +33,10 @@ public final class SharedSlotLogPosition {
   }
 
   /**
-   * Reads the stored place; empty if there is none or this user may not read it. Blocks.
+   * Reads the stored position; empty if there is none or the Kafka user lacks access. Blocks.
    *
-   * @throws UnavailableException if Kafka does not answer, or the topic has lost records that were
-   *     read when it was kept
+   * @throws UnavailableException if Kafka does not respond, or the topic has lost records that had
+   *     been read when the position was stored
    */
   public Optional<SlotLogPosition> read() {
     try {
@@ -57,17 +58,18 @@ public final class SharedSlotLogPosition {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted while Kafka was asked", e);
     } catch (ExecutionException e) {
-      // A broker's failover must not make a start read the whole topic.
+      // Throw to retry: a broker failover must not make startup replay the whole topic.
       if (e.getCause() instanceof RetriableException) {
-        throw new UnavailableException("Kafka does not tell the offsets of the group " + group, e);
+        throw new UnavailableException(
+            "Kafka does not return the offsets of the group " + group, e);
       }
-      log.warn("the place of the group {} is not known: {}", group, Failures.describe(e));
+      log.warn("the position of the group {} is not known: {}", group, Failures.describe(e));
       return Optional.empty();
     }
   }
 
   /**
-   * Stores the place, which must be after an accepted record. Does not wait for it.
+   * Asynchronously stores a slot topic position, which must follow an accepted record.
    *
    * @param read the offset after the last record that was read, which reveals lost records
    */
@@ -81,7 +83,8 @@ public final class SharedSlotLogPosition {
           if (e == null) {
             outage.worked();
           } else {
-            outage.failed("the group " + group + " cannot keep its place: " + Failures.describe(e));
+            outage.failed(
+                "the group " + group + " cannot store its position: " + Failures.describe(e));
           }
         });
   }

@@ -59,7 +59,7 @@ final class SlotFilter implements Receiver {
     if (received.isEmpty()) {
       refusedSlotStart |= type.equals(MessageType.START_SLOT.wireName());
     }
-    // A batch is decoded again if one of its records had to wait for L1.
+    // Skip duplicates: a batch is decoded again if one of its records had to wait for L1.
     else if (record.offset() >= next) {
       add(received.get());
     }

@@ -7,8 +7,8 @@ import network.superblock.messages.log.SlotEntry;
 public interface SlotReceiver {
 
   /**
-   * Takes records in order; never none. May block. When it fails because something is away, it is
-   * called again with the same records; any other failure stops the service.
+   * Handles a non-empty batch of records in order, and may block. The batch is redelivered after a
+   * dependency's outage; any other failure stops the service.
    */
   void receive(List<SlotEntry> entries) throws Exception;
 

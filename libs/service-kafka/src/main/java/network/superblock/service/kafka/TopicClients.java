@@ -36,7 +36,7 @@ import org.springframework.kafka.core.MicrometerConsumerListener;
 
 /**
  * Opens writers and readers of the network's topics, which the caller must close. Methods that ask
- * Kafka block, and throw an {@link UnavailableException} if it does not answer.
+ * Kafka block, and throw an {@link UnavailableException} if it does not respond.
  */
 public final class TopicClients {
 
@@ -56,7 +56,7 @@ public final class TopicClients {
   private final MeterRegistry meters;
   private final InstantSource clock;
   private final ServiceStop serviceStop;
-  // These are the keys of the newest slot, or of the last final L1 block before any slot is read.
+  // The senders' keys as of the newest slot, or of the finalized L1 block until a slot is read.
   private volatile SenderKeys keys;
 
   TopicClients(
@@ -83,7 +83,7 @@ public final class TopicClients {
     this.keys = ring.since(Long.MAX_VALUE);
   }
 
-  /** Opens a writer that tries each record for half a minute. */
+  /** Opens a writer with a delivery timeout of 30 s. */
   public TopicWriter writer(String purpose) {
     return writer(purpose, Duration.ofSeconds(30));
   }
@@ -107,7 +107,7 @@ public final class TopicClients {
 
   /** Reads the heartbeats from now on. It does not wait for Kafka, so it works in an outage too. */
   public TopicReader readHeartbeats(Receiver receiver) {
-    // Kafka moves a reader that is beyond the end to the end.
+    // Start beyond the end, which Kafka resets to the latest offset.
     var beyond = new TreeMap<>(Map.of(Topic.HEARTBEAT.topicName() + "-0", Long.MAX_VALUE));
     var range = new OffsetRange(beyond, new TreeMap<>());
     return start(
@@ -148,7 +148,7 @@ public final class TopicClients {
 
   /**
    * Works like {@link #readSlots}, but stops the service if the topic holds slots and none of them
-   * can be verified. A publisher would take such a log for empty or lost.
+   * can be verified. A publisher would mistake such a log for an empty or lost one.
    */
   public TopicReader readOwnSlots(String purpose, SlotLogPosition from, SlotReceiver receiver) {
     var filter = new SlotFilter(from, decoder, ring, receiver, changed -> keys = changed, true);
@@ -156,8 +156,8 @@ public final class TopicClients {
   }
 
   /**
-   * Returns the place before the slot topic's last records. A reader takes up at the next claim of
-   * a leader.
+   * Returns the position {@code count} records before the slot topic's end. A reader that starts
+   * there skips records until the next leader claim.
    */
   public SlotLogPosition beforeLastSlotRecords(long count) {
     var all = broker.slotRange(SlotLogPosition.BEGINNING);
@@ -181,7 +181,7 @@ public final class TopicClients {
     broker.requireSlotsUpTo(next);
   }
 
-  /** Returns the place in the slot topic where this service's replicas resume. */
+  /** Returns the store of the slot topic position at which this service's replicas resume. */
   public SharedSlotLogPosition sharedSlotPlace(String purpose) {
     var owner =
         switch (signer.sender()) {
@@ -221,8 +221,8 @@ public final class TopicClients {
   }
 
   /**
-   * Throws unless this service may read the topics directly. Kafka's ACLs follow the same table.
-   * This check finds a mistake in tests, which have none.
+   * Throws unless this service may read the topics directly. Mirrors Kafka's ACLs, so that tests,
+   * which run without ACLs, catch violations.
    */
   private void requireReadable(Set<Topic> topics) {
     if (topics.contains(Topic.SLOT)) {
@@ -237,7 +237,7 @@ public final class TopicClients {
     }
   }
 
-  /** Kafka's consumer would wait for its last fetch when it closes, although it commits nothing. */
+  /** Creates consumers that close without waiting for their last fetch; they commit no offsets. */
   private static final class QuickClosingConsumers
       extends DefaultKafkaConsumerFactory<byte[], byte[]> {
 

@@ -10,13 +10,14 @@ import org.springframework.util.unit.DataSize;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * The topics as they are created where they are missing. Where the brokers are, and how to log in,
- * is Spring Boot's own {@code spring.kafka.*}.
+ * Settings for creating missing topics. Broker addresses and credentials are in Spring Boot's
+ * {@code spring.kafka.*}.
  *
  * @param create whether missing topics are created; false where the operator does it
  * @param replicationFactor 1 is for trials only
  * @param minInsyncReplicas how many replicas have a record before it is acknowledged
- * @param partitions by topic name, where it is not the default; a total order keeps its one
+ * @param partitions by topic name, where it is not the default; a totally ordered topic always has
+ *     one
  * @param retention of every topic but the slot topic; must reach beyond L1 finality
  * @param slotRetention how much of the slot topic is kept, however old it is: the publisher's log
  *     must hold the last slot's end, also after a month without slots. Must reach beyond L1
@@ -35,7 +36,7 @@ public record TopicProperties(
     @DefaultValue("30d") Duration deadLetterRetention) {
 
   public TopicProperties {
-    // The layout refuses wrong values.
+    // TopicLayout's constructor validates the settings.
     partitions =
         new TopicLayout(
                 replicationFactor,

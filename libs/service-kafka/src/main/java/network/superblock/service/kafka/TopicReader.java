@@ -96,7 +96,7 @@ public final class TopicReader implements AutoCloseable {
     });
     var properties = new ContainerProperties(starts.toArray(TopicPartitionOffset[]::new));
     properties.setAckMode(AckMode.MANUAL);
-    // The client looks for silent connections only when it wakes up.
+    // Poll often: the Kafka client detects unresponsive connections only when it wakes up.
     properties.setPollTimeout(ClientSettings.FETCH_WAIT_MILLIS);
     properties.setAuthExceptionRetryInterval(Duration.ofSeconds(10));
     return properties;
@@ -152,7 +152,8 @@ public final class TopicReader implements AutoCloseable {
     setReceiving(Thread.currentThread());
     try {
       outage.worked();
-      // A receiver may act only once it has caught up, so newer records of a poll wait for that.
+      // Signal caughtUp() before delivering newer records, because a receiver may act only after
+      // it.
       deliver(records.stream().filter(this::existedAtOpening).toList());
       if (!closed && !caughtUp.isDone() && hasReached(ends)) {
         retry(() -> {

@@ -22,8 +22,9 @@ import org.springframework.kafka.core.MicrometerProducerListener;
 import org.springframework.kafka.support.ProducerListener;
 
 /**
- * Signs messages and appends them, in order, to their topics. A record counts when all in-sync
- * replicas have it. Safe for many threads; the records of one call stay together in their order.
+ * Signs messages and appends them, in order, to their topics. A record is acknowledged when all
+ * in-sync replicas have it. Safe for many threads; the records of one call stay together in their
+ * order.
  */
 public final class TopicWriter implements AutoCloseable {
 
@@ -111,8 +112,8 @@ public final class TopicWriter implements AutoCloseable {
   }
 
   /**
-   * Waits a few seconds for pending records, unless the writer stops at a failure. Later appends
-   * fail.
+   * Closes the writer, flushing for a few seconds unless it is in stop-on-failure mode. Later
+   * appends fail.
    */
   @Override
   public void close() {
@@ -122,7 +123,7 @@ public final class TopicWriter implements AutoCloseable {
 
   private CompletableFuture<AppendedRecord> send(
       SignedRecord signed, XtTracer.SendSpans traced, Instant at) {
-    // The factory would open a new producer, which nobody closes.
+    // After close(), sending would make the factory open a new producer and leak it.
     if (closed) {
       return CompletableFuture.failedFuture(new IllegalStateException("the writer is closed"));
     }
@@ -149,7 +150,7 @@ public final class TopicWriter implements AutoCloseable {
       failure = cause;
     }
     var open = producer;
-    // This runs on the producer's thread, so it drops the rest before they are sent.
+    // Closing on the producer's own thread drops the queued records before they are sent.
     if (open != null) {
       open.close(Duration.ZERO);
     }

@@ -30,10 +30,10 @@ import reactor.core.publisher.Mono;
 
 /**
  * Runs the service's {@link LeaderLoop} while this replica's session holds an advisory lock.
- * Postgres ends the session of a silent replica, and {@link TopicPositions} then refuses its
- * writes. The session also hears the channel {@code <schema>_news}, which wakes the event streams.
- * A notification with a payload goes only to the leader. None is lost while that one leads, because
- * the lock ends with the session.
+ * Postgres ends the session of an unresponsive replica, and {@link TopicPositions} then rejects its
+ * writes. The session also listens on the channel {@code <schema>_news}, which wakes the event
+ * streams. Notifications with a payload go only to the leader, which loses none, because its lock
+ * ends with the session.
  */
 public final class LeaderElection implements ServiceTask {
 
@@ -43,7 +43,7 @@ public final class LeaderElection implements ServiceTask {
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(500);
   private static final Duration BETWEEN_PINGS = Duration.ofSeconds(3);
 
-  /** A leader that cannot catch up must still serve its API, because repairs need it. */
+  /** Caps the startup wait: a leader that cannot catch up must still serve its API for repairs. */
   private static final Duration LONGEST_START = Duration.ofSeconds(15);
 
   private static final String LISTEN =
@@ -85,8 +85,8 @@ public final class LeaderElection implements ServiceTask {
   }
 
   /**
-   * Returns when this replica follows, or leads and has caught up. The service is ready only then,
-   * because a new process needs seconds for the records that came while it was away.
+   * Blocks until this replica is a follower or a caught-up leader. This delays readiness, because a
+   * new process needs seconds to work through the backlog from its downtime.
    */
   @Override
   public void start() throws InterruptedException {
@@ -126,7 +126,7 @@ public final class LeaderElection implements ServiceTask {
     outage.failed("this replica cannot work and will try again: " + Failures.describe(failure));
   }
 
-  /** Follows, then leads, and throws the failure that ended it. */
+  /** Waits for the leader lock, then leads, and throws the failure that ends the session. */
   private Void holdSession() throws InterruptedException {
     try (var session = new LockSession()) {
       session.listen();
@@ -158,7 +158,7 @@ public final class LeaderElection implements ServiceTask {
       }
     } finally {
       leader = null;
-      // An interrupt must not cut the closing of the readers short.
+      // Clear the interrupt flag, so that the topic readers close completely.
       var _ = Thread.interrupted();
       loop.close();
       log.info("this replica no longer leads");

@@ -30,13 +30,13 @@ public abstract class LeaderLoop<E> {
     this.options = options;
   }
 
-  /** Opens the readers that fill the inbox. Steps may run before it returns. */
+  /** Opens the readers that fill the inbox. {@link #step} may run before this returns. */
   protected abstract void open();
 
   /** Handles a batch of inputs on the inbox's thread. */
   protected abstract void step(List<E> inputs) throws InterruptedException;
 
-  /** Completes when the loop has done the work that had piled up before it was opened. */
+  /** Completes when the leader has processed the backlog that existed at its start. */
   protected CompletionStage<Void> caughtUp() {
     return CompletableFuture.completedStage(null);
   }
@@ -44,7 +44,7 @@ public abstract class LeaderLoop<E> {
   /** Tells the loop that some replica has stored an event. It must not block. */
   protected void storeChanged() {}
 
-  /** Passes on a notification that has a payload. It must not block. */
+  /** Handles a Postgres notification that has a payload. Must not block. */
   protected void notified(String payload) {}
 
   protected final Inbox<E> inbox() {

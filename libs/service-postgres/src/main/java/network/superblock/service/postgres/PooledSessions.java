@@ -18,10 +18,10 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Keeps silent connections and standbys out of the pool. After a failover the old server sends
- * nothing at all, and the driver has no timeout for that. A limit on each statement would also end
- * those that are only slow. So a connection is checked before it is lent, and if it stays out long,
- * the server is asked whether it still works on it. Safe for many threads.
+ * Keeps unresponsive connections and standbys out of the pool. After a failover the old server
+ * sends nothing, and the driver has no timeout for that; a statement timeout would also abort
+ * merely slow queries. So connections are validated on checkout, and those checked out for long are
+ * looked up on the server to see whether they are still active. Thread-safe.
  */
 final class PooledSessions {
 
@@ -32,10 +32,12 @@ final class PooledSessions {
 
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
 
-  /** Neither end lets the other wait this long in the middle of its work. */
+  /** The inactivity after which client or server treats a connection in use as possibly dead. */
   private static final Duration SILENCE = Duration.ofSeconds(10);
 
-  /** With these the server frees the locks and the place of a service that has gone silent. */
+  /**
+   * Session timeouts that make Postgres free the locks and connection of an unresponsive service.
+   */
   private static final String SETTINGS =
       """
       SET idle_in_transaction_session_timeout = %1$d; SET tcp_user_timeout = %1$d;
@@ -43,7 +45,9 @@ final class PooledSessions {
       """
           .formatted(SILENCE.toMillis());
 
-  /** Another server may use the same process id, so its start is part of a session's name. */
+  /**
+   * Identifies a session by process id and server start time, as another server may reuse the id.
+   */
   private static final String CHECK =
       "SELECT pg_backend_pid() || ' ' || pg_postmaster_start_time(), pg_is_in_recovery()";
 
@@ -54,7 +58,7 @@ final class PooledSessions {
       """;
 
   /**
-   * A silent session may hold locks, and the server's own timeout does not run inside a statement.
+   * Kills a dead session, which may hold locks: Postgres' idle timeout does not run mid-statement.
    */
   private static final String TERMINATE =
       "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE pid || ' ' || pg_postmaster_start_time() = $1";
@@ -67,7 +71,7 @@ final class PooledSessions {
       Collections.synchronizedMap(new WeakHashMap<>());
   private final Map<Connection, Loan> loans = new ConcurrentHashMap<>();
 
-  /** Fails unless the connection leads to a primary that answers. The pool then replaces it. */
+  /** Fails unless the connection reaches a responsive primary. The pool then replaces it. */
   Mono<Void> lend(Connection connection) {
     var known = sessions.get(connection);
     var session =
@@ -80,8 +84,8 @@ final class PooledSessions {
   }
 
   /**
-   * Ends a connection's loan. The pool skips this call for a connection that fails its validation,
-   * so {@link #closeSilent} forgets that one.
+   * Records a connection's return to the pool. The pool skips this for a connection that fails
+   * validation, whose entry {@link #closeSilent} removes instead.
    */
   Mono<Void> takeBack(Connection connection) {
     loans.remove(connection);
@@ -107,7 +111,7 @@ final class PooledSessions {
   }
 
   /**
-   * Closes the lent connections that have gone silent, so that their users get an error.
+   * Closes unresponsive checked-out connections, so that their users get an error.
    *
    * @param server opens a new connection for each statement
    */
@@ -140,8 +144,8 @@ final class PooledSessions {
   }
 
   /**
-   * Closes a connection without waiting. The driver fails the open statements at once. Its farewell
-   * to the server may never end.
+   * Closes a connection without waiting, since the close handshake may hang. The driver fails open
+   * statements at once.
    */
   private static void close(Connection connection) {
     Mono.from(connection.close()).onErrorComplete().subscribe();

@@ -8,7 +8,7 @@ import org.flywaydb.core.Flyway;
 import org.postgresql.PGConnection;
 import org.springframework.r2dbc.core.DatabaseClient;
 
-/** Migrates the service's schema as soon as Postgres answers, and probes it afterwards. */
+/** Migrates the service's schema as soon as Postgres responds, and probes it afterwards. */
 final class Postgres implements Dependency {
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
@@ -45,10 +45,7 @@ final class Postgres implements Dependency {
     flyway.migrate();
   }
 
-  /**
-   * Throws if the address leads to a standby or a pooler. A pooler greets its clients with an
-   * invented process id.
-   */
+  /** Throws if the URL points to a standby, or to a pooler, which reports a fake backend PID. */
   private void requirePrimary() throws SQLException {
     try (var connection = flyway.getConfiguration().getDataSource().getConnection();
         var statement = connection.createStatement();
@@ -64,8 +61,8 @@ final class Postgres implements Dependency {
   }
 
   /**
-   * Closes silent connections, and checks that Postgres answers. A read-only database counts as
-   * away, because every service writes.
+   * Closes unresponsive connections, and checks that Postgres responds. A read-only database counts
+   * as unavailable, because every service writes.
    */
   @Override
   public void probe() {
@@ -95,7 +92,7 @@ final class Postgres implements Dependency {
         .sql("SELECT pg_terminate_backend(:id)")
         .bind("id", session.id())
         .then()
-        // The pool may run this on the session that it ends, which then cannot answer.
+        // Ignore errors: this statement may run on the very session that it terminates.
         .onErrorComplete()
         .block(PROBE_TIMEOUT);
   }

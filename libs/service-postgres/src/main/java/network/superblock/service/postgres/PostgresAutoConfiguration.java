@@ -33,8 +33,8 @@ import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 public class PostgresAutoConfiguration {
 
   /**
-   * Creates the pool, which reports each loan to {@link PooledSessions}. Spring Boot's own pool has
-   * no hooks for that.
+   * Creates the pool, which reports each checkout to {@link PooledSessions}. Spring Boot's own pool
+   * has no hooks for that.
    */
   @Bean(destroyMethod = "dispose")
   ConnectionPool connectionFactory(R2dbcProperties settings, PooledSessions sessions) {
@@ -57,10 +57,7 @@ public class PostgresAutoConfiguration {
             .build());
   }
 
-  /**
-   * Skips the migration at the start. A service starts without Postgres; the monitor migrates when
-   * it comes.
-   */
+  /** Defers migration until Postgres is reachable, so that a service can start without it. */
   @Bean
   FlywayMigrationStrategy migrateWhenReachable() {
     return _ -> {};

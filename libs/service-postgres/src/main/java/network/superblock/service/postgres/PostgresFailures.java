@@ -7,13 +7,13 @@ import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.TransientDataAccessException;
 import org.springframework.transaction.CannotCreateTransactionException;
 
-/** Knows which exceptions mean that Postgres is away. */
+/** Identifies the exceptions that indicate a Postgres outage. */
 final class PostgresFailures implements FailureClassifier {
 
   @Override
   public boolean isOutage(Throwable failure) {
     return failure instanceof DataAccessResourceFailureException
-        // The driver calls a connection that ends during the offer of TLS a denied permission.
+        // The driver reports a connection lost during TLS negotiation as permission denied.
         || failure instanceof CannotCreateTransactionException
         || failure instanceof TransientDataAccessException
         || failure instanceof R2dbcTransientException

@@ -59,14 +59,14 @@ public final class PostgresSettings implements EnvironmentPostProcessor, Ordered
     derived.put("spring.r2dbc.properties.schema", schema);
     derived.put("spring.r2dbc.properties.applicationName", service);
     derived.put("spring.r2dbc.properties.connectTimeout", "PT3S");
-    // This is the default of libpq and of Flyway's driver. It must not weaken what the URL demands.
+    // Default to sslMode=prefer, like libpq and JDBC, but never override the URL's own mode.
     if (!url.matches("(?i).*[?&]ssl(mode)?=.*")) {
       derived.put("spring.r2dbc.properties.sslMode", "prefer");
     }
     derived.put("spring.r2dbc.pool.initial-size", "1");
     derived.put("spring.r2dbc.pool.max-size", "${superblock.postgres.pool:8}");
     derived.put("spring.r2dbc.pool.max-acquire-time", "5s");
-    // Without these limits a silent connection would stop the start, and keep Flyway's lock.
+    // Without timeouts, an unresponsive connection would block startup and hold Flyway's lock.
     derived.put(
         "spring.flyway.url", "jdbc:" + url + (url.contains("?") ? "&" : "?") + "socketTimeout=20");
     derived.put("spring.flyway.init-sqls", "SET idle_in_transaction_session_timeout = '20s'");

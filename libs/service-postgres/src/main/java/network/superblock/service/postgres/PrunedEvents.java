@@ -16,7 +16,7 @@ public final class PrunedEvents {
    * @param lastPruned reads the highest id that was deleted
    */
   public static <T> EventHistory<T> guard(Mono<Long> lastPruned, EventHistory<T> table) {
-    // The check follows the read, so that it notices pruning during the read.
+    // Check after the read, to detect events that were pruned during it.
     return (id, limit) ->
         table
             .after(id, limit)

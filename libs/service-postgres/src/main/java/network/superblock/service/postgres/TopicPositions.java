@@ -13,9 +13,9 @@ import org.springframework.r2dbc.core.DatabaseClient.GenericExecuteSpec;
 import reactor.core.publisher.Mono;
 
 /**
- * Stores how far a reader has come in the topics, and fences off its earlier processes. Call it in
- * the transaction that stores the records' effects. The service's migrations create the table
- * {@code topic_position (reader text PRIMARY KEY, epoch bigint NOT NULL, position jsonb NOT NULL)}.
+ * Stores a reader's topic offsets, and fences off its earlier processes. Call it in the transaction
+ * that stores the records' effects. The service's migrations create the table {@code topic_position
+ * (reader text PRIMARY KEY, epoch bigint NOT NULL, position jsonb NOT NULL)}.
  */
 public final class TopicPositions {
 
@@ -28,11 +28,11 @@ public final class TopicPositions {
   /**
    * The right to write, which lasts until another process takes over.
    *
-   * @param position where the reader stood at the takeover
+   * @param position the reader's position at the takeover
    */
   public record Lease(String reader, long epoch, LogPosition position) {}
 
-  /** The column {@code position}. The leader is empty before the first claim. */
+  /** The JSON in the {@code position} column. The leader is empty before the first leader claim. */
   private record PositionJson(
       long next, Term term, String leader, long l1Block, SortedMap<String, Long> offsets) {}
 
@@ -52,7 +52,7 @@ public final class TopicPositions {
         .map(row -> new Lease(reader, row.epoch(), read(row.position())));
   }
 
-  /** Reads a reader's position, and leaves its lease alone. */
+  /** Reads a reader's position without taking over its lease. */
   public Mono<LogPosition> peek(String reader) {
     return database
         .sql("SELECT position::text FROM topic_position WHERE reader = $1")

@@ -4,22 +4,22 @@ import java.util.Set;
 import network.superblock.ethereum.Bytes;
 
 /**
- * Describes the block that the client has built from its mempool alone.
+ * Describes the block that the execution client built from its mempool alone.
  *
- * @param holdsCoordinatorCall whether the coordinator has signed one of its transactions, or an
+ * @param holdsCoordinatorCall whether the coordinator signed one of its transactions, or an
  *     authorization in one
  * @param suspects its signed transactions, or at least all that may belong to a leg
  */
 public record ClientsBlock(boolean holdsCoordinatorCall, Set<Bytes> suspects) {
 
-  /** The block has nothing to do with xTs. */
+  /** A block without any xT-related transaction. */
   public static final ClientsBlock PLAIN = new ClientsBlock(false, Set.of());
 
   public ClientsBlock {
     suspects = Set.copyOf(suspects);
   }
 
-  /** Says whether the block holds neither a call of the coordinator nor one of these legs. */
+  /** Returns whether the block contains neither a coordinator call nor any of these legs. */
   public boolean isFreeOf(Set<Bytes> legs) {
     return !holdsCoordinatorCall && legs.stream().noneMatch(suspects::contains);
   }

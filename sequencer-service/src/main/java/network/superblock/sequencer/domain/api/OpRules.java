@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The settings of a sequencer that stands between op-node and its execution client.
+ * Settings of a sequencer that proxies between op-node and its execution client.
  *
- * @param maxBlockDelay how long op-node's getPayload may wait for the log; empty if without limit
- * @param maxSafeLag the rollup votes on nothing while its safe head is older than its head by more
- * @param maxDoubt how long blocks keep an xT possible whose vote has no answer
- * @param maxRestore how long blocks go without the mempool while lost xTs are put back
- * @param minL1Depth the rollup votes on nothing while its L1 origin is younger; the network sets it
+ * @param maxBlockDelay how long op-node's getPayload may wait for the slot log; empty if unlimited
+ * @param maxSafeLag voting stops while the safe head lags the head by more than this
+ * @param maxDoubt how long blocks exclude transactions that conflict with an xT in doubt
+ * @param maxRestore how long blocks exclude the mempool while lost xTs are restored
+ * @param minL1Depth voting stops while the L1 origin is younger than this; set by the network
  */
 public record OpRules(
     Optional<Duration> maxBlockDelay,
@@ -27,7 +27,7 @@ public record OpRules(
           Duration.ofMinutes(10),
           Duration.ofSeconds(48));
 
-  /** Returns these rules with a limit, after which a block goes without an xT that may commit. */
+  /** Returns a copy with a timeout after which a block is built without an undecided xT. */
   public OpRules withMaxBlockDelay(Duration limit) {
     return new OpRules(Optional.of(limit), maxSafeLag, maxDoubt, maxRestore, minL1Depth);
   }

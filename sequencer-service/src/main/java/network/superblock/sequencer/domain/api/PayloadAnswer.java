@@ -2,15 +2,15 @@ package network.superblock.sequencer.domain.api;
 
 import network.superblock.protocol.message.L2Block;
 
-/** The answer to op-node's getPayload. */
+/** The response to op-node's getPayload. */
 public sealed interface PayloadAnswer {
 
-  /** Give op-node the client's answer as it is. */
+  /** Forward the execution client's response to op-node unchanged. */
   record ClientsOwn() implements PayloadAnswer {}
 
-  /** Answer with this block. It may come from the topics, so the client may never have seen it. */
+  /** Respond with this block. It may come from Kafka, and be unknown to the client. */
   record Block(L2Block block) implements PayloadAnswer {}
 
-  /** Answer with the Engine API's error -38001. op-node then starts a new job. */
+  /** Respond with Engine API error -38001, so that op-node starts a new build job. */
   record UnknownPayload() implements PayloadAnswer {}
 }

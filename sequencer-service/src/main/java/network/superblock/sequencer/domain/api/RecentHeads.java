@@ -9,11 +9,11 @@ import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * The blocks that a sequencer has sent last. It stores them before it sends another, so that the
+ * The blocks that a sequencer sent most recently. They are persisted before sending, so that the
  * brokers cannot hide them from the next process. See docs/spec/recovery.md, "Sent blocks stay".
  *
- * @param rewinds the highest count of rewinds that the sequencer has signed
- * @param hashes a window of blocks (Q10), because that many can get lost on their way to Kafka
+ * @param rewinds the highest rewind count that the sequencer has signed
+ * @param hashes one send window of blocks (Q10), the most that can be lost on the way to Kafka
  */
 public record RecentHeads(long rewinds, SortedMap<BlockNumber, Hash32> hashes) {
 
@@ -27,7 +27,7 @@ public record RecentHeads(long rewinds, SortedMap<BlockNumber, Hash32> hashes) {
     hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
   }
 
-  /** Adds a block that goes out now. Only another block of a known height erases heads. */
+  /** Adds a block about to be sent. If it replaces a known block, later entries are dropped. */
   public RecentHeads with(L2Block block) {
     var count = block.head().rewinds();
     if (count < rewinds) {

@@ -12,39 +12,38 @@ public sealed interface SequencerAlert {
   /** Another process has become this rollup's sequencer; this one must end. */
   record Replaced(SequencerClaim by) implements SequencerAlert {}
 
-  /** A block of ours was rejected. The rollup keeps it, and takes no xT (Q9). */
+  /** The block store rejected one of our blocks. The rollup keeps it and refuses xTs (Q9). */
   record BlockRejected(BlockVerdict.Rejected verdict) implements SequencerAlert {}
 
   /** The publisher has announced a commit that its votes do not prove. The rollup ignores it. */
   record CommitRefused(InstanceId instance, String reason) implements SequencerAlert {}
 
-  /** An opening names a block that is not the rollup's own. The rollup keeps its chain (Q1). */
+  /** A slot's opening record names a head that is not ours. The rollup keeps its chain (Q1). */
   record HeadRefused(BlockRef block, String reason) implements SequencerAlert {}
 
-  /** The publisher speaks a newer protocol: this rollup makes blocks and takes no xT. */
+  /** The publisher uses a newer protocol version. The rollup builds blocks but refuses xTs. */
   record Outdated(int publishersVersion) implements SequencerAlert {}
 
   /**
-   * An OP rollup has or nears a fork that this version does not know: it makes blocks and takes no
-   * xT.
+   * An unsupported hard fork is active or near. The OP rollup builds blocks but refuses xTs.
    *
-   * @param reason names the fork, or the sign of it
+   * @param reason the fork's name, or how it was detected
    */
   record UnknownFork(String reason) implements SequencerAlert {}
 
   /** L1 has settled a block of this rollup that its execution client does not have. */
   record ForeignHead(BlockRef head) implements SequencerAlert {}
 
-  /** The execution client did not do what it was told. */
+  /** A command to the execution client failed. */
   record ClientFailed(String detail) implements SequencerAlert {}
 
-  /** A fault in our code ended an OP rollup's sequencer, and its service starts a new one. */
+  /** An OP rollup's sequencer crashed on an internal error and is being restarted. */
   record Restarted() implements SequencerAlert {}
 
   /** The coordinator's {@code begin} failed, so the rollup can commit no xT. */
   record MailboxFailed(String detail) implements SequencerAlert {}
 
-  /** Adopted blocks are gone, so receipts that users have read may change. */
+  /** Canonical blocks were reorged out, so receipts that users have read may change. */
   record BlocksReplaced(BlockRef oldHead, BlockRef newHead) implements SequencerAlert {}
 
   /** An OP rollup's next block is late by a whole block time. */

@@ -11,14 +11,14 @@ import network.superblock.sequencer.domain.client.ClientCommand;
 public sealed interface SequencerEffect {
 
   /**
-   * Give the command to the execution client. It replaces an unanswered command, whose answer is
+   * Issue the command to the execution client. It supersedes any pending command, whose response is
    * then ignored.
    */
   record GiveCommand(long number, ClientCommand command) implements SequencerEffect {}
 
   /**
-   * Write the message to its topic, with this term in its envelope. Messages of one topic are
-   * written in this order, and again until the topic has them.
+   * Write the message to its topic with this term in its envelope. Writes to a topic keep their
+   * order and are retried until they succeed.
    */
   record Send(Term term, ProtocolMessage message) implements SequencerEffect {}
 
@@ -26,12 +26,13 @@ public sealed interface SequencerEffect {
   record Claim(OwnTopic topic, SequencerClaim claim) implements SequencerEffect {}
 
   /**
-   * The client's head is this block. The answer is NextBlockPlanned at once, and BlockDue when the
-   * clock reaches the next block's timestamp. On an OP rollup it needs no answer.
+   * The execution client has a new head. A standalone rollup's service responds with
+   * NextBlockPlanned immediately, and with BlockDue at the next block's timestamp. An OP rollup
+   * needs no response.
    */
   record HeadMoved(BlockRef head, Instant timestamp) implements SequencerEffect {}
 
-  /** Answer the getPayload call that {@link SequencerInput.PayloadRequested} has announced. */
+  /** Respond to the getPayload call of a {@link SequencerInput.PayloadRequested}. */
   record AnswerPayload(long request, PayloadAnswer answer) implements SequencerEffect {}
 
   /**

@@ -15,9 +15,9 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Inherited;
 import network.superblock.sequencer.domain.voting.VotingTime;
 
 /**
- * An event of the {@code SequencerTable}. Some are inputs of the sequencer as they come; {@code
- * SequencerRecovery} and {@code ClientScheduler} raise those that are declared here. Those never
- * leave the sequencer, but a sealed family must lie in one package with the inputs.
+ * An event of the {@code SequencerTable}: a sequencer input, or one of the internal events declared
+ * here, which {@code SequencerRecovery} and {@code ClientScheduler} raise. They are public only
+ * because a sealed hierarchy must share a package with the inputs.
  */
 public sealed interface SequencerEvent
     permits SlotRecordRead,
@@ -34,9 +34,9 @@ public sealed interface SequencerEvent
         SequencerEvent.TrialFailed {
 
   /**
-   * This process has read the topics and has won its claim.
+   * This process has replayed the topics and won the sequencer election.
    *
-   * @param opening the last one in the log; empty if the log has none
+   * @param opening the last slot opening in the log, if any
    * @param instance the undecided instance in which an earlier process may have voted
    */
   record Recovered(Optional<SlotOpening> opening, Optional<Inherited> instance)
@@ -45,13 +45,13 @@ public sealed interface SequencerEvent
   /** The client's head has moved, so executions and votes on the old head no longer count. */
   record NewHead() implements SequencerEvent {}
 
-  /** The client has executed the running bundle behind the draft. Its legs may have failed. */
+  /** The client executed the running bundle after the draft. Its legs may have failed. */
   record TrialExecuted(Build trial, Built built) implements SequencerEvent {}
 
   /** The client refuses a transaction of the running bundle, or of the draft. */
   record TrialRefused(Build trial, TopRefused answer) implements SequencerEvent {}
 
-  /** The trial cannot end within its block's voting time. */
+  /** The bundle's trial build cannot finish before voting for the next block ends. */
   record TrialTimedOut(Build trial, Instant begunAt, VotingTime time) implements SequencerEvent {}
 
   /** The client could not execute the running bundle, and the bundle is not at fault. */

@@ -45,19 +45,19 @@ public sealed interface SequencerInput {
   record NextBlockPlanned(BlockAttributes attributes) implements SequencerInput {}
 
   /**
-   * Says whether an OP rollup must cast no vote, because an unknown fork may be near. It precedes
-   * each job.
+   * Whether an OP rollup must stop voting because an unsupported hard fork may be near. Sent before
+   * each build job.
    */
   record ForkAhead(boolean isAhead) implements SequencerInput, SequencerEvent {}
 
   record BlockDue(BlockAttributes attributes) implements SequencerInput, SequencerEvent {}
 
   /**
-   * The client has answered VALID to a fork choice of op-node. The head may be the same as before.
+   * The execution client returned VALID for a fork choice of op-node. The head may be unchanged.
    *
-   * @param timestamp the head's
-   * @param safeTimestamp the safe block's
-   * @param note as it stands after this fork choice
+   * @param timestamp the head's timestamp
+   * @param safeTimestamp the safe block's timestamp
+   * @param note the restart note after this fork choice
    */
   record HeadChosen(
       BlockRef head,
@@ -73,21 +73,21 @@ public sealed interface SequencerInput {
    *
    * @param request any number that differs from those of earlier requests
    * @param job the attributes for which the client gave out the payload id
-   * @param clients the block of that job; empty if the client has lost the job, or was not asked
+   * @param clients the client's own block; empty if it has lost the job or was not asked
    */
   record PayloadRequested(long request, BlockAttributes job, Optional<ClientsBlock> clients)
       implements SequencerInput {}
 
   /**
-   * The operator wants an OP rollup to leave the mode {@code on}, or takes that wish back. A
-   * leaving rollup takes no further xT, and {@code Sequencer.mayLeave()} says when it owes nothing.
+   * The operator requests that an OP rollup leave mode {@code on}, or cancels that request. A
+   * leaving rollup refuses new xTs; {@code Sequencer.mayLeave()} reports when it has drained.
    */
   record LeavingChanged(boolean isLeaving) implements SequencerInput, SequencerEvent {}
 
-  /** The process ends in a few seconds. Until then it acts as a leaving one. */
+  /** The process exits in a few seconds. Until then it drains and refuses new xTs. */
   record Stopping() implements SequencerInput {}
 
-  /** The client has answered the command with this number. */
+  /** The execution client responded to the command with this number. */
   record ClientAnswered(long command, ClientAnswer answer) implements SequencerInput {}
 
   /** Time has passed; see {@code Sequencer.wakeAt()}. */

@@ -14,10 +14,10 @@ import network.superblock.sequencer.domain.client.TopXt;
  * The settings of one sequencer.
  *
  * @param process this process's name, which changes with each start
- * @param buildsAhead whether the client can hold a built block until it is due; anvil drops the
+ * @param buildsAhead whether the client can keep a built block until it is due; anvil drops the
  *     block at the next read
- * @param bindings must answer at once for a bundle that starts, because blocks wait meanwhile
- * @param op empty for a rollup on our own clock
+ * @param bindings must return immediately for a starting bundle, because block production waits
+ * @param op empty for a standalone rollup
  */
 public record SequencerRules(
     ChainId chain,

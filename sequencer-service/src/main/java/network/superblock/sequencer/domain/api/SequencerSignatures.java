@@ -9,15 +9,15 @@ import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.message.vote.SignedVote;
 
 /**
- * Checks sequencers' signatures against the registry on L1. It answers at once, and never throws.
- * The service recovers real signatures; the simulator knows who has said what.
+ * Checks sequencers' signatures against the registry on L1. Never blocks or throws. The service
+ * recovers real signatures; the simulator tracks who signed what.
  */
 public interface SequencerSignatures {
 
-  /** Says whether the chain's sequencer has signed a {@link SignedVote#statement statement}. */
+  /** Returns whether the chain's sequencer has signed a {@link SignedVote#statement statement}. */
   boolean isVoteOf(ChainId chain, Hash32 statement, Bytes signature);
 
-  /** Says whether the chain's sequencer has signed the block as its head. */
+  /** Returns whether the chain's sequencer has signed the block as its head. */
   boolean isHeadOf(ChainId chain, BlockRef block, HeadSignature head);
 
   default boolean isSignedHead(L2Block block) {

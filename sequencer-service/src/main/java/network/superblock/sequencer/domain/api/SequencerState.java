@@ -13,8 +13,8 @@ import network.superblock.sequencer.domain.voting.BundleParticipation;
 public sealed interface SequencerState {
 
   /**
-   * Lists the running legs' transactions, so that no block takes one alone from the mempool. It
-   * leaves out guests, or anybody could hold up a stranger's transaction by wrapping it.
+   * Returns the running legs' transactions, so that no block includes one from the mempool. Omits
+   * sponsored transactions, or anyone could delay another user's transaction by wrapping it.
    */
   default SortedSet<Bytes> withheld() {
     var transactions = new TreeSet<Bytes>();
@@ -29,9 +29,9 @@ public sealed interface SequencerState {
   /** The sequencer has not caught up with the publisher, and runs no xT. */
   record Waiting(WaitReason reason) implements SequencerState {}
 
-  /** Why a sequencer takes no xT. */
+  /** Why a sequencer refuses xTs. */
   enum WaitReason {
-    READING("it reads the topics after its start"),
+    READING("it is replaying the topics after startup"),
     FOLLOWING("its op-node builds no blocks, so it only follows"),
     NOT_JOINED("no slot has named the rollup so far"),
     NOT_NAMED("the slot does not name the rollup"),
@@ -39,7 +39,7 @@ public sealed interface SequencerState {
     REJECTED("the block store rejects one of the rollup's blocks"),
     FOREIGN_HEAD("the slot names a block that is not in the rollup's chain"),
     LEAVING("the sequencer is stopping, or leaving the mode on"),
-    RESTORING("it puts back xTs that the chain has lost"),
+    RESTORING("it is restoring xTs that the chain has lost"),
     SAFE_HEAD_LAGS("the safe head lags, so the batcher is down or throttled"),
     SHALLOW_L1_ORIGIN(
         "its L1 origin lacks the network's min-l1-depth: raise op-node's --sequencer.l1-confs"),
@@ -60,7 +60,7 @@ public sealed interface SequencerState {
   /** No xT of the rollup is running: the next one may start. */
   sealed interface Ready extends SequencerState {}
 
-  /** The rollup owes no xT of a sealed slot. */
+  /** All of the rollup's committed xTs of sealed slots are in accepted blocks. */
   record BuildingFree() implements Ready {}
 
   /** Some xT of a sealed slot is in no accepted block of the rollup yet. */

@@ -15,12 +15,12 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
  * @param head the execution client's head
  * @param timestamp the head's timestamp
  * @param outOfStep why no xT can run now; empty when one can
- * @param holdsBlock whether the next block waits for the network; {@code outOfStep} says for what
- * @param maxBlockDelay the operator's limit on the wait for a decision, if there is one
- * @param outstanding xTs decided 1 that no accepted block of the rollup holds yet
- * @param keptBack blocks that the client has adopted and that are not sent, for whatever reason
- * @param unjudged blocks that are sent and have no verdict yet
- * @param rejection the verdict that keeps the blocks back until an operator mends its cause (Q9)
+ * @param holdsBlock whether the next block waits for the network; {@code outOfStep} says why
+ * @param maxBlockDelay the operator's timeout for a decision, if any
+ * @param outstanding committed xTs that are in no accepted block of the rollup yet
+ * @param keptBack blocks that the client has adopted but that are not sent, for any reason
+ * @param unjudged sent blocks without a verdict
+ * @param rejection the verdict that stops block sending until an operator fixes its cause (Q9)
  * @param waiting the first local transactions that stay in the mempool while a vote is in doubt
  */
 public record SequencerStatus(

@@ -15,41 +15,41 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * Tracks which blocks are sent and accepted. It keeps a few unsent blocks, and all that hold xTs.
- * The sequencer reads the others from the execution client when their turn comes.
+ * Tracks which blocks are sent and accepted. It buffers a few unsent blocks, and all that contain
+ * xTs. Other blocks are read from the execution client just before they are sent.
  *
- * <p>Invariant: once the rollup has joined, {@code unjudged} holds only blocks above {@code
- * accepted} and up to {@code sent}. Before that it collects what earlier processes have sent.
+ * <p>Invariant: once the rollup has joined, {@code unjudged} contains only blocks above {@code
+ * accepted} and up to {@code sent}. Before that it collects the blocks of earlier processes.
  *
- * <p>{@link Flow} says how many blocks may go out (Q9). {@link Probe} and {@link Gap} find and mend
- * the loss of a sent block (Q10), which can happen in any flow.
+ * <p>{@link Flow} limits how many blocks may be sent (Q9). {@link Probe} and {@link Gap} detect and
+ * repair the loss of a sent block (Q10) in any flow state.
  */
 public final class BlockOutbox {
 
   /**
-   * A rejection leads from any flow to {@code KeptBack}, and the next slot from there to {@code
-   * Retrying}. An accepted block, a rewind or {@link #restartAfter} leads back to {@code
+   * Flow control state. A rejection leads to {@code KeptBack}, and the next slot from there to
+   * {@code Retrying}. An accepted block, a rewind or {@link #restartAfter} returns to {@code
    * Streaming}.
    */
   private sealed interface Flow {
 
-    /** Blocks go out until those without a verdict fill the window. */
+    /** Blocks are sent until the send window is full of blocks awaiting a verdict. */
     record Streaming() implements Flow {}
 
     /**
-     * No block goes out, so a rejected one is sent only once in each slot. Invariant: {@code sent}
-     * is {@code accepted}, and no block waits for a verdict.
+     * Sending is paused, so a rejected block is retried only once per slot. Invariant: {@code sent}
+     * equals {@code accepted}, and no block awaits a verdict.
      */
     record KeptBack(Rejected verdict) implements Flow {}
 
-    /** The rejected height goes out again. Invariant: at most one block waits for a verdict. */
+    /** The block at the rejected height is resent. At most one block awaits a verdict. */
     record Retrying(Rejected verdict) implements Flow {}
   }
 
-  /** Each slot sets the probe anew, and a rejection ends it. */
+  /** Detects a block that gets no verdict for a whole slot. Reset by each slot or rejection. */
   private sealed interface Probe {
 
-    /** No block can be overdue when the next slot begins. */
+    /** No block is being timed, so none is resent when the next slot begins. */
     record Idle() implements Probe {}
 
     /** This block was the first without a verdict when the slot began. It may have one by now. */
@@ -57,9 +57,9 @@ public final class BlockOutbox {
   }
 
   private enum Gap {
-    /** The block store has missed no parent since it last accepted a waiting block. */
+    /** The block store has reported no missing parent since it last accepted a sent block. */
     CLOSED,
-    /** It has dropped a block for its parent. All behind the next accepted one go out again. */
+    /** The block store lacked a parent. All blocks after the next accepted one are resent. */
     OPEN
   }
 
@@ -79,8 +79,8 @@ public final class BlockOutbox {
   private Gap gap = Gap.CLOSED;
 
   /**
-   * These rejected blocks hold xTs, which the client cannot tell. Each is sent again only if the
-   * client's chain still holds it.
+   * Blocks with xTs that were taken back after a rejection, kept because the execution client does
+   * not know their xT ids. Each is resent only if it is still in the client's chain.
    */
   private final TreeMap<BlockNumber, L2Block> disputed = new TreeMap<>();
 
@@ -106,7 +106,7 @@ public final class BlockOutbox {
     return List.copyOf(unjudged.values());
   }
 
-  /** Returns the block if it still waits here. */
+  /** Returns the block if it is still in the outbox. */
   public Optional<L2Block> held(BlockRef block) {
     return Stream.of(unsent, unjudged, disputed)
         .flatMap(blocks -> Stream.ofNullable(blocks.get(block.number())))
@@ -123,7 +123,7 @@ public final class BlockOutbox {
     return unjudged.size();
   }
 
-  /** Returns the verdict that holds the blocks up, if one does. */
+  /** Returns the rejection that stalls block sending, if any. */
   public Optional<Rejected> rejection() {
     return switch (flow) {
       case Flow.Streaming _ -> Optional.empty();
@@ -132,7 +132,7 @@ public final class BlockOutbox {
     };
   }
 
-  /** Notes a block that an earlier process sent. */
+  /** Records a block that an earlier process sent. */
   public void inherit(L2Block block) {
     if (history.isForged(block)) {
       return;
@@ -141,12 +141,12 @@ public final class BlockOutbox {
     unjudged.put(block.number(), block);
   }
 
-  /** Notes that a block of an earlier process was rejected. */
+  /** Records that a block of an earlier process was rejected. */
   public void disown(BlockRef block) {
     disowned.add(block);
   }
 
-  /** Notes an accepted block, which any process may have sent. */
+  /** Records an accepted block, which any process may have sent. */
   public void start(BlockRef block) {
     if (block.number().compareTo(accepted.number()) >= 0) {
       accepted = block;
@@ -169,7 +169,7 @@ public final class BlockOutbox {
     unsent.headMap(sent.number(), true).clear();
   }
 
-  /** Whether the block is known to be in the chain that was sent. */
+  /** Returns whether the block is known to be part of the sent chain. */
   public boolean holds(BlockRef block) {
     return block.number().compareTo(accepted.number()) < 0
         || block.equals(accepted)
@@ -181,7 +181,7 @@ public final class BlockOutbox {
     return sent != null && sent.ref().equals(block);
   }
 
-  /** Notes the client's new head, and queues it unless its number was sent already. */
+  /** Records the client's new head, and queues it unless its number was sent already. */
   public void add(L2Block block) {
     unsent.tailMap(block.number(), true).clear();
     disputed.tailMap(block.number(), true).clear();
@@ -223,7 +223,7 @@ public final class BlockOutbox {
         || blocks.values().stream().mapToLong(L2Block::size).sum() >= BlockLimits.WINDOW_BYTES;
   }
 
-  /** Says whether the unsent block of this number holds the xT. */
+  /** Returns whether the unsent block of this number holds the xT. */
   public boolean hasUnsent(BlockNumber number, XtId xt) {
     var block = unsent.getOrDefault(number, disputed.get(number));
     return block != null && block.includedXts().contains(xt);
@@ -234,7 +234,7 @@ public final class BlockOutbox {
     return Optional.ofNullable(unsent.get(number));
   }
 
-  /** Notes that the block goes out, and returns it with its count of rewinds. */
+  /** Marks the block as sent, and returns it with its rewind count. */
   public L2Block send(L2Block block) {
     var counted = history.send(block);
     sent = block.ref();
@@ -244,9 +244,8 @@ public final class BlockOutbox {
   }
 
   /**
-   * Returns the first block without a verdict if it has waited for a whole slot: it may be lost.
-   * Call it when a slot begins. Only this block is sent again, because the block store may just be
-   * away.
+   * Returns the oldest block without a verdict if it has waited a whole slot and may be lost. Call
+   * when a slot begins. Only this block is resent, because the block store may just be down.
    */
   public Optional<L2Block> probe() {
     if (flow instanceof Flow.KeptBack(var verdict)) {
@@ -258,12 +257,12 @@ public final class BlockOutbox {
     return overdue;
   }
 
-  /** Notes that the block store lacks the parent of a sent block. */
+  /** Records that the block store lacks the parent of a sent block. */
   void noteGap() {
     gap = Gap.OPEN;
   }
 
-  /** Notes an accepted block. After a gap it returns the later blocks, to be sent again. */
+  /** Records an accepted block. Returns the later blocks to resend if a parent was missing. */
   public List<L2Block> accept(BlockRef block) {
     if (!isUnjudged(block)) {
       return List.of();
@@ -276,7 +275,7 @@ public final class BlockOutbox {
     return again;
   }
 
-  /** Notes an accepted block that was sent, then taken back, and has not gone out again. */
+  /** Skips ahead to an accepted block that was sent, marked unsent again, and not yet resent. */
   public void skipTo(BlockRef block) {
     if (block.number().compareTo(sent.number()) <= 0 || !history.holds(block)) {
       return;
@@ -290,16 +289,16 @@ public final class BlockOutbox {
   }
 
   /**
-   * Returns the last accepted block after a rejection; empty if the rejected block was not waiting.
-   * Verdicts come in order, so the blocks between the two were rejected too.
+   * Returns the last accepted block; empty if the rejected block was not awaiting a verdict.
+   * Verdicts arrive in order, so the blocks between the two were rejected too.
    */
   public Optional<BlockRef> parentOfRejected(BlockRef block) {
     return isUnjudged(block) ? Optional.of(accepted) : Optional.empty();
   }
 
   /**
-   * Keeps the rejected block and all later ones back. They are read from the client again, so they
-   * get new evidence, and an operator may rewind the client meanwhile.
+   * Withholds the rejected block and all later blocks. They are read from the execution client
+   * again, so they get fresh receipts and proofs, and an operator may rewind the client meanwhile.
    */
   public void keepBack(Rejected verdict) {
     unjudged.values().forEach(this::dispute);
@@ -330,7 +329,7 @@ public final class BlockOutbox {
     sent = block;
   }
 
-  /** Takes back the sent blocks above {@code common}. Their heights are sent again. */
+  /** Discards the sent blocks above {@code common}, so that those heights are sent again. */
   public void rewind(BlockRef common) {
     if (common.number().compareTo(accepted.number()) < 0) {
       accepted = common;

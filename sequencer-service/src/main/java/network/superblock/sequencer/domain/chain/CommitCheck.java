@@ -22,7 +22,7 @@ record CommitCheck(ChainId chain, SequencerSignatures signatures) {
     if (!votes.containsKey(chain)) {
       return Optional.of("it lacks this rollup's vote");
     }
-    // The hash names the voters, so our own signature also shows that no participant is missing.
+    // The bundle hash covers the voters, so our own signature proves that none is missing.
     var bundle = Bundle.hashOf(votes.keySet(), xts);
     for (var each : votes.entrySet()) {
       var voter = each.getKey();

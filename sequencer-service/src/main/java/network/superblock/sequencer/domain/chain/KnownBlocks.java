@@ -8,21 +8,21 @@ import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * The rollup's blocks and candidate blocks that were sent, read or fetched last. The execution
+ * Caches the rollup's recently sent, read or fetched blocks and candidate blocks. The execution
  * client may have lost some of them, or never had them.
  */
 public final class KnownBlocks {
 
   private static final int CAPACITY = 128;
 
-  /** Twice the outbox's window, so that every block without a verdict stays known. */
+  /** Twice the send window, so that no block is evicted while it awaits a verdict. */
   private static final long CAPACITY_BYTES = 2 * BlockLimits.WINDOW_BYTES;
 
   private final LinkedHashMap<Hash32, L2Block> blocks = new LinkedHashMap<>();
 
   /**
-   * Remembers a block, and forgets the oldest ones beyond the capacity. Block 0 is left out: nobody
-   * sends it, and a walk back could not go on from it.
+   * Caches a block, and evicts the oldest beyond the capacity. Ignores the genesis block, which is
+   * never sent and has no parent to walk back to.
    */
   public void add(L2Block block) {
     if (block.number().value() == 0) {
@@ -36,7 +36,7 @@ public final class KnownBlocks {
   }
 
   /**
-   * Looks a block up by its hash. The number must match too, because an opening or a child can
+   * Looks up a block by hash. The number must match too, because a slot record or a child block can
    * claim any height for a hash.
    */
   public Optional<L2Block> find(BlockRef ref) {

@@ -18,7 +18,7 @@ import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import network.superblock.sequencer.domain.client.TopXt;
 import network.superblock.sequencer.domain.voting.VotingTime;
 
-/** The head, and the block after it as far as trials and votes need it: attributes and draft. */
+/** Tracks the head, and the attributes and draft of the next block, which votes are based on. */
 public final class NextBlock {
 
   private final Duration lead;
@@ -26,7 +26,7 @@ public final class NextBlock {
   private Instant timestamp;
   private Optional<BlockAttributes> attributes = Optional.empty();
 
-  /** The block is being built, so no trial runs any more. */
+  /** Whether the final block is being built, which ends trial builds of bundles. */
   private boolean isClosed;
 
   private Optional<Instant> dueSince = Optional.empty();
@@ -58,7 +58,7 @@ public final class NextBlock {
     return attributes;
   }
 
-  /** Returns the attributes as long as trials may run on them. */
+  /** Returns the next block's attributes, or empty once its final build has started. */
   public Optional<BlockAttributes> open() {
     return attributes.filter(_ -> !isClosed);
   }
@@ -72,9 +72,7 @@ public final class NextBlock {
     return dueSince;
   }
 
-  /**
-   * Returns the planned block's timestamp. Without a plan no trial runs, and the head's is given.
-   */
+  /** Returns the planned block's timestamp, or the head's if no block is open for bundles. */
   public Instant earliestTimestamp() {
     return open().map(BlockAttributes::timestamp).orElse(timestamp);
   }
@@ -104,7 +102,7 @@ public final class NextBlock {
     }
   }
 
-  /** Says whether these attributes are for the next block, and it is not marked as due yet. */
+  /** Returns whether these attributes are for the next block, and it is not marked as due yet. */
   public boolean awaits(BlockAttributes block) {
     return block.parent().equals(head) && dueSince.isEmpty();
   }
@@ -114,12 +112,12 @@ public final class NextBlock {
     dueSince = Optional.of(now);
   }
 
-  /** Ends the trials for this block. */
+  /** Stops trial builds of bundles for this block. */
   public void close() {
     isClosed = true;
   }
 
-  /** Notes how long before its due time a block's building starts. */
+  /** Sets how long before its due time a block starts building. */
   public void noteHeadStart(Duration time) {
     headStart = time;
   }
@@ -133,7 +131,7 @@ public final class NextBlock {
     return List.copyOf(draft);
   }
 
-  /** Adds a committed bundle behind the draft. */
+  /** Appends a committed bundle to the draft. */
   public void commit(List<TopXt> bundle) {
     draft.addAll(bundle);
   }
@@ -156,8 +154,8 @@ public final class NextBlock {
   }
 
   /**
-   * Says whether a trial may start. It runs the users' deposits twice before it can give up, and
-   * that must not delay the block. Only a block with a new L1 origin has any.
+   * Returns whether a trial build may start without delaying the block. It executes user deposits
+   * twice before it can be abandoned. Only a block with a new L1 origin has user deposits.
    */
   public boolean hasTimeFor(Build trial, Instant now) {
     var block = trial.attributes();
@@ -170,12 +168,12 @@ public final class NextBlock {
     try {
       return Deposit.decode(deposit).gasLimit();
     } catch (MalformedRlpException _) {
-      // The client refuses such a block at once.
+      // A malformed deposit takes no time: the client rejects the block immediately.
       return 0;
     }
   }
 
-  /** Notes that an instance gets no further trial before the next head. */
+  /** Postpones the instance's trial builds until the next head. */
   public void postpone(InstanceId instance) {
     postponed = Optional.of(instance);
   }
@@ -185,7 +183,7 @@ public final class NextBlock {
     return dueAt().filter(due -> due.isAfter(time)).isPresent();
   }
 
-  /** Returns the trial for a bundle: the next block with the bundle behind the draft. */
+  /** Returns a bundle's trial build: the next block with the bundle appended to the draft. */
   public Optional<Build> candidateWith(List<TopXt> bundle) {
     var top = new ArrayList<>(draft);
     top.addAll(bundle);

@@ -31,18 +31,18 @@ import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerRules;
 
 /**
- * The xTs decided 1 that no accepted block of the rollup holds yet, in the order of the log. It
- * takes only commits that prove themselves.
+ * The committed xTs that are in no accepted block of the rollup yet, in log order. A commit counts
+ * only if the signed votes in it prove it.
  */
 public final class OutstandingXts {
 
   /**
    * A committed bundle.
    *
-   * @param candidate the block that was voted on: the rollup's block of that number holds the xTs
-   * @param parentHash that block's parent; zero if it was dropped
-   * @param wasDropped whether a rewind took the xTs, and {@code candidate} is the block that held
-   *     them
+   * @param candidate the block that was voted on; the rollup's block at that height includes the
+   *     xTs
+   * @param parentHash that block's parent; zero if the block was dropped
+   * @param wasDropped whether a rewind removed the xTs; {@code candidate} then is the dropped block
    */
   public record Outstanding(
       List<XtId> xts, BlockRef candidate, Hash32 parentHash, boolean wasDropped) {
@@ -66,8 +66,8 @@ public final class OutstandingXts {
   private final TreeMap<InstanceId, Outstanding> xts = new TreeMap<>();
 
   /**
-   * The block store's last word on recent instances: empty if it needs them no more. The log and
-   * the verdicts are read in parallel, so an older record of the log must not undo that word.
+   * The block store's latest verdict per recent instance; empty means no longer outstanding. The
+   * log and the verdicts are consumed in parallel, so an older log record must not override these.
    */
   private final SequencedMap<InstanceId, Optional<Outstanding>> judged = new LinkedHashMap<>();
 
@@ -99,29 +99,29 @@ public final class OutstandingXts {
     judged.forEach(this::apply);
   }
 
-  /** Whether the instance was not decided yet, as far as the log was read. */
+  /** Returns whether the instance is undecided in the part of the log read so far. */
   public boolean isOpen(InstanceId instance) {
     return instance.compareTo(decided) > 0;
   }
 
-  /** Says whether an instance of this rollup starts, and was not decided yet. */
+  /** Returns whether the record starts an undecided bundle that involves this rollup. */
   public boolean startsHere(StartSc start) {
     return start.bundle().concerns(chain) && isOpen(start.instance());
   }
 
-  /** Says whether the record commits an instance of this rollup, and was not read before. */
+  /** Returns whether the record commits an instance of this rollup, and was not read before. */
   public boolean commitsHere(Decided end) {
     return end.decision() instanceof Decision.Commit(var votes)
         && votes.containsKey(chain)
         && isOpen(end.instance());
   }
 
-  /** Notes a decision. Returns whether it is a commit that proves itself. */
+  /** Applies a decision. Returns whether it is a commit that its signed votes prove. */
   public boolean read(Decided end) {
     var isProven =
         end.decision() instanceof Decision.Commit commit
             && owe(end.instance(), end.xts(), CommitProof.of(commit));
-    // A forged commit of a far instance must not make all instances before it look decided.
+    // A forged commit with a high instance id must not mark all earlier instances as decided.
     if (isProven || !end.decision().isCommit()) {
       decided = end.instance();
     }
@@ -143,7 +143,7 @@ public final class OutstandingXts {
     }
   }
 
-  /** Forgets the instances that an accepted block holds. */
+  /** Removes the instances whose xTs an accepted block includes. */
   void accept(Collection<InstanceId> accepted) {
     accepted.forEach(instance -> judge(instance, Optional.empty()));
   }
@@ -155,8 +155,8 @@ public final class OutstandingXts {
   }
 
   /**
-   * Keeps the bundles that may really be lost. Nothing proves a loss, but only an OP rollup loses
-   * bundles, and none is empty.
+   * Filters out implausible reports of lost bundles. A loss has no proof, but only an OP rollup can
+   * lose bundles, and no bundle is empty.
    */
   private SortedMap<InstanceId, LostBundle> believable(SortedMap<InstanceId, LostBundle> bundles) {
     var believable = new TreeMap<>(bundles);
@@ -185,7 +185,7 @@ public final class OutstandingXts {
     return xts.values().stream().anyMatch(it -> it.wasDropped() && it.candidate().equals(block));
   }
 
-  /** Says whether a proven commit rests on this candidate block. */
+  /** Returns whether a proven commit was voted on with this candidate block. */
   public boolean restsOn(BlockRef block) {
     return xts.values().stream().anyMatch(it -> !it.wasDropped() && it.candidate().equals(block));
   }
@@ -198,12 +198,15 @@ public final class OutstandingXts {
         .findFirst();
   }
 
-  /** Says whether an outstanding xT belongs to a sealed slot. */
+  /** Returns whether an outstanding xT belongs to a sealed slot. */
   public boolean areOverdue() {
     return !xts.isEmpty() && !xts.firstKey().slot().isAfter(sealed);
   }
 
-  /** Returns the last bundle owed after {@code sent}. Its candidate block holds all owed xTs. */
+  /**
+   * Returns the last outstanding bundle above height {@code sent}. Its candidate block contains all
+   * xTs that the rollup must still include.
+   */
   public Optional<Outstanding> owedAfter(BlockNumber sent) {
     return Optional.ofNullable(xts.lastEntry())
         .map(Map.Entry::getValue)

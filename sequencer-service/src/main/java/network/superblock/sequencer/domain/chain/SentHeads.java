@@ -12,12 +12,12 @@ import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.sequencer.domain.api.RecentHeads;
 
 /**
- * Remembers the blocks that the rollup has sent, whatever the publisher has said of them since. It
- * counts the rewinds, so that the rollup never signs two heads with one height and one count.
+ * Tracks the blocks that the rollup has sent, regardless of later verdicts. It counts rewinds, so
+ * that the rollup never signs two different heads with the same height and rewind count.
  */
 public final class SentHeads {
 
-  /** This is far more than the blocks that may wait for a verdict. */
+  /** Number of sent blocks to track, far more than can be awaiting a verdict. */
   private static final int CAPACITY = 1024;
 
   private final TreeMap<BlockNumber, Hash32> hashes = new TreeMap<>();
@@ -25,48 +25,48 @@ public final class SentHeads {
   /** The heights of the candidate blocks that came after the last sent block, by hash. */
   private final Map<Hash32, BlockNumber> candidates = new HashMap<>();
 
-  /** The recent heads with which this process has started. */
+  /** The sent blocks loaded from disk at startup. */
   private RecentHeads recalled = RecentHeads.NONE;
 
-  /** For each recalled head that the block topic has shown too, its count of rewinds there. */
+  /** The rewind count in the block topic for each block that is both there and on disk. */
   private final Map<BlockNumber, Long> confirmed = new HashMap<>();
 
   private long rewinds;
 
-  /** This process has raised the count, and then sent the blocks up to this one in a row. */
+  /** The last of the consecutive blocks sent since this process raised the rewind count. */
   private Optional<Hash32> recounted = Optional.empty();
 
   public long rewinds() {
     return rewinds;
   }
 
-  /** Says whether the block was sent, and not abandoned since. */
+  /** Returns whether the block was sent, and not abandoned since. */
   public boolean holds(BlockRef block) {
     return block.hash().equals(hashes.get(block.number()));
   }
 
   /**
-   * Says whether the rollup has sent no block of this candidate's height. A process that has read
-   * the candidate in the block topic has also read all that followed it. If the brokers hide those
-   * blocks, the {@link RecentHeads} still show them.
+   * Returns whether the rollup has sent no block at this candidate's height. A process that read
+   * the candidate in the block topic has also read all later blocks. If the brokers hide those
+   * blocks, the {@link RecentHeads} still list them.
    */
   public boolean isOpen(BlockRef candidate) {
     return candidates.containsKey(candidate.hash());
   }
 
-  /** Notes a candidate block. Anybody who may write to the topic can repeat an old one. */
+  /** Records a candidate block, ignoring old ones, which any topic writer can replay. */
   public void votedWith(L2Block candidate) {
     if (hashes.ceilingKey(candidate.number()) == null) {
       candidates.put(candidate.hash(), candidate.number());
     }
   }
 
-  /** Says whether the rollup has sent another block of this height. */
+  /** Returns whether the rollup has sent another block of this height. */
   public boolean contradicts(BlockRef block) {
     return hashes.containsKey(block.number()) && !holds(block);
   }
 
-  /** Starts from what an earlier process has stored. Call it before anything is read. */
+  /** Loads the state that an earlier process persisted. Call before reading any topic. */
   public void recall(RecentHeads stored) {
     recalled = stored;
     rewinds = stored.rewinds();
@@ -74,8 +74,8 @@ public final class SentHeads {
   }
 
   /**
-   * Says whether the recent heads and the block topic both have another block of this height, with
-   * this count. A process that replaces a block of the topic raises the count, so none sent this.
+   * Returns whether both the persisted heads and the block topic have a different block with the
+   * same height and rewind count. Replacing a block raises the count, so we never sent this block.
    */
   boolean isForged(L2Block block) {
     var count = confirmed.get(block.number());
@@ -86,12 +86,12 @@ public final class SentHeads {
     return block.hash().equals(recalled.hashes().get(block.number()));
   }
 
-  /** Notes a block that an earlier process has sent. */
+  /** Records a block that an earlier process has sent. */
   void inherit(L2Block block) {
     if (isRecalled(block)) {
       confirmed.put(block.number(), block.head().rewinds());
     }
-    // The file is out of date: a process with another disk has rewound.
+    // The persisted heads are stale: a process on another machine has rewound the chain.
     if (block.head().rewinds() > rewinds) {
       hashes.tailMap(block.number(), true).clear();
       candidates.clear();
@@ -101,20 +101,20 @@ public final class SentHeads {
     }
   }
 
-  /** Takes the count of a head that the rollup has signed. Its own records may be gone. */
+  /** Adopts the rewind count of a head that we signed, as our Kafka records may be gone. */
   public void countFrom(HeadSignature signed) {
     rewinds = Math.max(rewinds, signed.rewinds());
   }
 
   /**
-   * Notes a block that goes out now, and returns it with its count of rewinds. A block whose height
-   * is forgotten may replace another, so it gets a new count. But it erases no head, because the
-   * publisher can ask for old blocks again.
+   * Records a block being sent, and returns it with its rewind count. A block at an evicted height
+   * may replace another, so the count is raised. No tracked head is erased in that case, because
+   * the publisher can request old blocks again.
    */
   L2Block send(L2Block block) {
     var isRecounted = recounted.equals(Optional.of(block.parentHash()));
     var mayReplace = hashes.ceilingKey(block.number()) != null && !holds(block.ref());
-    // The thief of an old key can have pushed the count to its end.
+    // Avoid overflow: an attacker with a stolen old key may have maxed out the rewind count.
     var raises = mayReplace && !isRecounted && rewinds < Long.MAX_VALUE;
     var counted = block.withRewinds(raises ? rewinds + 1 : rewinds);
     recounted = Optional.of(block.hash()).filter(_ -> raises || isRecounted);

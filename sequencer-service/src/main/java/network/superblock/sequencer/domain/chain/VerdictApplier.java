@@ -36,10 +36,10 @@ public final class VerdictApplier {
         blocks.accept(v.head().ref());
         outstanding.accept(v.xts());
       }
-      // Q10: an earlier block is lost or was rejected, so this says nothing of the block itself.
+      // Q10: an earlier block was lost or rejected, so this block itself may be valid.
       case Rejected v when v.reason().equals(BlockFault.WRONG_PARENT.label()) ->
           blocks.outbox().noteGap();
-      // Q9
+      // Q9: the block itself is rejected.
       case Rejected v -> {
         alerts.accept(new SequencerAlert.BlockRejected(v));
         blocks.reject(v);

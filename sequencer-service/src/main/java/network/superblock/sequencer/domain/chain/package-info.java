@@ -1,5 +1,5 @@
 /**
- * Keeps what every rollup's chain needs, whoever chooses its head: the next block, the sent blocks
- * with their verdicts, and the committed xTs that no accepted block holds yet.
+ * Chain state shared by standalone and OP rollups: the next block, the sent blocks with their
+ * verdicts, and the committed xTs that are in no accepted block yet.
  */
 package network.superblock.sequencer.domain.chain;

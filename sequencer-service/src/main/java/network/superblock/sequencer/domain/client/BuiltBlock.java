@@ -8,7 +8,7 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.block.BlockEvidence;
 
 /**
- * A block that the execution client holds, with what others need to check it.
+ * A block from the execution client, with the data needed to validate it.
  *
  * @param rlp the whole block
  * @param requests its execution layer requests (EIP-7685)

@@ -12,7 +12,7 @@ import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 
-/** The execution client's answer to a command. */
+/** The execution client's response to a command. */
 public sealed interface ClientAnswer {
 
   /**
@@ -33,7 +33,7 @@ public sealed interface ClientAnswer {
       this(block, results, List.of());
     }
 
-    /** Returns why a {@code begin} of this block failed, if one did. */
+    /** Returns why a mailbox {@code begin} call in this block failed, if any did. */
     public Optional<VoteRefusal> mailboxFailure() {
       return results.stream()
           .flatMap(it ->
@@ -44,28 +44,28 @@ public sealed interface ClientAnswer {
   }
 
   /**
-   * The client refuses a transaction of this instance for its nonce, fee, balance or gas.
+   * The client rejects a transaction of this instance for its nonce, fee, balance or gas.
    *
-   * @param blamed the xTs that may hold the transaction; empty if the client does not tell
+   * @param blamed the xTs that may contain the transaction; empty if the client does not report it
    */
   record TopRefused(InstanceId instance, VoteRefusal refusal, List<XtId> blamed)
       implements ClientAnswer {}
 
   /**
-   * The trial or the pool part would make the block late. Any user can cause that, so it raises no
-   * alarm.
+   * The trial build or the mempool section would make the block late. Any user can cause that, so
+   * it raises no alert.
    */
   record TooSlow() implements ClientAnswer {}
 
   record HeadIs(BlockRef head, Instant timestamp) implements ClientAnswer {}
 
-  /** The client lacks the parent of the block to adopt, or its state; its head is this one. */
+  /** The client lacks the parent of the block to adopt, or its state. Reports the client's head. */
   record ParentMissing(BlockRef head, Instant timestamp) implements ClientAnswer {}
 
   /**
-   * The head's chain holds this block.
+   * The requested block of the canonical chain.
    *
-   * @param xts the xTs that the block begins. The evidence covers them
+   * @param xts the xTs in the block, which its receipts and proofs cover
    */
   record BlockRead(BuiltBlock block, List<XtId> xts) implements ClientAnswer {
     public BlockRead {
@@ -78,21 +78,21 @@ public sealed interface ClientAnswer {
   }
 
   /**
-   * This xT is the first one of a {@link ClientCommand.Repeat} that the client refuses, that fails,
-   * or whose messages differ from those of its first run.
+   * Names the first xT of a {@link ClientCommand.Repeat} that the client rejects, that fails, or
+   * whose messages differ from those of its original execution.
    */
   record Unrepeatable(XtId xt, String detail) implements ClientAnswer {}
 
-  /** These are the block's transactions behind its deposits, in order. */
+  /** The state accesses of the block's transactions after its deposits, in order. */
   record Traced(List<Footprint> transactions) implements ClientAnswer {
     public Traced {
       transactions = List.copyOf(transactions);
     }
   }
 
-  /** The head's chain has no block of this number. */
+  /** The canonical chain has no block with the requested number. */
   record NoBlock() implements ClientAnswer {}
 
-  /** The command failed: the client is away, syncing or slow, or the coordinator cannot pay. */
+  /** The command failed: the client is down, syncing or slow, or the coordinator cannot pay. */
   record Failed(String detail) implements ClientAnswer {}
 }

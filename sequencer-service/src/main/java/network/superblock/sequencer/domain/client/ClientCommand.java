@@ -10,7 +10,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.message.L2Block;
 
-/** A command to the execution client. Any command may be answered by Failed. */
+/** A command to the execution client. Any command may return Failed. */
 public sealed interface ClientCommand {
 
   default boolean movesHead() {
@@ -18,16 +18,16 @@ public sealed interface ClientCommand {
   }
 
   /**
-   * Build the block [top][pool] on the head and execute it, without adopting it. Answered by Built,
-   * by TopRefused, or by HeadIs when the attributes' parent is not the head. A build that would
-   * make its block late is answered by TooSlow.
+   * Build and execute the block [top][mempool section] on the head, without adopting it. Returns
+   * Built, TopRefused, HeadIs if the attributes' parent is not the head, or TooSlow if the block
+   * would be late.
    */
   record Build(BlockAttributes attributes, List<TopXt> top, Pool pool) implements ClientCommand {
     public Build {
       top = List.copyOf(top);
     }
 
-    /** Says whether this is a trial. A block that holds xTs is always built with a pool part. */
+    /** Returns whether this is a trial build for a vote: it has xTs but no mempool section. */
     public boolean isTrial() {
       return !top.isEmpty() && pool instanceof Pool.Empty;
     }
@@ -37,7 +37,7 @@ public sealed interface ClientCommand {
 
     record Empty() implements Pool {}
 
-    /** The pool part holds those of these transactions that are valid. Only OP rollups use it. */
+    /** The mempool section consists of the valid transactions of this list. OP rollups only. */
     record Listed(List<Bytes> transactions) implements Pool {
       public Listed {
         transactions = List.copyOf(transactions);
@@ -48,8 +48,8 @@ public sealed interface ClientCommand {
      * The client fills the block from its mempool. It skips the coordinator's transactions and
      * {@code withheld}, the legs of undecided xTs.
      *
-     * @param isLight whether the gas limits must add up to so little that no code can make the
-     *     block slow. Only OP rollups ask for that
+     * @param isLight whether total gas must be so low that no code can make the block slow. OP
+     *     rollups only
      */
     record Mempool(SortedSet<Bytes> withheld, boolean isLight) implements Pool {
       public Mempool {
@@ -63,20 +63,20 @@ public sealed interface ClientCommand {
   }
 
   /**
-   * Execute the block if the client does not have it, and make it the head, also in place of blocks
-   * at its height and above: their transactions return to the mempool. Answered by HeadIs with the
-   * head as it then is, or by ParentMissing.
+   * Execute the block if the client lacks it, and make it the head. Blocks at its height and above
+   * are reorged out, and their transactions return to the mempool. Returns HeadIs with the
+   * resulting head, or ParentMissing.
    */
   record Adopt(L2Block block) implements ClientCommand {}
 
-  /** Hand out the block of this number in the head's chain. Answered by BlockRead or NoBlock. */
+  /** Read the canonical block with this number. Returns BlockRead or NoBlock. */
   record ReadBlock(BlockNumber number) implements ClientCommand {}
 
   /**
-   * Build and execute [deposits][before][top][after] on op-node's head, without adopting it. The
-   * top holds {@code xts} as they ran in {@code first}, each with a new {@code begin}. Transactions
-   * of {@code after} that are no longer valid are left out. Answered by Built without results, or
-   * by Unrepeatable. A block with {@code before} is only a test, and needs no evidence.
+   * Re-execute xTs: build [deposits][before][top][after] on op-node's head, without adopting it.
+   * The top contains {@code xts} as they ran in {@code first}, each with a new {@code begin}.
+   * Transactions of {@code after} that became invalid are skipped. Returns Built without results,
+   * or Unrepeatable. A block with {@code before} is only a test, and needs no evidence.
    *
    * @param first a lost block or a candidate block, with its evidence
    * @param xts some of its xTs, in order; may be empty
@@ -91,7 +91,7 @@ public sealed interface ClientCommand {
   /** The transactions around the top of a {@link Repeat}. */
   sealed interface Around {
 
-    /** The pool part of the first block comes after the top, and then those of {@code later}. */
+    /** The top is followed by the mempool sections of the original block and of {@code later}. */
     record OldPools(List<L2Block> later) implements Around {
       public OldPools {
         later = List.copyOf(later);
@@ -102,8 +102,6 @@ public sealed interface ClientCommand {
     record Behind(L2Block block) implements Around {}
   }
 
-  /**
-   * Say what each transaction of a block on op-node's head reads and changes. Answered by Traced.
-   */
+  /** Trace the state accesses of each transaction in a block on op-node's head. Returns Traced. */
   record Trace(L2Block block) implements ClientCommand {}
 }

@@ -11,10 +11,10 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtRequest;
 
 /**
- * One chain's part in an instance.
+ * One rollup's part of an xT in a two-phase commit instance.
  *
- * @param peers the other participants
- * @param transactions the chain's own, in order
+ * @param peers the xT's other rollups
+ * @param transactions this rollup's transactions, in order
  */
 public record Leg(
     InstanceId instance,

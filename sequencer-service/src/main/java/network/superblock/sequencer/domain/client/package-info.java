@@ -1,2 +1,2 @@
-/** Defines the sequencer's commands to its execution client, and the client's answers. */
+/** Defines the sequencer's commands to its execution client, and the client's responses. */
 package network.superblock.sequencer.domain.client;

@@ -11,8 +11,8 @@ import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerRules;
 
 /**
- * Asks the block store for the one block that an OP rollup needs next. Invariant: it asks for
- * another block at once, and for the same block once a second.
+ * Requests from the block store the one block that an OP rollup needs next. A new block is
+ * requested immediately, and the same block is retried once per second.
  */
 final class BlockFetcher {
 
@@ -28,13 +28,13 @@ final class BlockFetcher {
     Instant againAt();
   }
 
-  /** The block holds xTs that must be put back. */
+  /** Fetching a block whose xTs must be restored. */
   private record FetchingOwed(BlockRef block, Instant againAt) implements Fetching {}
 
   /**
-   * The search for the last common block cannot step back over this dropped block.
+   * Fetching a reorged-out block that the search for the common ancestor needs.
    *
-   * @param since from then on the search has waited without an alarm, also for other blocks
+   * @param since since when the search has waited without an alert, including for other blocks
    */
   private record FetchingTip(BlockRef block, Instant againAt, Instant since) implements Fetching {}
 
@@ -55,14 +55,14 @@ final class BlockFetcher {
   }
 
   /**
-   * Asks the block store for the tip, and alerts once a slot while it does not come. An opening may
-   * have named a block that the rollup never had.
+   * Requests the reorged-out tip from the block store, and alerts once per slot while it is
+   * missing. The publisher may have named a block that the rollup never had.
    */
   void fetchTip(BlockRef tip, Instant now) {
     var againAt = request(tip, now);
     var since = state instanceof FetchingTip waiting ? waiting.since() : now;
     if (now.isAfter(since.plus(rules.schedule().duration()))) {
-      alerts.accept(new SequencerAlert.HeadRefused(tip, "the block store does not hand it out"));
+      alerts.accept(new SequencerAlert.HeadRefused(tip, "the block store does not return it"));
       since = now;
     }
     state = new FetchingTip(tip, againAt, since);

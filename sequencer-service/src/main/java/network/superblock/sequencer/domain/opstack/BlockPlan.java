@@ -6,29 +6,29 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 import network.superblock.sequencer.domain.client.TopXt;
 
-/** How an OP rollup's next block comes about, as far as the sequencer knows now. */
+/** The current plan for building an OP rollup's next block. */
 sealed interface BlockPlan {
 
-  /** No user can make such a block fail, so it can stand in for any other. */
+  /** A block that no user can make fail, and that can therefore replace any other plan. */
   sealed interface Fallback extends BlockPlan {}
 
-  /** The client's own block needs no command. */
+  /** Use the block that the execution client built by itself, which needs no command. */
   record ClientsOwn() implements Fallback {}
 
-  /** The blocks before it are still being read, and they may have lost or brought back an xT. */
+  /** No plan yet: earlier blocks are still being read, and may have dropped or restored an xT. */
   record Unknown() implements BlockPlan {}
 
-  /** The block is [draft][pool]. The draft may be empty. */
+  /** The block is the draft, which may be empty, followed by mempool transactions. */
   record WithDraft(BlockAttributes attributes, List<TopXt> draft) implements BlockPlan {}
 
-  /** As WithDraft, but the pool part must keep the bundle in doubt possible. */
+  /** Like WithDraft, but without mempool transactions that conflict with the bundle in doubt. */
   record InDoubt(WithDraft block, Doubt doubt) implements BlockPlan {}
 
-  /** The block is the committed candidate block, which has no pool part. */
+  /** The block is the committed candidate block, which has no mempool section. */
   record Candidate(L2Block block) implements Fallback {}
 
   record PutBack(Repeat command) implements BlockPlan {}
 
-  /** The block holds only its deposits, because the mempool could harm an xT. */
+  /** The block contains only deposits, because mempool transactions could break an xT. */
   record Empty(BlockAttributes attributes) implements Fallback {}
 }

@@ -13,9 +13,9 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.block.Footprint;
 
 /**
- * Finds the local transactions that could change the run of an xT. A transaction depends on the xT
- * if it changes what the xT has read, shares a sender with it, or depends on a transaction that
- * does. It depends on an earlier transaction if it reads what that one has changed, or has the same
+ * Finds the local transactions that could change an xT's result. A transaction depends on the xT if
+ * it writes state that the xT read, shares a sender with it, or depends on a transaction that does.
+ * It depends on an earlier transaction if it reads that transaction's writes or has the same
  * sender.
  */
 final class DependencyGraph {
@@ -23,8 +23,8 @@ final class DependencyGraph {
   private DependencyGraph() {}
 
   /**
-   * Returns the transactions of {@code pool} that depend on {@code xt}, in order. Each comes with
-   * the account through which it does so.
+   * Returns the transactions of {@code pool} that depend on {@code xt}, in order, each with the
+   * account that causes the dependency.
    */
   static SequencedMap<Bytes, Address> dependents(List<Footprint> xt, List<Footprint> pool) {
     var read = new HashSet<Footprint.Key>();
@@ -50,7 +50,7 @@ final class DependencyGraph {
     return dependents;
   }
 
-  /** Picks the lowest address. The sets have no order, and the answer must not depend on chance. */
+  /** Picks the lowest address, so that the result is deterministic despite unordered sets. */
   private static Optional<Address> least(Stream<Address> accounts) {
     return accounts.min(Comparator.comparing(Address::toString));
   }

@@ -26,16 +26,16 @@ import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 import network.superblock.sequencer.domain.client.ClientCommand.Trace;
 
 /**
- * Keeps a bundle possible whose vote has no answer, while the rollup goes on. For each block it
- * leaves out the local transactions that depend on the bundle, and then tries the bundle behind the
- * rest.
+ * Keeps a bundle in doubt executable while the rollup continues to produce blocks. For each block
+ * it excludes the local transactions that conflict with the bundle, and then test-executes the
+ * bundle after the remaining transactions.
  */
 final class Doubt {
 
-  /** Anybody can send transactions that wait, so we remember only this many bytes of them. */
+  /** Size limit for tracked conflicting transactions, since anyone can send them. */
   private static final int WAITING_BYTES = 2 << 20;
 
-  /** The status lists this many of them. */
+  /** The maximum number of deferred transactions that the status lists. */
   private static final int SHOWN = 100;
 
   private sealed interface Step {}
@@ -50,7 +50,7 @@ final class Doubt {
 
   private record Speculating(L2Block block) implements Step {}
 
-  /** The bundle fails behind {@code full}, so the client builds a block without a pool part. */
+  /** The bundle fails after {@code full}, so the client builds without a mempool section. */
   private record Emptying(L2Block full) implements Step {}
 
   private record Comparing(L2Block full, L2Block empty) implements Step {}
@@ -65,22 +65,22 @@ final class Doubt {
   private long waitingBytes;
   private Step step = new Filling();
 
-  /** The number of the block in which the bundle has changed by itself. */
+  /** The block in which the bundle's result changed even without mempool transactions. */
   private Optional<BlockNumber> changedIn = Optional.empty();
 
-  /** The bundle is {@code xts}, the last ones of the candidate block. */
+  /** Protects the bundle {@code xts}, which are the last xTs of the candidate block. */
   Doubt(SequencerRules rules, L2Block candidate, List<XtId> xts) {
     this.rules = rules;
     this.candidate = candidate;
     this.xts = List.copyOf(xts);
   }
 
-  /** Says whether the bundle has changed by itself, so that nothing needs to wait for it. */
+  /** Returns whether the bundle's result changed anyway, so that protecting it is pointless. */
   boolean hasChanged() {
     return changedIn.isPresent();
   }
 
-  /** Says whether the block with this number must still keep the bundle possible. */
+  /** Returns whether this block must still exclude transactions that conflict with the bundle. */
   boolean protects(BlockNumber block) {
     return changedIn.map(block::equals).orElse(true);
   }
@@ -92,7 +92,7 @@ final class Doubt {
         .toList();
   }
 
-  /** Begins another block. */
+  /** Resets the build steps for a new block. */
   void restart() {
     step = new Filling();
   }
@@ -102,12 +102,12 @@ final class Doubt {
     return step instanceof Done(var block, _) ? Optional.of(block) : Optional.empty();
   }
 
-  /** Says whether the finished block goes without a pool part for the bundle's sake. */
+  /** Returns whether the finished block omits its mempool section to protect the bundle. */
   boolean hasEmptied() {
     return step instanceof Done done && !done.hasPool();
   }
 
-  /** Returns the block to answer with if the client fails or is too slow for the other steps. */
+  /** Returns the block for op-node if the client fails or is too slow for the remaining steps. */
   Optional<L2Block> bestSoFar() {
     return switch (step) {
       case Filling _, Tracing _, Filtering _ -> Optional.empty();
@@ -118,9 +118,7 @@ final class Doubt {
     };
   }
 
-  /**
-   * Returns the next command for {@code block}, the command that would build it without any doubt.
-   */
+  /** Returns the next command. {@code block} is the build that would run with no xT in doubt. */
   Optional<ClientCommand> command(Build block) {
     if (footprints.isEmpty()) {
       return Optional.of(new Trace(candidate));
@@ -137,8 +135,8 @@ final class Doubt {
   }
 
   /**
-   * Withholds the waiting transactions from the pool part. They pay nothing, so they must not take
-   * the room of others.
+   * Excludes the known conflicting transactions from the mempool section. They pay no fee while
+   * deferred, so they must not use up block capacity.
    */
   private Pool withoutWaiting(Pool pool) {
     if (!(pool instanceof Pool.Mempool(var legs, var isLight))) {
@@ -158,9 +156,9 @@ final class Doubt {
   }
 
   /**
-   * Takes the answer to {@link #command}, and returns whether it was one that leads on.
+   * Handles the response to {@link #command}, and returns whether it made progress.
    *
-   * @param isForUsers whether the block must have a pool part, because its parent had none
+   * @param isForUsers whether the block must have a mempool section, because its parent had none
    */
   boolean answered(Build block, boolean isForUsers, ClientAnswer answer) {
     if (footprints.isEmpty()) {
@@ -183,7 +181,7 @@ final class Doubt {
           case Speculating(var built) when answer instanceof Unrepeatable -> new Emptying(built);
           case Emptying(var full) when answer instanceof Built a ->
               new Comparing(full, rules.block(a.block(), block.top()));
-          // Only the pool part harms the bundle.
+          // The bundle succeeds without the mempool section, so that section makes it fail.
           case Comparing(var full, var empty) when answer instanceof Built ->
               isForUsers ? new Done(full, true) : new Done(empty, false);
           case Comparing(var full, _) when answer instanceof Unrepeatable -> giveUp(full);

@@ -16,10 +16,10 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxEvent;
 
 /**
- * The top of an executed block, as the mailbox's events in its receipts show it.
+ * The top of an executed block, parsed from the mailbox events in its receipts.
  *
- * @param runs one for each {@code begin} from the first transaction behind the deposits on
- * @param end counts the transactions up to and with the top's {@code end}
+ * @param runs one per {@code begin}, starting at the first transaction after the deposits
+ * @param end the number of transactions up to and including the top's {@code end}
  */
 public record ExecutedTop(List<Run> runs, int end) {
 
@@ -37,7 +37,7 @@ public record ExecutedTop(List<Run> runs, int end) {
       accesses = List.copyOf(accesses);
     }
 
-    /** Says how this run differs from the xT's first one, in which all succeeded; empty if not. */
+    /** Describes how this execution differs from the xT's original, successful one, if it does. */
     public Optional<String> differenceFrom(Run first) {
       if (failed.isPresent()) {
         return Optional.of("transaction %d of its leg fails now".formatted(failed.getAsInt()));
@@ -45,7 +45,7 @@ public record ExecutedTop(List<Run> runs, int end) {
       return Digests.of(List.of(accesses)).equals(Digests.of(List.of(first.accesses)))
           ? Optional.empty()
           : Optional.of(
-              "its leg has other messages now (%d, at first %d)"
+              "its leg has different messages now (%d, at first %d)"
                   .formatted(accesses.size(), first.accesses.size()));
     }
   }
@@ -55,11 +55,11 @@ public record ExecutedTop(List<Run> runs, int end) {
   }
 
   /**
-   * Reads the top that starts at {@code start}. It is empty if that transaction is no successful
-   * {@code begin}, or if no {@code end} follows.
+   * Parses the top that starts at index {@code start}. Returns empty if that transaction is not a
+   * successful {@code begin}, or if no {@code end} follows.
    *
-   * @param receipts the block's first ones, in order
-   * @throws IllegalArgumentException if a log of the mailbox is not what the contract logs
+   * @param receipts a prefix of the block's receipts
+   * @throws IllegalArgumentException if a mailbox log is malformed
    */
   public static Optional<ExecutedTop> read(
       ChainId chain, Address mailbox, List<Bytes> transactions, List<Receipt> receipts, int start) {
@@ -95,7 +95,7 @@ public record ExecutedTop(List<Run> runs, int end) {
   /**
    * Lists the mailbox's events in a receipt.
    *
-   * @throws IllegalArgumentException if a log of the mailbox is not what the contract logs
+   * @throws IllegalArgumentException if a mailbox log is malformed
    */
   public static Stream<MailboxEvent> eventsOf(ChainId chain, Address mailbox, Receipt receipt) {
     return receipt.logs().stream()
@@ -113,7 +113,7 @@ public record ExecutedTop(List<Run> runs, int end) {
     return runs.stream().allMatch(run -> run.failed().isEmpty());
   }
 
-  /** Names the xT whose {@code begin} or leg is the transaction with this index in the block. */
+  /** Returns the xT whose {@code begin} or leg is the transaction with this index in the block. */
   public Optional<XtId> xtAt(int index) {
     return runs.stream()
         .filter(run -> index >= run.begin() && index <= run.begin() + run.leg().size())

@@ -31,7 +31,7 @@ final class FinalityReporter {
     this.topics = topics;
   }
 
-  /** Takes op-node's finalized block in place of the one before, even if it is lower. */
+  /** Records op-node's latest finalized block, even if it is lower than the previous one. */
   void note(BlockRef finalized) {
     state = finalized.number().compareTo(reported) > 0 ? new Unreported(finalized) : new UpToDate();
   }

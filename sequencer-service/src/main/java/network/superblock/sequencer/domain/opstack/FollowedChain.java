@@ -14,18 +14,18 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BrokenXt;
 
 /**
- * Follows op-node's head block by block, and so learns which xTs the chain holds. If the last block
- * that it knows is no longer in the chain, it steps back until one is.
+ * Follows op-node's head block by block to track which xTs the chain contains. After a reorg it
+ * walks back from its tip, the last processed block, to the common ancestor.
  */
 final class FollowedChain {
 
-  /** Older accepted blocks are fetched from the block store if a rewind reaches them. */
+  /** How many blocks are tracked. A deeper rewind fetches blocks from the block store. */
   private static final int KEPT_LINKS = 1024;
 
   /**
-   * A block of the chain without its content.
+   * A block of the chain without its body.
    *
-   * @param ended the xTs that it holds, followed by those that it gives up
+   * @param ended the xTs that it includes, followed by those that it declares broken
    */
   record Link(BlockRef block, Hash32 parentHash, List<XtId> held, List<XtId> ended) {
     static Link of(L2Block block) {
@@ -36,7 +36,7 @@ final class FollowedChain {
   }
 
   private enum Position {
-    /** The head has jumped, so the chain may lack the tip. */
+    /** The head has jumped, so the last processed block may have been reorged out. */
     UNCHECKED,
     IN_CHAIN,
     DROPPED
@@ -53,7 +53,7 @@ final class FollowedChain {
     this.head = head;
   }
 
-  /** Returns the last block that is known. */
+  /** Returns the last processed block. */
   BlockRef tip() {
     return tip;
   }
@@ -62,7 +62,7 @@ final class FollowedChain {
     return tip.equals(head);
   }
 
-  /** Says whether the tip is known to be the head or one of its ancestors. */
+  /** Returns whether the tip is known to be the head or one of its ancestors. */
   boolean isTipInChain() {
     return position == Position.IN_CHAIN;
   }
@@ -71,18 +71,18 @@ final class FollowedChain {
     return position == Position.DROPPED;
   }
 
-  /** Says whether a block up to the tip holds the xT, or gives it up. */
+  /** Returns whether a processed block includes the xT or declares it broken. */
   boolean hasEnded(XtId xt) {
     return ended.contains(xt);
   }
 
-  /** Says whether the chain up to the tip has another block at this one's height. */
+  /** Returns whether the chain up to the tip has another block at this one's height. */
   boolean contradicts(BlockRef block) {
     var link = links.get(block.number());
     return link != null && !link.block().equals(block);
   }
 
-  /** Forgets all blocks, and goes on after this one. */
+  /** Discards all tracked blocks, and continues after the given block. */
   void startAt(BlockRef block) {
     links.clear();
     ended.clear();
@@ -106,18 +106,18 @@ final class FollowedChain {
     }
   }
 
-  /** Returns the number of the block that the client must hand out next. */
+  /** Returns the number of the next block to read from the execution client. */
   Optional<BlockNumber> toRead() {
     return isAtHead() || isTipDropped() ? Optional.empty() : Optional.of(tip.number().next());
   }
 
-  /** Takes the chain's block above the tip. Returns whether it is the tip's child. */
+  /** Checks whether the next canonical block is the tip's child, and records the result. */
   boolean leadsTo(Hash32 parentHash) {
     position = parentHash.equals(tip.hash()) ? Position.IN_CHAIN : Position.DROPPED;
     return isTipInChain();
   }
 
-  /** Makes a child of the tip the tip. */
+  /** Appends a child of the tip, which becomes the new tip. */
   void append(L2Block block) {
     var link = Link.of(block);
     links.put(block.number(), link);
@@ -128,12 +128,12 @@ final class FollowedChain {
     }
   }
 
-  /** Returns the tip's link; empty if the tip is older than what this process has seen. */
+  /** Returns the tip's entry; empty if the tip is older than the tracked blocks. */
   Optional<Link> last() {
     return Optional.ofNullable(links.get(tip.number()));
   }
 
-  /** Makes the parent of the dropped tip the tip. */
+  /** Moves the tip from a reorged-out block to its parent. */
   void stepBack(Link last) {
     links.remove(tip.number());
     last.ended().forEach(ended::remove);

@@ -3,33 +3,38 @@ package network.superblock.sequencer.domain.opstack;
 import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
 
 /**
- * Says whether this process knows what the next block owes. See docs/spec/op-stack.md, "Restarts".
+ * Tracks whether this process knows which committed xTs the next block must include. See
+ * docs/spec/op-stack.md, "Restarts".
  *
- * <p>{@code ownBlocks} counts the blocks at the end of the chain that this sequencer has chosen
- * since it read another's claim. A closed note vouches for the first ones.
+ * <p>{@code ownBlocks} counts the consecutive latest blocks that this sequencer has produced since
+ * it read another process's claim. A closed restart note accounts for the initial count.
  */
 sealed interface Knowledge {
 
   /**
-   * A vote and a closed note need so many own blocks. One is too few: the last leader may have
-   * handed out the same block just as it lost the lead, and then takes that block for its own too.
+   * Consecutive own blocks required before voting or closing the restart note. One is too few: the
+   * previous leader may have produced an identical block as it lost leadership, and count it as its
+   * own too.
    */
   int OWN_BLOCKS_NEEDED = 2;
 
-  /** op-node has not called yet. Its first fork choice comes with the note. */
+  /** op-node has not called yet. The restart note is evaluated at its first fork choice. */
   record NoForkChoice(long ownBlocks) implements Knowledge {}
 
-  /** Another process may have voted. Invariant: the note is open, and op-node gets no block. */
+  /** Another process may have voted. The restart note is open, and op-node gets no block. */
   record Missing() implements Knowledge {}
 
-  /** The note or the log has told it, and no other process has made a block since. */
+  /**
+   * The outstanding xTs are known from the restart note or the slot log, and no other process has
+   * produced a block since.
+   */
   record Complete(long ownBlocks) implements Knowledge {}
 
-  /** Says how op-node has come to its new head. */
+  /** How op-node arrived at its new head. */
   enum Move {
-    /** This sequencer has chosen the block. */
+    /** This sequencer produced the block. */
     OWN,
-    /** This process follows the chain, and sees for itself what a rewind takes. */
+    /** This process is tracking the chain, and sees directly which xTs a rewind removes. */
     FOLLOWED,
     /** Another process may have voted on the new head. */
     FOREIGN
@@ -39,7 +44,7 @@ sealed interface Knowledge {
     return new NoForkChoice(OWN_BLOCKS_NEEDED);
   }
 
-  /** Takes op-node's first fork choice, or a later one that moves the head. */
+  /** Applies op-node's first fork choice, or a later fork choice that moves the head. */
   default Knowledge after(HeadChosen choice, Move move) {
     return switch (this) {
       case NoForkChoice(var own) ->
@@ -54,7 +59,7 @@ sealed interface Knowledge {
     };
   }
 
-  /** Counts our blocks anew, because the process that has claimed may still hand out the next. */
+  /** Resets the count of own blocks, since the claiming process may produce the next block. */
   default Knowledge afterClaimOfAnother() {
     return switch (this) {
       case NoForkChoice _ -> new NoForkChoice(0);
@@ -63,7 +68,10 @@ sealed interface Knowledge {
     };
   }
 
-  /** Says whether no other process can have voted on the head. A closed note needs that too. */
+  /**
+   * Returns whether no other process can have voted on the head. This is required both to vote and
+   * to close the restart note.
+   */
   default boolean allowsVote() {
     return this instanceof Complete(var own) && own >= OWN_BLOCKS_NEEDED;
   }

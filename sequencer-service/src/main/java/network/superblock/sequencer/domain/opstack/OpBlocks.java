@@ -55,14 +55,14 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Inherited;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 
 /**
- * The blocks of an OP rollup. op-node chooses each head and each block's attributes, and we choose
- * only the answer to its getPayload. See docs/spec/op-stack.md, "OP Stack rollups".
+ * The blocks of an OP rollup. op-node chooses each head and each block's attributes; we choose only
+ * the response to its getPayload. See docs/spec/op-stack.md, "OP Stack rollups".
  */
 public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   /**
-   * A block is due this long before its timestamp. op-node asks for it 50 ms before, and the rest
-   * is for the answer to a withdrawal and for the pool part.
+   * How long before its timestamp a block is due. op-node requests it 50 ms early; the remaining
+   * time is for the response to a vote withdrawal and for the mempool section.
    */
   public static final Duration LEAD = Duration.ofMillis(250);
 
@@ -71,7 +71,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   /** Tells an operator why a new process makes no blocks, and what can be done. */
   static final String WITHHOLDING =
-      "the sequencer gives op-node no block until it has learned which xTs it owes" + REMEDY;
+      "the sequencer gives op-node no block until it has recovered its outstanding xTs" + REMEDY;
 
   private record Request(PayloadRequested call, Instant at) {}
 
@@ -85,29 +85,29 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   private final OpProduction production;
   private final PayloadHold hold;
 
-  /** The attributes of op-node's last job on the head. Votes may rest on earlier ones. */
+  /** The attributes of op-node's latest build job. Votes may be based on an earlier job. */
   private Optional<BlockAttributes> job = Optional.empty();
 
   private Optional<Request> request = Optional.empty();
 
-  /** We have answered getPayload with these blocks since the head last moved. */
+  /** The blocks returned by getPayload since the head last moved. */
   private final Map<BlockRef, Offer> offers = new HashMap<>();
 
-  /** op-node has its answer for the job. It leaves this head now, so a further build would fail. */
+  /** Whether op-node has its payload. The head is about to move, so another build would fail. */
   private boolean isJobAnswered;
 
   private boolean hasVotedOnHead;
   private Duration safeLag = Duration.ZERO;
 
-  /** Until then the L1 origin of op-node's last job lacks the depth that the network asks for. */
+  /** When the L1 origin of op-node's latest build job reaches the required depth. */
   private Instant shallowUntil = Instant.MIN;
 
   private Knowledge knowledge = Knowledge.atStart();
 
-  /** The last change of the note for this head. A new head may have opened the note by itself. */
+  /** The last restart note write for this head. A head change can also open the note. */
   private Optional<WriteNote> written = Optional.empty();
 
-  /** The next block counts as late a block time after this, or after its timestamp. */
+  /** When op-node first requested a build on this head. Used to detect a late block. */
   private Optional<Instant> awaitedSince = Optional.empty();
 
   public OpBlocks(
@@ -145,8 +145,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Says whether op-node's new head is this process's own block, one that it has followed, or a
-   * foreign one. A block that op-node has derived from L1 may be another member's.
+   * Classifies op-node's new head as own, followed or foreign. A block that op-node derived from L1
+   * may come from another sequencer of the cluster.
    */
   private Knowledge.Move moveOf(HeadChosen choice) {
     var isDerived = job.isPresent() && !isSequencing();
@@ -172,8 +172,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Plans the next block with the attributes of op-node's job. Once a vote rests on the attributes,
-   * they stay for this parent. op-node accepts that.
+   * Plans the next block with the attributes of op-node's build job. After a vote, the attributes
+   * are pinned for this parent; op-node accepts a payload with the earlier attributes.
    */
   @Override
   public void plan(BlockAttributes attributes, Instant now) {
@@ -196,8 +196,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Returns until when the block's L1 origin is too young for xTs. While op-node catches up, its
-   * blocks are close to their origins, but those are old by now.
+   * Returns when the block's L1 origin becomes old enough for xTs. While op-node catches up, block
+   * timestamps are close to their L1 origins, but that time has already passed.
    */
   private Instant shallowUntil(BlockAttributes block) {
     var depth = L1Depth.of(block.op().orElseThrow().deposits(), block.timestamp());
@@ -207,7 +207,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   @Override
   public void request(PayloadRequested call, Instant now) {
-    // op-node makes one call at a time, so it has given up on an earlier one.
+    // op-node makes one call at a time, so it has abandoned any earlier getPayload.
     answer(new PayloadAnswer.UnknownPayload());
     request = Optional.of(new Request(call, now));
     if (!isOpenToUs(call.job())) {
@@ -215,14 +215,14 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     } else if (call.job().parent().equals(head())) {
       plan(call.job(), now);
     } else {
-      // op-node only cancels a job on a parent that it has left.
+      // A getPayload for an old parent is only op-node cancelling that build job.
       answer(new PayloadAnswer.UnknownPayload());
     }
   }
 
   /**
-   * Whether we may add transactions to the block. We may not with noTxPool, by which op-node
-   * derives a block from L1 or activates a fork.
+   * Returns whether we may add transactions to the block. noTxPool forbids it; op-node sets that
+   * flag to derive a block from L1 or to activate a fork.
    */
   private static boolean isOpenToUs(BlockAttributes attributes) {
     return attributes.op().filter(OpAttributes::noTxPool).isEmpty();
@@ -238,7 +238,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     if (next.takeMove()) {
       table.accept(new NewHead());
     }
-    // When op-node is behind, it asks for a block before that is due.
+    // While catching up, op-node requests a block before the block is due.
     next.open()
         .filter(_ -> request.isPresent() || !next.isDueAfter(now))
         .map(BlockDue::new)
@@ -262,8 +262,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Prepares for a shutdown by lifting the time limit of a hold. The next process would wait for
-   * the answer to an open vote, so this one does too.
+   * Prepares for shutdown by removing the timeout on a held getPayload. The next process would wait
+   * for the decision on a pending vote, so this process does too.
    */
   @Override
   public void stop() {
@@ -281,12 +281,12 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
         && !(state instanceof BuildingLocked(Inherited _))
         && !chain.lacksCandidateOn(head())) {
       knowledge = new Knowledge.Complete(0);
-      // The wait must not use up the time that the client has for the block.
+      // Restart the getPayload timeout, so that recovery does not use up the build time.
       request = request.map(open -> new Request(open.call(), now));
     }
   }
 
-  /** Says whether op-node wants a block, and gets none until this process knows what it owes. */
+  /** Returns whether op-node's block request is stalled until the outstanding xTs are known. */
   private boolean withholdsBlocks() {
     return isSequencing() && knowledge instanceof Knowledge.Missing;
   }
@@ -305,8 +305,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Returns the change that the note needs, if any. Even a released vote keeps it open until the
-   * next block, because the candidate's signed {@code begin} would still work in that block.
+   * Returns the required update of the restart note, if any. Even a released vote keeps the note
+   * open until the next block, in which the candidate's signed {@code begin} would still be valid.
    */
   @Override
   public Optional<WriteNote> noteToWrite(SequencerState state) {
@@ -371,8 +371,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Returns when the block of op-node's job counts as late: one block time after it is due. While
-   * op-node catches up, each block gets a whole block time from its first job on.
+   * Returns when the requested block counts as late: one block time after it is due. While op-node
+   * catches up, each block gets a full block time from its first build job.
    */
   private Optional<Instant> lateAt() {
     return job.filter(OpBlocks::isOpenToUs)
@@ -389,7 +389,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     }
     awaitedSince = Optional.empty();
     var reason =
-        whyHeld(state, now).orElse("op-node, the execution client or this process is slow or away");
+        whyHeld(state, now).orElse("op-node, the execution client or this process is slow or down");
     effects.accept(new Report(new SequencerAlert.BlockLate(head().number().next(), reason)));
   }
 
@@ -441,7 +441,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
         .flatMap(alarms -> alarms);
   }
 
-  // The table's view
+  // Methods for the state machine
 
   @Override
   public NextBlock next() {
@@ -502,7 +502,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   public void votedWith(CandidateBlock candidate) {
     chain.votedWith(candidate.block());
     planner.votedWith(candidate);
-    // A process that has not joined only reads the votes of others.
+    // Until this process has joined, candidate blocks belong to other processes' votes.
     hasVotedOnHead = isJoined();
   }
 

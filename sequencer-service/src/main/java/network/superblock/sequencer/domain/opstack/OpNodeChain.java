@@ -26,46 +26,47 @@ import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 
 /**
- * An OP rollup's chain as op-node chooses it. It sends each block, reports rewinds and finality,
- * and knows which xTs the chain lacks. It never moves the client's head.
+ * An OP rollup's chain as op-node chooses it. Sends each block, reports rewinds and finality, and
+ * tracks which committed xTs the chain lacks. It never moves the client's head.
  *
- * <p>Invariant: a block goes out only while the followed tip is known to be in op-node's chain, and
+ * <p>Invariant: a block is sent only while the last processed block is known to be canonical, and
  * only after the {@link RewindReport} for the sent blocks that it replaces.
  *
- * <p>Two kinds of rewind can overlap, and both can overlap with the check of an anchor. So neither
- * is a {@link Phase}: {@link FollowedChain} tracks op-node's, and {@link StoreRewind} the block
- * store's.
+ * <p>Rewinds by op-node ({@link FollowedChain}) and by the block store ({@link StoreRewind}) can
+ * overlap with each other and with the check of an anchor block, so neither is a {@link Phase}.
  */
 final class OpNodeChain {
 
   private sealed interface Phase {
 
     /**
-     * No slot has named the rollup. Invariant: this process has read, fetched and sent no block,
-     * and verdicts concern the blocks of earlier processes. {@link #join} ends this phase for good.
+     * No slot has listed the rollup yet. Invariant: this process has read, fetched and sent no
+     * block, and verdicts concern blocks of earlier processes. {@link #join} ends this phase
+     * permanently.
      */
     record Unjoined() implements Phase {}
 
-    /** The client hands out the blocks up to op-node's head, and they go out in order. */
+    /** Blocks up to op-node's head are read from the execution client and sent in order. */
     record Following() implements Phase {}
 
     /**
-     * An opening has named a new anchor, and the client must show its block of that height before
-     * any other. No block goes out. Invariant: the anchor lies above {@code highestSent}, and not
-     * above op-node's head. The client's answer, a lower head or the next opening ends the check.
+     * A slot has named a new anchor, the block from which the network follows the rollup. Nothing
+     * else is read or sent until the client returns its block at that height. Invariant: the anchor
+     * is above {@code highestSent} and not above op-node's head. The client's response, a lower
+     * head or the next slot ends the check.
      */
     record CheckingAnchor(BlockRef anchor) implements Phase {}
   }
 
   private sealed interface StoreRewind {
 
-    /** No verdict has taken an accepted block back since the join or the last new anchor. */
+    /** No verdict has revoked an accepted block since joining or since the last anchor block. */
     record None() implements StoreRewind {}
 
     /**
-     * A verdict has taken sent blocks back. It may be older than their sending, so the block store
-     * may still accept all blocks up to {@code last}. Invariant: each finished rewind of op-node
-     * leaves {@code last} at or below the common block.
+     * A verdict has revoked sent blocks. It may predate their sending, so the block store may still
+     * accept all blocks up to {@code last}. Invariant: after each completed op-node rewind, {@code
+     * last} is at or below the common ancestor.
      */
     record TakenBack(BlockRef last) implements StoreRewind {}
   }
@@ -79,12 +80,10 @@ final class OpNodeChain {
   private final OutstandingXts outstanding;
   private final OwedXts owed;
 
-  /** A long doubt must not push the candidate blocks out, so they are kept apart. */
+  /** Candidate blocks, cached separately so that they survive while a vote is long in doubt. */
   private final KnownBlocks candidates = new KnownBlocks();
 
-  /**
-   * These dropped blocks hold xTs that may have to be put back, and the block store may lack them.
-   */
+  /** Reorged-out blocks with xTs that may need restoring. The block store may lack them. */
   private final KnownBlocks dropped = new KnownBlocks();
 
   private final PendingReports reports = new PendingReports();
@@ -94,17 +93,17 @@ final class OpNodeChain {
   private Phase phase = new Phase.Unjoined();
   private StoreRewind storeRewind = new StoreRewind.None();
 
-  /** The count of the last verdict that has dropped blocks. An opening may not know of it yet. */
+  /** The rewind count of the last verdict that dropped blocks. The slot log may lag behind it. */
   private long storeRewinds;
 
   private BlockNumber highestSent = new BlockNumber(0);
 
-  /** The search for the last common block has passed these blocks, from the old tip down. */
+  /** The blocks passed in the search for the common ancestor, newest first. */
   private final SequencedSet<BlockRef> abandoned = new LinkedHashSet<>();
 
   /**
-   * The last block that has put xTs back without proofs, with its command. No other is built before
-   * it is read.
+   * The last block that restored xTs and still lacks storage proofs, with its build command. No
+   * further such block is built until it has been read back from the client.
    */
   private Map<BlockRef, Repeat> unread = Map.of();
 
@@ -137,22 +136,25 @@ final class OpNodeChain {
     return !(phase instanceof Phase.Unjoined);
   }
 
-  /** Says whether all blocks up to the head are read. */
+  /** Returns whether all blocks up to the head are read. */
   boolean isRead() {
     return followed.isAtHead();
   }
 
-  /** Says whether it is certain that the blocks read so far are still in the chain. */
+  /** Returns whether it is certain that the blocks read so far are still in the chain. */
   boolean isChecked() {
     return followed.isTipInChain();
   }
 
-  /** Says whether the search for the last common block waits for the block store. */
+  /** Returns whether the search for the common ancestor is waiting for the block store. */
   boolean isRewinding() {
     return isJoined() && followed.isTipDropped();
   }
 
-  /** Finds a block whose xTs may run again. The publisher could name an aborted candidate block. */
+  /**
+   * Finds a block whose xTs may be re-executed. A candidate block needs a proven commit, because
+   * the publisher could name an aborted one.
+   */
   Optional<L2Block> find(BlockRef block) {
     return candidates
         .find(block)
@@ -161,13 +163,13 @@ final class OpNodeChain {
         .or(() -> known.find(block));
   }
 
-  /** Says whether an xT has committed on this parent, and its candidate block is not at hand. */
+  /** Returns whether an xT has committed on this parent but its candidate block is not cached. */
   boolean lacksCandidateOn(BlockRef parent) {
     return isJoined()
         && outstanding.candidateOn(parent).filter(it -> find(it).isEmpty()).isPresent();
   }
 
-  /** Takes a block from the block store, if the rollup has signed it or a commit rests on it. */
+  /** Caches a fetched block if the rollup signed it, or it is a committed candidate block. */
   void know(L2Block block) {
     if (outstanding.restsOn(block.ref()) || rules.signatures().isSignedHead(block)) {
       known.add(block);
@@ -192,9 +194,10 @@ final class OpNodeChain {
   }
 
   /**
-   * Takes a slot's accepted block. One above all that we have sent may be a new anchor.
+   * Handles the accepted head that a slot names. If it is above all sent blocks, it may be a new
+   * anchor from which to continue.
    *
-   * @param rewinds how many of the block store's rewinds the opening knows of
+   * @param rewinds the block store's rewind count according to the slot's opening record
    */
   void hold(BlockRef accepted, long rewinds, BlockRef head) {
     if (rewinds >= storeRewinds) {
@@ -205,7 +208,7 @@ final class OpNodeChain {
             ? new Phase.CheckingAnchor(accepted)
             : new Phase.Following();
     refuseAnchorAbove(head);
-    // Without the report, the store rejects each new block because its height is taken.
+    // Resend the rewind reports, or the block store rejects new blocks at occupied heights.
     if (outbox.rejection().isPresent()) {
       reports.forEach(topics);
       reportIfDropped(accepted);
@@ -222,9 +225,9 @@ final class OpNodeChain {
   }
 
   /**
-   * Reports a rewind if the block store has accepted a block that op-node's chain has dropped. The
-   * store ignores our report if it has dropped the named block before. It may then be on another
-   * branch, or hold only the lower ones of the reported blocks.
+   * Reports a rewind if the block store has accepted a block that op-node has reorged out. The
+   * store ignores a report whose block it has already dropped, so it may still be on another branch
+   * or keep the lower reported blocks.
    */
   private void reportIfDropped(BlockRef accepted) {
     if (followed.isTipInChain()
@@ -246,7 +249,7 @@ final class OpNodeChain {
     phase = new Phase.Following();
   }
 
-  /** Goes on after the new anchor if that is the block which the client has at its height. */
+  /** Continues after the new anchor block if the client has the same block at that height. */
   private void checkAnchor(BlockRef anchor, BlockRef own) {
     if (!anchor.equals(own)) {
       refuseAnchor(anchor, "the rollup has another block of that height");
@@ -276,7 +279,7 @@ final class OpNodeChain {
     }
   }
 
-  /** Notes that the block store has gone back to this earlier block, and sends from there on. */
+  /** Handles the block store's rewind to this block, and resends the blocks after it. */
   void rewound(BlockRef block, long rewinds) {
     storeRewinds = rewinds;
     reports.rewound(block);
@@ -301,8 +304,8 @@ final class OpNodeChain {
   }
 
   /**
-   * Q9: keeps blocks back after the block store has rejected one. op-node has gossiped that block,
-   * so it stays in the chain whatever the reason is.
+   * Q9: withholds blocks after the block store has rejected one. op-node has already gossiped the
+   * rejected block, so it stays in the chain regardless of the reason.
    */
   void reject(Rejected verdict) {
     if (!isJoined()) {
@@ -313,11 +316,11 @@ final class OpNodeChain {
   }
 
   /**
-   * Takes op-node's new head. op-reth proves some blocks only now, so those are read like any
-   * other.
+   * Handles op-node's new head. Our own block is read back from the client if it lacks storage
+   * proofs, which op-reth sometimes provides only once the block is canonical.
    *
-   * @param ours the head, if it is a block with which we answered getPayload
-   * @param repeat the command that built that block, if it puts xTs back
+   * @param ours the head, if our getPayload returned it
+   * @param repeat the command that built that block, if it restores xTs
    */
   void moveTo(HeadChosen choice, Optional<L2Block> ours, Optional<Repeat> repeat) {
     followed.moveTo(choice.head(), choice.parentHash());
@@ -335,7 +338,7 @@ final class OpNodeChain {
     finality.note(block);
   }
 
-  /** Steps back over dropped blocks, and sends what the block store must learn. */
+  /** Walks back over reorged-out blocks, and sends reports and blocks to the block store. */
   void advance(boolean maySend, Instant now) {
     if (!isJoined()) {
       return;
@@ -355,7 +358,7 @@ final class OpNodeChain {
     }
   }
 
-  /** Returns false if the dropped tip is not at hand. */
+  /** Walks back one block. Returns false if the reorged-out tip must be fetched first. */
   private boolean stepBack() {
     var tip = followed.tip();
     abandoned.add(tip);
@@ -369,8 +372,8 @@ final class OpNodeChain {
   }
 
   /**
-   * Ends a rewind, if one was under way, with the tip as the last common block. Tells the block
-   * store if sent blocks were dropped.
+   * Completes any rewind in progress, with the tip as the common ancestor. Notifies the block store
+   * if sent blocks were dropped.
    */
   private void endRewind() {
     if (abandoned.isEmpty()) {
@@ -378,7 +381,7 @@ final class OpNodeChain {
     }
     var common = followed.tip();
     alerts.accept(new SequencerAlert.BlocksReplaced(abandoned.getFirst(), common));
-    // The store ignores a report whose block it has dropped, which a block taken back may be.
+    // Prefer the last sent block: the block store ignores a report of a block it already dropped.
     var last = isAbove(outbox.sent(), common) ? outbox.sent() : furthestSent();
     if (isAbove(last, common)) {
       var report = new RewindReport(rules.chain(), common, last.hash());
@@ -406,7 +409,7 @@ final class OpNodeChain {
     return outbox.next(followed.tip()).flatMap(outbox::find);
   }
 
-  /** Returns the block that the client must hand out next. */
+  /** Returns the next block to read from the execution client. */
   Optional<ReadBlock> command(boolean maySend) {
     return switch (phase) {
       case Phase.Unjoined _ -> Optional.empty();
@@ -417,7 +420,7 @@ final class OpNodeChain {
     };
   }
 
-  /** Takes a block of the client's chain. Returns false if that chain has moved on meanwhile. */
+  /** Handles a block read from the client. Returns false if the chain has changed meanwhile. */
   boolean read(BlockRead answer, BlockRef head) {
     var block = rules.blockWith(answer.block(), answer.xts());
     if (phase instanceof Phase.CheckingAnchor(var anchor)

@@ -16,7 +16,7 @@ import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
 import network.superblock.sequencer.domain.chain.NextBlock;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 
-/** Chooses what an OP rollup's next block holds, from what the chain owes and what is in doubt. */
+/** Plans the content of an OP rollup's next block from the outstanding and in-doubt xTs. */
 final class OpPlanner {
 
   private final SequencerRules rules;
@@ -38,12 +38,12 @@ final class OpPlanner {
     lastVote = Optional.of(candidate);
   }
 
-  /** Looks at the chain and the state after an input. The other methods answer for that moment. */
+  /** Updates the planner after an input. The other methods use this snapshot. */
   void advance(SequencerState state, boolean isInDoubt, Instant now) {
     if (chain.isJoined()) {
       joinedAt = joinedAt.or(() -> Optional.of(now));
     }
-    // By now the verdicts on an earlier process's rewinds have come, or are too late to help.
+    // By now, verdicts on an earlier process's rewinds have arrived or are too late to help.
     if (!isRestoring() && isMaxRestoreOver(joinedAt, now)) {
       chain.owed().stopBelieving();
     }
@@ -74,8 +74,8 @@ final class OpPlanner {
   }
 
   /**
-   * Creates the doubt about a withdrawn vote from its candidate block, if this process has that
-   * block. The candidate block ends with the bundle in doubt. Its earlier xTs have committed.
+   * Starts protecting the bundle of a withdrawn vote, if this process has its candidate block. That
+   * block ends with the bundle in doubt; its earlier xTs have committed.
    */
   private Optional<Doubt> doubtAbout(Withdrawn vote) {
     return lastVote
@@ -92,7 +92,7 @@ final class OpPlanner {
     return doubt.filter(it -> !it.hasChanged()).map(Doubt::waiting).orElse(List.of());
   }
 
-  /** Returns the candidate block that holds exactly the owed xTs, if one follows the head. */
+  /** Returns the candidate block on the head that has exactly the outstanding xTs, if any. */
   private Optional<L2Block> candidate() {
     if (owed.size() != 1 || chain.owed().isDropped(owed.getFirst())) {
       return Optional.empty();
@@ -103,21 +103,21 @@ final class OpPlanner {
         .filter(block -> block.includedXts().equals(owed.getFirst().xts()));
   }
 
-  /** Says whether the draft holds exactly the owed xTs. */
+  /** Returns whether the draft contains exactly the committed xTs that the chain lacks. */
   boolean isDraftComplete() {
     var xts = owed.stream().flatMap(source -> source.xts().stream()).toList();
     return xts.equals(next.draft().stream().map(xt -> xt.leg().xt()).toList());
   }
 
-  /** Says whether the chain lacks an xT, or may turn out to. */
+  /** Returns whether the chain lacks a committed xT, or an unchecked reorg may have lost one. */
   boolean mayOweXts() {
     return chain.isJoined() && (!chain.isChecked() || !owed.isEmpty());
   }
 
   /**
-   * Returns the plan for op-node's last job.
+   * Returns the plan for op-node's latest build job.
    *
-   * @param call op-node's getPayload, once it has come
+   * @param call op-node's getPayload, if it has arrived
    */
   BlockPlan plan(
       BlockAttributes job, Optional<PayloadRequested> call, SequencerState state, Instant now) {
@@ -155,7 +155,7 @@ final class OpPlanner {
           .<BlockPlan.Fallback>map(BlockPlan.Candidate::new)
           .orElseGet(() -> new BlockPlan.Empty(job));
     }
-    // Without an open vote, a leg that runs alone only costs its own xT.
+    // Unless a vote is pending, a leg included from the mempool harms only its own xT.
     return !(state instanceof BuildingLocked(Withdrawn _)) && isClientsBlockFreeOf(Set.of(), call)
         ? new BlockPlan.ClientsOwn()
         : new BlockPlan.Empty(job);

@@ -23,16 +23,15 @@ import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 
 /**
- * Carries out the plan for an OP rollup's next block, and finds the answer to getPayload.
- * Invariant: the fallback is ready before the client starts on the plan, so no slow build can delay
- * it.
+ * Executes the plan for an OP rollup's next block, and chooses the getPayload response. Invariant:
+ * the fallback block is built before the planned block, so that no slow build can delay it.
  */
 final class OpProduction {
 
-  /** op-node waits this long for a pool part. */
+  /** How long getPayload waits for the mempool section. */
   static final Duration POOL_PATIENCE = Duration.ofMillis(500);
 
-  /** It waits this long for a block that puts xTs back, or that users have waited for already. */
+  /** The getPayload timeout if the block restores xTs or its parent had no mempool section. */
   private static final Duration LONG_PATIENCE = Duration.ofSeconds(2);
 
   private final SequencerRules rules;
@@ -42,16 +41,16 @@ final class OpProduction {
   private BlockPlan.Fallback fallback = new BlockPlan.ClientsOwn();
   private Instant plannedAt = Instant.MIN;
 
-  /** The pool part leaves these out. They are fixed with the plan, so that a build can end. */
+  /** Legs excluded from the mempool section. Fixed per plan, so that builds are not restarted. */
   private SortedSet<Bytes> withheld = new TreeSet<>();
 
   private Optional<L2Block> built = Optional.empty();
   private boolean hasFailed;
 
-  /** The client's last answer for a fallback of only the deposits. */
+  /** The client's last response to building the deposits-only fallback block. */
   private Optional<ClientAnswer> deposits = Optional.empty();
 
-  /** The block before the one with this number has gone without its pool part. */
+  /** The number of the last block whose parent had no mempool section. */
   private BlockNumber forUsers = new BlockNumber(0);
 
   OpProduction(SequencerRules rules, OwedXts owed) {
@@ -59,12 +58,12 @@ final class OpProduction {
     this.owed = owed;
   }
 
-  /** Forgets the work for the old head. */
+  /** Discards the work for the previous head. */
   void reset() {
     follow(new BlockPlan.ClientsOwn(), new BlockPlan.ClientsOwn(), withheld, plannedAt);
   }
 
-  /** Goes on with the plan, or starts on another one. */
+  /** Sets the plan and its fallback, and restarts building if they changed. */
   void follow(BlockPlan wanted, BlockPlan.Fallback otherwise, SortedSet<Bytes> legs, Instant now) {
     var safe = wanted instanceof BlockPlan.Fallback itself ? itself : otherwise;
     if (!safe.equals(fallback)) {
@@ -84,19 +83,19 @@ final class OpProduction {
     }
   }
 
-  /** Says whether this block takes no xT, so that users are not shut out twice in a row. */
+  /** Returns whether this block excludes xTs, so that the mempool is not skipped twice in a row. */
   boolean isForUsers(BlockNumber block) {
     return block.equals(forUsers);
   }
 
-  /** Returns the command with which the built block puts xTs back, if it does. */
+  /** Returns the command that built the block, if the block restores xTs. */
   Optional<Repeat> repeat() {
     return plan instanceof BlockPlan.PutBack(var command)
         ? built.map(_ -> command)
         : Optional.empty();
   }
 
-  /** Returns the client's next command. A pool part is taken only once the block {@code isDue}. */
+  /** Returns the client's next command. The mempool is read only once the block {@code isDue}. */
   Optional<ClientCommand> command(boolean isDue) {
     if (built.isPresent()) {
       return Optional.empty();
@@ -119,12 +118,12 @@ final class OpProduction {
     return new Build(block.attributes(), block.draft(), new Pool.Mempool(withheld, isLastChance()));
   }
 
-  /** Says whether the fallback would shut users out of the second block in a row. */
+  /** Returns whether the fallback would be the second block in a row without the mempool. */
   private boolean isLastChance() {
     return fallback instanceof BlockPlan.Empty(var attributes) && isForUsers(attributes.number());
   }
 
-  /** Takes the answer to {@link #command}, and returns whether it was one that leads on. */
+  /** Handles the response to {@link #command}, and returns whether it made progress. */
   boolean answered(ClientCommand command, ClientAnswer answer) {
     if (command instanceof Build(_, _, Pool.Empty _)) {
       deposits = Optional.of(answer);
@@ -152,15 +151,15 @@ final class OpProduction {
         owed.fail(a);
         return true;
       }
-      // The client gets the command again, because the next height may be too late for a leg.
+      // Retry the command, because the next height may be too late to restore a leg.
       case BlockPlan.PutBack _, BlockPlan.Unknown _, BlockPlan.Fallback _ -> {}
     }
     return built.isPresent();
   }
 
   /**
-   * Returns the answer to a getPayload that came at {@code askedAt}; empty if it must wait. op-node
-   * gets an error only from a client that fails to build even the deposits.
+   * Returns the response to a getPayload received at {@code askedAt}; empty if it must wait.
+   * op-node gets an error only if the client cannot even build a deposits-only block.
    */
   Optional<PayloadAnswer> answer(Instant askedAt, Instant now) {
     var isLate = !now.isBefore(deadline(askedAt));
@@ -190,14 +189,14 @@ final class OpProduction {
     return new PayloadAnswer.Block(block);
   }
 
-  /** Returns when a getPayload that came at {@code askedAt} stops waiting for the plan. */
+  /** Returns when a getPayload received at {@code askedAt} gets the fallback block instead. */
   Instant deadline(Instant askedAt) {
     var start = Collections.max(List.of(askedAt, plannedAt));
     if (plan instanceof BlockPlan.PutBack
         || (isLastChance() && !(plan instanceof BlockPlan.Unknown))) {
       return askedAt.plus(LONG_PATIENCE);
     }
-    // A decision at the end of a hold must not make the block later than max-block-delay.
+    // Cap the timeout, so that a late decision cannot delay the block beyond max-block-delay.
     var end = start.plus(POOL_PATIENCE);
     return rules
         .op()

@@ -30,17 +30,17 @@ import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
  */
 final class OwedXts {
 
-  /** A new block takes the pool parts of several dropped ones up to this size. */
+  /** Size limit for merging the mempool sections of reorged-out blocks into one new block. */
   private static final long MERGED_BYTES = 128 << 10;
 
-  /** The block store is asked for missing blocks among this many that come next. */
+  /** How many upcoming source blocks are prefetched from the block store if missing. */
   private static final int LOOKAHEAD = 64;
 
   /**
-   * A dropped block or a candidate block.
+   * A reorged-out block or a candidate block from which xTs are restored.
    *
-   * @param xts those of its xTs that are owed; a dropped block may have none, but later legs may
-   *     need its transactions
+   * @param xts the xTs to restore. A reorged-out block may have none, but later legs may depend on
+   *     its transactions
    */
   record Source(BlockRef block, List<XtId> xts) {}
 
@@ -48,16 +48,16 @@ final class OwedXts {
   private final FollowedChain chain;
   private final Function<BlockRef, Optional<L2Block>> blocks;
 
-  /** The oldest comes first. */
+  /** The reorged-out blocks, oldest first. */
   private final Deque<Source> dropped = new ArrayDeque<>();
 
-  /** These xTs did not run as before. The block that reaches their place gives them up. */
+  /** xTs whose re-execution differed. The block that would restore them declares them broken. */
   private final SequencedMap<XtId, BrokenXt> failed = new LinkedHashMap<>();
 
-  /** The next block gives up all that is owed. */
+  /** Whether restoring timed out, so that the next block declares all remaining xTs broken. */
   private boolean hasExpired;
 
-  /** A new process needs the publisher's word for what its predecessors have lost. */
+  /** Whether to trust the publisher about lost xTs, as a newly started process must. */
   private boolean believesPublisher = true;
 
   OwedXts(
@@ -69,21 +69,21 @@ final class OwedXts {
     this.blocks = blocks;
   }
 
-  /** Notes a block that has left the chain. Call it for the newest block first. */
+  /** Records a reorged-out block. Call for the newest block first. */
   void drop(BlockRef block, List<XtId> xts) {
     if (!xts.isEmpty() || !dropped.isEmpty() || !all().isEmpty()) {
       dropped.addFirst(new Source(block, xts));
     }
   }
 
-  /** Lists the sources in order. The last one has an xT. */
+  /** Lists the blocks to restore from, in order. The last always contains an xT. */
   List<Source> all() {
     var known = new HashSet<XtId>();
     dropped.forEach(source -> known.addAll(source.xts()));
     var later = new ArrayList<Source>();
     for (var bundle : outstanding.bundles()) {
       if (bundle.xts().stream().anyMatch(chain::hasEnded)) {
-        // The chain has passed all earlier bundles, so they can no longer come in order.
+        // The chain is past this bundle, so earlier bundles can no longer be included in order.
         later.clear();
       } else if (bundle.xts().stream().noneMatch(known::contains) && isBelievable(bundle)) {
         add(later, new Source(bundle.candidate(), bundle.xts()));
@@ -98,8 +98,8 @@ final class OwedXts {
   }
 
   /**
-   * Stops taking the publisher's word for what is owed. From now on only what this process has seen
-   * itself keeps the mempool out of a block.
+   * Stops trusting the publisher about lost xTs. From now on, only losses that this process has
+   * observed itself can exclude mempool transactions from a block.
    */
   void stopBelieving() {
     believesPublisher = false;
@@ -111,8 +111,8 @@ final class OwedXts {
   }
 
   /**
-   * Appends a source, or merges it with the last one if its block holds that one's xTs too. A
-   * candidate block also holds the bundles that committed before it on the same parent.
+   * Appends a source block, or merges it with the previous source if it contains that source's xTs
+   * too. A candidate block includes the bundles that committed earlier on the same parent.
    */
   private void add(List<Source> sources, Source source) {
     var held = blocks.apply(source.block()).map(L2Block::includedXts).orElse(List.of());
@@ -125,14 +125,14 @@ final class OwedXts {
   }
 
   /**
-   * Whether a rewind has dropped the source's block. A dropped block never comes back from us as it
-   * was: its L1 origin may be gone.
+   * Returns whether a rewind dropped the source's block. We never reuse a dropped block unchanged,
+   * because its L1 origin may have been reorged out.
    */
   boolean isDropped(Source source) {
     return dropped.contains(source) || outstanding.wasDropped(source.block());
   }
 
-  /** Returns the first block that is needed soon and is not at hand. */
+  /** Returns the first block that is needed soon and is not cached. */
   Optional<BlockRef> missing() {
     return all().stream()
         .limit(LOOKAHEAD)
@@ -142,8 +142,8 @@ final class OwedXts {
   }
 
   /**
-   * Returns the command that puts back the first source. It is empty if that block is not at hand,
-   * or if the chain has not reached its height, on which a leg may depend.
+   * Returns the command that restores the first source block's xTs. Empty if that block is not
+   * cached, or if the chain has not reached its height, on which a leg may depend.
    */
   Optional<Repeat> repeat(BlockAttributes attributes) {
     var sources = all();
@@ -163,9 +163,8 @@ final class OwedXts {
   }
 
   /**
-   * Returns the leading blocks without xTs, up to the height {@code upTo}, that fit into one new
-   * block. Blocks whose heights are gone share new blocks, so that the mempool is not kept out
-   * long.
+   * Returns the leading blocks without xTs, up to height {@code upTo}, that fit into one new block.
+   * Blocks whose heights have passed are merged, so that the mempool is not excluded for long.
    */
   private List<L2Block> withoutXts(List<Source> sources, BlockNumber upTo) {
     var merged = new ArrayList<L2Block>();
@@ -192,7 +191,7 @@ final class OwedXts {
     hasExpired = isOver;
   }
 
-  /** Forgets xTs that the block store has declared broken. */
+  /** Discards xTs that the block store has declared broken. */
   void forget(Collection<XtId> xts) {
     var left =
         dropped.stream()
@@ -204,9 +203,9 @@ final class OwedXts {
   }
 
   /**
-   * Takes the chain's next block, and returns it with the xTs that it gives up.
+   * Processes the chain's next block, and returns it with the xTs that it declares broken.
    *
-   * @param repeat the command that has built it, if it puts a source back
+   * @param repeat the command that built the block, if it restores xTs
    */
   L2Block pass(L2Block block, Optional<Repeat> repeat) {
     var sources = all();
@@ -218,7 +217,8 @@ final class OwedXts {
           .filter(xt -> !held.contains(xt))
           .forEach(xt ->
               broken.add(
-                  failed.getOrDefault(xt, new BrokenXt(xt, "it was not back within max-restore"))));
+                  failed.getOrDefault(
+                      xt, new BrokenXt(xt, "it was not restored within max-restore"))));
       dropped.clear();
     } else if (repeat.isPresent()) {
       var first = repeat.get().first();
@@ -243,8 +243,8 @@ final class OwedXts {
   }
 
   /**
-   * Stops owing the dropped blocks and xTs that a block which we have not built holds or has
-   * passed. op-node may bring a dropped block back by itself, or derive another one with its xTs.
+   * Removes the dropped blocks and xTs that a block not built by us includes or skips. op-node may
+   * reinstate a dropped block by itself, or derive another block with its xTs.
    */
   private void passForeign(L2Block block, Set<XtId> held) {
     while (dropped.stream()
@@ -257,7 +257,7 @@ final class OwedXts {
         dropped.addFirst(new Source(source.block(), rest));
       }
     }
-    // No leg must wait for ordinary transactions that nobody can hand out.
+    // Skip unavailable blocks without xTs, so that no leg waits for them.
     dropped.removeIf(it ->
         it.xts().isEmpty()
             && it.block().number().compareTo(block.number()) <= 0

@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 import network.superblock.sequencer.domain.api.OpRules;
 
 /**
- * Holds op-node's getPayload until the log has answered an open vote, and pauses the votes after a
- * long hold. Only an operator's limit ends a hold sooner, and the vote is then in doubt. See
- * docs/spec/op-stack.md, "Holding a block".
+ * Holds op-node's getPayload until the publisher decides or releases a pending vote, and pauses
+ * voting after a long hold. Only the operator's timeout ends a hold earlier, and the vote is then
+ * in doubt. See docs/spec/op-stack.md, "Holding a block".
  */
 final class PayloadHold {
 
-  /** A shorter hold is normal on a busy machine, and pauses no votes. */
+  /** Holding getPayload longer than this pauses voting. Shorter delays are normal under load. */
   private static final Duration LONG_HOLD = Duration.ofMillis(500);
 
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
@@ -24,7 +24,7 @@ final class PayloadHold {
   private final OpRules rules;
   private Optional<Duration> limit;
 
-  /** The first getPayload that came during the current silence. */
+  /** When the first getPayload arrived during the current wait for the publisher. */
   private Optional<Instant> since = Optional.empty();
 
   private Instant lastSeen = Instant.MIN;
@@ -37,16 +37,16 @@ final class PayloadHold {
     this.limit = rules.maxBlockDelay();
   }
 
-  /** Removes the time limit, so that only the log's answer ends a hold. */
+  /** Removes the timeout, so that getPayload is held until the publisher responds. */
   void liftLimit() {
     limit = Optional.empty();
   }
 
   /**
-   * Begins or continues the hold while the vote has no answer. A process that was paused may only
-   * have yet to read the answer, so its hold begins anew.
+   * Starts or continues holding getPayload while the vote is undecided. The timer restarts after a
+   * process pause, since the publisher's response may merely be unread.
    *
-   * @param isAsked whether op-node waits for a block
+   * @param isAsked whether op-node is waiting for a block
    */
   void goOn(boolean isAsked, Instant now) {
     var wasPaused = holds(lastSeen) && now.isAfter(lastSeen.plus(LONG_HOLD.multipliedBy(2)));
@@ -56,7 +56,7 @@ final class PayloadHold {
     lastSeen = now;
   }
 
-  /** Ends the hold when the log has answered. Each long hold pauses the votes for twice as long. */
+  /** Releases getPayload once the publisher responds. Each long hold doubles the voting pause. */
   void end(Instant now) {
     if (isLong(now)) {
       wasBlockHeldLong = true;
@@ -66,10 +66,7 @@ final class PayloadHold {
     since = Optional.empty();
   }
 
-  /**
-   * Notes a new block. If it had a vote and no long hold, the publisher is quick again, and the
-   * next pause is the shortest.
-   */
+  /** Resets the voting pause to its minimum if the new block had a vote but no long delay. */
   void blockMade(boolean hadVote) {
     if (hadVote && since.isEmpty() && !wasBlockHeldLong) {
       nextPause = FIRST_PAUSE;
@@ -77,7 +74,7 @@ final class PayloadHold {
     wasBlockHeldLong = false;
   }
 
-  /** Says whether the log's silence has lasted longer than a busy machine explains. */
+  /** Returns whether the publisher has been unresponsive for longer than normal load explains. */
   boolean isLong(Instant now) {
     return since.filter(start -> now.isAfter(start.plus(LONG_HOLD))).isPresent();
   }
@@ -87,8 +84,8 @@ final class PayloadHold {
   }
 
   /**
-   * Whether the unanswered vote counts as in doubt now. The doubt begins before the hold ends, so
-   * that its first block is ready in time.
+   * Returns whether the undecided vote counts as in doubt. This starts shortly before getPayload is
+   * released, so that the first block that protects the bundle is ready in time.
    */
   boolean isInDoubt(Instant now) {
     return endsAt()

@@ -12,20 +12,20 @@ import network.superblock.protocol.message.RewindReport;
 final class PendingReports {
 
   /**
-   * A report that may be lost.
+   * A rewind report that may not have reached the block store.
    *
-   * @param earlier the blocks whose acceptance may be older than the report, and so proves nothing
+   * @param earlier blocks whose acceptance may predate the report, and so does not acknowledge it
    */
   private record Pending(RewindReport report, Set<BlockRef> earlier) {}
 
   private final Deque<Pending> reports = new ArrayDeque<>();
 
-  /** Notes a report, and the blocks that op-node has dropped. It may bring them back. */
+  /** Records a rewind report and the blocks that op-node dropped, which it may reinstate. */
   void add(RewindReport report, Set<BlockRef> dropped) {
     reports.add(new Pending(report, new HashSet<>(dropped)));
   }
 
-  /** Notes the verdict {@code Rewound}. Verdicts come in order, so the next ones are newer. */
+  /** Handles a {@code Rewound} verdict. Verdicts are ordered, so later ones postdate the report. */
   void rewound(BlockRef head) {
     reports.stream()
         .filter(it -> it.report().common().equals(head) && !it.earlier().isEmpty())
@@ -33,14 +33,17 @@ final class PendingReports {
         .ifPresent(it -> it.earlier().clear());
   }
 
-  /** Forgets the reports that the block store has read, or does not need, to accept this block. */
+  /** Removes the rewind reports that this block's acceptance acknowledges or makes obsolete. */
   void accept(BlockRef block) {
     if (reports.stream().noneMatch(it -> it.earlier().contains(block))) {
       reports.removeIf(it -> it.report().common().number().compareTo(block.number()) < 0);
     }
   }
 
-  /** Says whether a report ends with this block. A store that holds it follows that report. */
+  /**
+   * Returns whether a report names this block as the dropped tip. A block store that has the block
+   * will apply that report.
+   */
   boolean endWith(BlockRef block) {
     return reports.stream().anyMatch(it -> it.report().dropped().equals(block.hash()));
   }
@@ -49,7 +52,7 @@ final class PendingReports {
     reports.clear();
   }
 
-  /** Hands out the reports, oldest first. */
+  /** Visits the reports, oldest first. */
   void forEach(Consumer<? super RewindReport> action) {
     reports.forEach(it -> action.accept(it.report()));
   }

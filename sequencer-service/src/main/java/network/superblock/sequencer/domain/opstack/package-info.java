@@ -1,25 +1,25 @@
 /**
- * Follows the chain that op-node chooses, and answers its getPayload. See docs/spec/op-stack.md,
- * "OP Stack rollups".
+ * Follows the chain that op-node chooses, and serves its getPayload. See docs/spec/op-stack.md, "OP
+ * Stack rollups".
  *
- * <p>{@link OpBlocks} is the entry, and leaves each question to one or two classes:
+ * <p>{@link OpBlocks} is the entry point, and delegates each concern:
  *
  * <ul>
- *   <li>{@link OpNodeChain} and {@link FollowedChain}: which blocks to send, and which is the last
- *       common block after a rewind.
- *   <li>{@link BlockFetcher} and {@link FinalityReporter}: when to ask the block store for a block,
- *       and when to tell it of finality.
- *   <li>{@link OwedXts}: which committed xTs the chain lacks, and in which order to put them back.
- *   <li>{@link Knowledge}: whether the process knows what it owes, and whether another one may have
- *       voted on the head.
- *   <li>{@link PayloadHold}: how long a block waits for the log, and how long votes pause
+ *   <li>{@link OpNodeChain} and {@link FollowedChain}: which blocks to send, and the common
+ *       ancestor after a rewind.
+ *   <li>{@link BlockFetcher} and {@link FinalityReporter}: when to request a block from the block
+ *       store, and when to report finality.
+ *   <li>{@link OwedXts}: which committed xTs the chain lacks, and in which order to restore them.
+ *   <li>{@link Knowledge}: whether the process knows its outstanding xTs, and whether another
+ *       process may have voted on the head.
+ *   <li>{@link PayloadHold}: how long a block waits for a decision, and how long voting pauses
  *       afterwards.
- *   <li>{@link OpPlanner} and {@link OpProduction}: what the next block holds, and what op-node
- *       gets if the client fails or is slow.
- *   <li>{@link Doubt} and {@link DependencyGraph}: which local transactions wait while a vote has
- *       no answer.
- *   <li>{@link ExecutedTop}: whether an xT has run as it did at first. The service's {@code
- *       OpCommands} gives it the receipts.
+ *   <li>{@link OpPlanner} and {@link OpProduction}: the next block's content, and the fallback if
+ *       the client fails or is slow.
+ *   <li>{@link Doubt} and {@link DependencyGraph}: which local transactions wait while a vote is in
+ *       doubt.
+ *   <li>{@link ExecutedTop}: whether a re-executed xT has its original result. {@code OpCommands}
+ *       supplies the receipts.
  * </ul>
  */
 package network.superblock.sequencer.domain.opstack;

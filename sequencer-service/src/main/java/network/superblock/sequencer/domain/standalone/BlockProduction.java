@@ -22,23 +22,23 @@ import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import network.superblock.sequencer.domain.voting.VotingTime;
 
 /**
- * Makes the next block of a rollup on our own clock, from its attributes to its adoption. See
+ * Produces a standalone rollup's next block, from its attributes until it becomes the head. See
  * docs/spec/sequencer.md, Q6.
  */
 final class BlockProduction {
 
   /**
-   * A due block waits this long for its pool part. If that fails, the next block waits without a
-   * limit, or a slow client would never take anything from its mempool.
+   * How long a due block waits for its mempool section. After a timeout the next block waits
+   * indefinitely; otherwise a slow client would never include mempool transactions.
    */
   private static final Duration POOL_PATIENCE = Duration.ofMillis(500);
 
   private sealed interface Stage {}
 
-  /** Trials may still add to the draft. */
+  /** The block is not being built yet, so bundles may still be added to the draft. */
   private record NotStarted() implements Stage {}
 
-  /** The client builds the block. No trial runs any more, so the draft is final. */
+  /** The client is building the block, so the draft is final. */
   private record Building(Build build, Instant since) implements Stage {}
 
   /** The client has built the block, and adopts it once it is due. */
@@ -48,7 +48,7 @@ final class BlockProduction {
   private final NextBlock next;
   private Stage stage = new NotStarted();
 
-  /** Whether the last block went without the mempool, because that took too long. */
+  /** Whether the last block was built without mempool transactions because of a timeout. */
   private boolean wasCutShort;
 
   BlockProduction(SequencerRules rules, NextBlock next) {
@@ -67,7 +67,7 @@ final class BlockProduction {
     return next.buildAt().filter(at -> !now.isBefore(at)).isPresent();
   }
 
-  /** Fixes the block's content. The caller must have no open vote, unless the block is due. */
+  /** Freezes the block's content. No vote may be pending, unless the block is due. */
   void startBuilding(SortedSet<Bytes> withheld, Instant now) {
     var planned = next.open();
     if (planned.isEmpty()) {
@@ -77,7 +77,7 @@ final class BlockProduction {
     stage = new Building(new Build(planned.get(), next.draft(), new Pool.Mempool(withheld)), now);
   }
 
-  /** Whether the time of the block with this number has come. */
+  /** Returns whether the block with this number is due. */
   boolean isDue(BlockNumber number) {
     var head = next.head().number();
     return number.compareTo(head) <= 0
@@ -106,7 +106,7 @@ final class BlockProduction {
         : Optional.empty();
   }
 
-  /** Does without the mempool if it has taken too long. */
+  /** Drops the block's mempool section if building it has timed out. */
   void expire(Instant now) {
     if (poolDeadline().filter(limit -> !now.isBefore(limit)).isEmpty()) {
       return;
@@ -115,14 +115,12 @@ final class BlockProduction {
     wasCutShort = true;
   }
 
-  /** Whether {@code command} builds the next block, as opposed to a trial. */
+  /** Returns whether {@code command} is the next block's final build, not a trial for a vote. */
   boolean isBuilding(Build command) {
     return stage instanceof Building building && building.build().equals(command);
   }
 
-  /**
-   * Takes the next block as the client has built it, or drops the pool part if a leg has failed.
-   */
+  /** Stores the built block, or rebuilds without the mempool section if a leg failed. */
   void build(Built built, Instant now) {
     if (!(stage instanceof Building(var build, var since))) {
       return;
@@ -143,8 +141,8 @@ final class BlockProduction {
   }
 
   /**
-   * Builds the block without the mempool. It also clears the draft, so that the sequencer adopts
-   * the candidate block of any xTs that it owes.
+   * Rebuilds the block without the mempool. Also clears the draft, so that the sequencer falls back
+   * to the voted candidate block if it has committed xTs to include.
    */
   void dropPool() {
     if (!(stage instanceof Building(var build, var since))) {

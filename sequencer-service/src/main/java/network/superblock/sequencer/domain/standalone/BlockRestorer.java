@@ -14,8 +14,8 @@ import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
 
 /**
  * Restores a block that the execution client lacks. It walks back to a block whose parent the
- * client has, then adopts the blocks in order. It keeps only references, and of a long path only
- * the target and the oldest part. It finds the rest again later.
+ * client has, then imports the blocks in order. It stores only references. Of a long path it keeps
+ * only the target and the oldest part, and rediscovers the blocks between them later.
  */
 final class BlockRestorer {
 
@@ -46,7 +46,7 @@ final class BlockRestorer {
     unchecked = Optional.of(block);
   }
 
-  /** Starts making the block the client's head. The client may lack it. */
+  /** Starts making the block the client's head, importing it and its ancestors if needed. */
   void adopt(BlockRef block) {
     clear();
     lead(block);
@@ -65,7 +65,7 @@ final class BlockRestorer {
         .or(() -> next().map(Adopt::new));
   }
 
-  /** Returns the block that the client must adopt next, if it is at hand. */
+  /** Returns the next block to import, if it is cached. */
   Optional<L2Block> next() {
     return Optional.ofNullable(way.peekLast()).flatMap(known::find);
   }
@@ -85,7 +85,7 @@ final class BlockRestorer {
     askAt = Instant.MIN;
   }
 
-  /** Says whether this block is the one that the client must adopt last. */
+  /** Returns whether this block is the final target of the restoration. */
   boolean leadsTo(BlockRef block) {
     return block.equals(way.peekFirst());
   }
@@ -112,7 +112,7 @@ final class BlockRestorer {
     askAt = Instant.MIN;
   }
 
-  /** Returns the block to fetch now; empty if none is missing, or if the last request is young. */
+  /** Returns the block to fetch now; empty if none is missing or a retry is not due yet. */
   Optional<BlockRef> request(Instant now) {
     if (now.isBefore(askAt)) {
       return Optional.empty();

@@ -48,37 +48,38 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Voted;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 
 /**
- * The chain of a rollup on our own clock. We choose its head, so we also restore lost blocks. The
- * publisher can replace no sent block: see docs/spec/recovery.md, "Sent blocks stay".
+ * The chain of a standalone rollup. The sequencer chooses its head, so it also restores lost
+ * blocks. The publisher cannot replace a sent block: see docs/spec/recovery.md, "Sent blocks stay".
  *
- * <p>Invariant: a block goes out only if it is the child of the outbox's last sent block, and only
- * while no restoration is under way. The rollup makes its blocks in every {@link Phase}.
+ * <p>Invariant: a block is sent only if it is the child of the last sent block, and no restoration
+ * is in progress. The rollup produces blocks in every {@link Phase}.
  */
 public final class ClockBlocks implements RollupBlocks {
 
   /**
-   * If the {@link RecentHeads} are lost, only the brokers say that an earlier process kept its
-   * blocks back. So their word has a limit.
+   * Limits how many blocks of an earlier process may be replaced. If the {@link RecentHeads} are
+   * lost, only the untrusted brokers show that those blocks were never sent.
    */
   private static final int MOST_INHERITED_REPLACED = 256;
 
   private enum Phase {
     /**
-     * No slot has named the rollup. Invariant: this process has sent and restored no block, and
-     * verdicts concern the blocks of earlier processes. {@link #join} ends this phase for good.
+     * No slot has listed the rollup yet. Invariant: this process has sent and restored no block,
+     * and verdicts concern blocks of earlier processes. {@link #join} ends this phase permanently.
      */
     UNJOINED,
 
     /**
-     * Blocks may go out. Invariant: the outbox continues from a block that is the rollup's own, or
-     * that is still being checked. If that block turns out to be foreign, the chain is adrift.
+     * Blocks may be sent. Invariant: the outbox continues from one of the rollup's own blocks, or
+     * from a block still being checked. If that check fails, the phase becomes {@link #ADRIFT}.
      */
     JOINED,
 
     /**
-     * The outbox continues from a foreign head, so no block can follow it. Invariant: {@code
-     * foreign} names a block, so the rollup takes no xT, and it adopts no candidate block. It is
-     * joined again once a named block is found in the client's chain, or proves to be its own.
+     * The outbox continues from a head that is not ours, so no block can be sent. Invariant: {@code
+     * foreign} is checking a block, so the rollup refuses xTs and adopts no candidate block. The
+     * phase ends once a head that the publisher reports is found in the client's chain or proven to
+     * be ours.
      */
     ADRIFT
   }
@@ -95,10 +96,7 @@ public final class ClockBlocks implements RollupBlocks {
 
   private Phase phase = Phase.UNJOINED;
 
-  /**
-   * The client's blocks up to this one may have been sent. This process has kept the later ones
-   * back.
-   */
+  /** The highest block that may have been sent. This process has withheld all later blocks. */
   private BlockNumber floor;
 
   public ClockBlocks(
@@ -144,8 +142,8 @@ public final class ClockBlocks implements RollupBlocks {
   }
 
   /**
-   * Takes no late commit into the draft. The block is due and must not wait, so the candidate block
-   * takes its place.
+   * Returns false: a late commit never joins the draft. The block is due and must not wait, so the
+   * voted candidate block replaces it.
    */
   @Override
   public boolean takesLate(Decided commit) {
@@ -199,8 +197,8 @@ public final class ClockBlocks implements RollupBlocks {
   }
 
   /**
-   * Keeps blocks back after the block store has rejected one. The rollup keeps its chain, whatever
-   * the reason is. Only an operator can give a block up (Q9).
+   * Withholds blocks after the block store has rejected one. The rollup keeps its chain regardless
+   * of the reason; only an operator can discard a block (Q9).
    */
   @Override
   public void reject(Rejected verdict) {
@@ -212,7 +210,7 @@ public final class ClockBlocks implements RollupBlocks {
         .parentOfRejected(verdict.block())
         .ifPresent(parent -> {
           outbox.keepBack(verdict);
-          // A client that lacks the rejected blocks must not get them back: they may be
+          // Do not restore rejected blocks to a client that lacks them: they may be
           // invalid.
           if (!restoration.isIdle()) {
             restoration.hold(parent);
@@ -233,7 +231,7 @@ public final class ClockBlocks implements RollupBlocks {
 
   @Override
   public void advance(SequencerState state, Instant now) {
-    // Q6: an open vote may still add to the draft.
+    // Q6: do not build ahead while a vote is pending, as its bundle may join the draft.
     if (production.mayBuildAhead(now) && !(state instanceof BuildingLocked(Voted _))) {
       production.startBuilding(state.withheld(), now);
     }
@@ -250,8 +248,8 @@ public final class ClockBlocks implements RollupBlocks {
   }
 
   /**
-   * Stops restoring a chain that would replace a sent block. The thief of a key that still counts
-   * can sign a longer chain, and an opening can name it.
+   * Stops restoring a chain that would replace a sent block. An attacker with a stolen, still valid
+   * key can sign a longer chain, and a slot's opening record can name its head.
    */
   private void refuseFork() {
     var history = outbox.history();
@@ -266,8 +264,8 @@ public final class ClockBlocks implements RollupBlocks {
   }
 
   /**
-   * Adopts the candidate block of the owed xTs when it is due, if neither the draft nor an adopted
-   * block holds them.
+   * Adopts the candidate block of the outstanding xTs when it is due, unless the draft or an
+   * adopted block already contains them.
    */
   private void include() {
     if (phase == Phase.JOINED && restoration.isIdle()) {
@@ -284,7 +282,7 @@ public final class ClockBlocks implements RollupBlocks {
             || (inherited <= MOST_INHERITED_REPLACED && outbox.history().isOpen(owed.candidate())));
   }
 
-  /** Returns the last xT that the next block owes, unless the draft or a block holds it. */
+  /** Returns the last committed bundle if it is in neither the draft nor a block. */
   private Optional<Outstanding> missing() {
     return outstanding
         .owedAfter(outbox.sent().number())
@@ -296,7 +294,7 @@ public final class ClockBlocks implements RollupBlocks {
     return number.compareTo(head().number()) <= 0 && outbox.hasUnsent(number, owed.xts().getLast());
   }
 
-  /** Hands over the blocks that can be sent now, in order. */
+  /** Sends, in order, the blocks that can be sent now. */
   private void send() {
     while (restoration.isIdle()) {
       var block = outbox.next(head()).flatMap(outbox::find);
@@ -317,7 +315,7 @@ public final class ClockBlocks implements RollupBlocks {
 
   @Override
   public Optional<ClientCommand> command(SequencerState state, Instant now) {
-    // Q7: a due block waits a moment for the answer to the withdrawal.
+    // Q7: a due block briefly waits for the response to the vote withdrawal.
     var mayAdopt = !(state instanceof BuildingLocked(Withdrawn vote) && now.isBefore(vote.until()));
     return restoration
         .command()
@@ -398,7 +396,7 @@ public final class ClockBlocks implements RollupBlocks {
     return Optional.empty();
   }
 
-  /** Moves to the head of a client that has lost blocks, and has the sent ones restored. */
+  /** Moves to the head of a client that has lost blocks, and starts restoring the sent blocks. */
   private void moveTo(BlockRef head, Instant timestamp) {
     production.moveTo(head, timestamp);
     floor = head.number();
@@ -416,7 +414,8 @@ public final class ClockBlocks implements RollupBlocks {
       lowerFloorIfLost(block.ref());
     } else if (checked.get().equals(block.ref())) {
       restoration.found();
-      // Blocks up to a new anchor get no verdict, so they must not fill the outbox's window.
+      // Blocks up to a newly registered start block get no verdict: remove them from the send
+      // window.
       if (!outbox.holds(block.ref()) || phase == Phase.ADRIFT) {
         continueAfter(block.ref());
       }
@@ -426,8 +425,8 @@ public final class ClockBlocks implements RollupBlocks {
   }
 
   /**
-   * Lowers the floor below {@code own} if the rollup has sent another block at that height. A
-   * client that has another block in place of a sent one has no later sent block either.
+   * Lowers the highest possibly sent height below {@code own} if the rollup sent a different block
+   * at that height. The client's chain then contains no later sent block either.
    */
   private void lowerFloorIfLost(BlockRef own) {
     var above = floor.value() - own.number().value();
@@ -437,8 +436,8 @@ public final class ClockBlocks implements RollupBlocks {
   }
 
   /**
-   * Restores a block that the client's chain lacks, if the rollup has sent it. Any other block is
-   * examined first, because the client gets only what the rollup has signed.
+   * Restores a block that the client's chain lacks, if the rollup sent it. Any other block is
+   * verified first, because the client must import only blocks that the rollup has signed.
    */
   private void bringBack(BlockRef block) {
     if (outbox.history().holds(block)) {

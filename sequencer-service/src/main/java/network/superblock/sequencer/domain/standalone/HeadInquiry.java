@@ -14,8 +14,8 @@ import network.superblock.sequencer.domain.api.SequencerRules;
 import network.superblock.sequencer.domain.chain.KnownBlocks;
 
 /**
- * A block that the publisher calls the rollup's last accepted one, although the client lacks it and
- * the sequencer does not remember sending it. It must prove itself. See docs/spec/sequencer.md, Q1.
+ * Verifies a block that the publisher reports as the rollup's accepted head, although the client
+ * lacks it and the sequencer has no record of sending it. See docs/spec/sequencer.md, Q1.
  */
 final class HeadInquiry {
 
@@ -28,10 +28,10 @@ final class HeadInquiry {
 
   private Optional<BlockRef> named = Optional.empty();
 
-  /** The time of the first request that is still without a block. */
+  /** When the block store was first asked for the block that is still missing. */
   private Optional<Instant> askedSince = Optional.empty();
 
-  /** This block has a valid signature, but its chain leaves the one that was sent. */
+  /** A validly signed block whose chain forks from the chain that was sent. */
   private Optional<BlockRef> forked = Optional.empty();
 
   private Instant askAt = Instant.MIN;
@@ -49,18 +49,15 @@ final class HeadInquiry {
   }
 
   /**
-   * Starts to examine a block that the rollup does not remember sending. Each opening that names
-   * such a block raises the alarm again, so the alert lasts.
+   * Starts verifying a block that the rollup has no record of sending. Each slot that names such a
+   * block raises the alert again, so that it stays active.
    */
   void name(BlockRef block) {
     named = Optional.of(block);
     isReported = false;
   }
 
-  /**
-   * Refuses and reports a block that had passed as proven, because its ancestors would replace a
-   * sent block.
-   */
+  /** Rejects and reports a verified block whose ancestors would replace a sent block. */
   void refuse(BlockRef block) {
     name(block);
     forked = named;
@@ -73,10 +70,10 @@ final class HeadInquiry {
   }
 
   /**
-   * Returns the block once it is proven to be ours. Until then it asks for it, or raises the alarm.
+   * Returns the block once it is proven to be ours. Until then, requests it or raises an alert.
    *
-   * @param floor the client's blocks up to this one may have been sent
-   * @param rewinds a block with a lower count may lie on a chain that the rollup has abandoned
+   * @param floor the highest block that may have been sent
+   * @param rewinds the current rewind count; a block with a lower count may be on an abandoned fork
    */
   Optional<BlockRef> proven(KnownBlocks known, BlockNumber floor, long rewinds, Instant now) {
     if (named.isEmpty()) {
@@ -112,7 +109,7 @@ final class HeadInquiry {
       askAt = now.plus(BETWEEN_REQUESTS);
     }
     if (now.isAfter(since.plus(rules.schedule().duration()))) {
-      report(block, "the block store does not hand it out");
+      report(block, "the block store does not return it");
     }
   }
 

@@ -1,9 +1,9 @@
 /**
- * Makes and restores the blocks of a rollup on our own clock, and chooses its head. The time comes
- * in as an argument here too.
+ * Produces and restores the blocks of a standalone rollup, and chooses its head. It reads no clock:
+ * the time is passed as an argument.
  *
- * <p>{@link ClockBlocks} does not take the publisher's word for the head. {@code CommitCheck}
- * verifies each commit's votes, {@code SentHeads} remembers what was sent, and {@link HeadInquiry}
- * examines any other block that an opening names.
+ * <p>{@link ClockBlocks} does not trust the head that the publisher reports. {@code CommitCheck}
+ * verifies each commit's votes, {@code SentHeads} tracks the sent blocks, and {@link HeadInquiry}
+ * verifies any other block that a slot's opening record names.
  */
 package network.superblock.sequencer.domain.standalone;

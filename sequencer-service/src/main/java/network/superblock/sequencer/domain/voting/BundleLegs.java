@@ -26,8 +26,8 @@ import network.superblock.sequencer.domain.client.TopXt;
  * @param top the legs, each with the planned messages that its {@code begin} delivers
  * @param bindings one for each leg, in the same order
  * @param startedAt when the sequencer read the bundle's StartSC
- * @param deadline a bundle that does not fit behind the draft waits for a block that is due by then
- * @param confirmed the results of all legs if they have kept to the plan on this head, or else none
+ * @param deadline a bundle that does not fit after the draft waits for a block that is due by then
+ * @param confirmed the results of all legs if they matched the plan on this head, or else none
  */
 public record BundleLegs(
     Bundle bundle,
@@ -61,7 +61,7 @@ public record BundleLegs(
     return top.getFirst().leg().instance();
   }
 
-  /** Forgets the results, because the state before the legs may have changed. */
+  /** Discards the results, because the state before the legs may have changed. */
   public BundleLegs toExecuteAgain() {
     return confirmedBy(List.of());
   }

@@ -5,7 +5,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 
-/** The instance that a rollup is in, as its sequencer sees it. */
+/** The sequencer's voting state for the running bundle. */
 public sealed interface BundleParticipation {
 
   InstanceId instance();
@@ -30,7 +30,7 @@ public sealed interface BundleParticipation {
     }
   }
 
-  /** The publisher has not answered a withdrawal, so the votes may still commit the xT. */
+  /** The publisher has not confirmed a vote withdrawal, so the xT may still commit. */
   sealed interface Unanswered extends BundleParticipation {
 
     /** Returns the withdrawal's number. */
@@ -40,10 +40,10 @@ public sealed interface BundleParticipation {
   /** The sequencer has not voted, or the publisher has released its votes. */
   record Unvoted(BundleLegs legs, VoteNumber number) implements Taken {}
 
-  /** The vote is open. */
+  /** The sequencer has voted to commit and awaits the decision. */
   record Voted(BundleLegs legs, VoteNumber number) implements Taken {}
 
-  /** The vote was withdrawn for a due block, which waits for the answer up to {@code until}. */
+  /** The vote was withdrawn for a due block, which awaits the response until {@code until}. */
   record Withdrawn(BundleLegs legs, VoteNumber number, Instant until)
       implements Taken, Unanswered {}
 

@@ -12,8 +12,8 @@ import network.superblock.protocol.XtId;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Inherited;
 
 /**
- * Finds, after a restart, the instance that the rollup may still be in. The topics are read in
- * parallel, so a vote may arrive before its instance's start or after its decision.
+ * Finds, after a restart, the bundle on which the rollup may still have a pending vote. Topics are
+ * read in parallel, so a vote may arrive before its instance's start or after its decision.
  */
 public final class EarlierVotes {
 
@@ -48,7 +48,7 @@ public final class EarlierVotes {
                 votes.getOrDefault(xt.getKey(), VoteNumber.NONE).next()));
   }
 
-  /** Forgets earlier slots, because a process under op-conductor may only read for weeks. */
+  /** Prunes earlier slots, because an op-conductor follower may run for weeks without leading. */
   public void open(Slot slot) {
     started.keySet().removeIf(instance -> slot.isAfter(instance.slot()));
     votes.keySet().removeIf(instance -> slot.isAfter(instance.slot()));

@@ -30,12 +30,12 @@ public final class PlanChecks {
 
   private PlanChecks() {}
 
-  /** Refuses a plan that no {@code begin} may deliver. {@code chains} are the xT's rollups. */
+  /** Rejects a plan with misrouted, duplicate or too many messages for the xT's {@code chains}. */
   public static Optional<VoteRefusal> toPlan(SortedSet<ChainId> chains, List<MailboxMessage> plan) {
     var headers = new HashSet<MailboxHeader>();
     for (var message : plan) {
       var header = message.header();
-      // Such a message has no other source that could vote against it.
+      // Only a message between two of the xT's rollups has a sender that can vote against it.
       if (header.source().equals(header.destination())
           || !chains.contains(header.source())
           || !chains.contains(header.destination())) {
@@ -49,10 +49,12 @@ public final class PlanChecks {
     }
     return chains.stream().allMatch(chain -> InboxLimits.allow(to(chain, plan)))
         ? Optional.empty()
-        : refusal(EXECUTION_FAILED, "its plan delivers too much, for " + InboxLimits.TEXT);
+        : refusal(EXECUTION_FAILED, "its plan delivers too much: " + InboxLimits.TEXT);
   }
 
-  /** Refuses a leg that has failed or left its plan. The plan must have passed {@link #toPlan}. */
+  /**
+   * Rejects a leg that failed or deviated from its plan, which must have passed {@link #toPlan}.
+   */
   public static Optional<VoteRefusal> toResult(
       Leg leg, List<MailboxMessage> plan, SimulationResult result) {
     var inbox = to(leg.chain(), plan);
@@ -70,8 +72,8 @@ public final class PlanChecks {
   }
 
   /**
-   * Refuses a leg whose writes or reads differ from its plan. The roots fold the messages of each
-   * pair and direction in order, so that order must match.
+   * Rejects a leg whose writes or reads differ from its plan. Order matters, because mailbox roots
+   * are running hashes of the messages of each pair and direction.
    */
   private static Optional<VoteRefusal> toEvents(Leg leg, List<MailboxMessage> plan, Succeeded run) {
     var outbox = from(leg.chain(), plan);
@@ -102,9 +104,9 @@ public final class PlanChecks {
   }
 
   /**
-   * Refuses a leg that reads and writes against the order of its plan. Each write must stand later
-   * in the plan than all that the leg has read before it, or two invented messages could justify
-   * each other. A stricter order would refuse true plans.
+   * Rejects a leg that violates its plan's causal order. Each write must come later in the plan
+   * than everything the leg read before it, or two forged messages could justify each other. A
+   * stricter order would reject valid plans.
    */
   private static Optional<VoteRefusal> toOrder(
       List<MailboxMessage> plan, List<MailboxAccess> accesses) {

@@ -9,14 +9,14 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
 
 /**
- * Excuses an xT that has failed on a state for which it was not planned. See
+ * Avoids blaming an xT that failed on a different state than it was planned on. See
  * docs/spec/sequencer.md, "Stale plans".
  */
 final class StalePlans {
 
   private StalePlans() {}
 
-  /** Returns the refusal to vote with, if {@code trial} has given this one for the legs. */
+  /** Returns the abort reason to vote with: {@code why}, or STALE_PLAN if the state changed. */
   static VoteRefusal excuse(VoteRefusal why, BundleLegs legs, Build trial) {
     if (why.isForNow() || holdsOnAnyState(why, legs) || !isStale(legs, trial)) {
       return why;
@@ -32,8 +32,8 @@ final class StalePlans {
   }
 
   /**
-   * Whether a refusal would be the same on any state, so that a stale plan cannot excuse it. A leg
-   * over its gas limits is refused before any leg runs, so it is the one that is blamed.
+   * Returns whether a refusal is independent of state, and so cannot be due to a stale plan. A leg
+   * over its gas limits is rejected before any leg runs, so the refusal concerns that leg.
    */
   private static boolean holdsOnAnyState(VoteRefusal why, BundleLegs legs) {
     return why.cause() == Cause.BAD_BINDING
@@ -56,8 +56,7 @@ final class StalePlans {
     var planned = legs.bundle().bases().getOrDefault(legs.top().getFirst().leg().chain(), base);
     // The first deposit sets the L1 attributes. The planner does not run the users' deposits.
     var hasUsersDeposits = block.depositCount() > 1;
-    // An xT of the draft can run otherwise in the block than in the plan, and so fail those behind
-    // it.
+    // An xT of the draft may execute differently than planned, and so make later xTs fail.
     return !planned.equals(base) || hasUsersDeposits || !draft.isEmpty();
   }
 }

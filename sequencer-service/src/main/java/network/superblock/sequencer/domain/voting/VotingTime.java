@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The time in which a sequencer runs trials and votes for one block. See docs/policy/budgets.md,
+ * The time in which a sequencer tests bundles and votes for one block. See docs/policy/budgets.md,
  * "Time for voting".
  *
  * @param start the parent's timestamp
@@ -19,7 +19,7 @@ public record VotingTime(Instant start, Instant end) {
     return Duration.between(start, end);
   }
 
-  /** Says whether more than half of the time was left at {@code moment}. */
+  /** Returns whether more than half of the voting time was left at {@code moment}. */
   public boolean isEarly(Instant moment) {
     return moment.isBefore(start.plus(length().dividedBy(2)));
   }

@@ -32,10 +32,10 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Unvoted;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Voted;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 
-/** Writes a sequencer's votes and withdrawals for one instance. */
+/** Sends a sequencer's votes and vote withdrawals for one bundle. */
 public final class XtVoting {
 
-  /** A spoiler's refusal holds nothing of its victim's failure. */
+  /** The abort reason for a griefer. It contains no details of the victim's failure. */
   private static final VoteRefusal SPOILED =
       new VoteRefusal(
           VoteRefusal.Cause.EXECUTION_FAILED,
@@ -49,7 +49,7 @@ public final class XtVoting {
     this.topics = topics;
   }
 
-  /** Takes a bundle that starts, and votes against it at once if its plan cannot be true. */
+  /** Starts a bundle, and votes to abort immediately if its message plan is invalid. */
   public BundleParticipation start(BundleLegs legs) {
     var participation = new Unvoted(legs, VoteNumber.NONE);
     var bundle = legs.bundle();
@@ -63,8 +63,8 @@ public final class XtVoting {
   }
 
   /**
-   * Takes the results of a trial, and votes against the bundle if an xT has left the plan. It
-   * blames only the first one, because all later xTs have run on a state that nobody has planned.
+   * Checks a trial build's results, and votes to abort if an xT deviated from the plan. Only the
+   * first such xT is blamed, because all later xTs ran on an unplanned state.
    */
   public BundleParticipation executed(Unvoted participation, Build trial, Built built) {
     var results = built.results();
@@ -84,7 +84,9 @@ public final class XtVoting {
     return new Unvoted(legs.confirmedBy(confirmed), participation.number());
   }
 
-  /** Finds the first xT before a failed one whose logs differ from those of a fresh plan. */
+  /**
+   * Finds the first xT before the failed one whose logs differ from the plan, unless it is stale.
+   */
   private Optional<XtId> spoilerBefore(
       int failed, BundleLegs legs, Build trial, List<LogsDigest> logs) {
     var planned = legs.bundle().logs().get(chain);
@@ -99,14 +101,14 @@ public final class XtVoting {
   }
 
   /**
-   * Votes against a bundle whose trial has run out of time. If the trial had most of the voting
-   * time, the vote blames a leg that ran alone, or the heaviest one if it could fill all of that
+   * Votes to abort a bundle whose trial build timed out. If the build had most of the voting time,
+   * the vote blames a leg that ran alone, or the leg with the most gas if it could use up that
    * time.
    */
   public Refused timedOut(Unvoted participation, Build trial, Instant begunAt, VotingTime time) {
     var heaviest =
         Collections.max(participation.legs().top(), Comparator.comparingLong(XtVoting::gasLimitOf));
-    // The first deposit sets the L1 attributes. Any other one runs a stranger's code.
+    // The first deposit sets the L1 attributes. Further deposits run user code that may be slow.
     var wasFair = time.isEarly(begunAt) && trial.attributes().depositCount() <= 1;
     var isSuspect =
         trial.top().size() == 1 || LegBudget.mayOutlast(gasLimitOf(heaviest), time.length());
@@ -129,9 +131,9 @@ public final class XtVoting {
   }
 
   /**
-   * Votes for the bundle with the block that holds it.
+   * Votes to commit the bundle, and sends the candidate block that contains it.
    *
-   * @param overdueAt from when on the leader must not count the vote, on the sequencer's clock
+   * @param overdueAt when the vote expires for the leader, on the sequencer's clock
    */
   public Voted vote(Unvoted participation, L2Block candidate, Instant overdueAt) {
     var legs = participation.legs();
@@ -162,7 +164,7 @@ public final class XtVoting {
     return new Refused(instance, xt);
   }
 
-  /** Takes the vote back. A due block waits for the answer until {@code until}. */
+  /** Withdraws the vote. A due block waits for the publisher's response until {@code until}. */
   public Withdrawn withdraw(Voted participation, Instant until) {
     withdraw(participation.instance(), participation.number());
     return new Withdrawn(participation.legs(), participation.number(), until);

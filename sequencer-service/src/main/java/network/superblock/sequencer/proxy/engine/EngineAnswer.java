@@ -6,7 +6,7 @@ import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An HTTP response for op-node: the client's own, or one of ours. */
+/** An HTTP response for op-node, forwarded from the execution client or created by the proxy. */
 public final class EngineAnswer {
 
   static final String JSON = "application/json";
@@ -42,7 +42,7 @@ public final class EngineAnswer {
     return of(call, "error", error.put("code", code).put("message", message));
   }
 
-  /** Makes op-node start its job again. */
+  /** Returns the "Unknown payload" error, which makes op-node restart its build job. */
   public static EngineAnswer unknownPayload(EngineCall call) {
     return error(call, UNKNOWN_PAYLOAD, "Unknown payload");
   }
@@ -67,7 +67,7 @@ public final class EngineAnswer {
     return body;
   }
 
-  /** Returns how long the client took for this answer; zero for one of ours. */
+  /** Returns the execution client's latency; zero if the proxy created the response. */
   public Duration clientTime() {
     return clientTime;
   }
@@ -82,7 +82,7 @@ public final class EngineAnswer {
     return parseResult().findPath("status").asString("");
   }
 
-  /** Says whether the result is null. It parses no answer that is long enough to hold a block. */
+  /** Returns whether the result is null, without parsing responses large enough for a block. */
   public boolean isNull() {
     return body.length < 256 && parseResult().isNull();
   }

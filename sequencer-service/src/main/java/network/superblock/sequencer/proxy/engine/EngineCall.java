@@ -12,8 +12,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A request to the Engine API, as bytes. It is read only as far as its method, because a payload
- * has megabytes and the client is the judge of everything in it.
+ * A raw Engine API request. Only its method is parsed up front, because a payload can be megabytes
+ * and the execution client validates it anyway.
  */
 public final class EngineCall {
 
@@ -53,7 +53,7 @@ public final class EngineCall {
             .orElse(Kind.OTHER);
   }
 
-  /** Makes a call of our own. */
+  /** Creates an Engine API request that originates in the proxy. */
   public static EngineCall of(String method, Object... params) {
     var call = Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", params);
     return new EngineCall(EngineJson.MAPPER.writeValueAsBytes(call));
@@ -77,7 +77,7 @@ public final class EngineCall {
     return Duration.ofNanos(System.nanoTime() - receivedAtNanos);
   }
 
-  /** Parses the whole request. It is a missing node if it is no JSON. */
+  /** Parses the whole request. Returns a missing node if it is not valid JSON. */
   public JsonNode json() {
     return parse(body);
   }

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes op-node's calls to the client as bytes, on connections of their own. It has no circuit
- * breaker and no limit on an answer's size, because op-node must see the client as it is.
+ * Forwards op-node's raw calls to the execution client over dedicated connections. It has no
+ * circuit breaker and no response size limit, because it must be transparent to op-node.
  */
 public final class EngineForwarder implements AutoCloseable {
 
@@ -33,24 +33,22 @@ public final class EngineForwarder implements AutoCloseable {
   private static final MediaType JSON = MediaType.get(EngineAnswer.JSON);
   public static final int BAD_GATEWAY = 502;
 
-  /**
-   * This is twice as long as op-node waits. A fork choice on a silent connection holds up all
-   * others until then.
-   */
+  /** Twice op-node's timeout. A fork choice on a dead connection blocks all others this long. */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final HttpUrl engine;
   private final OkHttpClient http;
-  private final OutageLog outage = new OutageLog(log, "the client answers op-node's calls again");
+  private final OutageLog outage =
+      new OutageLog(log, "the client responds to op-node's calls again");
 
   public EngineForwarder(URI engine, EngineToken token) {
     this.engine = HttpUrl.get(engine.toString());
-    // Preparing TLS would lengthen the time for which a restart stops the rollup's blocks.
+    // Skip TLS setup unless needed: it slows startup, during which no blocks are produced.
     var security = this.engine.isHttps() ? ConnectionSpec.MODERN_TLS : ConnectionSpec.CLEARTEXT;
     this.http =
         new OkHttpClient.Builder()
             .connectionSpecs(List.of(security))
-            // By op-node's next attempt, no connection is left that went silent with its last one.
+            // Evict idle connections quickly, so that op-node's retry does not reuse a dead one.
             .connectionPool(new ConnectionPool(5, 5, TimeUnit.SECONDS))
             .protocols(List.of(Protocol.HTTP_1_1))
             .addInterceptor(token)
@@ -62,12 +60,12 @@ public final class EngineForwarder implements AutoCloseable {
             .build();
   }
 
-  /** Returns the client's answer, whatever it is, or the status 502 if none comes. */
+  /** Returns the client's response unchanged, or HTTP 502 if it does not respond. */
   public EngineAnswer forward(EngineCall call) {
     var request =
         new Request.Builder()
             .url(engine)
-            // Geth would compress each answer, which takes longer than sending it.
+            // Disable compression, which takes geth longer than sending the response.
             .header("Accept-Encoding", "identity")
             .post(RequestBody.create(call.body(), JSON));
     var start = System.nanoTime();
@@ -78,7 +76,7 @@ public final class EngineForwarder implements AutoCloseable {
       var type = requireNonNullElse(response.header("Content-Type"), EngineAnswer.JSON);
       return new EngineAnswer(response.code(), type, body, waited);
     } catch (IOException e) {
-      var why = "the execution client does not answer: " + Failures.describe(e);
+      var why = "the execution client does not respond: " + Failures.describe(e);
       outage.failed(why);
       return EngineAnswer.text(BAD_GATEWAY, why);
     }

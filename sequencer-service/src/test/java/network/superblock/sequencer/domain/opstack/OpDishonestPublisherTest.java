@@ -100,7 +100,7 @@ class OpDishonestPublisherTest {
     makeBlocksFor(MAX_RESTORE);
 
     assertThat(rollup.alarms)
-        .containsExactly(new HeadRefused(head, "the block store does not hand it out"));
+        .containsExactly(new HeadRefused(head, "the block store does not return it"));
     assertServesUsers();
   }
 

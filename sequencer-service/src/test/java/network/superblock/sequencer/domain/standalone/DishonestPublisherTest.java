@@ -413,7 +413,7 @@ class DishonestPublisherTest {
 
     rollup.blocksDue(14);
 
-    assertHeadRefused("the block store does not hand it out");
+    assertHeadRefused("the block store does not return it");
     rollup.assertSentUpTo(14);
   }
 

@@ -33,7 +33,7 @@ public final class Leadership {
 
   private record When(LeadershipState state, LeadershipEvent event) {}
 
-  /** Returns the state of a replica that has just read the log to its end: it follows. */
+  /** Returns the initial state, follower, of a replica that has just caught up with the log. */
   public static LeadershipState caughtUp(Term term, Instant now) {
     return new FollowerState(term, now);
   }
@@ -44,7 +44,7 @@ public final class Leadership {
       case When(FollowerState s, LeaderHeard _) -> Step.to(new FollowerState(s.term(), now));
       case When(FollowerState s, HeartbeatHeard e) when e.term().compareTo(s.term()) >= 0 ->
           Step.to(new FollowerState(s.term(), now));
-      // If this is our own abandoned claim, we stay silent, and so its term ends.
+      // Keep following even if this is our own abandoned claim: its term will then time out.
       case When(FollowerState _, ClaimRead e) -> Step.to(new FollowerState(e.claim().term(), now));
       case When(FollowerState s, Ticked _) when hasElapsed(s.heardAt(), rules.silence(), now) ->
           claim(s, now);
@@ -53,7 +53,7 @@ public final class Leadership {
           Step.to(new LeaderState(s.claimed(), now), new BecomeLeader());
       case When(ClaimantState _, ClaimRead e) -> Step.to(new FollowerState(e.claim().term(), now));
       case When(ClaimantState s, AppendFailed _) -> Step.to(new FollowerState(s.term(), now));
-      // A claim that has waited for Kafka's return must still get its time to be read back.
+      // Restart the timeout once the claim is acknowledged: a Kafka outage may have delayed it.
       case When(ClaimantState s, Written _) ->
           Step.to(new ClaimantState(s.term(), s.claimed(), now));
       case When(ClaimantState s, Ticked _) when hasElapsed(s.waitsSince(), rules.silence(), now) ->

@@ -2,18 +2,18 @@ package network.superblock.slot.domain.leadership;
 
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 
-/** What a replica must do next. */
+/** An action that the leader election requests from a replica. */
 public sealed interface LeadershipEffect {
 
-  /** Append the claim of a new term to the log. */
+  /** Appends a leadership claim for a new term to the slot log. */
   record AppendClaim(LeaderClaim claim) implements LeadershipEffect {}
 
-  /** Show the other replicas that this leader is alive. */
+  /** Sends a heartbeat to show the other replicas that this leader is alive. */
   record WriteHeartbeat(LeaderClaim claim) implements LeadershipEffect {}
 
-  /** Continue the slot from the state of the log at the claim. */
+  /** Takes over as leader, resuming from the slot log's state at the winning claim. */
   record BecomeLeader() implements LeadershipEffect {}
 
-  /** Stop writing. Records that were not read back from the log do not count. */
+  /** Steps down and stops writing. Only records read back from the log count as written. */
   record StepDown() implements LeadershipEffect {}
 }

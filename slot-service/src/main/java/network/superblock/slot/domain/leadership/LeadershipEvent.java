@@ -11,10 +11,10 @@ public sealed interface LeadershipEvent {
   /** A heartbeat was read. It may come from a leader that was deposed. */
   record HeartbeatHeard(Term term) implements LeadershipEvent {}
 
-  /** A winning claim was read in the log. */
+  /** A winning leadership claim was read from the slot log. */
   record ClaimRead(LeaderClaim claim) implements LeadershipEvent {}
 
-  /** This replica's records were acknowledged. */
+  /** Kafka acknowledged this replica's records. */
   record Written() implements LeadershipEvent {}
 
   /** An append failed or timed out. Its records may or may not be in the log. */

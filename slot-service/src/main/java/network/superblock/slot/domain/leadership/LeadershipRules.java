@@ -6,8 +6,8 @@ import java.time.Duration;
  * The settings of the leader election.
  *
  * @param replica this replica's name, unique in the network
- * @param heartbeat how long a leader is silent at most
- * @param silence how long a leader may be silent before another one claims the lead
+ * @param heartbeat the maximum interval between a leader's writes
+ * @param silence how long a leader may be unresponsive before another replica claims leadership
  */
 public record LeadershipRules(String replica, Duration heartbeat, Duration silence) {
 
@@ -19,7 +19,7 @@ public record LeadershipRules(String replica, Duration heartbeat, Duration silen
       throw new IllegalArgumentException("heartbeat must be positive");
     }
     if (heartbeat.multipliedBy(2).compareTo(silence) > 0) {
-      throw new IllegalArgumentException("silence must outlast two heartbeats");
+      throw new IllegalArgumentException("the leader timeout must be at least two heartbeats");
     }
   }
 }

@@ -3,18 +3,18 @@ package network.superblock.slot.domain.leadership;
 import java.time.Instant;
 import network.superblock.protocol.Term;
 
-/** A replica's role in the publisher. */
+/** A replica's role in the leader election. */
 public sealed interface LeadershipState {
 
   /** Returns the highest term whose claim was accepted; 0 before the first. */
   Term term();
 
-  /** Another replica leads, or none. */
+  /** This replica is a follower: another replica is the leader, or there is none. */
   record FollowerState(Term term, Instant heardAt) implements LeadershipState {}
 
   /** This replica has claimed the next term and waits to read its claim in the log. */
   record ClaimantState(Term term, Term claimed, Instant waitsSince) implements LeadershipState {}
 
-  /** This replica's claim was the first of its term. */
+  /** This replica is the leader, because its claim was the first of its term. */
   record LeaderState(Term term, Instant wroteAt) implements LeadershipState {}
 }

@@ -34,9 +34,9 @@ import network.superblock.protocol.message.vote.Decision;
 import org.pcollections.TreePMap;
 
 /**
- * The ledger between two StartSlots. It uses persistent maps instead of copies, so that a decision
- * or a verdict costs the same with thousands of rollups and unsettled xTs. Accepted blocks and
- * rollbacks come from the publisher's inputs; all the rest follows from the log.
+ * The in-memory settlement ledger during a slot. Uses persistent maps, so that applying a decision
+ * or verdict stays cheap with thousands of rollups and unsettled xTs. Accepted blocks and rollbacks
+ * come from the input topics; all other state derives from the slot log.
  *
  * @param commits the proofs of the commits that were outstanding at the slot's start or came later
  * @param superblocks whether L1 has rolled back superblocks that the ledger builds on
@@ -54,7 +54,7 @@ public record LedgerState(
     Suspensions suspensions,
     Superblocks superblocks) {
 
-  /** Says whether L1 has rolled back superblocks that the ledger builds on. */
+  /** Whether L1 has rolled back superblocks that the ledger builds on. */
   public sealed interface Superblocks {
 
     /** No superblock was rolled back. */
@@ -98,19 +98,19 @@ public record LedgerState(
         needed);
   }
 
-  /** Says whether the last sealed slot is closed. */
+  /** Returns true if the last sealed slot is also closed, meaning its settlement is decided. */
   public boolean isClosed() {
     return closed.equals(sealed);
   }
 
-  /** Whether some rollup has not delivered every xT of the last sealed slot. */
+  /** Returns true if a rollup has yet to include an xT committed in the last sealed slot. */
   public boolean isSealedSlotOwed() {
     return rollups.values().stream()
         .flatMap(rollup -> rollup.outstanding().keySet().stream())
         .anyMatch(xt -> xt.slot().equals(sealed));
   }
 
-  /** Returns the xTs decided 1 in a slot that is not closed, in sequence order. */
+  /** Returns the xTs committed in a slot that is not closed yet, in sequence order. */
   public List<XtId> committedIn(Slot slot) {
     var committed = new TreeMap<InstanceId, CommittedBundle>();
     unsettled.forEach((instance, xt) -> {
@@ -125,10 +125,7 @@ public record LedgerState(
     return unsettled.values().stream().mapToInt(bundle -> bundle.ids().size()).sum();
   }
 
-  /**
-   * Returns the rollups that closed slots have left out: those with an unsettled xT from one of
-   * them.
-   */
+  /** Returns the rollups left out of settlement: those with unsettled xTs from closed slots. */
   public SortedSet<ChainId> leftOut() {
     var leftOut = new TreeSet<ChainId>();
     unsettled.forEach((instance, xt) -> {
@@ -175,8 +172,8 @@ public record LedgerState(
   }
 
   /**
-   * Suspends two participants that have signed different roots, because only their resets can make
-   * them agree again. A vote's roots towards any other chain suspend nobody.
+   * Suspends xTs between two participants that signed different mailbox roots, because only a reset
+   * on both can reconcile them. Roots for non-participants are ignored.
    */
   public LedgerState aborted(Decision.AbortReason reason, Set<ChainId> participants) {
     return reason instanceof Decision.AbortReason.RootsDiffer(var one, var other)
@@ -243,8 +240,8 @@ public record LedgerState(
   }
 
   /**
-   * Returns the suspended pairs that need a reset. A pair needs no reset if its roots differ
-   * because one of the two has yet to settle their xTs.
+   * Returns the suspended rollup pairs that need a mailbox reset. Excludes pairs whose roots differ
+   * only because one rollup has yet to settle their shared xTs.
    */
   private List<ChainPair> lasting(SortedSet<ChainPair> suspended, SortedSet<ChainId> leftOut) {
     if (suspended.isEmpty()) {
@@ -254,7 +251,7 @@ public record LedgerState(
     return suspended.stream().filter(pair -> !lagging.contains(pair)).toList();
   }
 
-  /** Lists the pairs of one of these rollups and a partner in one of the xTs. */
+  /** Lists the rollup pairs that share one of the xTs and include one of the given chains. */
   static SortedSet<ChainPair> unsettledPairsOf(
       Set<ChainId> chains, Collection<CommittedBundle> xts) {
     return xts.stream()
@@ -267,8 +264,9 @@ public record LedgerState(
   }
 
   /**
-   * Applies the registry. A returning rollup starts at its new anchor if that is ahead of its last
-   * accepted block and all its earlier xTs are settled. A retired rollup never returns.
+   * Updates the rollups from the registry. A rejoining rollup starts at its newly registered block
+   * if that is ahead of its accepted head and all its earlier xTs are settled. A retired rollup
+   * cannot rejoin.
    */
   public LedgerState registered(SortedMap<ChainId, BlockRef> anchors) {
     var next = each(rollups, LedgerState::leaving);
@@ -318,9 +316,9 @@ public record LedgerState(
   }
 
   /**
-   * Makes everything after the last valid superblock unsettled again. An affected rollup that has
-   * left is retired, because its blocks may have caused the rollback. Its unsettled xTs are
-   * forgotten, so that its partners can settle. See docs/spec/publisher.md, P10.
+   * Marks everything after the last valid superblock as unsettled. An affected rollup that has left
+   * the network is retired permanently, because its blocks may have caused the rollback. Its
+   * unsettled xTs are dropped, so that its partners can settle. See docs/spec/publisher.md, P10.
    */
   public LedgerState afterRollBack(RollBackFinalized by) {
     var last = by.lastValid();

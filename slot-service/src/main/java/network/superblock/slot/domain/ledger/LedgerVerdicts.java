@@ -17,16 +17,16 @@ import network.superblock.protocol.message.settlement.Rewinds;
 import network.superblock.protocol.message.settlement.RollupLedger;
 
 /**
- * Applies the block store's verdicts to the ledger. A verdict may come twice, and a new leader
- * reads those of the open slot again.
+ * Applies the block store's verdicts to the settlement ledger. Tolerates duplicates, such as when a
+ * new leader replays the open slot's verdicts.
  */
 public final class LedgerVerdicts {
-  /** The ledger lists at most this many lost xTs of all rollups, so that it fits into a record. */
+  /** Caps the rewound xTs listed for all rollups, so that the ledger fits one Kafka record. */
   private static final int MAX_LOST_XTS = 2 * Rewinds.MAX_LOST_XTS;
 
   private LedgerVerdicts() {}
 
-  /** Notes an accepted block. It ignores a rollup that has left and owes nothing. */
+  /** Applies an accepted block. Ignores a deactivated rollup with no outstanding xTs. */
   public static LedgerState accepted(LedgerState ledger, BlockVerdict.Accepted block) {
     var chain = block.chain();
     var rollup = ledger.rollups().get(chain);
@@ -36,7 +36,7 @@ public final class LedgerVerdicts {
       return ledger;
     }
     var next = ledger.with(chain, RollupLedgers.accepting(rollup, block, ledger.closed()));
-    // A new leader knows from the log that a block has settled before it reads the block's verdict.
+    // A settled block's verdict may still be new: a new leader replays the slot log first.
     var number = block.head().number();
     if (block.pairs().equals(PairChanges.NONE)
         || (!rollup.accepted().isEmpty() && number.compareTo(rollup.head().number()) <= 0)) {
@@ -44,7 +44,7 @@ public final class LedgerVerdicts {
     }
     var suspensions = ledger.suspensions().with(pairsOf(ledger, chain, block.pairs().disturbed()));
     for (var peer : peersOf(ledger, chain, block.pairs().reset())) {
-      // A repeated command finds nothing to reset, and must not stop a pair that has just resumed.
+      // Ignore a repeated reset of zero roots, or it would suspend a pair that has just resumed.
       if (suspensions.contains(chain, peer)
           || !block.xts().isEmpty()
           || !RollupLedgers.rootsTowards(rollup, peer).equals(PairRoots.NONE)) {
@@ -55,9 +55,9 @@ public final class LedgerVerdicts {
   }
 
   /**
-   * Moves the rollup back, and makes its lost xTs outstanding again.
+   * Rewinds the rollup's head, and makes the dropped blocks' xTs outstanding again.
    *
-   * @param open the slot in which xTs start now
+   * @param open the slot that currently accepts xTs
    */
   public static LedgerState rewound(LedgerState ledger, BlockVerdict.Rewound verdict, Slot open) {
     var chain = verdict.chain();
@@ -70,7 +70,8 @@ public final class LedgerVerdicts {
     var lost = verdict.lost();
     var listed =
         ledger.rollups().values().stream().mapToInt(each -> countXts(each.rewinds().lost())).sum();
-    // The last bundle alone keeps the rollup out of settlement, because they come back in order.
+    // Over the limit, list only the last lost bundle. Bundles are restored in order, so it alone
+    // blocks the rollup's settlement until all are restored.
     if (!lost.isEmpty() && listed + countXts(lost) > MAX_LOST_XTS) {
       lost = lost.tailMap(lost.lastKey());
     }
@@ -79,9 +80,7 @@ public final class LedgerVerdicts {
         .with(ledger.suspensions().with(pairsOf(ledger, chain, verdict.disturbed())));
   }
 
-  /**
-   * Suspends the pairs of broken xTs. No superblock will hold those xTs, unless one does already.
-   */
+  /** Suspends the rollup pairs of broken xTs, and excludes those xTs from future superblocks. */
   public static LedgerState broken(LedgerState ledger, BlockVerdict.Broken verdict) {
     var rollup = ledger.rollups().get(verdict.chain());
     if (rollup == null) {
@@ -103,13 +102,13 @@ public final class LedgerVerdicts {
         .with(ledger.suspensions().with(ChainPair.among(verdict.participants())));
   }
 
-  /** Prepares the ledger for the next slot: it ends what has come to an end, and resumes pairs. */
+  /** Prepares the ledger for the next slot: prunes broken xTs, and suspends or resumes pairs. */
   public static LedgerState reviewed(LedgerState ledger, int patience) {
     var next = withoutEndlessRewinds(withoutBroken(ledger), patience);
     return next.with(next.suspensions().resumed(next.rollups(), next.unsettled().values()));
   }
 
-  /** Forgets the broken xTs that no rollup owes any more. */
+  /** Removes the broken xTs that no participant still has to include. */
   private static LedgerState withoutBroken(LedgerState ledger) {
     var unsettled = ledger.unsettled();
     for (var each : ledger.unsettled().entrySet()) {
@@ -130,8 +129,8 @@ public final class LedgerVerdicts {
   }
 
   /**
-   * Suspends the pairs of the unsettled xTs of each rollup that is overdue and still rewinds.
-   * Otherwise it could keep its partners from settling for ever, although it puts every xT back.
+   * Suspends an overdue rollup that keeps rewinding from the partners of its unsettled xTs.
+   * Otherwise it could block their settlement forever, even while restoring every xT.
    */
   private static LedgerState withoutEndlessRewinds(LedgerState ledger, int patience) {
     var pairs = new TreeSet<ChainPair>();
@@ -151,10 +150,7 @@ public final class LedgerVerdicts {
     return lost.values().stream().mapToInt(each -> each.xts().size()).sum();
   }
 
-  /**
-   * Keeps the named chains that are other rollups of the ledger, because a mailbox may name any
-   * number as a peer.
-   */
+  /** Filters chain ids to the other known rollups, because a mailbox accepts any id as a peer. */
   private static List<ChainId> peersOf(
       LedgerState ledger, ChainId chain, Collection<ChainId> named) {
     return named.stream()

@@ -25,17 +25,17 @@ import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 /** Updates one rollup's part of the ledger. */
 public final class RollupLedgers {
 
-  /** Accepted blocks have this key when all their xTs belong to closed slots. */
+  /** The map key for accepted blocks whose xTs all belong to closed slots. */
   private static final Slot CLOSED = new Slot(0);
 
   private RollupLedgers() {}
 
-  /** Starts a new rollup at its anchor, with an empty mailbox. */
+  /** Starts a new rollup at its registered anchor block, with an empty mailbox. */
   static RollupLedger joining(BlockRef anchor) {
     return from(anchor, MailboxRoots.EMPTY, Rewinds.NONE);
   }
 
-  /** Restarts a rollup at a new anchor. It keeps its settled mailbox, which only xTs change. */
+  /** Restarts a rollup at a new anchor block. Keeps its mailbox roots, which only xTs change. */
   static RollupLedger returning(RollupLedger r, BlockRef anchor) {
     return from(anchor, r.settled().mailbox(), lostAmong(r, Set.of()));
   }
@@ -51,10 +51,7 @@ public final class RollupLedgers {
         rewinds);
   }
 
-  /**
-   * Returns a rollup's head at its anchor. The anchor's timestamp is unknown, so the head gets the
-   * epoch.
-   */
+  /** Returns the head for a rollup's starting block, whose unknown timestamp is set to 0. */
   static ChainHead headAt(BlockRef anchor, MailboxRoots mailbox) {
     return new ChainHead(anchor.number(), anchor.hash(), Instant.EPOCH, mailbox);
   }
@@ -70,7 +67,7 @@ public final class RollupLedgers {
         r.rewinds());
   }
 
-  /** Adds a committed xT that the rollup must deliver. */
+  /** Adds a committed bundle that the rollup must include in a block. */
   static RollupLedger owing(RollupLedger r, InstanceId xt, Hash32 candidate) {
     var outstanding = new TreeMap<>(r.outstanding());
     outstanding.put(xt, candidate);
@@ -94,10 +91,10 @@ public final class RollupLedgers {
   }
 
   /**
-   * Moves the rollup's head back. Its settled head stays until a later superblock moves it, even to
-   * a lower number.
+   * Rewinds the rollup's accepted head. The settled head stays until a later superblock replaces
+   * it, possibly with a lower block.
    *
-   * @param open the slot in which xTs start now
+   * @param open the slot that currently accepts xTs
    */
   static RollupLedger rewound(
       RollupLedger r,
@@ -110,7 +107,7 @@ public final class RollupLedgers {
     lost.forEach((instance, bundle) -> outstanding.put(instance, bundle.block().hash()));
     var allLost = new TreeMap<>(r.rewinds().lost());
     allLost.putAll(lost);
-    // One block may put back xTs of several slots, so no earlier slot has a settlement point.
+    // One block may restore xTs of several slots, so the rollup cannot settle an earlier slot.
     accepted.put(open, head);
     return new RollupLedger(
         r.anchor(),
@@ -122,12 +119,12 @@ public final class RollupLedgers {
         new Rewinds(verdict.rewinds(), open, allLost));
   }
 
-  /** Ends the rollup's duty to deliver an instance. */
+  /** Removes a bundle from those that the rollup must still include. */
   static RollupLedger excused(RollupLedger r, InstanceId xt) {
     return with(r, r.accepted(), without(r.outstanding(), List.of(xt)));
   }
 
-  /** Returns the roots of the last accepted block towards a peer. */
+  /** Returns the mailbox roots for a peer as of the last accepted block. */
   static PairRoots rootsTowards(RollupLedger r, ChainId peer) {
     return r.accepted().values().stream()
         .reduce(r.settled(), RollupLedgers::followedBy)
@@ -135,7 +132,7 @@ public final class RollupLedgers {
         .towards(peer);
   }
 
-  /** Says whether the rollup cannot settle with the slot: it owes xTs, or has rewound since. */
+  /** Returns true if outstanding xTs or a later rewind keep the rollup from settling the slot. */
   public static boolean holdsUp(RollupLedger r, Slot slot) {
     return owes(r, slot) || r.rewinds().last().isAfter(slot);
   }
@@ -149,12 +146,15 @@ public final class RollupLedgers {
     return new Rewinds(r.rewinds().count(), r.rewinds().last(), lost);
   }
 
-  /** Whether it still has to deliver xTs of the slot or an earlier one. */
+  /** Returns true if the rollup has yet to include xTs committed in or before the slot. */
   static boolean owes(RollupLedger r, Slot slot) {
     return !r.outstanding().isEmpty() && !r.outstanding().firstKey().slot().isAfter(slot);
   }
 
-  /** Counts a missed seal if the rollup still holds up {@code last}, the seal before. */
+  /**
+   * Increments the rollup's missed seals if it still cannot settle slot {@code last}, the
+   * previously sealed slot. Otherwise resets the count.
+   */
   static RollupLedger sealed(RollupLedger r, Slot last) {
     var missed = holdsUp(r, last) ? r.missedSeals() + 1 : 0;
     return missed == r.missedSeals()
@@ -170,9 +170,9 @@ public final class RollupLedgers {
   }
 
   /**
-   * Returns the newest block that may settle with the slot, with all its mailbox roots. A rewind or
-   * a rollback can lead to a block without a signature, such as the anchor. L1 would refuse the
-   * whole superblock for it, so the rollup settles only with its next block.
+   * Returns the newest block that may settle with the slot, with all its mailbox roots. Returns
+   * empty if a rewind or rollback left an unsigned head, such as the anchor block, because L1 would
+   * reject the whole superblock.
    */
   static Optional<ChainHead> settlementPoint(RollupLedger r, Slot slot) {
     return r.accepted().headMap(slot.next()).values().stream()
@@ -181,11 +181,11 @@ public final class RollupLedgers {
         .map(point -> followedBy(r.settled(), point));
   }
 
-  /** Settles at {@code head}. A follower may know fewer accepted blocks than the leader did. */
+  /** Sets the rollup's settled head. A follower may not have seen that block's verdict. */
   static RollupLedger settling(RollupLedger r, ChainHead head, Slot slot) {
     var accepted = new TreeMap<>(r.accepted());
     accepted.values().removeIf(block -> block.number().compareTo(head.number()) <= 0);
-    // The head holds all xTs up to the slot, also put-back ones that an earlier superblock lists.
+    // The settled head includes all xTs up to the slot, even restored xTs that settled before.
     var owed = new TreeMap<>(r.outstanding());
     owed.keySet().removeIf(xt -> !xt.slot().isAfter(slot));
     return new RollupLedger(
@@ -211,7 +211,7 @@ public final class RollupLedgers {
     return with(r, accepted, r.outstanding());
   }
 
-  /** Makes the blocks after {@code valid} unsettled again, and drops the forgotten xTs. */
+  /** Marks the blocks after {@code valid} as unsettled, and drops the {@code forgotten} xTs. */
   static RollupLedger rolledBack(
       RollupLedger r, ChainHead valid, Collection<InstanceId> forgotten) {
     var accepted = new TreeMap<>(r.accepted());
@@ -229,7 +229,7 @@ public final class RollupLedgers {
         lostAmong(r, owed.keySet()));
   }
 
-  /** Excludes the rollup from settlement for good. */
+  /** Permanently excludes the rollup from settlement. */
   static RollupLedger retired(RollupLedger r) {
     return new RollupLedger(
         r.anchor(),

@@ -27,10 +27,10 @@ public final class SettlementCut {
   private SettlementCut() {}
 
   /**
-   * Closes the last sealed slot.
+   * Closes the last sealed slot, and builds its superblock if one is due.
    *
-   * @param settleAfter how many slots after the last superblock one is built without an xT
-   * @param patience how many seals a rollup may miss before its partners settle without it
+   * @param settleAfter the number of slots after which a superblock is built even without xTs
+   * @param patience how many slots a rollup may be late before its partners settle without it
    */
   public static SlotClosed close(LedgerState ledger, long settleAfter, int patience) {
     var slot = ledger.sealed();
@@ -48,8 +48,9 @@ public final class SettlementCut {
   }
 
   /**
-   * Lists the pairs that count as suspended in this cut, because one of the two has stayed away
-   * with their xTs. See docs/spec/publisher.md, "A rollup that stays away with outstanding xTs".
+   * Lists the rollup pairs treated as suspended for this superblock, because one member has not
+   * included their shared xTs in time. See docs/spec/publisher.md, "A rollup that stays away with
+   * outstanding xTs".
    */
   private static SortedSet<ChainPair> pairsOfAbsent(
       LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due, int patience) {
@@ -65,10 +66,11 @@ public final class SettlementCut {
   }
 
   /**
-   * Leaves out the rollups that owe a block, and with each of them all that share an unsettled xT.
-   * A rollup does not hold up a partner with which it is suspended.
+   * Returns the rollups excluded from this superblock: those with a missing block and,
+   * transitively, all that share an unsettled xT with them. Exclusion does not spread across a
+   * suspended pair.
    *
-   * @param due the xTs to settle; this method removes those that cannot
+   * @param due the xTs to settle; this method removes those that cannot settle
    */
   private static SortedSet<ChainId> leaveOut(
       LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due) {
@@ -105,7 +107,7 @@ public final class SettlementCut {
       SortedMap<InstanceId, CommittedBundle> xts,
       SortedSet<ChainId> leftOut,
       long settleAfter) {
-    // No superblock can be built on void ones.
+    // A new superblock cannot extend superblocks that were rolled back.
     if (!(ledger.superblocks() instanceof LedgerState.Superblocks.Valid)) {
       return new Outcome.NothingToSettle();
     }
@@ -144,9 +146,8 @@ public final class SettlementCut {
   }
 
   /**
-   * Lists the suspended pairs, and adds those whose roots would differ after a rewind or a
-   * rollback. Either can undo a reset on one side, and that must not stop the settlement of all
-   * others.
+   * Lists the suspended rollup pairs, plus those whose mailbox roots differ after a rewind or
+   * rollback. Either can undo one side's reset, which must not block settlement for other rollups.
    */
   private static SortedSet<ChainPair> suspended(
       LedgerState ledger, SortedMap<ChainId, ChainHead> moved) {

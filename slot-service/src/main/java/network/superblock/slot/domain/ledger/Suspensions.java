@@ -15,13 +15,13 @@ import network.superblock.protocol.message.settlement.RollupLedger;
 import org.pcollections.TreePMap;
 
 /**
- * The pairs of rollups that run no xT with each other, and whose mailbox roots are not compared.
+ * The suspended rollup pairs, which run no xTs together and whose mailbox roots are not compared.
  *
- * @param pairs each with those of its two rollups that have reset their roots since
+ * @param pairs maps each pair to its members that have reset their roots since the suspension
  */
 public record Suspensions(TreePMap<ChainPair, SortedSet<ChainId>> pairs) {
 
-  /** Says whether two of the chains are a suspended pair. */
+  /** Returns true if xTs are suspended between any two of the chains. */
   public boolean isAnyAmong(Collection<ChainId> chains) {
     return !pairs.isEmpty() && ChainPair.among(chains).stream().anyMatch(pairs::containsKey);
   }
@@ -30,7 +30,9 @@ public record Suspensions(TreePMap<ChainPair, SortedSet<ChainId>> pairs) {
     return !one.equals(other) && pairs.containsKey(ChainPair.of(one, other));
   }
 
-  /** Suspends the pairs. Earlier resets no longer count, because the roots have moved since. */
+  /**
+   * Suspends the rollup pairs. Discards earlier mailbox resets, as the roots have changed since.
+   */
   Suspensions with(Collection<ChainPair> suspended) {
     var next = pairs;
     for (var pair : suspended) {
@@ -39,12 +41,12 @@ public record Suspensions(TreePMap<ChainPair, SortedSet<ChainId>> pairs) {
     return new Suspensions(next);
   }
 
-  /** Suspends those of the pairs that are not suspended yet. */
+  /** Suspends the given rollup pairs, leaving already suspended pairs unchanged. */
   Suspensions withNew(Collection<ChainPair> suspended) {
     return with(suspended.stream().filter(pair -> !pairs.containsKey(pair)).toList());
   }
 
-  /** Notes a reset. It suspends the pair until the peer has reset its roots too. */
+  /** Records a mailbox reset, which suspends the pair until the peer resets its roots too. */
   Suspensions reset(ChainId chain, ChainId peer) {
     var pair = ChainPair.of(chain, peer);
     var reset = new TreeSet<>(pairs.getOrDefault(pair, Collections.emptySortedSet()));
@@ -52,14 +54,14 @@ public record Suspensions(TreePMap<ChainPair, SortedSet<ChainId>> pairs) {
     return new Suspensions(pairs.plus(pair, Collections.unmodifiableSortedSet(reset)));
   }
 
-  /** Says whether a pair waits only for a superblock that holds its resets. */
+  /** Returns true if both rollups of a suspended pair have reset, but a reset has yet to settle. */
   boolean needsSuperblock(Map<ChainId, RollupLedger> rollups) {
     return resetOnBothSides().anyMatch(pair -> !areRootsSettled(pair, rollups));
   }
 
   /**
-   * Resumes each pair whose two resets have settled with roots that agree. Accepted blocks would be
-   * too early, because one of the two may be left out of the next superblock.
+   * Resumes each suspended pair whose two mailbox resets have settled with matching roots. Accepted
+   * blocks are not enough, because either rollup may be left out of the next superblock.
    */
   Suspensions resumed(Map<ChainId, RollupLedger> rollups, Collection<CommittedBundle> unsettled) {
     var resumed =
@@ -86,8 +88,8 @@ public record Suspensions(TreePMap<ChainPair, SortedSet<ChainId>> pairs) {
   }
 
   /**
-   * Whether the pair's settled roots match, and neither rollup has lost xTs. A lost xT may have
-   * settled, and still changes the roots when it is put back.
+   * Returns true if the pair's settled mailbox roots match and neither rollup has xTs to restore
+   * after a rewind. Restoring an xT changes the roots even if it has already settled.
    */
   private static boolean mayResume(ChainPair pair, RollupLedger first, RollupLedger second) {
     return first.rewinds().lost().isEmpty()

@@ -6,11 +6,12 @@ import network.superblock.protocol.SlotSchedule;
 /**
  * The settings that all publisher replicas share.
  *
- * @param sealGrace how long before the cutover no xT starts any more, so that those that run can
+ * @param sealGrace how long before a slot's seal new xTs stop starting, so that running ones can
  *     still be decided
- * @param maxUnsettled above how many unsettled xTs none starts for the rollups that can't settle
- * @param settleAfter how old the last superblock becomes before one is built without an xT
- * @param patience at how many seals in a row a rollup may miss blocks with outstanding xTs, before
+ * @param maxUnsettled the number of unsettled xTs at which rollups that cannot settle get no new
+ *     xTs
+ * @param settleAfter the time after which a superblock is built even without xTs
+ * @param patience for how many consecutive slots a rollup may fail to include committed xTs before
  *     its partners settle without it
  */
 public record SlotRules(

@@ -11,10 +11,10 @@ import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 import network.superblock.slot.domain.ledger.LedgerState;
 import network.superblock.slot.domain.ledger.RollupLedgers;
 
-/** Says which waiting offer may start. See docs/spec/publisher.md, P2. */
+/** Decides which offered bundle may start. See docs/spec/publisher.md, P2. */
 public final class StartConditions {
 
-  /** Every StartSlot lists the unsettled xTs, and must fit into one record. */
+  /** Caps the unsettled xTs, because each StartSlot lists them and must fit one Kafka record. */
   private static final int LEDGER_CAPACITY = 100_000;
 
   private final SlotRules rules;
@@ -23,7 +23,7 @@ public final class StartConditions {
     this.rules = rules;
   }
 
-  /** Returns the oldest waiting bundle that may start beside the running ones. */
+  /** Returns the oldest waiting bundle that may run concurrently with the running bundles. */
   public Optional<Bundle> next(OpenSlotState openSlot, Collection<Bundle> running, Instant now) {
     return openSlot.offers().waiting().stream()
         .map(XtOffer::bundle)
@@ -54,10 +54,7 @@ public final class StartConditions {
     return unsettled + running.stream().mapToInt(Bundle::size).sum() < LEDGER_CAPACITY;
   }
 
-  /**
-   * Estimates the room that a bundle takes in the ledger, counted in xTs. The bundle's own fields
-   * and its rollups' ids take room in the record too.
-   */
+  /** Estimates a bundle's size in the ledger, in xT ids, including its own fields and chain ids. */
   private static int weightOf(CommittedBundle bundle) {
     return bundle.ids().size() + 1 + bundle.participants().size() / 4;
   }

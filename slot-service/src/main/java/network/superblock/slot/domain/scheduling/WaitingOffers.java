@@ -13,18 +13,18 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.XtOffer;
 
 /**
- * The offers of a slot that have not started. No two of them share a rollup. See
+ * A slot's offered bundles that have not started. No two share a rollup. See
  * docs/spec/publisher.md, P2.
  *
  * @param waiting the offers, oldest first
- * @param lastStarts the last instance of this slot on each rollup. It follows from the log, so a
- *     new leader that reads all offers again knows the used ones
+ * @param lastStarts each rollup's last instance in this slot. Derived from the log, so a new leader
+ *     that replays the offers can skip those already started
  */
 public record WaitingOffers(List<XtOffer> waiting, Map<ChainId, InstanceId> lastStarts) {
 
   static final WaitingOffers NONE = new WaitingOffers(List.of(), Map.of());
 
-  /** Adds the offer in place of those that share a rollup with it, unless it is void. */
+  /** Adds a bundle offer unless it is stale, replacing offers that share a rollup with it. */
   public WaitingOffers with(XtOffer offer) {
     if (isVoid(offer)) {
       return this;
@@ -34,7 +34,7 @@ public record WaitingOffers(List<XtOffer> waiting, Map<ChainId, InstanceId> last
     return new WaitingOffers(List.copyOf(next), lastStarts);
   }
 
-  /** Drops the offer that holds the xT. */
+  /** Removes the offered bundle that contains the xT. */
   public WaitingOffers without(XtId xt) {
     var others = waiting.stream().filter(offer -> !offer.bundle().ids().contains(xt)).toList();
     return new WaitingOffers(others, lastStarts);

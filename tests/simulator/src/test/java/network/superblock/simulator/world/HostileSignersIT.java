@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Honest wallets keep their share of the rollups. See docs/policy/credit.md, "Credit". */
+/** Honest wallets keep their share of the rollups. See docs/policy/credit.md, "Reputation". */
 @Tag("acceptance")
 class HostileSignersIT {
 

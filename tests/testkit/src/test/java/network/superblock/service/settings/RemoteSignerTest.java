@@ -93,7 +93,7 @@ class RemoteSignerTest {
     var nobody = new RemoteSigner(at(URI.create("http://127.0.0.1:" + Port.findFree().number())));
     assertThatThrownBy(() -> nobody.sign(DIGEST))
         .isInstanceOf(UnavailableException.class)
-        .hasMessageContaining("does not answer");
+        .hasMessageContaining("does not respond");
   }
 
   @Test
@@ -110,7 +110,7 @@ class RemoteSignerTest {
       var url = Port.fixed(silent.getAddress().getPort()).http();
       var signer =
           new RemoteSigner(new SignerProperties(url, outside.publicKey(), Duration.ofSeconds(1)));
-      assertThatThrownBy(() -> signer.sign(DIGEST)).hasMessageContaining("does not answer");
+      assertThatThrownBy(() -> signer.sign(DIGEST)).hasMessageContaining("does not respond");
     } finally {
       silent.stop(0);
     }

@@ -3,12 +3,12 @@ package network.superblock.bench.attacks;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Names the ways in which an {@link Attacker} tries to take the rollups' time. */
+/** The ways in which an {@link Attacker} tries to waste the rollups' time. */
 public enum Attack {
-  SLOW_TRIAL("eight wallets with credit are slow only in the trial", 8, 250, 5_000_000),
-  UNSETTLED("eight wallets with credit have messages that never settle", 8, 250, 2_000_000),
+  SLOW_TRIAL("eight wallets with reputation are slow only in the trial", 8, 250, 5_000_000),
+  UNSETTLED("eight wallets with reputation have messages that never converge", 8, 250, 2_000_000),
   SLOW_ORDERS("eight orders of one caller are slow only in the trial", 8, 250, 0),
-  MESSAGES("two wallets with credit spoil blocks with 32 messages", 2, 250, 10_000_000),
+  MESSAGES("two wallets with reputation make blocks fail with 32 messages", 2, 250, 10_000_000),
   POOL("a paying xT a second moves the pool only in a block", 4, 1_000, 5_000_000),
   MODEXP("five new wallets a second are slow only in the trial", 300, 200, 0),
   UNFUNDED("20 new keys a second without funds offer a tip of 2^50", 1_200, 50, 0),
@@ -30,27 +30,26 @@ public enum Attack {
     return description;
   }
 
-  /** Says how many wallets take turns. */
+  /** Returns the number of attacking wallets, which are used round-robin. */
   int wallets() {
     return wallets;
   }
 
-  /** Says among how many callers the wallets are divided. */
+  /** Returns the number of API keys across which the wallets are spread. */
   int callers() {
     return this == SLOW_ORDERS ? 1 : 4;
   }
 
-  /** Returns the time between two turns. */
+  /** Returns the interval between the attacker's submissions. */
   Duration pause() {
     return Duration.ofMillis(pauseMillis);
   }
 
-  /** Returns the gas for which each wallet pays before the attack. */
+  /** Returns the gas that each wallet pays for before the attack, to earn reputation. */
   long credit() {
     return credit;
   }
 
-  /** Says whether the wallets have ether. */
   boolean isFunded() {
     return this != UNFUNDED && this != SLOW_ORDERS;
   }

@@ -26,13 +26,13 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one {@link Attack} once, with wallets and callers that the network has not seen before. */
+/** Runs one {@link Attack} once, with wallets and API keys that are new to the network. */
 final class Attacker {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final int XTS_DESCRIBED = 60;
 
-  /** Only the holder of the permit may use a wallet. */
+  /** An attacking wallet. A thread must hold its semaphore to use it. */
   private static final class Wallet {
     final Semaphore permit = new Semaphore(1);
     final SigningKey key;
@@ -67,7 +67,7 @@ final class Attacker {
     }
   }
 
-  /** Lets the wallets commit, and pay for, the xTs that give them their credit. */
+  /** Earns reputation for each wallet by committing xTs that pay for gas. */
   void earnCredit() {
     for (var left = attack.credit(); left > 0; left -= Spoiler.MOST_EARNED) {
       var gas = Math.min(left, Spoiler.MOST_EARNED);
@@ -80,10 +80,7 @@ final class Attacker {
     }
   }
 
-  /**
-   * Gives the wallets turns until {@code end}. A wallet sends an xT unless its last one is still
-   * open.
-   */
+  /** Sends xTs round-robin until {@code end}, skipping wallets whose last xT is pending. */
   void run(Instant end) throws InterruptedException, ExecutionException {
     var turns = new ArrayList<Future<?>>();
     try (var senders = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -114,7 +111,7 @@ final class Attacker {
       var name =
           e instanceof ApiException.Refused refused
               ? refused.problem().name() + describe(refused.problem().reason())
-              : "no answer";
+              : "no response";
       refusals.merge(name, 1, Integer::sum);
     } finally {
       wallet.permit.release();
@@ -131,7 +128,7 @@ final class Attacker {
     }
   }
 
-  /** Sends once, because an attacker does not back off. */
+  /** Submits the xT without retries, because an attacker does not back off. */
   private XtId send(Wallet wallet, int turn, Instant end) {
     if (attack == Attack.SLOW_ORDERS) {
       var answer = wallet.caller.relayer().relay(spoiler.order(wallet.key, wallet.nonce, end));
@@ -142,7 +139,7 @@ final class Attacker {
     return xt.id();
   }
 
-  /** Says what became of the xTs, so that a harmless attack is not taken for a good defence. */
+  /** Summarizes the xTs' outcomes, to distinguish an ineffective attack from a good defence. */
   String describeXts() {
     var events = new TreeMap<String, Integer>();
     var described = admitted.stream().distinct().limit(XTS_DESCRIBED).toList();

@@ -27,7 +27,7 @@ public final class BlobTransaction {
 
   private BlobTransaction() {}
 
-  /** Takes the nonce, gas, fees, recipient and data from {@code call}. */
+  /** Signs a blob transaction with the nonce, gas, fees, recipient and data of {@code call}. */
   public static Bytes sign(Transaction call, Signer key, ChainId chain) {
     var versionedHash = Hash.sha256(INFINITY.toArray());
     versionedHash[0] = 1;

@@ -28,9 +28,9 @@ import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.Rollup;
 
 /**
- * Measures how late a rollup's blocks are under each {@link HostileInput}, beyond what a geth
- * without a network needs for the same transactions. Each input sees only some dozen blocks, so its
- * p99 is its latest block.
+ * Measures how much each {@link HostileInput} delays a rollup's blocks, compared with a plain geth
+ * that gets the same transactions. Each input lasts only a few dozen blocks, so the p99 equals the
+ * maximum.
  */
 public final class BlockDelayBenchmark implements Benchmark {
 

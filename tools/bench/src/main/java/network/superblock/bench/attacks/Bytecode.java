@@ -56,7 +56,7 @@ public final class Bytecode {
 
   private final ByteArrayOutputStream code = new ByteArrayOutputStream();
 
-  /** Returns the program that creates a contract with this code. */
+  /** Returns the init code that deploys {@code runtime}. */
   public static Bytes creationOf(Bytes runtime) {
     return new Bytecode().store(runtime).op(Op.RETURN, 0, runtime.size()).bytes();
   }
@@ -80,7 +80,7 @@ public final class Bytecode {
     return raw(value);
   }
 
-  /** Appends any bytes, valid or not. */
+  /** Appends raw bytes, which need not be valid EVM code. */
   public Bytecode raw(Bytes bytes) {
     code.writeBytes(bytes.toArray());
     return this;
@@ -95,7 +95,7 @@ public final class Bytecode {
     return this;
   }
 
-  /** Calls {@code to} with the memory's first bytes, and leaves 1 or 0 on the stack. */
+  /** Appends a CALL whose input starts at memory offset 0. It pushes the success flag. */
   public Bytecode call(Address to, long wei, long inputSize) {
     return push(0)
         .push(0)
@@ -107,7 +107,7 @@ public final class Bytecode {
         .op(Op.CALL);
   }
 
-  /** Runs {@code body}, which must leave the stack as it is. The counter lies on top of it. */
+  /** Appends a loop. {@code body} must preserve the stack, whose top is the loop counter. */
   public Bytecode repeat(long times, Consumer<Bytecode> body) {
     push(times);
     var start = code.size();

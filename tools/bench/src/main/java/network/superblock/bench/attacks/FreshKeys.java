@@ -18,7 +18,7 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 
-/** Hands out accounts with two ether each that have sent nothing yet. Safe for many threads. */
+/** Provides unused accounts that hold two ether each. Thread-safe. */
 public final class FreshKeys {
 
   public static final Wei GWEI = Wei.of(1_000_000_000);
@@ -33,7 +33,7 @@ public final class FreshKeys {
     this.keys = new ConcurrentLinkedQueue<>(keys);
   }
 
-  /** Returns when the devnet's owner has paid {@code count} accounts on each of the rollups. */
+  /** Funds {@code count} new accounts on each rollup and waits for the receipts. */
   public static FreshKeys funded(int count, Collection<NodeClient> rollups) {
     var keys = Stream.generate(FreshKeys::unfunded).limit(count).toList();
     for (var rollup : rollups) {

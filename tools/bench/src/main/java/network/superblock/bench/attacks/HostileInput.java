@@ -27,7 +27,7 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
 
-/** The inputs that try to make a rollup's blocks late. */
+/** Attacks that try to delay a rollup's blocks. */
 public enum HostileInput {
   NOTHING("no attacker"),
   CALL_BOMB("a leg passes 500 kB to each of 150 calls, also in two simulations"),
@@ -35,7 +35,7 @@ public enum HostileInput {
   REQUESTS("24 EIP-7251 requests and the same logs"),
   TRANSFERS("2,800 transfers"),
   BLOBS("four blob transactions that would burn the block's gas"),
-  SLOW_READERS("ten connections never read their large answers"),
+  SLOW_READERS("ten connections never read their large responses"),
   STORAGE("simulations that write 1,200 storage slots each");
 
   private static final long MOST_GAS = 1 << 24;
@@ -44,10 +44,11 @@ public enum HostileInput {
       Address.fromHex("0x0000BBdDc7CE488642fb579F8B00f3a590007251");
 
   /**
-   * The entrances of one rollup.
+   * The attacked rollup's endpoints.
    *
-   * @param node the client's own JSON-RPC, which stands for the mempool's other entrances
-   * @param burner a contract that uses all the gas that it gets
+   * @param node the execution client's JSON-RPC, which represents all ways into the mempool that
+   *     skip the sequencer
+   * @param burner a contract that consumes all gas passed to it
    */
   public record Entrances(NodeClient sequencer, NodeClient node, FreshKeys keys, Address burner) {
 
@@ -57,9 +58,9 @@ public enum HostileInput {
   }
 
   /**
-   * The entrances that only a network has.
+   * The endpoints that a Superblock network has and a plain geth lacks.
    *
-   * @param xt makes an xT of a new account, with these transactions on the attacked rollup
+   * @param xt builds an xT from new accounts, with the given transactions on the attacked rollup
    */
   public record Network(URI sequencer, XtApi queue, Function<List<Transaction>, XtRequest> xt) {}
 
@@ -77,7 +78,7 @@ public enum HostileInput {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Sends the ordinary transactions, which a client without a network would have to mine too. */
+  /** Sends the attack's mempool transactions, which a plain geth would also have to mine. */
   public void fillMempool(Entrances rollup) {
     switch (this) {
       case LOGS -> logs(rollup);
@@ -122,7 +123,7 @@ public enum HostileInput {
     }
   }
 
-  /** Makes an xT of new accounts, with {@code leg} on the devnet's first rollup. */
+  /** Builds an xT from new accounts, with {@code leg} on the devnet's first rollup. */
   public static XtRequest xt(Demos demos, FreshKeys keys, List<Transaction> leg) {
     var xt = demos.newXt();
     leg.forEach(transaction -> xt.add(Rollup.number(0).chain(), keys.next(), transaction));
@@ -156,7 +157,7 @@ public enum HostileInput {
     try {
       call.accept(xt);
     } catch (ApiException.Refused _) {
-      // A refusal is a fair defence, and the attacker goes on.
+      // Rejecting the xT is a valid defence; the attack continues.
     }
   }
 
@@ -167,7 +168,7 @@ public enum HostileInput {
     }
   }
 
-  /** A first transfer below the base fee holds the others back, until it is replaced. */
+  /** Queues transfers after an underpriced one, then replaces it to release them all at once. */
   private static void transfers(Entrances rollup) {
     var key = rollup.keys().next();
     BiConsumer<Integer, Wei> transfer =
@@ -201,7 +202,7 @@ public enum HostileInput {
         .send(SignedTransaction.sign(body, rollup.keys().next(), rollup.chain()).raw());
   }
 
-  /** Asks for twenty answers of 4 MB: a program reverts with 2 MB of its memory. */
+  /** Requests twenty 4 MB responses (2 MB of revert data each) and never reads them. */
   private static Socket askWithoutReading(URI sequencer) throws IOException {
     var call =
         """

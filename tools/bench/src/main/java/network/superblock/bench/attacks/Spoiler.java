@@ -36,7 +36,7 @@ final class Spoiler {
   static final ChainId A = Rollup.number(0).chain();
   static final ChainId B = Rollup.number(1).chain();
 
-  /** One xT can earn this much credit within its legs' budgets. */
+  /** The maximum reputation, in gas, that one xT can earn within the per-leg limits. */
   static final long MOST_EARNED = 5_000_000;
 
   private static final long MOST_GAS = 4_500_000;
@@ -44,7 +44,7 @@ final class Spoiler {
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final Wei TIP = FreshKeys.GWEI.times(10);
 
-  /** The xTs expire this long after their attack, so that the next one starts afresh. */
+  /** The xTs expire this long after their attack, so they do not affect the next attack. */
   private static final Duration AFTERMATH = Duration.ofSeconds(4);
 
   private record Legs(Bytes input, long gasOnA, long gasOnB) {}
@@ -54,16 +54,13 @@ final class Spoiler {
   private final Address contract;
   private final Market.LocalSale sale;
 
-  /**
-   * Deploys the contract with a key that has sent nothing yet, so that it has one address on both
-   * rollups.
-   */
+  /** Deploys the contract from an unused key, so it has the same address on both rollups. */
   Spoiler(SuperblockClient console, RollupClient client, SigningKey deployer, Market market) {
     this.network =
         new NetworkId(
             console.rollup(A).call("superblock_getNetwork").required("networkId").asString());
     this.relayer = console.relayer().terms();
-    // These sizes were the slowest of some that we tried. op-geth lacks the prices of EIP-7883.
+    // These MODEXP input sizes were the slowest we tried. op-geth lacks EIP-7883 pricing.
     var code =
         client == RollupClient.OP_STACK
             ? Fixtures.spoilerCreation(A, B, 8, 1_024)
@@ -76,14 +73,14 @@ final class Spoiler {
     this.sale = market.fundLocalSales(contract);
   }
 
-  /** Signs a good xT that pays for at least this much gas. */
+  /** Signs an honest xT that pays for at least {@code gas}, to earn reputation. */
   XtRequest earning(SigningKey key, long nonce, long gas, Instant deadline) {
     var limit = gas / 2 + SMALL_LEG;
     var legs = new Legs(Fixtures.call("earn(uint256)", AbiWord.of(gas / 2)), limit, limit);
     return sign(key, nonce, legs, TIP, deadline);
   }
 
-  /** Signs a bad xT. The turn goes into its tip, so that it is no copy of an earlier one. */
+  /** Signs a malicious xT. Adds {@code turn} to the tip to make each xT unique. */
   XtRequest xt(Attack attack, SigningKey key, long nonce, int turn, Instant end) {
     var until = AbiWord.of(end.getEpochSecond());
     var legs =
@@ -102,7 +99,7 @@ final class Spoiler {
     return sign(key, nonce, legs, Wei.of(tip + turn), end.plus(AFTERMATH));
   }
 
-  /** Signs a slow order. It permits no tokens, so its user needs none. */
+  /** Signs an order that executes slowly. It spends no tokens, so the user needs none. */
   SignedOrder order(SigningKey user, long nonce, Instant end) {
     var token = ChainSetup.ON_ROLLUPS.token();
     var deadline = end.plus(ApiLimits.LEAST_ORDER_LIFETIME).getEpochSecond();

@@ -24,10 +24,10 @@ import network.superblock.market.Trade;
 import network.superblock.market.TraderRole;
 
 /**
- * Measures what the market still commits under each {@link Attack}, and how late the blocks are.
- * Honest users arrive at one fixed rate, first without an attack.
+ * Measures honest throughput and block delay under each {@link Attack}. Honest users arrive at a
+ * fixed rate, and the first run has no attack.
  *
- * @param name with which the ids of its measurements begin
+ * @param name the prefix of the measurement ids
  */
 public record StarvationBenchmark(
     String name, RollupClient client, WarmDevnet warm, MarketOptions options) implements Benchmark {
@@ -40,7 +40,7 @@ public record StarvationBenchmark(
     var market = warm.marketOn(client, results::tell);
     var length = fraction.of(options.attackLength());
     market.prepare(List.of(options.honestRate()), length, fraction.of(options.warmUp()));
-    results.tell("  funds the attackers");
+    results.tell("  funding the attackers");
     var attacks = options.attacks();
     var console = new SuperblockClient(devnet.console());
     var wallets = attacks.stream().filter(Attack::isFunded).mapToInt(Attack::wallets).sum();
@@ -76,7 +76,7 @@ public record StarvationBenchmark(
 
   private record Attacked(MarketRun honest, List<Trade> newcomers) {}
 
-  /** The newcomers arrive in the attack's second quarter, so that its end does not help them. */
+  /** Runs the attack. New users arrive in its second quarter, so they cannot just outwait it. */
   private Attacked attack(Attacker attacker, DevnetMarket market, Duration length)
       throws InterruptedException, ExecutionException {
     var quarter = length.dividedBy(4);
@@ -101,7 +101,7 @@ public record StarvationBenchmark(
             numbers
                 .measurement("kept", "honest commits, of the calm rate", share, "%")
                 .against(Target.atLeast(70)));
-    // A swap that fails must not look like a quick one.
+    // Count a failed swap as a timeout, so that it does not look fast.
     var slowest =
         newcomers.stream()
             .map(it -> it.committed() ? it.time() : DevnetMarket.PATIENCE)
@@ -120,10 +120,10 @@ public record StarvationBenchmark(
     numbers.addSwaps();
   }
 
-  /** Watches all rollups. A delay is the p99 of the rollup whose blocks were latest, in ms. */
+  /** Monitors block delay and reports the worst rollup's p99, in ms. */
   private static final class Blocks implements AutoCloseable {
 
-    /** More looks would take processor time from the network. */
+    /** The polling interval. A shorter one would take CPU time from the network. */
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
     private final List<HeadMonitor> rollups;

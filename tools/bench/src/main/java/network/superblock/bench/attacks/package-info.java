@@ -1,4 +1,4 @@
-/** Attacks a network as a hostile user would, and measures what the others lose. */
+/** Attacks a network as a hostile user would, and measures the effect on honest users. */
 @NullMarked
 package network.superblock.bench.attacks;
 

@@ -6,7 +6,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.errors.WakeupException;
 
-/** A consumer in a thread of its own. */
+/** Runs a Kafka consumer on a dedicated thread. */
 public final class BackgroundConsumer implements AutoCloseable {
 
   private static final Duration POLL = Duration.ofMillis(500);
@@ -19,7 +19,7 @@ public final class BackgroundConsumer implements AutoCloseable {
     this.thread = thread;
   }
 
-  /** Hands on every record, in order, until it is closed; the consumer is closed with it. */
+  /** Passes each record to the listener, in order. Closing the result closes the consumer. */
   public static BackgroundConsumer start(
       KafkaConsumer<byte[], byte[]> consumer,
       String name,
@@ -37,7 +37,7 @@ public final class BackgroundConsumer implements AutoCloseable {
         }
       }
     } catch (WakeupException _) {
-      // Closed.
+      // close() has woken up the consumer.
     }
   }
 

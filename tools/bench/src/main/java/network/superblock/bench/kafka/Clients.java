@@ -33,7 +33,7 @@ public final class Clients {
         new ByteArraySerializer());
   }
 
-  /** Reads all partitions of the topics from their ends on, which it looks up now. */
+  /** Creates a consumer positioned at the current end offset of each partition of the topics. */
   public static KafkaConsumer<byte[], byte[]> consumerFromEnd(
       String servers, String name, Collection<String> topics) {
     var consumer =

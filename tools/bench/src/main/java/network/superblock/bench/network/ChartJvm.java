@@ -3,11 +3,11 @@ package network.superblock.bench.network;
 import java.util.Map;
 
 /**
- * Gives a JVM the options that a service has in a pod of the Helm chart.
+ * The JVM options that the Helm chart gives a service.
  *
- * <p>A devnet starts its services with flags for a quick start, and an older checkout cannot be
- * told otherwise. But child processes inherit {@code _JAVA_OPTIONS}, which overrides their command
- * line. So both builds of a comparison get the same options in the same way.
+ * <p>A devnet starts its services with fast-startup flags, which an older checkout cannot turn off.
+ * Child processes inherit {@code _JAVA_OPTIONS}, which overrides their command line, so both builds
+ * of a comparison get the same options.
  */
 public final class ChartJvm {
 
@@ -16,11 +16,11 @@ public final class ChartJvm {
           + " -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.25"
           + " -XX:ReservedCodeCacheSize=240m -XX:+UseTransparentHugePages";
 
-  // A pod may use this much memory, and the heap gets 70 % of it. The ratios are the image's.
+  // A pod's memory limit, with 70 % for the heap. The free ratios match the container image.
   private static final String POD =
       "-XX:MaxRAM=1536m -Xmx1076m -XX:MinHeapFreeRatio=70 -XX:MaxHeapFreeRatio=80";
 
-  // These flags take back those of a quick start.
+  // These flags override the devnet's fast-startup flags.
   private static final String DEFAULTS =
       "-XX:G1HeapRegionSize=1m -XX:G1ConcRefinementThreads="
           + Math.min(8, Runtime.getRuntime().availableProcessors());

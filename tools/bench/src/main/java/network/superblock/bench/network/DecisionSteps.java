@@ -24,15 +24,15 @@ import network.superblock.protocol.message.XtOffer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 
 /**
- * Says where lone xTs have spent their time, from the timestamps of Kafka's records. It reads them
- * only afterwards, so it takes no time from those xTs. One thread may use it.
+ * Breaks down the latency of xTs that ran one at a time, using Kafka record timestamps. Reads the
+ * records afterwards, so it does not slow the xTs. Not thread-safe.
  */
 public final class DecisionSteps implements AutoCloseable {
 
-  /** Holds what the user of one xT has seen. No other xT may have run meanwhile. */
+  /** The client-side timestamps of one xT. No other xT may have run concurrently. */
   public record Timeline(Instant sentAt, Instant admittedAt, Instant decisionReadAt) {}
 
-  /** Each step ends with the last record of its kind before the decision. */
+  /** A phase of an xT. It ends with the last Kafka record of its type before the decision. */
   private enum Step {
     PLAN,
     START,
@@ -43,7 +43,7 @@ public final class DecisionSteps implements AutoCloseable {
 
   private final KafkaConsumer<byte[], byte[]> consumer;
 
-  /** Covers the xTs that are sent from now on. */
+  /** Starts at the topics' end offsets, so only xTs sent from now on are measured. */
   public DecisionSteps(String kafka) {
     var topics = Stream.of(Topic.XT, Topic.SLOT, Topic.VOTE, Topic.BLOCK_VERDICT);
     this.consumer = Clients.consumerFromEnd(kafka, "steps", topics.map(Topic::topicName).toList());

@@ -26,7 +26,7 @@ public final class Decisions implements AutoCloseable {
     this.listening = BackgroundConsumer.start(consumer, "decisions", this::read);
   }
 
-  /** Completes when the xT is decided for good, also if it already is. */
+  /** Returns a future for the xT's final decision, which may already be complete. */
   public CompletableFuture<Decision> of(XtId xt) {
     return awaited.computeIfAbsent(xt, _ -> new CompletableFuture<>());
   }

@@ -14,27 +14,27 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the devnet of a {@link DevnetProcess}. System properties choose its options. */
 public final class DevnetHost {
-  /** Names a {@link RollupClient}. */
+  /** The system property that selects the {@link RollupClient}. */
   public static final String CLIENT = "superblock.devnet.client";
 
-  /** Sets how long data takes between Kafka and each rollup, one way. */
+  /** The system property for the one-way latency between Kafka and each rollup. */
   public static final String DISTANCE = "superblock.devnet.distance";
 
-  /** Names a {@link Hosting}. */
+  /** The system property that selects the {@link Hosting}. */
   public static final String HOSTING = "superblock.devnet.hosting";
 
-  /** The OP Stack has a block time of its own. */
+  /** The block time of standalone rollups. It does not apply to the OP Stack. */
   static final Duration BLOCK_TIME = Duration.ofSeconds(1);
 
   private DevnetHost() {}
 
-  /** Returns the options for rollups on this client, and a process for each service. */
+  /** Returns the JVM options that select {@code client} and one process per service. */
   public static List<String> inProcesses(RollupClient client) {
     return List.of(
         "-D" + CLIENT + "=" + client.name(), "-D" + HOSTING + "=" + Hosting.PROCESSES.name());
   }
 
-  /** Runs in the given directory until the standard input ends. */
+  /** Runs a devnet in the given directory until standard input is closed. */
   public static void main(String[] args) throws IOException {
     var data = Path.of(args[0]);
     System.setProperty("superblock.logs", data.resolve("logs").toString());

@@ -23,13 +23,13 @@ import network.superblock.market.MarketNetwork;
 import network.superblock.market.Trade;
 import network.superblock.market.TraderRole;
 
-/** Runs the market on a devnet, at one rate of arrivals after the other. */
+/** Runs the simulated swap market on a devnet, at one arrival rate after another. */
 public final class DevnetMarket implements AutoCloseable {
 
   public static final Crowd BUSY_POOL = Crowd.NOBODY.with(TraderRole.LOCAL_TRADER, 1);
   public static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /** Users are funded for the arrivals of this time. By then the first ones are idle again. */
+  /** Enough users are funded for this much time of arrivals; after that, users are reused. */
   private static final Duration LONGEST_VISIT = Duration.ofSeconds(40);
 
   private static final int SPARE_USERS = 10;
@@ -42,7 +42,7 @@ public final class DevnetMarket implements AutoCloseable {
   private final Map<TraderRole, Integer> users = new EnumMap<>(TraderRole.class);
   private boolean isWarm;
 
-  /** Opens a market, whose crowd trades until it is closed. */
+  /** Opens a market whose background traders run until it is closed. */
   public DevnetMarket(DevnetProcess devnet, RollupClient client, Crowd crowd) {
     var network =
         MarketNetwork.of(
@@ -57,7 +57,9 @@ public final class DevnetMarket implements AutoCloseable {
     market.start();
   }
 
-  /** A large market takes a third of a user's ether, and one devnet may see many markets. */
+  /**
+   * Picks the richest dev account as funder, since each large market costs a third of its ether.
+   */
   private static DevKey richestUser(DevnetProcess devnet) {
     var rollup = new NodeClient(devnet.nodes().firstEntry().getValue());
     return IntStream.range(0, Accounts.USERS)
@@ -70,10 +72,7 @@ public final class DevnetMarket implements AutoCloseable {
     return market;
   }
 
-  /**
-   * Warms the network up, unless an earlier call has. Meanwhile it funds the users for runs of
-   * these rates and this length.
-   */
+  /** Warms the network up on the first call, and funds enough users for the given runs. */
   public void prepare(List<ArrivalRate> rates, Duration length, Duration warmUp)
       throws InterruptedException {
     var warming = isWarm ? List.<ArrivalRate>of() : WARM_UP;
@@ -98,9 +97,9 @@ public final class DevnetMarket implements AutoCloseable {
   }
 
   /**
-   * Lets users arrive for this long, and returns when the network is back to normal.
+   * Starts swaps at {@code rate} for {@code length}, then waits for the network to recover.
    *
-   * @throws IllegalStateException if a swap has no end within {@link #PATIENCE}
+   * @throws IllegalStateException if a swap does not finish within {@link #PATIENCE}
    */
   public MarketRun run(ArrivalRate rate, Duration length) throws InterruptedException {
     var wave = market.arrive(rate, length);
@@ -118,8 +117,8 @@ public final class DevnetMarket implements AutoCloseable {
   }
 
   /**
-   * Lets one user after the other arrive, and returns when the first timely one came, or when it
-   * gave up.
+   * Sends single swaps until one commits within three blocks. Returns its send time, or the
+   * deadline on timeout.
    */
   private Instant awaitTimelySwap(TraderRole role) throws InterruptedException {
     var end = Instant.now().plus(PATIENCE);
@@ -135,7 +134,7 @@ public final class DevnetMarket implements AutoCloseable {
     return end;
   }
 
-  /** Throws an {@link IllegalStateException} unless the books balance and no xT is broken. */
+  /** Throws {@link IllegalStateException} if token balances do not add up or an xT lost a leg. */
   public void checkBooks(Consumer<String> progress) {
     var books = market.awaitBalancedBooks(PATIENCE);
     if (!books.broken().isEmpty()) {

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs a devnet in a JVM of its own. */
 public final class DevnetProcess implements AutoCloseable {
 
-  // The superblock script uses the same flags. ChartJvm overrides those for a quick start.
+  // The same flags as the superblock script. ChartJvm overrides the fast-startup ones.
   private static final List<String> FLAGS =
       List.of(
           "-XX:+UseG1GC",
@@ -61,7 +61,7 @@ public final class DevnetProcess implements AutoCloseable {
   private final ForkedJvm jvm;
   private final JsonNode endpoints;
 
-  /** The devnet takes the services' jars from the checkout around {@code directory}. */
+  /** Starts a devnet with the service jars of the checkout that contains {@code directory}. */
   private DevnetProcess(
       Path directory, String classPath, List<String> options, Map<String, String> environment)
       throws IOException {
@@ -77,7 +77,7 @@ public final class DevnetProcess implements AutoCloseable {
   }
 
   /**
-   * Returns when all services are ready. They run with the options of {@link ChartJvm}.
+   * Starts a devnet with the {@link ChartJvm} options and waits until all services are ready.
    *
    * @param options JVM flags with settings of the services or of {@link DevnetHost}
    */
@@ -87,7 +87,7 @@ public final class DevnetProcess implements AutoCloseable {
     return new DevnetProcess(Path.of("."), CLASS_PATH, options, ChartJvm.ENVIRONMENT);
   }
 
-  /** Starts the devnet as {@code ./superblock devnet} does: in one JVM, and for a quick start. */
+  /** Starts the devnet as {@code ./superblock devnet} does: one JVM, fast-startup flags. */
   public static DevnetProcess startQuickly(Consumer<String> progress) throws IOException {
     progress.accept("  starting a devnet as a user does");
     return new DevnetProcess(Path.of("."), CLASS_PATH, List.of(), Map.of());
@@ -130,7 +130,7 @@ public final class DevnetProcess implements AutoCloseable {
     return used;
   }
 
-  /** Divides the processor time since {@code before} among this many xTs. */
+  /** Formats the CPU time per xT since {@code before}, for each kind of process. */
   public String describeProcessorMillis(Map<String, Long> before, int xts) {
     var costs = new StringJoiner(", ");
     processorMillis()
@@ -153,7 +153,7 @@ public final class DevnetProcess implements AutoCloseable {
     return endpoints.get("kafka").asString();
   }
 
-  /** Returns the network's one address. */
+  /** Returns the console's URL, which serves all of the network's APIs. */
   public URI console() {
     return URI.create(endpoints.get("console").asString());
   }
@@ -162,7 +162,7 @@ public final class DevnetProcess implements AutoCloseable {
     return URI.create(endpoints.get("xtQueueService").asString());
   }
 
-  /** Returns the own address of each service that works for an xT, by a short name. */
+  /** Returns the direct URL of each service that processes xTs, by short name. */
   SortedMap<String, URI> services() {
     var services = new TreeMap<String, URI>();
     for (var name : List.of("slot", "xtQueue", "blockStore", "superblock", "relayer")) {
@@ -176,7 +176,7 @@ public final class DevnetProcess implements AutoCloseable {
     return byChain("sequencers");
   }
 
-  /** Returns the JSON-RPC of the client that builds each rollup's blocks. */
+  /** Returns the JSON-RPC URL of each rollup's block-building execution client. */
   public SortedMap<ChainId, URI> nodes() {
     return byChain("nodes");
   }

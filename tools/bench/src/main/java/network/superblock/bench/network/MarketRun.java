@@ -9,16 +9,16 @@ import network.superblock.bench.report.Latencies;
 import network.superblock.market.Trade;
 
 /**
- * Holds what the users met who arrived from {@code begin} to {@code end}.
+ * The results of the swaps that started between {@code begin} and {@code end}.
  *
  * @param threeBlocks a swap is timely if it commits within this time
- * @param recovery the time from the end until all accepted swaps had ended, and a new swap was
- *     timely
+ * @param recovery the time from {@code end} until all accepted swaps had finished and a new swap
+ *     was timely
  */
 public record MarketRun(
     List<Trade> trades, Instant begin, Instant end, Duration threeBlocks, Duration recovery) {
 
-  /** Counts only the commits before the end. */
+  /** Returns the throughput, counting only commits before the end of the run. */
   public double commitsPerSecond() {
     var commits = committed().stream().filter(it -> it.endedAt().isBefore(end)).count();
     return 1e3 * commits / Duration.between(begin, end).toMillis();
@@ -28,21 +28,21 @@ public record MarketRun(
     return trades.stream().filter(Trade::committed).toList();
   }
 
-  /** Returns the timely swaps' share of all arrivals. */
+  /** Returns the percentage of all swaps that committed within three blocks. */
   public double percentTimely() {
     return 100.0
         * trades.stream().filter(it -> it.committedWithin(threeBlocks)).count()
         / trades.size();
   }
 
-  /** Returns the times from arrival to commit, also of the commits after the end. */
+  /** Returns the arrival-to-commit latencies, including commits after the end of the run. */
   public Latencies times() {
     var times = new Latencies();
     committed().forEach(it -> times.add(it.time().toNanos()));
     return times;
   }
 
-  /** Counts each kind of setback. */
+  /** Counts the errors that the swaps ran into, by kind. */
   public SortedMap<String, Integer> setbacks() {
     var counts = new TreeMap<String, Integer>();
     trades.forEach(trade -> trade.setbacks().forEach(it -> counts.merge(it, 1, Integer::sum)));

@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 import network.superblock.bench.report.CpuTime;
 
 /**
- * Counts what a devnet's processes have done.
+ * Call counts and CPU time of a devnet's processes.
  *
- * @param calls by a service and a kind of call, such as {@code xtQueue.repository} or {@code
- *     xtQueue.rpc}, and then by the method
- * @param processorMillis by the kind of process; {@code users} is this JVM
+ * @param calls counts by service and call type, such as {@code xtQueue.repository} or {@code
+ *     xtQueue.rpc}, then by method
+ * @param processorMillis CPU time by kind of process; {@code users} is this JVM
  */
 public record ServiceWork(
     SortedMap<String, SortedMap<String, Long>> calls, SortedMap<String, Long> processorMillis) {
@@ -55,7 +55,7 @@ public record ServiceWork(
     }
   }
 
-  /** Returns what has been done since an earlier reading. */
+  /** Returns the increase of all counters since an earlier snapshot. */
   public ServiceWork since(ServiceWork earlier) {
     var added = new TreeMap<String, SortedMap<String, Long>>();
     calls.forEach((kind, counts) ->

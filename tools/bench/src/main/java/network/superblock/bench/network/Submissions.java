@@ -8,21 +8,21 @@ import network.superblock.client.SuperblockClient;
 import network.superblock.protocol.message.XtRequest;
 import org.springframework.http.HttpStatus;
 
-/** Sends the xTs of a load to the queue. */
+/** Submits a load test's xTs to the queue. */
 public final class Submissions {
 
   private static final Duration TO_ANSWER = Duration.ofSeconds(10);
 
   private Submissions() {}
 
-  /** Returns a client that has made its first call, so that nobody times its class loading. */
+  /** Returns a warmed-up client, so that measurements exclude class loading. */
   public static SuperblockClient connect(URI queue) {
     var client = new SuperblockClient(queue).withTimeout(TO_ANSWER);
     client.xts().admission();
     return client;
   }
 
-  /** Says whether this call has queued the xT. It still throws if no answer comes. */
+  /** Returns true if this call queued the xT. Throws if the queue does not respond. */
   public static boolean tryToSubmit(SuperblockClient queue, XtRequest xt) {
     try {
       return queue

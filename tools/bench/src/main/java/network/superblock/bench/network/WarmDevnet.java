@@ -16,7 +16,7 @@ public final class WarmDevnet implements AutoCloseable {
   private @Nullable Running running;
   private @Nullable DevnetMarket market;
 
-  /** Returns the devnet, with a process for each service. One on another client stops first. */
+  /** Returns a multi-process devnet on {@code client}, replacing one that uses another client. */
   public DevnetProcess on(RollupClient client, Consumer<String> progress) throws IOException {
     if (running == null || running.client() != client) {
       close();
@@ -25,13 +25,11 @@ public final class WarmDevnet implements AutoCloseable {
     return running.devnet();
   }
 
-  /**
-   * Returns that devnet's market with a busy pool. It stays open, so its users keep their credit.
-   */
+  /** Returns the devnet's market, with a background trader. It is reused to keep reputations. */
   public DevnetMarket marketOn(RollupClient client, Consumer<String> progress) throws IOException {
     var devnet = on(client, progress);
     if (market == null) {
-      progress.accept("  opens the market");
+      progress.accept("  opening the market");
       market = new DevnetMarket(devnet, client, DevnetMarket.BUSY_POOL);
     }
     return market;

@@ -16,7 +16,7 @@ import network.superblock.preconfirmation.ssz.Preconfirmation;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** Signs a chain of commitments, starting at block 1. */
+/** Signs a chain of preconfirmation commitments, starting at block 1. */
 final class CommitmentChain {
 
   static final ChainId CHAIN = new ChainId(167000);

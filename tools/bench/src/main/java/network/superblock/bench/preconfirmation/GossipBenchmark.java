@@ -11,9 +11,7 @@ import network.superblock.preconfirmation.EventSubscription;
 import network.superblock.preconfirmation.api.SdkEvent;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 
-/**
- * Measures how long a commitment takes through a line of three nodes, each of which validates it.
- */
+/** Measures a preconfirmation's gossip latency through a line of three validating nodes. */
 public final class GossipBenchmark implements Benchmark {
 
   private static final int WARM_UP = 300;

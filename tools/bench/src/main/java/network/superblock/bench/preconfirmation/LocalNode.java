@@ -16,7 +16,7 @@ import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.MemoryStorage;
 import network.superblock.preconfirmation.validation.LinkRule;
 
-/** A whole node on loopback, with in-memory storage. */
+/** A complete P2P node on loopback, with in-memory storage. */
 record LocalNode(P2pNode node, PreconfirmationSdk sdk) implements AutoCloseable {
 
   static final HostConfig HOST = HostConfig.listeningOn("/ip4/127.0.0.1/tcp/0");

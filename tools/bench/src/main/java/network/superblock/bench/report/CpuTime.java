@@ -10,7 +10,7 @@ public final class CpuTime {
 
   private CpuTime() {}
 
-  /** Since the JVM has started, in milliseconds. */
+  /** Returns the CPU time since JVM start, in milliseconds. */
   public static double millis() {
     var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     return system.getProcessCpuTime() / MILLI;

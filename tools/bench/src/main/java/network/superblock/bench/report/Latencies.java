@@ -2,7 +2,7 @@ package network.superblock.bench.report;
 
 import java.util.Arrays;
 
-/** Collects durations and computes their percentiles. Safe for many threads. */
+/** Collects durations and computes their percentiles. Thread-safe. */
 public final class Latencies {
 
   private static final double MILLI = 1e6;
@@ -18,9 +18,9 @@ public final class Latencies {
   }
 
   /**
-   * The percentile, in milliseconds.
+   * Returns the percentile in milliseconds.
    *
-   * @throws IllegalStateException if there is none to choose from
+   * @throws IllegalStateException if there are no samples
    */
   public synchronized double percentile(double percent) {
     if (count == 0) {

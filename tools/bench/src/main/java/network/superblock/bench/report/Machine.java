@@ -4,9 +4,9 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * Describes the machine that measured.
+ * Describes the machine that ran the benchmarks.
  *
- * @param loadBefore the load average of the minute before the run
+ * @param loadBefore the one-minute load average before the run
  */
 public record Machine(int cores, long memoryMiB, String system, String jdk, double loadBefore) {
   public static Machine thisOne() {

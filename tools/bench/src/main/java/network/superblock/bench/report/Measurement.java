@@ -3,11 +3,11 @@ package network.superblock.bench.report;
 import java.util.Optional;
 
 /**
- * One number.
+ * One benchmark result.
  *
- * @param id stable, for tools: {@code distance.swaps}
- * @param what for people
- * @param unit of the value and of its target
+ * @param id a stable key for tools, such as {@code distance.swaps}
+ * @param what a human-readable description
+ * @param unit the unit of the value and the target
  */
 public record Measurement(String id, String what, double value, String unit, Target target) {
 
@@ -20,12 +20,12 @@ public record Measurement(String id, String what, double value, String unit, Tar
     return new Measurement(id, what, value, unit, other);
   }
 
-  /** The value as a part of its target. */
+  /** Returns the measured value divided by the target. */
   public Optional<Double> ratio() {
     return target.bound().map(bound -> value / bound);
   }
 
-  /** Empty without a target, and for a ratio to zero, which proves nothing. */
+  /** Returns whether the target is met, or empty without a target or a finite value. */
   public Optional<Boolean> isMet() {
     return Double.isFinite(value) ? target.isMetBy(value) : Optional.empty();
   }

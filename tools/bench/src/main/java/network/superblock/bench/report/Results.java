@@ -7,10 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects measurements. A number counts as soon as it is there, also when its benchmark fails
- * later.
- */
+/** Collects measurements, and keeps them even if their benchmark fails later. */
 public final class Results {
 
   private final Consumer<String> progress;
@@ -30,7 +27,7 @@ public final class Results {
     progress.accept("  " + Table.line(measurement));
   }
 
-  /** A benchmark could not be finished. */
+  /** Records that a benchmark failed. */
   public void failed(String benchmark, Throwable cause) {
     var reasons = new ArrayList<String>();
     for (@Nullable Throwable each = cause; each != null; each = each.getCause()) {

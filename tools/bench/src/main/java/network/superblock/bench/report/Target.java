@@ -2,10 +2,10 @@ package network.superblock.bench.report;
 
 import java.util.Optional;
 
-/** Sets the bound that a measurement should meet. */
+/** The bound that a measurement should meet. */
 public sealed interface Target {
 
-  /** Nothing is demanded; the number is for the reader. */
+  /** No target: the measurement is informational. */
   record None() implements Target {}
 
   record AtMost(double value) implements Target {}
@@ -24,7 +24,6 @@ public sealed interface Target {
     return new AtLeast(value);
   }
 
-  /** The number to compare with. */
   default Optional<Double> bound() {
     return switch (this) {
       case None _ -> Optional.empty();
@@ -33,7 +32,7 @@ public sealed interface Target {
     };
   }
 
-  /** Whether {@code measured} is what it should be. */
+  /** Returns whether {@code measured} meets the target, or empty if there is no target. */
   default Optional<Boolean> isMetBy(double measured) {
     return switch (this) {
       case None _ -> Optional.empty();

@@ -22,7 +22,7 @@ import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import okhttp3.Interceptor;
 
-/** Runs a geth without a network, and asks it for a block each second. */
+/** Runs a plain geth without Superblock, and makes it build a block each second. */
 public final class BareClient implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -39,7 +39,7 @@ public final class BareClient implements AutoCloseable {
     var token = EngineToken.of(geth.jwtSecret(), InstantSource.system());
     this.client = new GethClient(rpc(geth.engine(), token), rpc(geth.node().rpc()), chain);
     this.users = new NodeClient(geth.node().rpc());
-    // Geth answers no question for a receipt until it has indexed a block.
+    // Geth serves no receipt requests until it has indexed a block.
     makeBlock(Instant.now().truncatedTo(ChronoUnit.SECONDS));
     this.thread = Thread.ofVirtual().start(this::makeBlocks);
   }
@@ -53,7 +53,7 @@ public final class BareClient implements AutoCloseable {
     return new JsonRpcClient(at, PATIENCE, 8 << 20, guard, token);
   }
 
-  /** Where people send their transactions. */
+  /** Returns the RPC client for sending user transactions. */
   public NodeClient users() {
     return users;
   }
@@ -70,7 +70,7 @@ public final class BareClient implements AutoCloseable {
         makeBlock(due);
       }
     } catch (InterruptedException | UnavailableException _) {
-      // It was closed, or its geth was.
+      // This object or its geth was closed, so block production stops.
     }
   }
 

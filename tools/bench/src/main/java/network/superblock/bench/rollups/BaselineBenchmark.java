@@ -24,11 +24,11 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.market.ArrivalRate;
 
 /**
- * Compares this build with another. The machine's speed drifts, so they take their turns one right
- * after the other. Each gets a new devnet and the same loads in the same order.
+ * Compares this build with another. They run back to back, because the machine's speed drifts. Each
+ * gets a new devnet and the same loads in the same order.
  *
- * @param name with which the ids of its measurements begin
- * @param baseline a built checkout of another commit; without one there is nothing to measure
+ * @param name the prefix of the measurement ids
+ * @param baseline a built checkout of another commit; if empty, the benchmark is skipped
  */
 public record BaselineBenchmark(
     String name, RollupClient client, WarmDevnet warm, Optional<Path> baseline)
@@ -41,7 +41,7 @@ public record BaselineBenchmark(
   private static final int LONE_XTS = 20;
   private static final int ARRIVALS = 13;
 
-  /** Names a number that both builds give. The target is for ours divided by the other's. */
+  /** A metric measured on both builds. Its target applies to the ratio this build / baseline. */
   private enum Compared {
     TRANSFERS("transfers a second", Target.atLeast(1)),
     DECISION("ms to a lone PingPong's decision, p50", Target.atMost(1)),
@@ -49,7 +49,7 @@ public record BaselineBenchmark(
 
     private final String what;
 
-    @SuppressWarnings("ImmutableEnumChecker") // A target is immutable.
+    @SuppressWarnings("ImmutableEnumChecker") // Target instances are immutable.
     private final Target target;
 
     Compared(String what, Target target) {
@@ -61,7 +61,7 @@ public record BaselineBenchmark(
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
     if (baseline.isEmpty()) {
-      results.tell("  is left out, because no --baseline was given");
+      results.tell("  skipped, because no --baseline was given");
       return;
     }
     warm.close();
@@ -98,7 +98,7 @@ public record BaselineBenchmark(
   private static double transfersPerSecond(
       DevnetProcess devnet, RunFraction fraction, Results results) throws Exception {
     try (var wallets = new XtWallets(devnet)) {
-      results.tell("  warms up");
+      results.tell("  warming up");
       wallets.commitEach(fraction.of(HISTORY));
       return wallets.measure(fraction.of(LOAD), results::tell);
     }

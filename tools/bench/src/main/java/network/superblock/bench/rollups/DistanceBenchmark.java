@@ -13,10 +13,10 @@ import network.superblock.devnet.network.RollupClient;
 import network.superblock.market.ArrivalRate;
 import network.superblock.market.Crowd;
 
-/** Measures how much longer a lone swap takes if the rollups are 40 ms away from Kafka. */
+/** Measures the extra latency of a single swap when the rollups are 40 ms away from Kafka. */
 public final class DistanceBenchmark implements Benchmark {
 
-  /** At this rate few swaps meet each other. */
+  /** A rate so low that swaps rarely overlap. */
   private static final ArrivalRate RATE = ArrivalRate.withKeys(0.5);
 
   @Override

@@ -15,13 +15,13 @@ import network.superblock.ethereum.hash.Keccak256;
 import org.web3j.crypto.ContractUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Encodes the contracts of contracts/bench. Whoever needs one deploys it on a running devnet. */
+/** Encodes deployments of, and calls to, the test contracts in contracts/bench. */
 public final class Fixtures {
 
   private static final Hash32 MAILBOX = AbiWord.of(ChainSetup.ON_ROLLUPS.mailbox());
   private static final long TOKENS = 1_000_000_000_000L;
 
-  /** Its constructor gets the mailbox, the offset of the holders, their amount, and one holder. */
+  /** The test bridge. Constructor words: mailbox, array offset, amount, array length, holder. */
   static final SharedContract BRIDGE =
       new SharedContract(
           "bridge",
@@ -36,37 +36,35 @@ public final class Fixtures {
           2_000_000,
           0);
 
-  /** The bridge creates its token, and the first user holds all of it. */
+  /** The token that the test bridge deploys. The first dev account holds the entire supply. */
   static final Address BRIDGED_TOKEN =
       Address.fromHex(
           ContractUtils.generateContractAddress(BRIDGE.address().toString(), BigInteger.ONE));
 
   private Fixtures() {}
 
-  /** Creates a NumberedPing, which takes the {@code ping} call of PingPong. */
+  /** Returns the init code of NumberedPing, which accepts PingPong's {@code ping} call. */
   public static Bytes numberedPingCreation() {
     return withWords(bytecode("NumberedPing"), MAILBOX);
   }
 
-  /** Creates a StampedPing, which takes the {@code ping} call of PingPong. */
+  /** Returns the init code of StampedPing, which accepts PingPong's {@code ping} call. */
   public static Bytes stampedPingCreation() {
     return withWords(bytecode("StampedPing"), MAILBOX);
   }
 
-  /** Creates a ConstructorPing, which pings this peer meanwhile. */
+  /** Returns the init code of ConstructorPing, whose constructor pings {@code peer}. */
   public static Bytes constructorPingCreation(ChainId chain, Address peer, Hash32 session) {
     return withWords(
         bytecode("ConstructorPing"), MAILBOX, AbiWord.of(chain), AbiWord.of(peer), session);
   }
 
-  /** Creates a ChainedPing, which takes both calls of PingPong. */
+  /** Returns the init code of ChainedPing, which accepts both of PingPong's calls. */
   public static Bytes chainedPingCreation() {
     return withWords(bytecode("ChainedPing"), MAILBOX);
   }
 
-  /**
-   * Creates a Spoiler for two rollups, with the sizes in bytes of its arguments for {@code modexp}.
-   */
+  /** Returns the attack contract's init code, given the {@code modexp} input sizes in bytes. */
   public static Bytes spoilerCreation(ChainId first, ChainId second, int modulus, int exponent) {
     return withWords(
         bytecode("Spoiler"),
@@ -82,7 +80,7 @@ public final class Fixtures {
     return withWords(selector(signature), arguments);
   }
 
-  /** Lets the bridge burn the caller's tokens and read the other chain's acknowledgement. */
+  /** Encodes the bridge call that burns tokens and reads the other chain's acknowledgement. */
   static Bytes send(ChainId destination, Address to, long amount, Hash32 session) {
     return call(
         "send(uint256,address,uint256,uint256)",
@@ -92,7 +90,7 @@ public final class Fixtures {
         session);
   }
 
-  /** Lets the bridge mint what the source chain burnt in this session, and acknowledge it. */
+  /** Encodes the bridge call that mints and acknowledges the tokens burnt on the source chain. */
   static Bytes receiveTokens(ChainId source, Hash32 session) {
     return call("receiveTokens(uint256,uint256)", AbiWord.of(source), session);
   }

@@ -9,7 +9,7 @@ import network.superblock.bench.report.Latencies;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.contracts.node.NodeException;
 
-/** Looks at an execution client all the time, and notes when it has each new head. */
+/** Polls an execution client and records when each new head first appears. */
 public final class HeadMonitor implements AutoCloseable {
 
   private final NodeClient node;
@@ -21,7 +21,7 @@ public final class HeadMonitor implements AutoCloseable {
     this(node, Duration.ofMillis(25));
   }
 
-  /** Pauses this long between two looks. */
+  /** Starts polling the node at the given interval. */
   public HeadMonitor(URI node, Duration interval) {
     this.interval = interval;
     this.node = new NodeClient(node);
@@ -39,7 +39,7 @@ public final class HeadMonitor implements AutoCloseable {
         Thread.sleep(interval);
       }
     } catch (InterruptedException | NodeException.Unreachable _) {
-      // It was closed, or the client was.
+      // The monitor or the execution client was closed, so polling stops.
     }
   }
 
@@ -61,7 +61,7 @@ public final class HeadMonitor implements AutoCloseable {
     });
   }
 
-  /** Records the same, and how overdue the next block is, since a rollup may stand still. */
+  /** Records block delays since {@code from}, plus the next block's in case the chain stalled. */
   public void delaysUntilNow(Instant from, Latencies delays) {
     var now = Instant.now();
     var head = node.height();

@@ -21,14 +21,14 @@ import network.superblock.market.Crowd;
 import network.superblock.market.TraderRole;
 
 /**
- * Measures the market at each rate of arrivals. It fails unless the books balance.
+ * Measures the swap market at each arrival rate. Fails if token balances do not add up.
  *
- * @param name with which the ids of its measurements begin
+ * @param name the prefix of the measurement ids
  */
 public record MarketBenchmark(
     String name, RollupClient client, WarmDevnet warm, MarketOptions options) implements Benchmark {
 
-  /** A rate is within the network's capacity if this share of its swaps is timely. */
+  /** A rate counts as sustainable if this percentage of swaps commits within three blocks. */
   private static final double PERCENT_TIMELY = 95;
 
   @Override
@@ -36,7 +36,7 @@ public record MarketBenchmark(
     var devnet = warm.on(client, results::tell);
     var market = warm.marketOn(client, results::tell);
     var length = fraction.of(options.length());
-    results.tell("  warms up, and funds the users");
+    results.tell("  warming up and funding the users");
     market.prepare(options.rates(), length, fraction.of(options.warmUp()));
     var capacities = new TreeMap<String, Double>();
     for (var rate : options.rates()) {
@@ -65,7 +65,7 @@ public record MarketBenchmark(
     market.checkBooks(results::tell);
   }
 
-  /** Runs a new market for a minute, to serve a comparison. */
+  /** Runs a new market for up to a minute, for benchmarks that compare two setups. */
   static MarketRun runOnce(
       DevnetProcess devnet,
       RollupClient client,

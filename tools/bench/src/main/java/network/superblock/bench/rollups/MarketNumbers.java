@@ -11,13 +11,13 @@ import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 
 /**
- * Turns one run of the market into measurements.
+ * Converts one market run into measurements.
  *
- * @param name with which their ids begin, such as {@code market.keys.4}
+ * @param name the prefix of the measurement ids, such as {@code market.keys.4}
  */
 public record MarketNumbers(String name, MarketRun run, Results results) {
 
-  /** Adds what the users have met. */
+  /** Adds the user-visible results: throughput, latency, failures and recovery time. */
   public void addSwaps() {
     var trades = run.trades();
     add("commits", "commits", run.commitsPerSecond(), "/s");
@@ -63,16 +63,14 @@ public record MarketNumbers(String name, MarketRun run, Results results) {
     add("refusal.p99", what + "p99", times.percentile(99), "ms");
   }
 
-  /**
-   * Divides all work during the run among its commits, also what an idle network would have done.
-   */
+  /** Adds the calls and CPU time per committed swap, including the network's idle overhead. */
   void addWork(ServiceWork work) {
     work.calls().forEach((kind, counts) -> addForEachSwap(kind, counts, "calls"));
     addForEachSwap("processor", work.processorMillis(), "ms");
   }
 
   private void addForEachSwap(String id, Map<String, Long> parts, String unit) {
-    // One more swap has shown that the network is back to normal.
+    // Add one for the probe swap that confirmed the network's recovery.
     var swaps = run.committed().size() + 1.0;
     add(id, id + " for each swap", parts.values().stream().mapToLong(it -> it).sum() / swaps, unit);
     results.tell(
@@ -86,7 +84,7 @@ public record MarketNumbers(String name, MarketRun run, Results results) {
     results.add(measurement(id, what, value, unit));
   }
 
-  /** Names a number of this run, and does not add it. */
+  /** Creates a measurement with this run's prefix, without adding it to the results. */
   public Measurement measurement(String id, String what, double value, String unit) {
     return Measurement.of(name + "." + id, name + ": " + what, value, unit);
   }

@@ -27,7 +27,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.message.XtRequest;
 
-/** Sends PingPong xTs between two rollups, each when the last one is in its blocks. */
+/** Sends PingPong xTs between two rollups, each after the previous one is mined. */
 final class RunningXts implements AutoCloseable {
 
   private static final int BOUND_SECONDS = 60;
@@ -40,7 +40,7 @@ final class RunningXts implements AutoCloseable {
   private final Map<ChainId, HeadMonitor> heads;
   private int sent;
 
-  /** These time an xT from its submission to its decision, and to its status. */
+  /** The latencies from an xT's submission to its decision, and to the COMMITTED status. */
   final Latencies decided = new Latencies();
 
   final Latencies committed = new Latencies();
@@ -57,8 +57,8 @@ final class RunningXts implements AutoCloseable {
   }
 
   /**
-   * Sends {@code count} xTs one after the other, at moments that are spread evenly over a second.
-   * They are the same in every run, so two runs meet the blocks alike.
+   * Sends {@code count} xTs sequentially, at offsets spread evenly over a second. The offsets are
+   * fixed, so every run has the same timing relative to the blocks.
    */
   void sendEvenly(int count) throws InterruptedException, ExecutionException, TimeoutException {
     for (var i = 0; i < count; i++) {

@@ -33,7 +33,7 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
 
-/** Two hundred wallets that move tokens between two rollups. Each waits for its last decision. */
+/** Two hundred wallets that move tokens between two rollups, each with one xT in flight. */
 public final class XtWallets implements AutoCloseable {
 
   private static final int WALLETS = 200;
@@ -102,7 +102,7 @@ public final class XtWallets implements AutoCloseable {
     rollup.awaitSuccess(last);
   }
 
-  /** Lets all wallets send for this long, waits for the last decisions, and counts the commits. */
+  /** Sends from all wallets for {@code time}, awaits the decisions and returns the commit count. */
   public int saturate(Duration time) throws Exception {
     var end = Instant.now().plus(time);
     var committed = new AtomicInteger();
@@ -120,9 +120,7 @@ public final class XtWallets implements AutoCloseable {
     return committed.get();
   }
 
-  /**
-   * Saturates the network, tells what each kind of process spent on an xT, and returns the rate.
-   */
+  /** Saturates the network, logs the CPU time per xT, and returns the commits per second. */
   double measure(Duration time, Consumer<String> progress) throws Exception {
     var before = devnet.processorMillis();
     var begin = System.nanoTime();
@@ -133,7 +131,7 @@ public final class XtWallets implements AutoCloseable {
     return rate;
   }
 
-  /** Lets each wallet commit this many transfers. */
+  /** Commits {@code count} transfers from each wallet. */
   public void commitEach(int count) throws Exception {
     var tasks = new ArrayList<Callable<Account>>();
     for (var wallet : wallets) {

@@ -30,8 +30,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Answers the queue as a sequencer does whose accounts all have funds and no transactions. Every
- * simulated leg succeeds, and a block is due at each whole second.
+ * A stub sequencer RPC for the queue. Every account has funds and nonce 0, every simulated leg
+ * succeeds, and a block is due at each whole second.
  */
 final class FundedAccounts implements AutoCloseable {
 
@@ -42,7 +42,7 @@ final class FundedAccounts implements AutoCloseable {
   private final HttpServer server;
 
   FundedAccounts() throws IOException {
-    // Without this the server's two writes of an answer would wait 40 ms for an acknowledgement.
+    // Disable Nagle's algorithm, which would delay each response by 40 ms.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", FundedAccounts::answer);

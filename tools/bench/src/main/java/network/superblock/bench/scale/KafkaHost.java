@@ -5,12 +5,12 @@ import network.superblock.embedded.ForkedJvm;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 
-/** Runs a broker in a JVM of its own, so that its processor time can be told from the script's. */
+/** Runs a Kafka broker in its own JVM, so that its CPU time can be measured separately. */
 public final class KafkaHost {
 
   private KafkaHost() {}
 
-  /** Runs in the given directory until the standard input ends. */
+  /** Runs the broker in the given directory until standard input is closed. */
   public static void main(String[] args) {
     var data = Path.of(args[0]);
     System.setProperty("superblock.logs", data.resolve("logs").toString());

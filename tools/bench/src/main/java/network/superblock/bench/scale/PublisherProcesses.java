@@ -55,7 +55,7 @@ final class PublisherProcesses {
   private final Map<PublisherRole, ServiceSpec> services = new TreeMap<>();
   private final SortedMap<String, ProcessHandle> processes = new TreeMap<>();
 
-  /** Returns when all services are ready. Closing {@code shutdown} stops all processes. */
+  /** Starts all processes and waits until they are ready. Closing {@code shutdown} stops them. */
   PublisherProcesses(NetworkFacts facts, ShutdownSequence shutdown, Consumer<String> progress)
       throws IOException {
     this.facts = facts;
@@ -69,7 +69,7 @@ final class PublisherProcesses {
     this.database = postgres.createDatabase("superblock");
     this.l1 = shutdown.add("L1", EthereumNode.start(NodeOptions.l1(Chains.L1_CHAIN, L1_INTERVAL)));
     ChainSetup.prepareL1(l1Client(), facts.genesisHash(), new NetworkId(facts.id()));
-    // The services read only final blocks.
+    // Mine two L1 blocks to finalize the setup, because the services read only finalized blocks.
     l1Client().call("anvil_mine", "0x2");
     this.kafka = broker.awaitReady();
     ROLES.forEach(role -> services.put(role, service(role)));

@@ -17,12 +17,12 @@ import network.superblock.embedded.postgres.PostgresDatabase;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
- * Holds what the publisher has used up to one moment.
+ * A snapshot of the publisher's cumulative resource usage.
  *
- * @param processorMillis by the process's name; Postgres includes its running child processes
+ * @param processorMillis CPU time by process name; Postgres includes its running child processes
  * @param topicBytes the size of each topic's log
  * @param databaseBytes tables and indexes, without the write-ahead log
- * @param judgingSeconds how long the block store's loop has worked or waited for its writes
+ * @param judgingSeconds the busy time of the block store's validation loop, including its writes
  */
 record ResourceUse(
     Instant at,

@@ -27,7 +27,7 @@ public final class ScaleBenchmark implements Benchmark {
   private static final Duration SLOT = Duration.ofSeconds(12);
   private static final int COLD_SLOTS = 4;
 
-  /** Rollups join at a cutover. After this time neither a slot nor a block is just due. */
+  /** Warm-up after rollups join, chosen to end on neither a slot nor a block boundary. */
   private static final Duration WARM_UP = Duration.ofMillis(9_700);
 
   private static final int MEASURED_SLOTS = 4;
@@ -39,16 +39,16 @@ public final class ScaleBenchmark implements Benchmark {
         NetworkFacts.create(
             SLOT, SIZES.getFirst(), List.of(RollupClient.ANVIL), Instant.now(), new SecureRandom());
     try (var shutdown = new ShutdownSequence()) {
-      // The services would outlive a benchmark that is interrupted.
+      // Stop the service processes even if the benchmark is interrupted.
       Runtime.getRuntime().addShutdownHook(new Thread(shutdown::close));
       var publisher = new PublisherProcesses(facts, shutdown, line -> results.tell("  " + line));
       var load = shutdown.add("load", new ScriptedLoad(facts, publisher));
       var kafka =
           shutdown.add("admin", Admin.create(Map.of("bootstrap.servers", publisher.kafka())));
       for (int size : SIZES) {
-        results.tell("  grows to " + size + " rollups");
+        results.tell("  growing to " + size + " rollups");
         load.growTo(size);
-        // The first reading loads classes in the block store, so it belongs to the warm-up.
+        // Discard the first metrics snapshot, because it triggers class loading in the block store.
         var _ = ResourceUse.of(publisher, kafka);
         var coldSlots = size == SIZES.getFirst() ? fraction.of(COLD_SLOTS) : 0;
         var _ = load.watch(SLOT.multipliedBy(coldSlots).plus(WARM_UP));
@@ -62,7 +62,7 @@ public final class ScaleBenchmark implements Benchmark {
     }
   }
 
-  /** Adds the numbers for one number of rollups to the results. */
+  /** Adds the measurements for one network size to the results. */
   private record SizeReport(int rollups, Results results) {
 
     void resources(ResourceUse before, ResourceUse after) {
@@ -90,12 +90,12 @@ public final class ScaleBenchmark implements Benchmark {
           of("blocks", "accepted blocks", blocks, "/s").against(Target.atLeast(0.9 * rollups)));
       add("xts", "committed xTs", seen.committedXts.get() / seconds, "/s");
       add("lag.p50", "from a block to its verdict, p50", seen.verdicts.median(), "ms");
-      // The block store keeps up if it has judged a block before the next one comes.
+      // The block store keeps up if it validates each block before the next one arrives.
       results.add(
           of("lag.p99", "from a block to its verdict, p99", seen.verdicts.percentile(99), "ms")
               .against(Target.atMost(1000)));
       add("seal", "from the cutover to the seal, worst", seen.seals.percentile(100), "ms");
-      // A slot ends 4 s after its cutover.
+      // The target is 4 s, the time from the slot's seal deadline to its end.
       results.add(
           of(
                   "close",

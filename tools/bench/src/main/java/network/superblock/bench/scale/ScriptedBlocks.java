@@ -35,14 +35,14 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.block.BlockEvidence;
 
 /**
- * Makes up blocks whose evidence the block store accepts. Nothing executes them, and their xTs
- * exchange no messages.
+ * Generates synthetic blocks whose receipts and proofs the block store accepts. They are never
+ * executed, and their xTs exchange no messages.
  */
 final class ScriptedBlocks {
 
   private static final int LOCAL_TRANSACTIONS = 10;
 
-  /** A signed payment has about this size. */
+  /** The approximate size of a signed ether transfer. */
   private static final int TRANSACTION_BYTES = 110;
 
   private static final int TYPE = 2;
@@ -57,7 +57,7 @@ final class ScriptedBlocks {
     this.schedule = schedule;
   }
 
-  /** Returns the roots that these xTs change, as they are afterwards. */
+  /** Returns the new values of the mailbox roots that the xTs change. */
   static MailboxRoots changedBy(ChainId chain, MailboxRoots before, List<XtRequest> xts) {
     var roots = new TreeMap<ChainId, PairRoots>();
     for (var xt : xts) {
@@ -106,7 +106,7 @@ final class ScriptedBlocks {
         evidence);
   }
 
-  /** The state holds only the mailbox, and its storage only the roots that the block changes. */
+  /** Builds proofs against a minimal state: only the mailbox, with only the changed roots. */
   private BlockEvidence evidence(MailboxRoots changed, List<Bytes> receipts) {
     var words = new TreeMap<Hash32, Hash32>();
     changed
@@ -176,7 +176,7 @@ final class ScriptedBlocks {
     return List.of(new ContractLog(mailbox, List.of(topic), Bytes.EMPTY));
   }
 
-  /** The content is random, so that compression does not make a block smaller than a real one. */
+  /** Returns random bytes, so that the block compresses no better than a real one. */
   private static Bytes randomTransaction() {
     var content = new byte[TRANSACTION_BYTES];
     ThreadLocalRandom.current().nextBytes(content);

@@ -58,12 +58,12 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /**
- * Plays the sequencer of every rollup that a slot names, and users who send the queue about one xT
- * a second. All sequencers share one producer and one consumer.
+ * Simulates the sequencers of all active rollups, and users who submit about one xT per second. All
+ * sequencers share one Kafka producer and one consumer.
  */
 final class ScriptedLoad implements AutoCloseable {
 
-  /** This is not a whole second, so that the xTs meet every moment between two blocks. */
+  /** Slightly under a second, so that the xTs drift across the whole block interval. */
   private static final Duration BETWEEN_XTS = Duration.ofMillis(970);
 
   private static final Duration JOINING = Duration.ofMinutes(2);
@@ -108,7 +108,7 @@ final class ScriptedLoad implements AutoCloseable {
     repeat(BETWEEN_XTS, BETWEEN_XTS, this::sendXt);
   }
 
-  /** Registers rollups on L1 up to this number, and waits until a slot names them all. */
+  /** Registers rollups on L1 until there are {@code count}, and waits until all are active. */
   void growTo(int count) {
     var added = IntStream.range(registered.size(), count).mapToObj(Rollup::number).toList();
     registered.addAll(added);
@@ -124,9 +124,9 @@ final class ScriptedLoad implements AutoCloseable {
   }
 
   /**
-   * Watches the publisher for this long.
+   * Measures the publisher's latencies for the given time.
    *
-   * @throws IllegalStateException if a block was ever rejected, or the script has failed
+   * @throws IllegalStateException if a block was ever rejected, or the load generator failed
    */
   Timeliness watch(Duration time) throws InterruptedException {
     var watched = new Timeliness();
@@ -208,7 +208,7 @@ final class ScriptedLoad implements AutoCloseable {
             TopicWriter.toKafka(signed, now), (_, error) -> failure.compareAndSet(null, error));
   }
 
-  /** The pairs of neighbours take turns. Each xT has a new signer, so the queue simulates it. */
+  /** Sends an xT to the next rollup pair. A new signer each time forces a solo simulation. */
   private void sendXt() {
     var pairs = sequencers.size() / 2;
     if (pairs == 0) {
@@ -226,7 +226,7 @@ final class ScriptedLoad implements AutoCloseable {
     try {
       var _ = Submissions.tryToSubmit(queue, xt.sign());
     } catch (ApiException.Unreachable _) {
-      // The rate of commits shows when the queue refuses xTs or is too slow.
+      // Ignore the failure: a slow or rejecting queue shows up in the commit rate.
     }
   }
 

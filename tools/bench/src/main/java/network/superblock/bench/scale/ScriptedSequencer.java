@@ -25,8 +25,8 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CandidateRef;
 
 /**
- * Sends a block for every second, and votes for every bundle. It withdraws no vote, so a block that
- * falls due waits for the decision. Safe for many threads.
+ * A fake sequencer that sends one block per second and votes to commit every bundle. It never
+ * withdraws a vote, so a due block waits for the decision. Thread-safe.
  */
 final class ScriptedSequencer {
 

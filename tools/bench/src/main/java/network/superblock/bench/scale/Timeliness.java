@@ -3,16 +3,16 @@ package network.superblock.bench.scale;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.superblock.bench.report.Latencies;
 
-/** Collects how promptly the publisher acts during one measurement. Safe for many threads. */
+/** The publisher's latencies and counters during one measurement. Thread-safe. */
 final class Timeliness {
 
-  /** Runs from sending a block until reading that it is accepted. */
+  /** The latency from sending a block to reading its Accepted verdict. */
   final Latencies verdicts = new Latencies();
 
-  /** Runs from a slot's cutover until reading its seal. */
+  /** The latency from a slot's seal deadline to reading its RequestSeal record. */
   final Latencies seals = new Latencies();
 
-  /** Runs from a slot's cutover until reading that it is closed. */
+  /** The latency from a slot's seal deadline to reading its SlotClosed record. */
   final Latencies closings = new Latencies();
 
   final AtomicInteger acceptedBlocks = new AtomicInteger();

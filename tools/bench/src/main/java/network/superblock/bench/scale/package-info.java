@@ -1,2 +1,2 @@
-/** Measures what the publisher's services, Kafka and Postgres need for many scripted rollups. */
+/** Measures the resource usage of the publisher, Kafka and Postgres with many fake rollups. */
 package network.superblock.bench.scale;

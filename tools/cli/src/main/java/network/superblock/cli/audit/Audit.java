@@ -26,22 +26,22 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 
 /**
- * Reads L1 and the rollups in rounds, and lets the {@link Auditor} judge them. The nodes take
- * turns, so a slow one cannot keep the others from being read. Confined to one thread.
+ * Reads L1 and the rollups in rounds and passes the data to the {@link Auditor}. Each node gets a
+ * time slice, so a slow node cannot starve the others. Not thread-safe.
  */
 final class Audit {
 
   private static final Duration ROUND = Duration.ofSeconds(10);
   private static final Duration TURN = Duration.ofSeconds(1);
 
-  /** L1 waits for a rollup that has this many heads to compare. */
+  /** Reading L1 pauses while a rollup has this many settled heads left to compare. */
   private static final int BACKLOG = 1_000;
 
   /**
    * The state of the audit after a round.
    *
-   * @param isReading says that the time was over before the round had read everything
-   * @param progress says how far each node was read
+   * @param isReading true if the round ran out of time before it had read everything
+   * @param progress how far each node has been read
    */
   record Report(
       List<Observation> observations, long checkedHeads, boolean isReading, String progress) {
@@ -60,7 +60,7 @@ final class Audit {
   private final SortedMap<ChainId, UntrustedNode> nodes = new TreeMap<>();
   private final SortedMap<ChainId, RollupReader> readers = new TreeMap<>();
 
-  /** Holds what has failed in this round. */
+  /** The read failures of the current round. */
   private final List<Observation> unread = new ArrayList<>();
 
   private Auditor auditor;
@@ -68,11 +68,11 @@ final class Audit {
   private BookChecks books;
 
   /**
-   * Prepares an audit, and asks no node yet.
+   * Creates an audit without contacting any node.
    *
-   * @param fromL1Block the first L1 block whose heads count
-   * @param patience how long a rollup may go on without an xT that its partner has run
-   * @param tokens those whose books are compared; empty for all
+   * @param fromL1Block the first L1 block whose settled heads are checked
+   * @param patience how long a rollup may omit an xT that its partner has executed
+   * @param tokens the tokens whose bridge balances are compared; empty for all
    */
   Audit(
       URI l1,
@@ -101,10 +101,10 @@ final class Audit {
     readers.clear();
   }
 
-  /** Reads on for about twenty seconds at most, or longer if a node is slow. It never fails. */
+  /** Reads for up to about 20 s, longer if a node is slow. Reports failures without throwing. */
   Report round() {
     unread.clear();
-    // The auditor has kept no heads for a node that answers only now.
+    // Restart when a node first responds, because the auditor kept no heads for its rollup.
     if (unnamed.removeIf(node -> attempt(() -> name(node)))) {
       start();
     }
@@ -162,7 +162,7 @@ final class Audit {
   }
 
   /**
-   * Keeps the rollups near L1's time, because the auditor remembers only so many heads and blocks.
+   * Reads L1 and the rollups in lockstep by timestamp, because the auditor's buffers are bounded.
    *
    * @return whether there is more to read
    */
@@ -199,7 +199,7 @@ final class Audit {
     return auditor.waitingHeads(chain) >= BACKLOG;
   }
 
-  /** Takes steps for one turn's time; false if one has failed. */
+  /** Repeats {@code step} for one time slice. Returns false if a read failed. */
   private boolean turn(Runnable step, BooleanSupplier isDue) {
     var end = ThisMachine.now().plus(TURN);
     return attempt(() -> {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks a network from outside. See docs/rollups/audit.md. */
+/** Audits a network without trusting its publisher. See docs/rollups/audit.md. */
 @Command(
     name = "audit",
     description = "Checks the heads on L1, the xTs and the bridge, without asking the publisher.",
@@ -66,7 +66,7 @@ public final class AuditCommand implements Callable<Integer> {
       names = "--patience",
       paramLabel = "<time>",
       converter = Waiting.Limit.class,
-      description = "how long a rollup may go on without an xT that its partner has run (15m)")
+      description = "how long a rollup may omit an xT that its partner has executed (15m)")
   private Duration patience = Duration.ofMinutes(15);
 
   @Mixin private TokensOption tokens = new TokensOption();
@@ -88,7 +88,7 @@ public final class AuditCommand implements Callable<Integer> {
 
   private int once(Audit audit) throws InterruptedException {
     var report = readToTheEnd(audit);
-    // A reorg or a short outage spoils one round.
+    // Retry, because a reorg or a short outage can make one round fail.
     for (var tries = 1; tries < TRIES && hasFailed(report); tries++) {
       Thread.sleep(RETRY);
       report = readToTheEnd(audit);
@@ -125,7 +125,7 @@ public final class AuditCommand implements Callable<Integer> {
     return report;
   }
 
-  /** Prints only what has changed. An interrupt ends it. */
+  /** Audits continuously until interrupted, and prints only changes. */
   private int follow(Audit audit) throws IOException {
     try (var metrics = new AuditMetrics(port)) {
       output.note("Metrics are on port %d at /actuator/prometheus".formatted(metrics.port()));
@@ -133,7 +133,7 @@ public final class AuditCommand implements Callable<Integer> {
       while (true) {
         var report = audit.round();
         metrics.show(report);
-        // On a busy network some xT is always on its way.
+        // Hide lagging xTs, because a busy network always has some in flight.
         var now = report.observations().stream().filter(it -> it.kind() != Kind.BEHIND).toList();
         for (var old : before) {
           if (!now.contains(old) && old.kind().level() != Level.NOTE) {

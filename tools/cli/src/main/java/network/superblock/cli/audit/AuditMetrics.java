@@ -14,8 +14,8 @@ import network.superblock.cli.audit.domain.Observation.Kind;
 import network.superblock.cli.audit.domain.Observation.Level;
 
 /**
- * Serves the last report to Prometheus, at the path that the services use. The command line has
- * neither Spring nor Micrometer. Safe for many threads.
+ * Serves the latest audit report to Prometheus, at the same path as the services. Hand-written
+ * because the CLI has neither Spring nor Micrometer. Thread-safe.
  */
 final class AuditMetrics implements AutoCloseable {
 

@@ -23,15 +23,13 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.settlement.ChainPair;
 
-/**
- * Compares what each bridge has locked with the wrappers on its partner. Confined to one thread.
- */
+/** Compares each bridge's locked tokens with the wrapped supply on its peer. Not thread-safe. */
 final class BookChecks {
 
-  /** Reading many books is work for a node, so a watchdog does not do it in every round. */
+  /** The minimum interval between checks of a pair, because reading all balances is expensive. */
   private static final Duration PAUSE = Duration.ofSeconds(30);
 
-  /** One rollup's tokens get this many lines of a kind for each partner. */
+  /** The maximum number of reported tokens per rollup, peer and kind of finding. */
   private static final int MOST_LINES = 20;
 
   private static final String NARROW = "Name the tokens that matter with --token.";
@@ -42,7 +40,7 @@ final class BookChecks {
   private record Side(ChainId chain, BridgeBooks read) {
 
     /**
-     * Returns the wrappers' supplies or else the locked amounts, by the token's address at home.
+     * Returns the wrapped supplies or the locked amounts, keyed by the original token's address.
      */
     SequencedMap<Address, BigInteger> amounts(boolean ofWrappers) {
       var amounts = new LinkedHashMap<Address, BigInteger>();
@@ -57,17 +55,17 @@ final class BookChecks {
   private final List<Address> only;
   private final SortedMap<ChainPair, Result> results = new TreeMap<>();
 
-  /** Takes the tokens to compare, by their addresses at home; empty for all. */
+  /** Creates checks for the given original token addresses, or for all tokens if empty. */
   BookChecks(Auditor auditor, List<Address> only) {
     this.auditor = auditor;
     this.only = only;
   }
 
   /**
-   * Compares the pairs that are due, the longest waiting first, and starts none after {@code end}.
+   * Checks the rollup pairs that are due, most overdue first, until {@code end}.
    *
-   * @param readers those that were verified in this round
-   * @return whether some pair has never had its turn
+   * @param readers the rollups that were verified in this round
+   * @return true if some pair has never been checked
    */
   boolean round(SortedMap<ChainId, RollupReader> readers, Auditor.BlockTimes times, Instant end) {
     var pairs =
@@ -90,7 +88,7 @@ final class BookChecks {
     return !results.keySet().containsAll(pairs);
   }
 
-  /** Returns each pair's last result. A hole stays while its pair cannot be compared. */
+  /** Returns each pair's latest result. A deficit stays listed while the pair is unreadable. */
   List<Observation> observations() {
     return results.values().stream().flatMap(it -> it.observations().stream()).distinct().toList();
   }
@@ -145,12 +143,12 @@ final class BookChecks {
     return new Side(chain, read);
   }
 
-  /** Lists the holes and surpluses of one rollup's tokens, in words that no transfer changes. */
+  /** Lists a rollup's token deficits and surpluses. The texts do not change with transfers. */
   private static List<Observation> compare(Side home, Side away) {
     var locked = home.amounts(false);
     var wrapped = away.amounts(true);
-    // A broken first move leaves a token in only one list. But a list that was cut off proves
-    // nothing about what it lacks.
+    // If a token's first transfer ran on one side only, only one list has the token. But absence
+    // from a truncated list proves nothing.
     var tokens = new LinkedHashSet<>(locked.keySet());
     tokens.addAll(wrapped.keySet());
     tokens.removeIf(token -> !home.read().isComplete() && !locked.containsKey(token));

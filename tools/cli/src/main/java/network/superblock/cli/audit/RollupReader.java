@@ -22,8 +22,9 @@ import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.PairRoots;
 
 /**
- * Tells the auditor one rollup's mailbox logs, and its blocks at the heights of its heads. It reads
- * up to the newest block, because a split may never settle. So it must follow reorgs.
+ * Feeds the auditor one rollup's mailbox logs, and its block hashes at the settled heights. Reads
+ * up to the latest block and so must handle reorgs, because an xT that ran on only one rollup may
+ * never settle.
  */
 final class RollupReader {
 
@@ -34,12 +35,10 @@ final class RollupReader {
   private final Address mailbox;
   private final Auditor auditor;
 
-  /**
-   * Holds the last block of each range that was read. After a reorg, one of them is still there.
-   */
+  /** The last block of each range read so far, used to find the common ancestor after a reorg. */
   private final Deque<Block> ends = new ArrayDeque<>();
 
-  /** Holds the roots that the mailbox's storage has at the target. */
+  /** The roots in the mailbox's storage at this round's target block. */
   private final TreeMap<ChainId, PairRoots> stored = new TreeMap<>();
 
   private long start;
@@ -55,11 +54,11 @@ final class RollupReader {
   }
 
   /**
-   * Finds the block up to which this round reads. It reads the roots there at once, because a node
-   * soon forgets a block's state.
+   * Selects this round's target block. Reads its mailbox roots immediately, because nodes prune old
+   * state.
    *
    * @param registered the network's rollups
-   * @param given those of them that have a node
+   * @param given the rollups for which the user gave a node URL
    */
   void aim(Set<ChainId> registered, Set<ChainId> given) {
     target = Optional.empty();
@@ -85,7 +84,7 @@ final class RollupReader {
   }
 
   private void followReorg() {
-    // The steps back double, so that a node with another chain costs few calls.
+    // Search backwards in doubling steps, so that a deep reorg costs few RPC calls.
     for (var steps = 1; !ends.isEmpty() && !node.holds(ends.getLast()); steps *= 2) {
       for (var i = 0; i < steps; i++) {
         ends.pollLast();
@@ -99,10 +98,10 @@ final class RollupReader {
     }
   }
 
-  /** Asks the node for one more piece. */
+  /** Compares the next settled head, or else fetches the next range of logs. */
   void step() {
     if (start > 1 && auditor.nextHead(chain).filter(number -> number < start).isPresent()) {
-      // The rollup has left, and has come back with a new anchor.
+      // A head before the start block means that the rollup left and rejoined: read from block 1.
       start = 1;
       startAgain();
     }
@@ -133,7 +132,7 @@ final class RollupReader {
     return auditor.nextHead(chain).filter(number -> number <= read()).isPresent();
   }
 
-  /** Says whether it has something to do for the heads that L1 had at this time. */
+  /** Returns true if this reader has not caught up with the given L1 timestamp. */
   boolean isBehind(Instant l1) {
     return hasDueHead() || ends.isEmpty() || ends.getLast().time().isBefore(l1);
   }
@@ -143,10 +142,10 @@ final class RollupReader {
   }
 
   /**
-   * Checks that the logs have led to the mailbox's real roots. A node may leave old logs out
-   * without a word, and that must not look like a finding.
+   * Checks that replaying the logs yields the mailbox's stored roots. A node may omit old logs
+   * without an error, which must not be reported as a finding.
    *
-   * @return the timestamp of the newest block
+   * @return the timestamp of the latest block
    */
   Instant verify() {
     var tip = target.orElseThrow();
@@ -159,14 +158,14 @@ final class RollupReader {
       wasVerified = true;
       return tip.time();
     }
-    // A rollup that has come back has xTs before its anchor.
+    // If never verified, restart from block 1: a rollup that rejoined has earlier xTs.
     start = wasVerified ? start : 1;
     startAgain();
     throw node.unread(
         "shows logs that do not lead to the mailbox's roots. Use a node that has all logs since the rollup joined.");
   }
 
-  /** Reads the bridge's books at a recent block of the chain that was verified. */
+  /** Reads the bridge's token balances at a recent block of the verified chain. */
   BridgeBooks books(ChainId peer, long number, List<Address> only) {
     var address = BridgeContract.address(mailbox);
     var block = node.block(number);

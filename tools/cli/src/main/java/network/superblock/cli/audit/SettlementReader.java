@@ -20,9 +20,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.superblock.SettlementLog;
 
-/**
- * Tells the auditor the registry and the settlement contract's logs. It reads finalized logs only.
- */
+/** Feeds the auditor the registry and the settlement contract's finalized logs. */
 final class SettlementReader {
 
   private final UntrustedNode node;
@@ -30,7 +28,7 @@ final class SettlementReader {
   private final Auditor auditor;
   private final SortedMap<ChainId, RegisteredRollup> rollups = new TreeMap<>();
 
-  /** These blocks' logs were fetched, and wait for their timestamp. */
+  /** Fetched logs by block number, whose block timestamps are still to be read. */
   private final TreeMap<Long, List<ContractLog>> fetched = new TreeMap<>();
 
   private Optional<Block> target = Optional.empty();
@@ -49,7 +47,7 @@ final class SettlementReader {
     this.lastSuperblock = from == 0 ? Optional.of(0L) : Optional.empty();
   }
 
-  /** Finds the block up to which this round reads. */
+  /** Selects the finalized block as this round's target, and reads the registry there. */
   void aim() {
     target = Optional.empty();
     var finalized = node.block("finalized");
@@ -75,7 +73,7 @@ final class SettlementReader {
     }
   }
 
-  /** Asks the node for one more piece. */
+  /** Processes the next fetched block, or else fetches the next range of logs. */
   void step() {
     if (fetched.isEmpty()) {
       node.logs(settlement, next, target.orElseThrow().number())
@@ -105,7 +103,7 @@ final class SettlementReader {
         time);
   }
 
-  /** Tells all of a block's logs or none, because a round that fails gives them again. */
+  /** Applies all of a block's logs or none, because a failed round retries the block. */
   private void tell(List<ContractLog> logs) {
     var news = new ArrayList<Runnable>();
     var last = lastSuperblock;
@@ -139,7 +137,7 @@ final class SettlementReader {
     lastSuperblock = last;
   }
 
-  /** Checks that the logs have led to the contract's last superblock, once they are all told. */
+  /** Once caught up, checks that the logs end at the contract's latest superblock. */
   void verify() {
     var isAtTarget =
         fetched.isEmpty() && target.filter(block -> next == block.number() + 1).isPresent();
@@ -158,12 +156,12 @@ final class SettlementReader {
     return fetched.isEmpty() && target.filter(block -> next > block.number()).isPresent();
   }
 
-  /** Returns the timestamp of the finalized block, once all logs up to it are told. */
+  /** Returns the finalized block's timestamp, once all logs up to it are applied. */
   Optional<Instant> finalizedTime() {
     return target.filter(_ -> isThrough()).map(Block::time);
   }
 
-  /** Returns the timestamp up to which the logs are told. */
+  /** Returns the L1 timestamp up to which the logs are applied. */
   Instant time() {
     return time;
   }

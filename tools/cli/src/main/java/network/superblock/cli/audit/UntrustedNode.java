@@ -34,16 +34,16 @@ import okhttp3.Response;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Asks a node that may be slow, limited or hostile. Each method blocks, and throws an {@link
- * UnreadException} unless the answer is well-formed. No message shows the URL, which may hold a
- * key.
+ * An RPC client for a node that may be slow, rate-limited or hostile. Each method blocks, and
+ * throws {@link UnreadException} unless the response is well-formed. Error messages omit the URL,
+ * which may contain an API key.
  */
 final class UntrustedNode {
 
   private static final int SUCCESSES_TO_GROW = 8;
   private static final int MAX_BYTES = 16 << 20;
 
-  /** A parsed value takes up to 100 bytes of heap, and only 2 or 3 in the answer. */
+  /** Limits JSON values per response: 2 or 3 bytes of JSON can take 100 bytes of heap. */
   private static final int MAX_VALUES = 600_000;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -72,7 +72,7 @@ final class UntrustedNode {
   private int range = Auditor.MAX_RANGE;
   private int successes;
 
-  /** Takes the name that stands for the node at the start of a sentence. */
+  /** Creates a client. Its error messages start with {@code name}. */
   UntrustedNode(String name, URI url) {
     this.name = name;
     this.rpc = new JsonRpcClient(url, TIMEOUT, MAX_BYTES, CallGuard.NONE, UntrustedNode::bounded);
@@ -91,7 +91,7 @@ final class UntrustedNode {
     return find(number).orElseThrow(() -> unread("has no block " + number + "."));
   }
 
-  /** Says whether the node's chain still holds the block. */
+  /** Returns true if the block is still on the node's canonical chain. */
   boolean holds(Block block) {
     return find(block.number()).filter(block::equals).isPresent();
   }
@@ -141,10 +141,10 @@ final class UntrustedNode {
   }
 
   /**
-   * Reads a contract's logs from one block on, as far towards {@code to} as the node allows. Nodes
-   * word their limits in many ways, so any failure halves the range.
+   * Reads a contract's logs from {@code from} towards {@code to}, as far as the node allows. Nodes
+   * report their limits inconsistently, so any failure halves the range.
    *
-   * @return empty if the caller must ask again
+   * @return empty if the caller must retry
    */
   Optional<Range> logs(Address contract, long from, long to) {
     var last = block(Math.min(to, from + range - 1));
@@ -219,7 +219,7 @@ final class UntrustedNode {
       throw unread("refuses %s: %s.".formatted(method, UntrustedText.clean(e.nodeMessage())));
     } catch (UncheckedIOException | MalformedResponseException | IllegalArgumentException e) {
       var why = UntrustedText.clean(String.valueOf(e.getMessage()));
-      throw unread("gives no usable answer to %s: %s.".formatted(method, why));
+      throw unread("gives no usable response to %s: %s.".formatted(method, why));
     }
   }
 
@@ -231,15 +231,12 @@ final class UntrustedNode {
     }
     if (values > MAX_VALUES) {
       response.close();
-      throw new ResponseTooLargeException("the answer has too many values");
+      throw new ResponseTooLargeException("the response has too many values");
     }
     return response;
   }
 
-  /**
-   * Parses a hex number of at most twelve digits. These are enough for heights and times, and leave
-   * room for sums.
-   */
+  /** Parses up to 12 hex digits: enough for heights and times, and sums cannot overflow. */
   private static long quantity(JsonNode hex) {
     return quantity(hex, 12);
   }

@@ -7,12 +7,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Names the API key that a command shows. */
+/** The option for the API key with which a command authenticates. */
 public final class ApiKeyOption {
 
   private static final String VARIABLE = "SUPERBLOCK_API_KEY";
 
-  // The key itself is never an argument, because the list of processes shows those.
+  // The key itself is never an argument, because arguments appear in the process list.
   @Option(
       names = "--api-key-file",
       paramLabel = "<file>",

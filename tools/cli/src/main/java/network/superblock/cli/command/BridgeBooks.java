@@ -12,28 +12,28 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 
 /**
- * One bridge's books towards one peer, the oldest first. Anybody can add tokens, so only so many
- * are read.
+ * A bridge's per-token balances for one peer rollup, oldest first. The number read is capped,
+ * because anybody can add tokens.
  *
- * @param isComplete false if the bridge may have more of the books that were asked for
+ * @param isComplete false if the list may be truncated
  */
 public record BridgeBooks(List<Book> books, boolean isComplete) {
 
-  /** A page costs under 6 million gas, and a sequencer allows 16 million for a call. */
+  /** Tokens per eth_call. A page costs under 6 million gas; sequencers allow 16 million. */
   private static final int PAGE = 250;
 
   private static final int MOST = 5_000;
   private static final Duration LONGEST = Duration.ofSeconds(5);
 
-  /** Calls one rollup's bridge without a transaction. */
+  /** Makes read-only calls to one rollup's bridge. */
   public interface Bridge {
     <R> R read(ContractCall<R> function);
   }
 
   /**
-   * Reads the books, and passes on what {@code bridge} throws.
+   * Reads the per-token balances. Exceptions from {@code bridge} propagate.
    *
-   * @param only the wanted tokens, each by its address at its home; empty for all
+   * @param only the original addresses of the wanted tokens; empty for all
    */
   public static BridgeBooks read(Bridge bridge, ChainId peer, List<Address> only) {
     var books = new ArrayList<Book>();
@@ -52,7 +52,7 @@ public record BridgeBooks(List<Book> books, boolean isComplete) {
     return new BridgeBooks(List.copyOf(books), isComplete);
   }
 
-  /** Writes an hourly limit as {@code rollup limit} takes it. */
+  /** Formats an hourly limit in the syntax of the {@code rollup limit} command. */
   public static String textOf(BigInteger limit) {
     return limit.equals(BridgeContract.NO_LIMIT) ? "none" : limit.toString();
   }

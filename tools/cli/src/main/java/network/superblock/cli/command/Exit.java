@@ -5,13 +5,13 @@ public final class Exit {
 
   public static final int OK = 0;
 
-  /** The answer is no: not found, refused, or the doctor found something wrong. */
+  /** A negative result: not found, rejected, or a check found a problem. */
   public static final int NO = 1;
 
-  /** The command line cannot be understood. */
+  /** An option or argument is invalid. */
   public static final int USAGE = 2;
 
-  /** A broker or a service does not answer. */
+  /** A broker or a service does not respond. */
   public static final int UNREACHABLE = 3;
 
   private Exit() {}

@@ -1,16 +1,16 @@
 package network.superblock.cli.command;
 
 /**
- * The result of one of the doctor's checks.
+ * The result of one check of the {@code doctor} command.
  *
  * @param good false makes the command fail
- * @param remedy what to do about it, empty if nothing is wrong
+ * @param remedy the suggested fix, empty if nothing is wrong
  */
 public record Finding(String place, boolean good, String what, String remedy) {
 
   private static final int LONGEST = 2_000;
 
-  /** Another team may run a sequencer, and its words must not control the operator's terminal. */
+  /** Sanitizes the texts, so that a third-party sequencer cannot inject terminal escapes. */
   public Finding {
     what = printable(what);
     remedy = printable(remedy);
@@ -21,7 +21,7 @@ public record Finding(String place, boolean good, String what, String remedy) {
     return shown.replaceAll("\\p{Cc}", " ");
   }
 
-  /** Keeps the remedy only if the check has failed. */
+  /** Creates a finding, which includes the remedy only if the check failed. */
   public static Finding of(boolean good, String place, String what, String remedy) {
     return good ? good(place, what) : bad(place, what, remedy);
   }
@@ -30,7 +30,7 @@ public record Finding(String place, boolean good, String what, String remedy) {
     return new Finding(place, true, what, "");
   }
 
-  /** Reports a risk of a network that works: a good finding that has a remedy. */
+  /** Creates a warning, which suggests a remedy but does not fail the command. */
   public static Finding warning(String place, String what, String remedy) {
     return new Finding(place, true, what, remedy);
   }

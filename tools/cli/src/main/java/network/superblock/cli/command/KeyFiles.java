@@ -9,15 +9,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.messages.envelope.KeyFile;
 
-/** Files that hold a secret. */
+/** Reads and writes files that contain a secret. */
 public final class KeyFiles {
 
   private KeyFiles() {}
 
   /**
-   * Makes a file that only its owner reads.
+   * Creates a file that only its owner can access.
    *
-   * @throws RefusedException if there is one already
+   * @throws RefusedException if the file exists
    */
   public static void writeNew(Path file, String secret) throws IOException {
     var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));

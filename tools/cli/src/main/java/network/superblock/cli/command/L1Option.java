@@ -5,7 +5,7 @@ import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import picocli.CommandLine.Option;
 
-/** Names the L1 node. */
+/** The option for the L1 node's URL. */
 public final class L1Option {
 
   @Option(

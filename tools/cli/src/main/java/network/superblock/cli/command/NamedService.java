@@ -10,12 +10,12 @@ import network.superblock.client.ActuatorApi;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
 
-/** Says which service a call of the SDK has failed at, and what the user can do about it. */
+/** Wraps SDK calls to one service, so that errors name the service and suggest a fix. */
 public final class NamedService {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** Another team may run a sequencer, whose health and metrics must not fill our memory. */
+  /** Caps health and metrics responses, so a third-party sequencer cannot exhaust our memory. */
   private static final int LARGEST_ACTUATOR_ANSWER = 1 << 20;
 
   private final String name;
@@ -25,15 +25,15 @@ public final class NamedService {
   private final SuperblockClient patient;
   private final SuperblockClient actuator;
 
-  /** Reaches a service behind the network's address, without an API key. */
+  /** Creates a client that reaches the service through the network's URL, without an API key. */
   public NamedService(String name, URI url) {
     this(name, url, Optional.empty(), "--url");
   }
 
   /**
-   * Reaches a service at any address.
+   * Creates a client for a service at any URL.
    *
-   * @param option the option that gave {@code url}
+   * @param option the command-line option that supplied {@code url}, for error messages
    */
   public NamedService(String name, URI url, Optional<String> key, String option) {
     if (url.getHost() == null) {
@@ -57,21 +57,21 @@ public final class NamedService {
   }
 
   /**
-   * Makes calls that may take 10 s each.
+   * Calls the service with a timeout of 10 s per request.
    *
-   * @throws RefusedException with the problem that the service has answered
-   * @throws UnreachableException if no usable answer comes
+   * @throws RefusedException if the service returns an error
+   * @throws UnreachableException if there is no usable response
    */
   public <T> T ask(Function<SuperblockClient, T> call) {
     return explained(() -> call.apply(client));
   }
 
-  /** Works like {@link #ask}, and gives each call 30 s. */
+  /** Calls the service like {@link #ask}, with a timeout of 30 s per request. */
   public <T> T askPatiently(Function<SuperblockClient, T> call) {
     return explained(() -> call.apply(patient));
   }
 
-  /** Works like {@link #ask}, for the service's health and meters behind the network's address. */
+  /** Calls the service's health and metrics endpoints. Throws like {@link #ask}. */
   public <T> T askActuator(Function<ActuatorApi, T> call) {
     return explained(() -> call.apply(actuator.actuator()));
   }
@@ -84,11 +84,11 @@ public final class NamedService {
         case ApiException.Refused e -> refusal(e);
         case ApiException.Unreachable _ ->
             new UnreachableException(
-                "%s does not answer at %s. Start it, or correct the address (%s)"
+                "%s does not respond at %s. Start it, or correct the address (%s)"
                     .formatted(name, url(), option));
         case ApiException.BadAnswer e ->
             new UnreachableException(
-                "%s does not answer as this version expects (%s). Check %s"
+                "%s does not respond as this version expects (%s). Check %s"
                     .formatted(name, e.getMessage(), option));
       };
     }
@@ -103,6 +103,6 @@ public final class NamedService {
         problem.status() == 401 && !hasKey
             ? "give an API key with --api-key-file"
             : Finding.printable(problem.title() + ": " + problem.detail());
-    return new RefusedException("%s answers %d: %s".formatted(name, problem.status(), why));
+    return new RefusedException("%s returned %d: %s".formatted(name, problem.status(), why));
   }
 }

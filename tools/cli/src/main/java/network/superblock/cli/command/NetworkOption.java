@@ -2,7 +2,7 @@ package network.superblock.cli.command;
 
 import picocli.CommandLine.Mixin;
 
-/** Reaches the services behind a network's address. */
+/** The options for a network's URL and API key. Creates clients for its services. */
 public final class NetworkOption {
 
   @Mixin private UrlOption network = new UrlOption();

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
-/** Prints results as JSON for tools, or as one line for each fact or item. */
+/** Prints results as JSON for tools, or as text with one line per field or item. */
 public final class Output {
 
   @Spec private CommandSpec spec = CommandSpec.create();

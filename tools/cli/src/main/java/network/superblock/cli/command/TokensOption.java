@@ -5,16 +5,16 @@ import java.util.List;
 import network.superblock.ethereum.Address;
 import picocli.CommandLine.Option;
 
-/** Names the tokens that matter, so that worthless ones cannot hide them. */
+/** The option that restricts checks to given tokens, so that spam tokens cannot hide them. */
 public final class TokensOption {
 
   @Option(
       names = "--token",
       paramLabel = "<address>",
-      description = "check only this token of the bridge, by its address at home; may be repeated")
+      description = "check only this token of the bridge, by its original address; may be repeated")
   private List<Address> tokens = new ArrayList<>();
 
-  /** Returns the named tokens; empty stands for all. */
+  /** Returns the selected tokens; empty means all. */
   public List<Address> only() {
     return List.copyOf(tokens);
   }

@@ -10,18 +10,18 @@ import network.superblock.ethereum.Address;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Asks once a second until a limit. An exception ends the wait. */
+/** Polls a condition once per second until a timeout. An exception ends the wait. */
 public final class Waiting {
 
   private Waiting() {}
 
-  /** Reads a limit such as {@code 90s}, {@code 5m} or {@code 1h}. */
+  /** Parses a duration such as {@code 90s}, {@code 5m} or {@code 1h}. */
   public static final class Limit implements ITypeConverter<Duration> {
 
     @Override
     public Duration convert(String text) {
       if (!text.matches("\\d{1,5}[smh]")) {
-        throw new TypeConversionException("'" + text + "' is no time. Write 30s, 5m or 1h");
+        throw new TypeConversionException("'" + text + "' is not a duration. Write 30s, 5m or 1h");
       }
       return Duration.parse("PT" + text);
     }
@@ -38,7 +38,7 @@ public final class Waiting {
     return Retry.of("waiting", config.build()).executeSupplier(condition::getAsBoolean);
   }
 
-  /** Waits for what an interrupted run has sent, so that the next plan knows its effect. */
+  /** Waits for transactions left pending by an interrupted run, so this run sees their effect. */
   public static void forPending(NodeClient node, Address account, Output output) {
     if (!node.hasPending(account)) {
       return;

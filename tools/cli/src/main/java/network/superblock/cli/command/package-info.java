@@ -1,2 +1,2 @@
-/** Holds what all commands share: options, output, waiting, errors and exit codes. */
+/** Options, output, polling, errors and exit codes shared by all commands. */
 package network.superblock.cli.command;

@@ -32,22 +32,20 @@ final class Doctor {
 
   private static final Duration TOLERATED = Duration.ofMillis(500);
 
-  /** Blocks carry whole seconds, and nodes that make several in one second run ahead. */
+  /** Allowed clock skew of blocks. Timestamps run ahead if a node mines several per second. */
   private static final Duration TOLERATED_OF_BLOCKS = Duration.ofSeconds(3);
 
   private static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);
 
   private Doctor() {}
 
-  /**
-   * Checks that the brokers answer, and that each topic exists with the partitions that it needs.
-   */
+  /** Checks that the brokers respond and each topic exists with the required partitions. */
   static List<Finding> kafka(Broker broker) {
     var place = "kafka " + broker.bootstrapServers();
     try {
       var topics = broker.topics();
       var findings = new ArrayList<Finding>();
-      findings.add(Finding.good(place, "answers, has %d topics".formatted(topics.size())));
+      findings.add(Finding.good(place, "responds, has %d topics".formatted(topics.size())));
       for (var topic : Topic.values()) {
         var found = topics.get(topic.topicName());
         if (found == null) {
@@ -66,7 +64,7 @@ final class Doctor {
       }
       return findings;
     } catch (UnreachableException e) {
-      return List.of(Finding.bad(place, "does not answer", e));
+      return List.of(Finding.bad(place, "does not respond", e));
     }
   }
 
@@ -94,8 +92,8 @@ final class Doctor {
   }
 
   /**
-   * Measures how far a service's clock is ahead of ours. Any time between the question and the
-   * answer counts as right.
+   * Measures how far a service's clock is ahead of ours. Any time between our request and the
+   * response counts as zero skew.
    */
   private static long millisAhead(NamedService service, InstantSource clock) {
     var before = clock.millis();
@@ -105,9 +103,9 @@ final class Doctor {
   }
 
   /**
-   * Checks that an Ethereum node answers, and how old its newest block is by this machine's clock.
+   * Checks that an Ethereum node responds, and the age of its latest block by the local clock.
    *
-   * @param oldest the age from which the chain counts as standing still, if it must make blocks
+   * @param oldest the block age above which the chain counts as stalled; empty for no limit
    */
   static Finding node(String name, URI node, Instant now, Optional<Duration> oldest) {
     var place = name + " " + node;
@@ -141,16 +139,16 @@ final class Doctor {
       return Finding.bad(place, "has no latest block", "check the JSON-RPC address");
     } catch (UncheckedIOException | MalformedResponseException _) {
       return Finding.bad(
-          place, "does not answer", "start the node, or correct its address (--l1, --l2)");
+          place, "does not respond", "start the node, or correct its address (--l1, --l2)");
     }
   }
 
-  /** Checks that a database answers. The JDBC URL holds the user and the password. */
+  /** Checks that a database responds. The JDBC URL contains the user and the password. */
   static Finding postgres(String url) {
     var place = "postgres";
     try (var connection = DriverManager.getConnection(url)) {
       var version = connection.getMetaData().getDatabaseProductVersion();
-      return Finding.good(place, "answers, version " + version);
+      return Finding.good(place, "responds, version " + version);
     } catch (SQLException e) {
       return Finding.bad(
           place, String.valueOf(e.getMessage()), "check host, port, user, password and database");

@@ -36,16 +36,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Says what is wrong with a network and what to do. */
+/** Diagnoses a network's problems and suggests fixes. */
 @Command(
     name = "doctor",
     description = {
       "Checks a network's services, keys, funds and rollups, and can send a test xT.",
-      "It needs only the network's address. It asks Kafka and L1 too if you name them."
+      "It needs only the network's URL. With --kafka and --l1 it checks those too."
     })
 public final class DoctorCommand implements Callable<Integer> {
 
-  /** The alert RollupStandsStill waits as long. */
+  /** The block age at which a rollup counts as stalled, as in the RollupStandsStill alert. */
   private static final Duration STANDSTILL = Duration.ofMinutes(1);
 
   private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
@@ -123,7 +123,7 @@ public final class DoctorCommand implements Callable<Integer> {
     var test = testXt();
     var round = awaitGoodRound(test);
     round.findings().forEach(output::finding);
-    // Nobody waits for a warning to end, so these checks run only once.
+    // The bridge limit checks only warn, so they run once and --wait does not repeat them.
     LimitChecks.of(network.service("the network").url(), tokens.only()).forEach(output::finding);
     if (round.xt().isEmpty()) {
       return round.bad().isEmpty() ? Exit.OK : Exit.NO;
@@ -173,7 +173,7 @@ public final class DoctorCommand implements Callable<Integer> {
         findings.add(Finding.bad(TestXt.PLACE, "cannot be sent", e));
       }
     } else {
-      findings.add(Finding.bad(TestXt.PLACE, "is not sent", "mend the other findings first"));
+      findings.add(Finding.bad(TestXt.PLACE, "is not sent", "fix the other findings first"));
     }
     return new Round(findings, Optional.empty());
   }
@@ -220,8 +220,8 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   /**
-   * Whether the user has set an option, on the command line or in the environment. The defaults of
-   * these options name the devnet, which says nothing about another network.
+   * Returns true if the user set an option, on the command line or in the environment. The defaults
+   * point at the devnet, so they must not be checked for another network.
    */
   private boolean isGiven(String option, String variable) {
     return spec.commandLine().getParseResult().hasMatchedOption(option)

@@ -59,7 +59,7 @@ final class LimitChecks implements BridgeBooks.Bridge {
           Finding.warning(
               "the hourly limits", "cannot be checked", String.valueOf(e.getMessage())));
     }
-    // An invented message can also take what is locked for a rollup that has left.
+    // Include inactive peers: a forged message can also drain tokens locked for them.
     var peers = rollups.stream().map(RollupReport::chainId).toList();
     var checks =
         rollups.stream()

@@ -21,13 +21,13 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import tools.jackson.core.JacksonException;
 
-/** Checks a network through its one address. It only reads, so it needs no API key. */
+/** Checks a network through its public URL. It only reads, so it needs no API key. */
 final class NetworkChecks {
 
-  /** An account with less ether counts as empty. The alert BalanceLow warns long before that. */
+  /** The balance below which an account counts as empty. The BalanceLow alert fires earlier. */
   private static final double LEAST_ETHER = 0.001;
 
-  private static final String NO_PROGRESS = "blocks stand still, are not accepted, or hold no xTs";
+  private static final String NO_PROGRESS = "blocks are stalled, are not accepted, or hold no xTs";
 
   private final URI url;
   private final List<ChainId> served;
@@ -41,7 +41,7 @@ final class NetworkChecks {
   /**
    * Checks the services, their keys and funds, and the rollups.
    *
-   * @param network the console's answer to {@code GET /api/v1/network}
+   * @param network the console's response to {@code GET /api/v1/network}
    */
   static List<Finding> of(URI url, NetworkReport network) {
     var checks = new NetworkChecks(url, network.rollups());
@@ -67,7 +67,7 @@ final class NetworkChecks {
       case BLOCKS -> verifyingClients(service);
       case SUPERBLOCKS -> {
         funds("the L1 publisher", "L1", service);
-        progress(service, "publishing to L1", "works", "is held up");
+        progress(service, "publishing to L1", "works", "is stalled");
       }
       case SEQUENCER -> {
         var rollup = "rollup " + listed.chainId();
@@ -89,7 +89,7 @@ final class NetworkChecks {
       findings.add(Finding.bad(service.name(), "is not ready, or lacks a dependency", e));
     } catch (UnreachableException _) {
       findings.add(
-          Finding.bad(service.name(), "does not answer", "start it, or read its log if it runs"));
+          Finding.bad(service.name(), "does not respond", "start it, or read its log if it runs"));
       return false;
     }
     return true;
@@ -98,7 +98,7 @@ final class NetworkChecks {
   private void registration(NamedService service) {
     var place = "the key of " + service.name();
     try {
-      // A gateway without Kafka signs nothing, and so has no such check.
+      // A P2P gateway without Kafka signs nothing, so it has no key registration check.
       findHealth(service, "registration")
           .map(health ->
               health.isUp()
@@ -174,7 +174,8 @@ final class NetworkChecks {
     try {
       return VerifyingClientReport.allIn(health);
     } catch (JacksonException _) {
-      throw new UnreachableException("block-store-service does not answer as this version expects");
+      throw new UnreachableException(
+          "block-store-service does not respond as this version expects");
     }
   }
 
@@ -250,11 +251,11 @@ final class NetworkChecks {
   }
 
   /**
-   * Asks the publisher whether each rollup's blocks are accepted. The publisher also knows the
-   * rollups whose sequencers are not behind this address.
+   * Checks that each rollup's blocks are accepted. Queries the publisher, which also knows the
+   * rollups whose sequencers are not reachable through the network's URL.
    */
   private void acceptedBlocks(NamedService slots) {
-    progress(slots, "rollups:", "blocks come and are accepted", NO_PROGRESS)
+    progress(slots, "rollups:", "blocks are produced and accepted", NO_PROGRESS)
         .map(health -> health.components().get("rollups"))
         .ifPresent(rollups ->
             rollups
@@ -267,7 +268,7 @@ final class NetworkChecks {
 
   private void ownBlocks(String place, NamedService sequencer) {
     var details =
-        progress(sequencer, place, "blocks come", NO_PROGRESS)
+        progress(sequencer, place, "blocks are produced", NO_PROGRESS)
             .map(health -> health.components().get("blocks"))
             .map(HealthReport::details)
             .orElse(Map.of());
@@ -303,7 +304,7 @@ final class NetworkChecks {
 
   private void settledHeads(String place, NamedService sequencer) {
     try {
-      // A sequencer behind op-node has no such check.
+      // A sequencer driven by op-node has no settlement health check.
       findHealth(sequencer, "settlement")
           .ifPresent(_ -> findings.add(Finding.good(place, "follows its settlement on L1")));
     } catch (RefusedException | UnreachableException e) {
@@ -311,7 +312,7 @@ final class NetworkChecks {
     }
   }
 
-  /** Reports the checks of progress, and returns them if they pass. */
+  /** Adds a finding for the service's "progress" health group, and returns the report if up. */
   private Optional<HealthReport> progress(
       NamedService service, String place, String up, String down) {
     try {
@@ -337,7 +338,7 @@ final class NetworkChecks {
     return passed(service, service.askActuator(it -> it.health(check)));
   }
 
-  /** Works like {@link #health}, but is empty if the service has no such check. */
+  /** Returns a health report like {@link #health}, or empty if the check does not exist. */
   private static Optional<HealthReport> findHealth(NamedService service, String check) {
     return service.askActuator(it -> {
       try {

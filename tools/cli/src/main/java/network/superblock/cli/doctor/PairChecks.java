@@ -18,26 +18,26 @@ import network.superblock.cli.command.UnreachableException;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.queue.StatusName;
 
-/** Finds the suspended pairs of rollups, and the broken xTs that have led to them. */
+/** Finds suspended rollup pairs, and the partly executed (BROKEN) xTs that caused them. */
 final class PairChecks {
   private static final int MOST_XTS = 20;
   private static final String HANDBOOK = "see docs/operators/alerts.md, ";
 
   private PairChecks() {}
 
-  /** Checks the network at this address. Its findings are good again once each pair is resumed. */
+  /** Checks the network at {@code url}. The checks pass again once every pair is resumed. */
   static List<Finding> of(URI url) {
     var slots = new NamedService("slot-service", url);
     var queue = new NamedService("xt-queue-service", url);
     var findings = new ArrayList<Finding>();
     try {
-      // The slot comes first, so that the pairs are at least as new as its start.
+      // Read the slot first, so that the list of suspended pairs is no older than its start.
       var slot =
           slots
               .ask(client -> client.slots().current())
               .slot()
               .orElseThrow(() -> new RefusedException("wait for the first slot"));
-      // A rollup that has left the network cannot resume its pairs.
+      // Ignore suspended pairs with a rollup that has left: they can never be resumed.
       var pairs =
           slots.ask(client -> client.slots().suspendedPairs()).stream()
               .filter(pair -> slot.rollups().containsAll(pair.chainIds()))
@@ -75,8 +75,8 @@ final class PairChecks {
   }
 
   /**
-   * Reports a broken xT, as a problem if it is new or still stops a pair. The pair of an xT that
-   * has broken in this slot is listed only from the next slot on.
+   * Reports a BROKEN xT. It is a failure if its rollups are still suspended, or if it broke in this
+   * slot, because a suspension is listed only from the next slot on.
    */
   private static Finding broken(XtReport xt, List<SuspendedPair> pairs, Instant slotStart) {
     var place = "xT " + xt.xtId();

@@ -23,12 +23,12 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 
-/** The doctor's xT. A key calls itself without value on each rollup, so it needs no contract. */
+/** The xT of {@code doctor --send-xt}: a zero-value self-call per rollup, without contracts. */
 final class TestXt {
 
   static final String PLACE = "the test xT";
 
-  /** A large network must not make the test expensive. */
+  /** Caps the test xT's legs, so that it stays cheap on a large network. */
   private static final int MOST_ROLLUPS = 8;
 
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -59,7 +59,7 @@ final class TestXt {
           "an xT needs two active rollups on which %s has ether, but it has ether on %s. Fund it"
               .formatted(key.address(), chains.isEmpty() ? "none" : "only " + chains.getFirst()));
     }
-    // These calls move nothing. So they may run alone, and a false mailbox could only waste gas.
+    // The calls move no funds, so a leg may safely run alone. A fake mailbox only wastes gas.
     var signer =
         new XtSigner(rollups.getFirst().mailbox(), List.of(key), ThisMachine::now)
             .withMaxFee(maxFee)
@@ -69,7 +69,7 @@ final class TestXt {
     return id;
   }
 
-  /** Follows the xT. A service may restart meanwhile, so an outage only costs time. */
+  /** Waits until the xT reaches {@code goal}, retrying while a service is unavailable. */
   Finding follow(XtId id, StatusName goal, Duration limit) {
     var told = new XtProgress(progress);
     var place = PLACE + " " + id;
@@ -99,15 +99,12 @@ final class TestXt {
       var node = queue.ask(client -> client.rollup(chain));
       return !node.balance(key.address()).equals(Wei.ZERO);
     } catch (NodeException _) {
-      progress.accept("Rollup %s does not answer at /rpc/%s: left out".formatted(chain, chain));
+      progress.accept("Rollup %s does not respond at /rpc/%s: left out".formatted(chain, chain));
       return false;
     }
   }
 
-  /**
-   * Builds an xT in which the key calls itself on each chain. Random data makes each xT a new one,
-   * whatever its nonces and its deadline.
-   */
+  /** Builds an xT of self-calls. Random calldata makes each xT unique. */
   private UnsignedXt calls(List<ChainId> chains) {
     var data = Bytes.fromHex(HexFormat.of().toHexDigits(RANDOM.nextLong()));
     var calls = List.of(UnsignedXt.UnsignedCall.of(key.address(), key.address(), data));

@@ -24,9 +24,9 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Opens clients of a Kafka cluster.
+ * Creates clients for a Kafka cluster.
  *
- * @param login Kafka's own settings of a client's security; empty where there is none
+ * @param login the Kafka client's security properties; empty without authentication
  */
 public record Broker(String bootstrapServers, Map<String, String> login) {
 
@@ -35,7 +35,7 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
   /**
    * Returns the cluster's topics by name.
    *
-   * @throws UnreachableException if no broker answers
+   * @throws UnreachableException if no broker responds
    */
   public SortedMap<String, TopicDescription> topics() {
     var settings = settings(Map.of());
@@ -62,7 +62,7 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
     return consumer;
   }
 
-  /** Waits for Kafka's answer. A refusal becomes the cause of an {@link IOException}. */
+  /** Waits for Kafka's response, and wraps a failure in an {@link IOException}. */
   public static <T> T await(Future<T> answer) throws IOException {
     try {
       return answer.get();
@@ -75,7 +75,7 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
     }
   }
 
-  /** Returns a client's settings: where the cluster is, how to log in, and more. */
+  /** Returns the client properties: bootstrap servers, credentials and {@code more}. */
   public Map<String, Object> settings(Map<String, Object> more) {
     var settings = new HashMap<String, Object>(login);
     settings.putAll(more);
@@ -88,12 +88,12 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
     while (inner.getCause() != null) {
       inner = inner.getCause();
     }
-    // Another address would not fix a wrong certificate or password.
+    // Report authentication failures separately, because changing --kafka would not fix them.
     return new UnreachableException(
         cause instanceof AuthenticationException || cause instanceof AuthorizationException
             ? "Kafka at %s refuses the login (%s): check --kafka-config, and that its certificates are valid"
                 .formatted(bootstrapServers, inner.getMessage())
-            : "no Kafka broker answers at %s (%s). Start the network, or correct --kafka"
+            : "no Kafka broker responds at %s (%s). Start the network, or correct --kafka"
                 .formatted(bootstrapServers, inner.getMessage()));
   }
 }

@@ -10,7 +10,7 @@ import network.superblock.cli.command.RefusedException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Names the Kafka brokers and the settings for logging in. */
+/** The options for Kafka's bootstrap servers and credentials. */
 public final class KafkaOption {
 
   @Option(

@@ -26,13 +26,13 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Creates topics, users, ACLs and quotas. Each call may be repeated, and none removes anything. */
+/** Creates topics, users, ACLs and quotas. All calls are idempotent and delete nothing. */
 final class KafkaSetup implements AutoCloseable {
 
-  /** Kafka's own tools use as many. */
+  /** The same SCRAM iteration count as in Kafka's own tools. */
   private static final int SCRAM_ITERATIONS = 4096;
 
-  /** This is the time of two of a broker's threads. By default a broker has eleven. */
+  /** The request quota per user: the time of two broker threads, out of eleven by default. */
   private static final double REQUEST_PERCENTAGE = 200;
 
   private final Admin admin;
@@ -41,7 +41,7 @@ final class KafkaSetup implements AutoCloseable {
     admin = Admin.create(broker.settings(Map.of()));
   }
 
-  /** Creates these topics. A topic that exists stays as it is. */
+  /** Creates the topics, leaving existing ones unchanged. */
   void create(List<TopicLayout.Definition> definitions) throws IOException {
     var topics =
         definitions.stream()
@@ -73,8 +73,8 @@ final class KafkaSetup implements AutoCloseable {
   /**
    * Sets the quotas that each broker enforces for all clients of a user together.
    *
-   * @param writes bytes a second
-   * @param reads bytes a second
+   * @param writes bytes per second
+   * @param reads bytes per second
    */
   void limit(String user, long writes, long reads) throws IOException {
     var quotas =

@@ -5,11 +5,11 @@ import java.util.regex.Pattern;
 import network.superblock.ethereum.Bytes;
 
 /**
- * A record of the slot topic as it is kept in a file: one line, its parts separated by blanks.
+ * A slot topic record as saved in a file: one line of space-separated fields.
  *
- * @param at the record's time
- * @param sender the sender id in its envelope, {@code role/name}
- * @param term the leader's term in its envelope
+ * @param at the record's timestamp
+ * @param sender the sender id from the signed headers, {@code role/name}
+ * @param term the leader's term from the signed headers
  */
 public record LogLine(long offset, Instant at, String sender, long term, Bytes value) {
 

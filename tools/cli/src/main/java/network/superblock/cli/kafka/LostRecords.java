@@ -29,10 +29,10 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * The last records of a slot topic that Kafka has lost and block-store-service has copied.
+ * Records lost from the end of the slot topic, of which block-store-service has a backup.
  *
- * @param from the offset of the first one, where the topic ends now
- * @param next the offset after the last one
+ * @param from the first lost offset, which is the topic's current end offset
+ * @param next the offset after the last lost record
  */
 public record LostRecords(long from, long next) {
 
@@ -40,18 +40,18 @@ public record LostRecords(long from, long next) {
 
   /** Finds the lost records, if there are any. */
   static Optional<LostRecords> of(Broker broker, NamedService blockStore) {
-    // Read the copy's end first. Otherwise records that arrive in between would look lost.
+    // Read the backup's end offset first, or records that arrive in between would look lost.
     var next = blockStore.ask(client -> client.blocks().slotLog()).next();
     var end = SlotTopic.end(broker);
     return end < next ? Optional.of(new LostRecords(end, next)) : Optional.empty();
   }
 
-  /** Reports a loss for {@code superblock doctor}, by comparing the topic with its copy. */
+  /** Checks for lost records by comparing the slot topic with the block store's backup. */
   public static Finding find(Broker broker, NamedService blockStore) {
     return finding(() -> of(broker, blockStore).map(lost -> lost.next() - lost.from()).orElse(0L));
   }
 
-  /** Reports the loss that block-store-service has noticed itself. */
+  /** Checks for lost records by reading block-store-service's own metric. */
   public static Finding reportedBy(NamedService blockStore) {
     var gauge = "superblock.slot.records.lost";
     return finding(() -> (long) blockStore.askActuator(it -> it.metric(gauge)).value());
@@ -74,11 +74,10 @@ public record LostRecords(long from, long next) {
   }
 
   /**
-   * Appends the records, so that each has the offset that it had.
+   * Appends the lost records at their original offsets.
    *
-   * @param progress is told the offset up to which they are back
-   * @throws RefusedException if they no longer fit, since somebody has written to the topic: it can
-   *     be {@link #rebuild rebuilt}
+   * @param progress receives the offset up to which the records are restored
+   * @throws RefusedException if the topic was written to after the loss; use {@link #rebuild}
    */
   void putBack(Broker broker, NamedService blockStore, LongConsumer progress) throws IOException {
     if (from > 0 && !endsLikeTheCopy(broker, blockStore)) {
@@ -99,8 +98,8 @@ public record LostRecords(long from, long next) {
   }
 
   /**
-   * Deletes the topic and refills it from the copy, each record at its old offset. After a failure
-   * it can be called again, once the topic exists.
+   * Recreates the topic from the backup, with each record at its original offset. Can be retried
+   * after a failure, once the topic exists.
    */
   static void rebuild(Broker broker, NamedService blockStore, LongConsumer progress)
       throws IOException {
@@ -109,12 +108,12 @@ public record LostRecords(long from, long next) {
     if (all.next() == 0) {
       throw new RefusedException("block-store-service has copied nothing");
     }
-    // A missing API key must show before the topic is deleted.
+    // Read one record now, so that a missing API key fails before the topic is deleted.
     var _ = copied(blockStore, all.from(), 1);
     try (var topic = TopicRenewal.of(broker, SlotTopic.PARTITION);
         var producer = producer(broker)) {
       topic.makeAnew();
-      // Kafka counts offsets from 0, so pad the topic until the copy's first offset.
+      // Kafka offsets start at 0, so pad the topic up to the backup's first offset.
       for (var i = 0L; i < all.from(); i++) {
         var _ = producer.send(new ProducerRecord<>(Topic.SLOT.topicName(), 0, null, null));
       }
@@ -142,7 +141,7 @@ public record LostRecords(long from, long next) {
 
   private static KafkaProducer<byte[], byte[]> producer(Broker broker) {
     var settings = broker.settings(Map.of(ProducerConfig.ACKS_CONFIG, "all"));
-    // A new partition may refuse the first of several requests and take the others.
+    // One request in flight, because a new partition may reject the first and accept later ones.
     settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "zstd");
     settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, 2 * Topic.SLOT.maxMessageBytes());
@@ -163,7 +162,7 @@ public record LostRecords(long from, long next) {
     return records;
   }
 
-  /** Asks for fewer records while the answer is too large for the client. A single one fits. */
+  /** Fetches a page, shrinking it while the response is too large. One record always fits. */
   private static List<CopiedRecord> page(BlockApi store, long from, int limit) {
     try {
       return store.slotRecords(from, limit);

@@ -41,7 +41,7 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.ReasonText;
 
-/** Puts the network's messages into words, one line each. */
+/** Formats each protocol message as one human-readable line. */
 final class MessageText {
 
   private static final int SHORT = 10;
@@ -64,7 +64,7 @@ final class MessageText {
       case VoteReleased m ->
           "slot %s   %s may vote again on instance %s".formatted(m.slot(), m.chain(), m.instance());
       case XtsOverdue m ->
-          "chain %s stays away with xTs, so its partners settle without it".formatted(m.chain());
+          "chain %s has overdue xTs, so its partners settle without it".formatted(m.chain());
       case Decided m -> "slot %s   %s %s".formatted(m.slot(), xts(m.xts()), decision(m));
       case RequestSeal m -> "slot %s seals %s".formatted(m.slot(), xts(m.includedXts()));
       case SlotClosed m -> "slot %s closes: %s".formatted(m.slot(), outcome(m));
@@ -97,7 +97,7 @@ final class MessageText {
       case XtOffer m ->
           "slot %s   %s offered on %s"
               .formatted(m.slot(), xts(m.bundle().ids()), list(m.bundle().chains()));
-      case XtWithdrawal m -> "slot %s   xT %s withdrawn".formatted(m.slot(), brief(m.xt()));
+      case XtWithdrawal m -> "slot %s   xT %s cancelled".formatted(m.slot(), brief(m.xt()));
       case XtRequest m -> "xT %s requested on %s".formatted(brief(m.id()), list(m.chains()));
       case PreconfirmationRecord.Commitment m -> "commitment of " + m.chain();
       case PreconfirmationRecord.TxList m ->

@@ -15,17 +15,17 @@ import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.XtWithdrawal;
 
-/** Chooses the messages that are news to a person who watches the network. Not thread-safe. */
+/** Selects and formats the messages worth showing to a human observer. Not thread-safe. */
 public final class Narration {
 
   private final Set<Term> terms = new HashSet<>();
 
-  /** Returns the line for a message; empty for those that would tell nothing new. */
+  /** Returns the message as one line, or empty if the message is routine. */
   public Optional<String> tell(ProtocolMessage message) {
     return isNews(message) ? Optional.of(MessageText.of(message)) : Optional.empty();
   }
 
-  /** Skips routine messages, such as repeated claims, offers and blocks without xTs. */
+  /** Returns false for routine messages, such as repeated leader claims and blocks without xTs. */
   private boolean isNews(ProtocolMessage message) {
     return switch (message) {
       case LeaderClaim claim -> terms.add(claim.term());

@@ -11,12 +11,12 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.slot.domain.SlotLogApplier;
 import network.superblock.slot.domain.SlotState;
 
-/** Folds the slot topic as a replica of the publisher does. It does not check signatures. */
+/** Applies the slot topic's records as a slot-service replica does, but ignores signatures. */
 public final class Replay {
 
   private LeaderFilter filter = LeaderFilter.atStart();
 
-  /** Empty before the first slot that was read. */
+  /** The replayed state, empty until the first record that starts a slot. */
   private Optional<SlotState> state = Optional.empty();
 
   private final Narration narration = new Narration();
@@ -24,10 +24,10 @@ public final class Replay {
   private boolean isLed;
 
   /**
-   * Folds the next record.
+   * Applies the next record.
    *
-   * @return the record if it counts
-   * @throws IllegalStateException if no leader could have written it: the log contradicts itself
+   * @return the record, or empty if it is malformed or not from the current leader
+   * @throws IllegalStateException if the record contradicts the earlier log
    */
   public Optional<SlotRecord> fold(LogLine line) {
     records++;
@@ -62,9 +62,9 @@ public final class Replay {
   }
 
   /**
-   * Folds the next record and tells what it means; a repeated claim is not told again.
+   * Applies the next record and describes it. Returns empty for a repeated leader claim.
    *
-   * @throws IllegalStateException if no leader could have written it: the log contradicts itself
+   * @throws IllegalStateException if the record contradicts the earlier log
    */
   Optional<ReplayedRecord> tell(LogLine line) {
     var wasLed = isLed;
@@ -78,14 +78,14 @@ public final class Replay {
         .map(words -> new ReplayedRecord(line.offset(), words, record, Optional.of(state())));
   }
 
-  /** Names the publisher's state after the records so far. */
+  /** Returns the name of the publisher's state after the records applied so far. */
   String state() {
     return state
         .map(known -> known.getClass().getSimpleName())
         .orElse("unknown until a slot starts");
   }
 
-  /** Counts the records, including the ignored ones. */
+  /** Returns the number of records read, including ignored ones. */
   long records() {
     return records;
   }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Folds the slot topic of a network again and prints what it decided. */
+/** Replays a network's slot topic and prints its decisions. */
 @Command(
     name = "replay",
     description = "Replays the slot topic and prints each decision with the state after it.")
@@ -57,7 +57,7 @@ public final class ReplayCommand implements Callable<Integer> {
       SlotTopic.read(kafka.broker(), reader);
       return;
     }
-    // Saving comes first, because the replay stops where a log contradicts itself.
+    // Save the topic before replaying it, because the replay stops at an inconsistent record.
     if (saved.save != null) {
       LogFile.write(file, writer -> SlotTopic.read(kafka.broker(), writer));
     }

@@ -6,10 +6,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A replayed record of the slot topic, with its explanation.
+ * A replayed record of the slot topic, with its description.
  *
- * @param record empty if it is ignored
- * @param state the publisher's after it, if it counts
+ * @param record empty if the record was ignored
+ * @param state the publisher's state after the record; empty if the record was ignored
  */
 public record ReplayedRecord(
     long offset, String words, Optional<SlotRecord> record, Optional<String> state) {
@@ -20,8 +20,8 @@ public record ReplayedRecord(
   }
 
   /**
-   * Marks a record as skipped because no claim precedes it. Retention may have deleted the claim of
-   * the leader that wrote the oldest records.
+   * Marks a record as skipped because no leader claim precedes it, which can happen after Kafka's
+   * retention has deleted the claim.
    */
   static ReplayedRecord beforeAnyClaim(LogLine line) {
     return new ReplayedRecord(

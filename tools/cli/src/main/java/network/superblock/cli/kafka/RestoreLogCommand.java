@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Puts {@link LostRecords} back. */
+/** Restores the slot topic's {@link LostRecords} from the block store's backup. */
 @Command(
     name = "restore-log",
     description = {

@@ -16,7 +16,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A decoded record whose signature is not verified. An unreadable one shows the reason. */
+/** Formats a Kafka record, or its decoding error, for display. Ignores the signature. */
 final class ShownRecord {
 
   private static final DateTimeFormatter TIME =
@@ -38,7 +38,7 @@ final class ShownRecord {
             : JsonMapper.shared().nullNode();
   }
 
-  /** Formats the record as one line, with the local time of day, place and sender. */
+  /** Formats the record as one line, with local time, partition, offset and sender. */
   String line() {
     var refusal = header(EnvelopeHeader.REFUSAL).map(text -> "  refused: " + text).orElse("");
     return "%s  %d:%d  %s  %s%s"
@@ -80,7 +80,7 @@ final class ShownRecord {
         || names(chain, "chain", "from", "source", "destination", "requests", "blocks", "heads");
   }
 
-  /** Says whether one of these fields, at any depth of the message, has the value. */
+  /** Returns true if any of the fields, at any depth of the message, contains the value. */
   boolean names(String value, String... fields) {
     return Stream.of(fields)
         .flatMap(field -> message.findValues(field).stream())

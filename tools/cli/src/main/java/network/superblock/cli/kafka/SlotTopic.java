@@ -16,7 +16,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the slot topic from Kafka without verifying it. */
+/** Reads the slot topic from Kafka without verifying signatures. */
 public final class SlotTopic {
 
   static final TopicPartition PARTITION = new TopicPartition(Topic.SLOT.topicName(), 0);
@@ -28,7 +28,7 @@ public final class SlotTopic {
   /**
    * Reads the topic's current records in order.
    *
-   * @throws UnreachableException if no broker answers
+   * @throws UnreachableException if no broker responds
    * @throws RefusedException if the broker has no such topic
    */
   public static void read(Broker broker, LogFile.Reader reader) throws IOException {
@@ -55,7 +55,7 @@ public final class SlotTopic {
     }
   }
 
-  /** Returns the value of the record at an offset, which must be there. */
+  /** Returns the value of the record at an offset, which must exist. */
   static byte @Nullable [] valueAt(Broker broker, long offset) {
     try (var consumer = open(broker)) {
       consumer.seek(PARTITION, offset);
@@ -72,7 +72,7 @@ public final class SlotTopic {
       throw new RefusedException(
           "there is no topic %s at %s".formatted(PARTITION.topic(), broker.bootstrapServers()));
     }
-    // The reading must fail if retention overtakes it.
+    // No offset reset: the read must fail if retention deletes unread records.
     return broker.consumer(List.of(PARTITION), "none");
   }
 

@@ -17,10 +17,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 
-/** Empties a topic of one partition, which then begins again at offset 0. */
+/** Recreates a single-partition topic, so that it is empty and starts at offset 0. */
 record TopicRenewal(Admin admin, TopicPartition partition) implements AutoCloseable {
 
-  /** The brokers take a moment to delete a topic. */
+  /** Retries the creation while the brokers are still deleting the old topic. */
   private static final RetryConfig UNTIL_DELETED =
       RetryConfig.custom()
           .maxAttempts(150)

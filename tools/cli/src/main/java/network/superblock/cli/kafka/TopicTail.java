@@ -15,7 +15,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reads all partitions of a topic. Each poll's records come in the order of their times. */
+/** Reads all partitions of a topic, and sorts each poll's records by timestamp. */
 final class TopicTail implements AutoCloseable {
 
   private static final Duration POLL = Duration.ofMillis(200);
@@ -39,7 +39,7 @@ final class TopicTail implements AutoCloseable {
   }
 
   /**
-   * Reads {@code beginning}, {@code end}, an offset or a time, and returns the move to there.
+   * Parses {@code beginning}, {@code end}, an offset or a time into a seek operation.
    *
    * @throws java.time.format.DateTimeParseException if the text is none of them
    */
@@ -57,7 +57,7 @@ final class TopicTail implements AutoCloseable {
     return tail -> tail.seek(time);
   }
 
-  /** Streams the records up to the topic's present end, or without end if it is to follow. */
+  /** Streams the records up to the current end offsets, or forever if {@code follow} is set. */
   Stream<ShownRecord> records(boolean follow) {
     var ends = consumer.endOffsets(partitions).entrySet();
     return Stream.generate(

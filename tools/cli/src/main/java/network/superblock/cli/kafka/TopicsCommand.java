@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Prepares Kafka for a network. The chart runs it before each install and upgrade. */
+/** Prepares Kafka for a network. The Helm chart runs it before each install and upgrade. */
 @Command(
     name = "topics",
     description = "Creates the missing Kafka topics, and on request users, ACLs and quotas.")
@@ -43,13 +43,13 @@ public final class TopicsCommand implements Callable<Integer> {
   @Option(
       names = "--replication-factor",
       paramLabel = "<n>",
-      description = "copies of each record (${DEFAULT-VALUE})")
+      description = "replicas of each partition (${DEFAULT-VALUE})")
   private short replicationFactor = 3;
 
   @Option(
       names = "--min-insync-replicas",
       paramLabel = "<n>",
-      description = "copies that must acknowledge a record (${DEFAULT-VALUE})")
+      description = "replicas that must acknowledge a record (${DEFAULT-VALUE})")
   private int minInsyncReplicas = 2;
 
   @Option(
@@ -93,7 +93,7 @@ public final class TopicsCommand implements Callable<Integer> {
       names = "--rollup-quota-mib",
       paramLabel = "<n>",
       description =
-          "with --acls, the MiB a second that a rollup may write; 0 sets no quota (${DEFAULT-VALUE})")
+          "with --acls, the MiB per second that a rollup may write; 0 sets no quota (${DEFAULT-VALUE})")
   private int rollupQuotaMib = 32;
 
   @Option(
@@ -148,9 +148,8 @@ public final class TopicsCommand implements Callable<Integer> {
   }
 
   /**
-   * Sets a sequencer's quotas for writing and reading. Any rollup can write to the partitions that
-   * a sequencer reads. So a sequencer may read all that the rollups and the publisher can write, or
-   * a flood would make Kafka throttle its victims.
+   * Sets a sequencer's Kafka quotas. The read quota covers the combined write quotas of all rollups
+   * and the publisher. Otherwise one rollup's flood would make Kafka throttle its readers.
    */
   private void limit(KafkaSetup setup, String user) throws IOException {
     var writes = (long) rollupQuotaMib << 20;
@@ -227,10 +226,7 @@ public final class TopicsCommand implements Callable<Integer> {
     return passwords;
   }
 
-  /**
-   * Reads a user's password from a JAAS file. The ACLs name the user, so a file that logs in as
-   * somebody else is a mistake.
-   */
+  /** Reads a user's password from a JAAS file, whose username must match the one in the ACLs. */
   private static String password(String user, Path file) throws IOException {
     var login = Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(Files.readString(file)));
     try {
@@ -240,7 +236,7 @@ public final class TopicsCommand implements Callable<Integer> {
         return text;
       }
     } catch (IllegalArgumentException | KafkaException | SecurityException _) {
-      // The parser's message may quote the password.
+      // Drop the parser's exception, because its message may contain the password.
     }
     throw new RefusedException(
         "%s must be a sasl.jaas.config with username=\"%s\" and a password".formatted(file, user));

@@ -9,7 +9,7 @@ import network.superblock.cli.command.RefusedException;
 import network.superblock.cli.network.NetworkSettings.Setting;
 import network.superblock.contracts.MailboxContract;
 
-/** Writes the Helm chart's values for a network's folder. They hold no secret. */
+/** Writes the Helm values file into a network's folder. The file contains no secrets. */
 final class ChartValues {
 
   private ChartValues() {}
@@ -18,7 +18,7 @@ final class ChartValues {
     var yaml = new StringBuilder();
     yaml.append(
         """
-        # 'superblock network init' writes this file anew. Keep your own values in a second file.
+        # 'superblock network init' overwrites this file. Keep your own values in a second file.
         fullnameOverride: superblock
         network:
           id: "%s"

@@ -24,12 +24,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Takes a network from an empty folder to the files for its installation. */
+/** Creates a new network's keys, L1 contracts and installation files. */
 @Command(
     name = "init",
     description = {
       "Makes a network's keys, sets up its contracts on L1, and writes its Secret and Helm values.",
-      "It shows its plan and the money that it needs, and sends nothing without --yes.",
+      "It shows its plan and the funds that it needs, and sends nothing without --yes.",
       "The folder remembers the options. You can run it again after any failure."
     })
 public final class InitCommand implements Callable<Integer> {
@@ -74,7 +74,7 @@ public final class InitCommand implements Callable<Integer> {
   private static void createFiles(NetworkFolder folder, NetworkSettings settings)
       throws IOException {
     folder.writeIfMissing(folder.file(".gitignore"), "*\n");
-    // L1 may know these keys once a transaction was sent, so a new key must not replace a lost one.
+    // Generate keys only before the first L1 transaction; later, L1 may refer to the old ones.
     if (!settings.has(Setting.REGISTRY)) {
       folder.keyOrNew(folder.ownerKey());
       folder.keyOrNew(folder.secret("publisher.key"));
@@ -100,7 +100,7 @@ public final class InitCommand implements Callable<Integer> {
     var kafka = new KafkaAccess(folder, settings);
     var missing = new ArrayList<>(kafka.createLogins());
     if (!settings.has(Setting.REGISTRY)) {
-      // The operator may later take these from another Secret, with the chart's keys.from.
+      // Require the Postgres login only at first; keys.from may later point at another Secret.
       Stream.of("postgres-username", "postgres-password")
           .filter(entry -> !Files.exists(folder.secret(entry)))
           .forEach(missing::add);
@@ -157,10 +157,10 @@ public final class InitCommand implements Callable<Integer> {
       return Exit.NO;
     }
     Files.deleteIfExists(batch);
-    // The services read only final blocks, so Helm would time out while they wait for their keys.
+    // Wait for L1 finality: the services read only finalized blocks, so Helm would time out.
     output.say("waiting", "until L1 has finalized the setup; Ethereum takes about 15 minutes");
     if (!Waiting.until(wait, plan::isFinal)) {
-      output.say("next", "all is sent, but the wait has ended. Run this again");
+      output.say("next", "all transactions are sent, but --wait has expired. Run this again");
       return Exit.NO;
     }
     settings.set(Setting.COMPLETE, true);
@@ -180,7 +180,8 @@ public final class InitCommand implements Callable<Integer> {
         .find(Setting.OWNER)
         .filter(owner -> l1.codeAt(Address.fromHex(owner)).isEmpty())
         .ifPresent(owner ->
-            output.say("warning", "--owner " + owner + " is no contract on this chain. Check it"));
+            output.say(
+                "warning", "--owner " + owner + " is not a contract on this chain. Check it"));
   }
 
   private int finish(NetworkFolder folder, NetworkSettings settings, NodeClient l1)

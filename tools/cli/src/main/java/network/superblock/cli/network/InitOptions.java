@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Checks the options of 'network init', and lays them over those that the folder remembers. */
+/** Validates the options of 'network init', and merges them into the saved settings. */
 final class InitOptions {
 
   private static final Pattern POSTGRES =
@@ -67,7 +67,10 @@ final class InitOptions {
       })
   private @Nullable String postgres;
 
-  @Option(names = "--images", paramLabel = "<registry>", description = "where the images are")
+  @Option(
+      names = "--images",
+      paramLabel = "<registry>",
+      description = "the container image registry")
   private @Nullable String images;
 
   @Option(
@@ -85,10 +88,10 @@ final class InitOptions {
   @Option(
       names = "--publisher-funds",
       paramLabel = "<ether>",
-      description = "the first funds of the account that publishes on L1 (0.5)")
+      description = "the initial funding of the account that publishes on L1 (0.5)")
   private @Nullable String funds;
 
-  /** Returns L1's node. It changes the settings only in memory. */
+  /** Applies the options to the settings without saving them, and returns the L1 client. */
   NodeClient applyTo(NetworkFolder folder, NetworkSettings settings) throws IOException {
     if (name != null) {
       try {

@@ -20,14 +20,14 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.KafkaException;
 
-/** Turns the Kafka admin's client properties into the Secret's entries and the chart's values. */
+/** Converts the Kafka admin's client properties into Kubernetes Secret entries and Helm values. */
 record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
 
   private static final int TIMEOUT_MILLIS = 8_000;
   private static final Pattern CERTIFICATE =
       Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
-  /** Takes the admin's login and the certificate authority from a file of client properties. */
+  /** Imports the admin's credentials and CA certificates from a client properties file. */
   void adopt(Path file) throws IOException {
     var config = KafkaOption.read(file);
     var protocol =
@@ -58,8 +58,8 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
   }
 
   /**
-   * Extracts the trusted certificates from a Kafka client's settings, as PEM. Kafka takes a PEM on
-   * one line and beside a private key. The pods get only certificates.
+   * Extracts the trusted certificates from Kafka client properties, as PEM. The input may be on one
+   * line and may include a private key, which the pods must not get.
    */
   private static Optional<String> authority(Map<String, String> config) throws IOException {
     var pem = config.getOrDefault("ssl.truststore.certificates", "");
@@ -98,7 +98,7 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
     }
   }
 
-  /** Makes the SCRAM passwords, and returns the entries that only the operator can provide. */
+  /** Generates the SCRAM passwords, and returns the missing secrets that the operator must add. */
   List<String> createLogins() throws IOException {
     var needed = new ArrayList<String>();
     if (protocol().endsWith("SSL")) {
@@ -121,7 +121,7 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
     return needed.stream().filter(entry -> !Files.exists(folder.secret(entry))).toList();
   }
 
-  /** Returns the chart's section {@code kafka}. */
+  /** Returns the {@code kafka} section of the Helm values. */
   String values() {
     var yaml = new StringBuilder("kafka:\n");
     yaml.append("  bootstrapServers: \"%s\"\n".formatted(settings.get(Setting.KAFKA)));
@@ -132,7 +132,7 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
     if (showsCertificate()) {
       yaml.append("  clientCertificate: true\n");
     }
-    // Two brokers with two required copies could not restart without an outage.
+    // Keep min ISR below the replica count, so that a broker can restart without an outage.
     var copies = Math.min(3, Integer.parseInt(settings.get(Setting.KAFKA_BROKERS)));
     var users = isScram() ? ", acls: true, users: true" : "";
     return yaml

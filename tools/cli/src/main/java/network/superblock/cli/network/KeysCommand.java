@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Makes the signing keys of services and sequencers, and API keys. */
+/** Generates signing keys for services and sequencers, and API keys. */
 @Command(
     name = "keys",
     synopsisSubcommandLabel = "(generate | rotate | api)",
@@ -79,14 +79,14 @@ public final class KeysCommand {
     return "sbk_" + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
   }
 
-  /** Returns the line that stands for a key in the services' keys file. */
+  /** Returns an API key's entry for the services' keys file: name, roles and hash. */
   static String apiKeyLine(String name, List<RoleOption> roles, String key) {
     var names = roles.stream().distinct().map(role -> role.name().toLowerCase(Locale.ROOT));
     var hash = HexFormat.of().formatHex(Hash.sha256(key.getBytes(US_ASCII)));
     return name + " " + names.collect(joining(",")) + " sha256:" + hash;
   }
 
-  /** The services know the same roles. */
+  /** The roles of an API key. They must match the roles that the services define. */
   enum RoleOption {
     SUBMIT,
     RELAY,

@@ -33,18 +33,18 @@ import network.superblock.protocol.NetworkId;
 import org.web3j.protocol.core.DefaultBlockParameter;
 
 /**
- * Plans what a new network lacks on L1, and sends it.
+ * Plans and sends the L1 transactions that a new network still needs.
  *
- * <p>The plan comes from one block, and its transactions take the nonces that follow that block. So
- * L1 never includes both a transaction and its copy from another run. The contracts' addresses
- * follow from those nonces, and reach the disk before anything is sent.
+ * <p>The plan reads the state of one block and uses the nonces that follow it, so L1 never includes
+ * a duplicate from another run. The contract addresses derive from those nonces and are persisted
+ * before anything is sent.
  */
 public final class L1Setup {
 
-  /** This is the chart's default, which the values of a new network keep. */
+  /** The Helm chart's default slot duration, which a new network uses. */
   static final Duration SLOT_DURATION = Duration.ofSeconds(12);
 
-  // These are upper bounds, since a node cannot estimate a call of a contract that is missing.
+  // Upper bounds on gas, since calls to an undeployed contract cannot be estimated.
   private static final long KEY_GAS = 240_000;
   private static final long ADMISSION_GAS = 1_000_000;
   private static final long TRANSFER_GAS = 21_000;
@@ -124,14 +124,14 @@ public final class L1Setup {
   }
 
   /**
-   * Says what the owner's key lacks for the plan and for admitting the rollups. It asks for twice
-   * the fees that it demands, so that one transfer is enough although the price of gas moves.
+   * Describes the funds that the owner's key lacks for the plan and for admitting the rollups.
+   * Suggests twice the required fees, so that one transfer suffices even if the gas price rises.
    */
   public Optional<String> shortfall() {
     var admissions = owner.equals(key.address()) ? settings.rollups().size() : 0;
     var gas = steps.stream().mapToLong(Step::gas).sum() + admissions * ADMISSION_GAS;
     var largest = steps.stream().mapToLong(Step::gas).max().orElse(0);
-    // Each transaction offers twice its gas at twice the price, and gets the rest back.
+    // Each transaction needs funds up front for twice its gas at twice the gas price.
     var fees = l1.gasPrice().times(2 * (gas + largest));
     var needed = steps.stream().map(Step::value).reduce(fees, Wei::plus);
     var balance = l1.balance(key.address(), block).amount();
@@ -163,16 +163,13 @@ public final class L1Setup {
     }
   }
 
-  /** Says whether a final block holds both contracts and the services' keys. */
+  /** Returns true if both contracts and the services' keys exist in the finalized L1 state. */
   boolean isFinal() {
     return !l1.codeAt(settlement, FINALIZED).isEmpty()
         && l1.read(registry, RegistryContract.publisherKeys(), FINALIZED).containsAll(keys);
   }
 
-  /**
-   * Returns the start of an L1 slot that has begun by this machine's clock. Each L1 block bears the
-   * start of its slot. A test chain's clock may be ahead of ours.
-   */
+  /** Returns an L1 slot start that is not in the future; a test chain's clock may be ahead. */
   private Instant slotStart() {
     return L1Slots.of(l1).orElse(new L1Slots(headTime, SLOT_DURATION)).startBy(ThisMachine.now());
   }
@@ -211,8 +208,7 @@ public final class L1Setup {
   }
 
   /**
-   * Plans the transfer of the L1 publisher's first funds, if it lacks them. A publisher that has
-   * sent a transaction has had its first funds.
+   * Plans the L1 publisher's initial funding, unless it has the funds or has sent a transaction.
    */
   private void planFunds(Address publisher) {
     var funds = new BigDecimal(settings.get(Setting.PUBLISHER_FUNDS)).movePointRight(18);

@@ -19,12 +19,12 @@ public record L1Slots(Instant start, Duration length) {
 
   public static final String PLACE = "the slots";
 
-  /** A slot may be empty. Among this many blocks, two stand in neighbouring slots. */
+  /** Blocks to sample: enough that two are in adjacent slots even if some slots are empty. */
   private static final int BLOCKS = 16;
 
   /**
-   * Reads the slots; empty if L1 has no fixed ones. Only a beacon chain keeps slots. A test node
-   * such as anvil may look regular for hours, and shifts at its next start.
+   * Infers L1's slot schedule, or returns empty if L1 has no beacon chain. A test node such as
+   * anvil may look regular for hours, but its schedule shifts when it restarts.
    */
   static Optional<L1Slots> of(NodeClient l1) {
     var latest = l1.call("eth_getBlockByNumber", "latest", false);
@@ -35,7 +35,7 @@ public record L1Slots(Instant start, Duration length) {
     var head = quantity(latest, "number");
     var time = quantity(latest, "timestamp");
     var seconds = BigInteger.ZERO;
-    // Block 0 is older than the beacon chain, so its time says nothing.
+    // Skip block 0: it predates the beacon chain, so its timestamp is not slot-aligned.
     for (var number = Math.max(1, head - BLOCKS); number < head; number++) {
       var block = l1.call("eth_getBlockByNumber", "0x" + Long.toHexString(number), false);
       if (block.isObject()) {
@@ -48,17 +48,14 @@ public record L1Slots(Instant start, Duration length) {
             new L1Slots(Instant.ofEpochSecond(time), Duration.ofSeconds(seconds.longValue())));
   }
 
-  /** Checks a network's slots against L1's. Without fixed slots on L1, any slots are good. */
+  /** Checks that a network's slots align with L1's. Passes if L1 has no fixed slots. */
   public static Finding check(NodeClient l1, Instant genesis, Duration duration) {
     return of(l1)
         .map(slots -> slots.check(genesis, duration))
         .orElseGet(() -> Finding.good(PLACE, "need no alignment, because L1 has no fixed slots"));
   }
 
-  /**
-   * Checks that the network's slots are aligned with L1's: each of the longer ones must start
-   * together with one of the shorter ones.
-   */
+  /** Checks slot alignment with L1: each longer slot must start on a shorter slot's boundary. */
   public Finding check(Instant genesis, Duration duration) {
     var shorter = Math.min(duration.toMillis(), length.toMillis());
     if (Math.max(duration.toMillis(), length.toMillis()) % shorter != 0) {
@@ -78,7 +75,7 @@ public record L1Slots(Instant start, Duration length) {
             .formatted(genesis.minusMillis(late)));
   }
 
-  /** Returns {@code start}, or the last start before {@code now} if L1's clock is ahead of it. */
+  /** Returns {@code start}, moved back by whole slots until it is not after {@code now}. */
   Instant startBy(Instant now) {
     var ahead = Math.max(0, start.getEpochSecond() - now.getEpochSecond());
     return start.minus(length.multipliedBy(Math.ceilDiv(ahead, length.toSeconds())));

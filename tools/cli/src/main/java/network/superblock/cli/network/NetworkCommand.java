@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Holds the commands that are short enough to be one method each. */
+/** The CLI commands that are short enough to be one method each. */
 public final class NetworkCommand {
 
   private static final String NUMBER_OR_HASH =
@@ -120,7 +120,7 @@ public final class NetworkCommand {
     var printed = "";
     while (true) {
       var inside = statusesInside(queue);
-      // The first pass misses an xT that changes its status between two requests.
+      // Check again, because one pass can overlook an xT that changes status between requests.
       if (inside.isEmpty()) {
         inside = statusesInside(queue);
       }
@@ -151,7 +151,7 @@ public final class NetworkCommand {
    */
   @Command(
       name = "halt",
-      description = "Halts all xTs by a switch on L1. Rollups and settlement go on.")
+      description = "Halts all xTs by a switch on L1. Rollups and settlement continue.")
   static void halt(
       @Option(names = "--lift", description = "let xTs run again") boolean lift,
       @Option(names = "--registry", required = true, description = "the registry's address on L1")

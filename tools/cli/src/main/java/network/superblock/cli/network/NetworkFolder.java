@@ -24,10 +24,10 @@ import network.superblock.ethereum.signature.SigningKey;
 /** Holds a network's keys and settings on the operator's machine. See docs/operators/keys.md. */
 public record NetworkFolder(Path root) {
 
-  /** Kubernetes refuses a larger Secret. */
+  /** The maximum size of a Kubernetes Secret. */
   private static final long LARGEST_SECRET = 1 << 20;
 
-  /** These entries become environment variables, in which an editor's last newline would count. */
+  /** Matches secrets that become environment variables, so a trailing newline is stripped. */
   private static final String VARIABLE = ".*(url|-username|-password|\\.jaas|api-key)";
 
   private static final Pattern KEY_ENTRY = Pattern.compile("(?m)^  \"([^\"]+\\.key)\":");
@@ -44,11 +44,11 @@ public record NetworkFolder(Path root) {
     return file("owner.key");
   }
 
-  /** Creates the folder if it is missing, and keeps other commands out until the result closes. */
+  /** Creates the folder if needed, and locks it until the result is closed. */
   Closeable lock() throws IOException {
     var owner = PosixFilePermissions.fromString("rwx------");
     Files.createDirectories(file("secret"), PosixFilePermissions.asFileAttribute(owner));
-    // The operator may have made this folder, and put a password into it.
+    // Restrict an existing folder too: the operator may have created it to store a password.
     Files.setPosixFilePermissions(file("secret"), owner);
     var channel = FileChannel.open(file(".lock"), CREATE, WRITE);
     if (channel.tryLock() == null) {
@@ -58,9 +58,7 @@ public record NetworkFolder(Path root) {
     return channel;
   }
 
-  /**
-   * Writes a file that only its owner reads. A kill leaves the old content or the whole new one.
-   */
+  /** Atomically writes a file that only its owner can read. */
   public void write(Path file, String content) throws IOException {
     var draft = Files.createTempFile(root, ".draft", "");
     Files.writeString(draft, content, WRITE, SYNC);
@@ -73,7 +71,7 @@ public record NetworkFolder(Path root) {
     }
   }
 
-  /** Returns the address of a file's key, and makes the key if the file is missing. */
+  /** Returns the address of the key in a file, generating the key if the file is missing. */
   Address keyOrNew(Path file) throws IOException {
     writeIfMissing(file, SigningKey.generate(new SecureRandom()).exportHex() + "\n");
     return KeyFiles.read(file).address();
@@ -85,7 +83,7 @@ public record NetworkFolder(Path root) {
     return HexFormat.of().formatHex(bytes);
   }
 
-  /** Writes the Secret's manifest. It leaves out what editors and 'keys rotate' put beside keys. */
+  /** Writes the Kubernetes Secret manifest, without editor backups and key rotation files. */
   void writeSecret() throws IOException {
     requireNoLostKey();
     var yaml =
@@ -124,8 +122,8 @@ public record NetworkFolder(Path root) {
   }
 
   /**
-   * Refuses to go on if the manifest names a key whose file is missing. The manifest may hold a
-   * key's last copy, and a new one would remove it from the cluster too.
+   * Throws if the Secret manifest contains a key whose file is missing. The manifest may be the
+   * last copy, and overwriting it would also remove the key from the cluster.
    */
   private void requireNoLostKey() throws IOException {
     var manifest = file("secret.yaml");

@@ -16,10 +16,10 @@ import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 
-/** Remembers the options of 'network init', and what it has done on L1, in the network's folder. */
+/** Persists the options of 'network init', and its progress on L1, in the network's folder. */
 public final class NetworkSettings {
 
-  /** The file's keys are these names. */
+  /** The keys of network.properties. */
   public enum Setting {
     NAME,
     L1,
@@ -41,9 +41,9 @@ public final class NetworkSettings {
     DEPLOYED_AT,
     REGISTRY,
     SETTLEMENT,
-    /** L1 has shown both contracts, so they are never deployed again. */
+    /** Set once both contracts were seen on L1, so that they are never deployed again. */
     DEPLOYED,
-    /** L1 has shown all that init sends, so a later run cannot register a removed key again. */
+    /** Set once the L1 setup is final, so that a later run cannot re-register a removed key. */
     COMPLETE
   }
 
@@ -95,7 +95,7 @@ public final class NetworkSettings {
     }
   }
 
-  /** Returns L1's node, and refuses one of another chain than the network's. */
+  /** Returns the L1 client. Throws if the node's chain id differs from the saved one. */
   public NodeClient l1(Optional<URI> given) {
     var l1 = new NodeClient("L1", "--l1", given.orElseGet(() -> URI.create(get(Setting.L1))));
     var chain = l1.chain().toString();

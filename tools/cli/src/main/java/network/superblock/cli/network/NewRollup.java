@@ -12,7 +12,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
 
-/** Names and makes the files of a rollup whose sequencer and clients the chart runs. */
+/** Creates and locates the key and genesis files of a rollup that the Helm chart runs. */
 public record NewRollup(NetworkFolder folder, ChainId chain) {
 
   private static final Wei ETHER = new Wei(BigInteger.TEN.pow(18));
@@ -45,8 +45,8 @@ public record NewRollup(NetworkFolder folder, ChainId chain) {
   }
 
   /**
-   * Writes the rollup's keys, JWT secrets and genesis, unless the genesis exists. The genesis comes
-   * last. Once it exists, a missing key is lost and a new one would not help.
+   * Writes the rollup's keys, JWT secrets and finally its genesis. Does nothing if the genesis
+   * exists, because a new key could not replace a lost one.
    */
   public void create() throws IOException {
     var genesis = folder.secret("rollup-" + chain + ".genesis.json");

@@ -9,7 +9,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 
-/** Reads the rollup registry at L1's latest block, so that a run sees what the last has sent. */
+/** Reads the rollup registry at L1's latest block, to see the previous run's transactions. */
 public record Registry(NodeClient l1, Address address) {
 
   /** A transaction that only the registry's owner may send. */

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Calls the settlement contract as its authority. With --settlement it needs only L1. */
+/** Rolls back superblocks on L1, as the settlement authority. Needs only L1 with --settlement. */
 @Command(
     name = "rollback",
     description = "Voids the superblocks on L1 after the last valid one, within three days.")
@@ -27,7 +27,7 @@ public final class RollbackCommand implements Callable<Integer> {
       names = "--last-valid",
       required = true,
       paramLabel = "<n>",
-      description = "the superblock that stays")
+      description = "the last superblock to keep")
   private long lastValid;
 
   @Option(names = "--dry-run", description = "show what would happen, and send nothing")
@@ -39,7 +39,9 @@ public final class RollbackCommand implements Callable<Integer> {
       description = "the settlement authority's key")
   private @Nullable Path keyFile;
 
-  @Option(names = "--settlement", description = "the contract's address (asked from the network)")
+  @Option(
+      names = "--settlement",
+      description = "the contract's address (default: query the network)")
   private @Nullable String settlement;
 
   @Mixin private L1Option l1 = new L1Option();
@@ -60,7 +62,7 @@ public final class RollbackCommand implements Callable<Integer> {
 
   private void rollBack(Address contract) throws IOException {
     var head = l1.node().read(contract, SettlementContract.head()).number().value();
-    // The contract takes a head that is too old to be void, so that a long halt can end.
+    // Allow the head as last valid once it is too old to roll back, so a long halt can end.
     if (lastValid < 0 || lastValid > head || (lastValid == head && isInWindow(contract, head))) {
       throw new RefusedException("the last superblock on L1 is " + head + ". Name an earlier one");
     }

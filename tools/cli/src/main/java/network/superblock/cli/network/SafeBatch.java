@@ -13,7 +13,7 @@ public final class SafeBatch {
 
   private SafeBatch() {}
 
-  /** Writes the file and returns what the operator does next. */
+  /** Writes the batch file and returns instructions for the operator. */
   public static String write(Path file, Registry registry, List<Registry.Call> calls)
       throws IOException {
     var owner = registry.owner();

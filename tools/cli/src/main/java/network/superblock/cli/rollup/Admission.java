@@ -20,9 +20,9 @@ import network.superblock.protocol.Slot;
 import org.web3j.protocol.core.DefaultBlockParameter;
 
 /**
- * The network owner's half of joining, for one rollup.
+ * The network owner's steps for adding one rollup to the network.
  *
- * @param endpoint where the queue reaches the sequencer
+ * @param endpoint the URL at which the queue reaches the sequencer
  */
 record Admission(
     ChainId chain,
@@ -33,16 +33,16 @@ record Admission(
     URI endpoint) {
 
   /**
-   * Says what the registry will hold.
+   * The planned registry entry of a rollup.
    *
-   * @param calls the transactions that the registry's owner has yet to send
+   * @param calls the transactions that the registry's owner must still send
    */
   record Plan(RegisteredRollup entry, boolean isVerified, List<Registry.Call> calls) {}
 
   /**
-   * Compares the registry with this admission, and sends nothing.
+   * Plans the registry changes for this rollup, without sending anything.
    *
-   * @param owner the address of the key that the mailbox names
+   * @param owner the owner address built into the mailbox contract
    * @param node a node of the rollup that the owner trusts
    */
   Plan plan(
@@ -72,12 +72,12 @@ record Admission(
     var entry = known.orElseGet(() -> entry(owner, node, anchor));
     if (!entry.admin().equals(admin) || entry.kind() != kind) {
       throw new RefusedException(
-          "the rollup is active as %s with the admin %s. Take it out first with 'rollup leave'"
+          "the rollup is active as %s with the admin %s. Remove it first with 'rollup leave'"
               .formatted(entry.kind(), entry.admin()));
     }
     var wasWaived =
         registry.l1().read(registry.address(), RegistryContract.verificationWaived(chain));
-    // A run that only repeats the permit must not stop a rollup that has no verifying client.
+    // Keep an active rollup's verification waiver, so rerunning the command cannot stall it.
     var isWaived = unverified || (wasWaived && known.isPresent());
     var calls = new ArrayList<Registry.Call>();
     if (isWaived != wasWaived) {
@@ -101,7 +101,7 @@ record Admission(
     if (!node.chain().equals(chain)) {
       throw new RefusedException(node.source() + " belongs to the chain " + node.chain().value());
     }
-    // A genesis can put any code at any address.
+    // Verify the mailbox's code, because a genesis can put any code at any address.
     var mailbox = MailboxContract.address(owner);
     var code = node.codeAt(mailbox);
     if (!code.isEmpty() && !code.equals(MailboxContract.code(owner))) {
@@ -121,8 +121,8 @@ record Admission(
   }
 
   /**
-   * Chooses the anchor: the wanted block, or else the newest one allowed. The network cannot follow
-   * a rewind below the anchor, so op-node must have finalized it.
+   * Chooses the block from which the network follows the rollup: the requested one, or the latest
+   * allowed. On the OP Stack it must be finalized, because a reorg below it is not recoverable.
    */
   private BlockRef anchorAt(NodeClient node, Optional<Long> wanted) {
     var tag = kind == RollupKind.OP_STACK ? "finalized" : "latest";

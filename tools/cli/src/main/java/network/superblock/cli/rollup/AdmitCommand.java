@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Carries out an {@link Admission} that a rollup's team has asked for. */
+/** Registers a rollup as the network's owner. See {@link Admission}. */
 @Command(
     name = "admit",
     description = {
@@ -68,7 +68,9 @@ final class AdmitCommand implements Callable<Integer> {
           "a block's number; by default the node's finalized block, or its latest for own_clock")
   private @Nullable Long anchor;
 
-  @Option(names = "--unverified", description = "waive the verifying client: believe its state")
+  @Option(
+      names = "--unverified",
+      description = "waive the verifying client: trust the rollup's state")
   private boolean unverified;
 
   @Option(
@@ -92,7 +94,7 @@ final class AdmitCommand implements Callable<Integer> {
     var batch = keyFile.resolveSibling("admit-" + chain + ".safe.json");
     var owner = registry.owner();
     if (!plan.calls().isEmpty() && !owner.equals(key.address())) {
-      // The registry may belong to a multisig by now, but the mailbox names the first key for ever.
+      // A multisig may own the registry by now, while the mailbox always keeps the original owner.
       output.print(facts.put("next", SafeBatch.write(batch, registry, plan.calls())));
       return Exit.NO;
     }
@@ -104,7 +106,7 @@ final class AdmitCommand implements Callable<Integer> {
         "verifier",
         plan.isVerified()
             ? "required: block-store-service accepts no block without one. --unverified waives it"
-            : "waived: the partners must believe what the rollup says of its state");
+            : "waived: the partners must trust the state that the rollup reports");
     facts.put("permit", admission.permit(key).bytes().toString());
     output.print(facts.put("next", "the admin runs 'rollup join' again, with --permit"));
     return Exit.OK;

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Names a token in one rollup's bridge. */
+/** The options that select a token in one rollup's bridge. */
 final class BridgeOptions {
 
   @Option(
@@ -29,12 +29,12 @@ final class BridgeOptions {
   @Option(
       names = "--mailbox",
       paramLabel = "<address>",
-      description = "the mailbox, which gives the bridge's address; without it, --url is asked")
+      description = "the mailbox, which gives the bridge's address; default: query --url")
   private @Nullable Address mailbox;
 
   @Mixin private NetworkOption network = new NetworkOption();
 
-  /** Reads an amount in a token's smallest unit. */
+  /** Parses an amount in a token's smallest unit. */
   static final class Amount implements ITypeConverter<BigInteger> {
     @Override
     public BigInteger convert(String text) {

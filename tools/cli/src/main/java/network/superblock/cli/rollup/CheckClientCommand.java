@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs all of {@link ClientCheck}. It needs no sequencer, no network and no key. */
+/** Checks an execution client with {@link ClientCheck}. Needs no sequencer, network or key. */
 @Command(
     name = "check-client",
     description = {
@@ -67,7 +67,7 @@ final class CheckClientCommand implements Callable<Integer> {
     var isFit = Stream.of(ofChain, reading, building).flatMap(List::stream).allMatch(Finding::good);
     output.say(
         "next",
-        isFit ? "the client is ready for a sequencer" : "mend what is BAD, and run this again");
+        isFit ? "the client is ready for a sequencer" : "fix what is BAD, and run this again");
     return isFit ? Exit.OK : Exit.NO;
   }
 
@@ -79,7 +79,7 @@ final class CheckClientCommand implements Callable<Integer> {
     }
   }
 
-  /** Makes the checks that need no Engine API. */
+  /** Runs the checks that need no Engine API. */
   static List<Finding> reading(URI node) {
     return findings(checkOf(node).reading());
   }

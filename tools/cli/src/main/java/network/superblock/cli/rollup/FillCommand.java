@@ -20,11 +20,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Fills a hole in the bridge's books. See docs/rollups/repair.md. */
+/** Donates tokens to cover a deficit in the bridge's collateral. See docs/rollups/repair.md. */
 @Command(
     name = "fill",
     description = {
-      "Gives your tokens to the bridge at their home, to fill a hole that 'audit' shows.",
+      "Donates tokens to the bridge on their home rollup, to fill a hole (deficit) that 'audit' shows.",
       "Nobody pays them back. It refuses more than the hole, because a surplus stays frozen."
     })
 final class FillCommand implements Callable<Integer> {
@@ -60,7 +60,7 @@ final class FillCommand implements Callable<Integer> {
       requireHole(home, partner, bridge);
       approve(home, key, bridge);
     }
-    // An earlier run may still have a fill under way. It then shows in the hole, or has this nonce.
+    // Read the nonce before the deficit, so a pending fill either counts or shares this nonce.
     var nonce = home.minedNonce(key.address());
     requireHole(home, partner, bridge);
     var fill = BridgeContract.fill(partner.chain(), options.token(), amount);

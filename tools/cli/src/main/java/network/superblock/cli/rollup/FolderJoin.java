@@ -36,14 +36,15 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.protocol.RollupKind;
 
 /**
- * Does both halves of joining for the rollups of a network's folder, through the network's address.
+ * Joins all rollups of a network's folder, acting as both network owner and rollup admin.
  *
- * <p>The mailboxes come before the registration, so L1 names only rollups that make blocks and can
- * run xTs. The anchor is block 0: the sequencer sends its earlier blocks once it is registered.
+ * <p>Deploys the mailboxes before registering, so L1 lists only rollups that produce blocks and can
+ * run xTs. The network follows each rollup from block 0: the sequencer sends its earlier blocks
+ * once it is registered.
  */
 final class FolderJoin {
 
-  /** A port-forward that has just started needs a moment. */
+  /** The timeout for a node's first response, since a new port-forward takes time to open. */
   private static final Duration FIRST_ANSWER = Duration.ofSeconds(30);
 
   private final NetworkFolder folder;
@@ -95,7 +96,7 @@ final class FolderJoin {
     }
     findings.forEach(output::finding);
     if (!findings.stream().allMatch(Finding::good)) {
-      return end(Exit.NO, "nothing was sent. Mend what is BAD, and run this again");
+      return end(Exit.NO, "nothing was sent. Fix what is BAD, and run this again");
     }
     setups.forEach(
         it -> it.steps().forEach(step -> output.say("will", step + " on " + it.chain())));
@@ -121,7 +122,9 @@ final class FolderJoin {
     }
     return awaitNetwork(heads, wait)
         ? end(Exit.OK, chains + " take part. Run: helm test superblock --logs --timeout 45m")
-        : end(Exit.NO, "all is sent, but the wait has ended. Run this again, or run 'doctor'");
+        : end(
+            Exit.NO,
+            "all transactions are sent, but --wait has expired. Run this again, or run 'doctor'");
   }
 
   private List<ChainId> named(ChainId chain) {
@@ -133,16 +136,14 @@ final class FolderJoin {
     return List.of(chain);
   }
 
-  /**
-   * Returns the folder's rollups without those that the registry lists as inactive. Somebody has
-   * taken an inactive rollup out on purpose, so only --chain brings it back.
-   */
+  /** Returns the folder's rollups except deactivated ones, which only --chain reactivates. */
   private List<ChainId> notTakenOut() {
     var chains = new ArrayList<>(settings.rollups());
     for (var entry : registry.rollups()) {
       if (!entry.active() && chains.remove(entry.chain())) {
         output.say(
-            "note", "the rollup %s was taken out; --chain brings it back".formatted(entry.chain()));
+            "note",
+            "the rollup %s was deactivated; --chain reactivates it".formatted(entry.chain()));
       }
     }
     if (chains.isEmpty()) {
@@ -151,7 +152,7 @@ final class FolderJoin {
     return chains;
   }
 
-  /** Returns the admin's plan, and adds the owner's transactions to {@code calls}. */
+  /** Returns the rollup admin's plan, and adds the network owner's calls to {@code calls}. */
   private RollupSetup plan(NewRollup rollup, List<Registry.Call> calls) throws IOException {
     var node = node(rollup.chain());
     var admin = KeyFiles.read(rollup.adminKey());
@@ -194,10 +195,7 @@ final class FolderJoin {
         "the rollup " + chain, "--url", slots.ask(client -> client.rpcUrl(chain)));
   }
 
-  /**
-   * Waits until the node answers or the time is up. The first real call reports the failure, if the
-   * node stays away.
-   */
+  /** Waits until the node responds. A timeout is ignored: the next call reports the failure. */
   private static void awaitAnswer(NodeClient node, Duration limit) {
     var _ =
         Waiting.until(
@@ -225,8 +223,8 @@ final class FolderJoin {
   }
 
   /**
-   * Says what the rollups still wait for, or nothing if they are ready. A rollup can run xTs once a
-   * slot names it and the block store has caught up with it.
+   * Describes what the rollups are waiting for, or returns empty if they are ready. A rollup can
+   * run xTs once it is part of a slot and the block store has caught up with it.
    */
   private Optional<String> obstacle(SortedMap<ChainId, BlockNumber> heads) {
     try {

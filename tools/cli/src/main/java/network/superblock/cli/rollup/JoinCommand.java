@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Joins one rollup as its admin, or all new rollups of a network's folder. */
+/** Adds one rollup to the network as its admin, or all new rollups of a network's folder. */
 @Command(
     name = "join",
     description = {
@@ -116,7 +116,7 @@ final class JoinCommand implements Callable<Integer> {
       refuse("only --network takes ", List.of("--chain", "--wait"), given::hasMatchedOption);
       return joinOne();
     }
-    refuse("--network does not go with ", NOT_WITH_FOLDER, given::hasMatchedOption);
+    refuse("--network cannot be combined with ", NOT_WITH_FOLDER, given::hasMatchedOption);
     var files = new NetworkFolder(folder);
     var otherL1 = Optional.of(l1.url()).filter(_ -> given.hasMatchedOption("--l1"));
     var join = new FolderJoin(files, otherL1, network.url(), output);
@@ -147,7 +147,7 @@ final class JoinCommand implements Callable<Integer> {
 
     findings.forEach(output::finding);
     if (!findings.stream().allMatch(Finding::good)) {
-      return end(Exit.NO, "nothing was sent. Mend what is BAD, and run this again");
+      return end(Exit.NO, "nothing was sent. Fix what is BAD, and run this again");
     }
     if (entry.isEmpty()) {
       return end(Exit.NO, admission(setup.chain(), kind, key.address()));

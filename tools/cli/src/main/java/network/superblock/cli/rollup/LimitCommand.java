@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
     name = "limit",
     description = {
       "Limits how much of a token the bridge releases or mints for a partner in an hour.",
-      "A lower limit holds at once. A higher one, or none, holds after two days."
+      "A lower limit applies at once. A higher one, or none, applies after two days."
     })
 final class LimitCommand implements Callable<Integer> {
 
@@ -75,7 +75,7 @@ final class LimitCommand implements Callable<Integer> {
     }
     var query = BridgeContract.bookOf(partner, token);
     var facts = JsonMapper.shared().createObjectNode();
-    // Asking for the same raise again would start its two days anew.
+    // Skip an increase that is already pending: resending it would restart its two-day delay.
     if (node.read(bridge, query).raise().filter(it -> it.limit().equals(limit)).isEmpty()) {
       var sent = node.transact(key, bridge, BridgeContract.setHourlyLimit(partner, token, limit));
       facts.put("transaction", sent.toString());

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "mode",
     description =
-        "Shows or switches the mode of an OP Stack rollup's sequencer, and prints what it has seen.")
+        "Shows or switches the mode of an OP Stack rollup's sequencer, and prints its statistics.")
 final class ModeCommand implements Callable<Integer> {
 
   private static final Duration POLL = Duration.ofMillis(250);
@@ -92,7 +92,7 @@ final class ModeCommand implements Callable<Integer> {
     }
     if (report.mode() != wanted) {
       throw new RefusedException(
-          "the sequencer has restarted, or somebody has asked for another mode. Ask again");
+          "the sequencer has restarted, or somebody has requested another mode. Try again");
     }
     return report;
   }

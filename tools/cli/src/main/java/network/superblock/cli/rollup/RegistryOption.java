@@ -5,7 +5,7 @@ import network.superblock.cli.network.Registry;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Names the rollup registry on L1. */
+/** The options that locate the rollup registry on L1. */
 final class RegistryOption {
 
   @Option(names = "--registry", required = true, description = "the registry's address on L1")

@@ -15,10 +15,10 @@ import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.block.BlockLimits;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that a rollup's programs are set up as a sequencer needs them. It changes nothing. */
+/** Read-only checks that a rollup's nodes are configured as the sequencer requires. */
 final class RollupChecks {
 
-  /** This is the default of the sequencer's max-safe-lag. */
+  /** The default of the sequencer's max-safe-lag setting. */
   private static final Duration LONGEST_SAFE_LAG = Duration.ofMinutes(30);
 
   private RollupChecks() {}
@@ -56,7 +56,7 @@ final class RollupChecks {
       return kindOf(client) == RollupKind.OP_STACK
           && client.read(Deposit.L1_BLOCK, OpStackContracts.isCustomGasToken());
     } catch (NodeException.Refused e) {
-      // A contract that is older than such tokens lacks the function.
+      // An L1Block contract that predates custom gas tokens lacks the function and reverts.
       if (String.valueOf(e.getMessage()).contains("revert")) {
         return false;
       }
@@ -68,7 +68,7 @@ final class RollupChecks {
    * Checks op-node, and the sequencer between it and the client.
    *
    * @param mode the sequencer's report on its mode
-   * @param unsafeInterval op-conductor's setting in seconds, which no API tells
+   * @param unsafeInterval op-conductor's setting in seconds, which no API exposes
    */
   static List<Finding> opStack(
       ChainId chain,
@@ -121,8 +121,8 @@ final class RollupChecks {
   }
 
   /**
-   * Checks that op-node keeps its L1 origin deep enough. The origin is youngest when op-node has
-   * just seen a new L1 block, so that block counts.
+   * Checks that op-node's L1 origin is old enough. Measures against the L1 head's timestamp,
+   * because the origin is youngest right after a new L1 block.
    */
   private static Finding l1Depth(JsonNode status, NodeClient l1, long minSeconds) {
     var origin = status.at("/unsafe_l2/l1origin/number").asLong(0);
@@ -142,8 +142,8 @@ final class RollupChecks {
   }
 
   /**
-   * Checks that an operator's limit ends a hold before op-conductor moves the lead, because a new
-   * leader waits without limit. The newest block gets as old as the block time and the hold.
+   * Checks that max-block-delay expires before op-conductor fails over, because a new leader waits
+   * without limit. The head's age can reach the block time plus that delay.
    */
   private static Finding conductor(
       long blockTime, Duration limit, Optional<Integer> unsafeInterval) {
@@ -161,7 +161,7 @@ final class RollupChecks {
         "Raise its unsafe-interval or lower max-block-delay, or that limit has no effect.");
   }
 
-  /** Reads the sequencer's notation, such as {@code 500ms}; empty for {@code unlimited}. */
+  /** Parses a duration such as {@code 500ms}. Returns empty for {@code unlimited}. */
   private static Optional<Duration> parse(String delay) {
     if (delay.matches("\\d{1,9}ms")) {
       return Optional.of(Duration.ofMillis(Long.parseLong(delay.replace("ms", ""))));
@@ -171,10 +171,7 @@ final class RollupChecks {
         : Optional.empty();
   }
 
-  /**
-   * Whether op-node runs under op-conductor. op-conductor needs op-node's admin API, so a node
-   * without that API has none.
-   */
+  /** Returns true if op-node runs under op-conductor, which requires op-node's admin API. */
   private static boolean hasConductor(NodeClient opNode) {
     try {
       return opNode.call("admin_conductorEnabled").asBoolean(false);

@@ -29,10 +29,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Takes a rollup into the network and out again. See docs/rollups/op-stack.md. */
+/** Adds a rollup to the network, or removes it. See docs/rollups/op-stack.md. */
 @Command(
     name = "rollup",
-    description = "Takes a rollup into the network and out again.",
+    description = "Adds a rollup to the network, or removes it.",
     subcommands = {
       CheckClientCommand.class,
       JoinCommand.class,
@@ -43,9 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
     })
 public final class RollupCommand {
 
-  @Command(
-      name = "genesis",
-      description = "Prints geth's genesis for a new rollup on our own clock.")
+  @Command(name = "genesis", description = "Prints geth's genesis for a new standalone rollup.")
   void genesis(
       @Option(names = "--chain", required = true, description = "the rollup's chain id")
           ChainId chain,
@@ -60,8 +58,8 @@ public final class RollupCommand {
   @Command(
       name = "leave",
       description = {
-        "Takes a rollup out of the registry, as its admin or as the network's owner.",
-        "Run it again until it ends with 0: only then has the network let the rollup go.",
+        "Deactivates a rollup in the registry, as its admin or as the network's owner.",
+        "Run it again until it exits with 0: only then has the rollup left the network.",
         "The admin's last run also switches the mailbox's coordinator off."
       })
   int leave(
@@ -95,7 +93,7 @@ public final class RollupCommand {
       var sent = l1.transact(key, registry.address(), RegistryContract.deactivate(chain));
       output.note("Deactivated the rollup in the L1 transaction " + sent);
     }
-    // The network keeps a rollup in its slots for as long as that owes an xT.
+    // A deactivated rollup stays in the slots until its blocks include all its committed xTs.
     if (asTheNetworkSees(chain, network)
         .filter(it -> it.active() || it.inCurrentSlot())
         .isPresent()) {
@@ -108,7 +106,7 @@ public final class RollupCommand {
     return switchCoordinatorOff(entry, new NodeClient("the rollup", "--node", url), key, output);
   }
 
-  /** Takes the last step of leaving. No xT can be put back after it. */
+  /** Disables the coordinator, the last step of leaving. A reorged xT is then unrecoverable. */
   private static int switchCoordinatorOff(
       RegisteredRollup entry, NodeClient node, SigningKey key, Output output) {
     if (!node.chain().equals(entry.chain())) {
@@ -165,7 +163,7 @@ public final class RollupCommand {
     var key = KeyFiles.read(keyFile);
     var node = new NodeClient("the rollup", "--node", url);
     var chain = node.chain();
-    // A reset would suspend a pair that works.
+    // Require a suspended pair, because resetting the roots would suspend a healthy one.
     var pair =
         network.service("slot-service").ask(client -> client.slots().suspendedPairs()).stream()
             .filter(it -> it.chainIds().contains(chain) && it.chainIds().contains(partner))

@@ -20,20 +20,19 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.protocol.RollupKind;
 
 /**
- * The admin's half of joining. It keeps no state: each run compares the two chains with the keys,
- * and sends what is missing.
+ * The rollup admin's steps for joining a network. Idempotent: each run reads the state of L1 and
+ * the rollup, and sends only the missing transactions.
  */
 final class RollupSetup {
 
-  // These are upper bounds, since a node cannot estimate a call of a contract that is still
-  // missing.
+  // Upper bounds on gas, since calls to an undeployed contract cannot be estimated.
   private static final long DEPLOYMENT_GAS = 3_500_000;
   private static final long CALL_GAS = 150_000;
 
-  /** The registry stores a copy of the whole entry. */
+  /** Gas for {@code setKeys}, which stores a copy of the whole registry entry. */
   private static final long SET_KEYS_GAS = 550_000;
 
-  /** The largest {@code begin} uses less. See docs/spec/mailbox.md, "The mailbox". */
+  /** Exceeds the gas of any {@code begin} call. See docs/spec/mailbox.md, "The mailbox". */
   private static final long COORDINATOR_GAS = 7_000_000;
 
   private final NodeClient client;
@@ -48,7 +47,7 @@ final class RollupSetup {
   private final List<Step> steps = new ArrayList<>();
   private boolean changesKeys;
 
-  /** A transaction of the admin. */
+  /** A planned transaction of the rollup's admin. */
   private record Step(String what, NodeClient at, Address to, Bytes input, long gas) {}
 
   RollupSetup(
@@ -75,20 +74,20 @@ final class RollupSetup {
     return kind;
   }
 
-  /** Plans the transactions that make both chains agree with the keys and the registry's entry. */
+  /** Plans the transactions that make L1 and the rollup match the keys and the registry entry. */
   void plan(RegisteredRollup entry, Optional<Signature> permit) {
     planRegistry(entry);
     planMailbox(entry.mailbox(), permit);
     planSharedContracts(entry.mailbox());
   }
 
-  /** Checks what a later {@link #plan} will need, while the rollup has no entry. */
+  /** Checks the prerequisites of {@link #plan} for a rollup that is not registered yet. */
   void checkBeforeAdmission() {
     checkDeployer();
     checkFunds("admin", admin, client, DEPLOYMENT_GAS + CALL_GAS + SharedContract.TOTAL_GAS);
   }
 
-  /** Says whether the plan replaces keys that the registry names. */
+  /** Returns true if the plan replaces keys in the registry. */
   boolean changesKeys() {
     return changesKeys;
   }
@@ -97,7 +96,7 @@ final class RollupSetup {
   List<Finding> findings() {
     findings.addAll(0, List.of(RollupChecks.gasLimit(client), RollupChecks.gasToken(client)));
     checkFunds("coordinator", coordinator, client, COORDINATOR_GAS);
-    // The sequencer keeps the coordinator's transactions out of the pool part.
+    // The admin needs its own key: the sequencer skips the coordinator's mempool transactions.
     findings.add(
         Finding.of(
             !admin.equals(coordinator),
@@ -174,7 +173,7 @@ final class RollupSetup {
       }
       return;
     }
-    // The mailbox's address follows from its owner, so it shows whether the right key has signed.
+    // The mailbox's address derives from its owner, which verifies the permit's signer.
     var owner =
         permit
             .flatMap(it -> it.signerOf(MailboxContract.permitHash(chain, admin)))

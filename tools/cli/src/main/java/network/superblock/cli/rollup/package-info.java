@@ -1,2 +1,2 @@
-/** Takes a rollup into the network and out again, and switches its sequencer's mode. */
+/** Adds rollups to the network, removes them, and switches their sequencer's mode. */
 package network.superblock.cli.rollup;

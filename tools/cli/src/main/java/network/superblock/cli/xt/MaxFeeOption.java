@@ -4,14 +4,14 @@ import java.math.BigDecimal;
 import network.superblock.ethereum.transaction.Wei;
 import picocli.CommandLine.Option;
 
-/** Limits what a command signs away for an xT's gas. */
+/** The option that caps the total gas cost of an xT that a command signs. */
 public final class MaxFeeOption {
 
   @Option(
       names = "--max-fee",
       paramLabel = "<ether>",
       defaultValue = "0.1",
-      description = "the most that all gas of the xT may cost (0.1)")
+      description = "the maximum total gas cost of the xT (0.1)")
   private BigDecimal ether = BigDecimal.ZERO;
 
   public Wei limit() {

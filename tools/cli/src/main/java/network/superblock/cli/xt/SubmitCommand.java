@@ -35,7 +35,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Takes a signed xT, or calls that it signs first, into the rollups' blocks. */
+/** Submits a signed xT, or signs unsigned calls first, and waits for inclusion. */
 @Command(
     name = "submit",
     description = {
@@ -56,7 +56,7 @@ final class SubmitCommand implements Callable<Integer> {
       description = "a sender's key; repeat it for each sender")
   private List<Path> keyFiles = new ArrayList<>();
 
-  // The devnet's mailbox is no safe default, because a hostile network would simply name that one.
+  // No built-in default: a hostile network could simply claim the devnet's mailbox address.
   @Option(
       names = "--mailbox",
       paramLabel = "<address>",

@@ -10,7 +10,7 @@ import network.superblock.client.XtException;
 import network.superblock.protocol.XtId;
 import picocli.CommandLine.Option;
 
-/** Limits how long a command follows an xT. The SDK outlasts an outage for that long. */
+/** The option for how long a command waits for an xT, retrying during outages. */
 final class WaitOption {
 
   @Option(
@@ -21,13 +21,13 @@ final class WaitOption {
       description = "follow the xT at most this long (1h)")
   private Duration limit = Duration.ZERO;
 
-  /** Runs one of the SDK's waits with the limit. */
+  /** Calls one of the SDK's wait methods with this timeout. */
   XtReport follow(
       NamedService queue, XtId xt, BiFunction<SuperblockClient, Duration, XtReport> wait) {
     try {
       return queue.askPatiently(client -> wait.apply(client, limit));
     } catch (XtException.TimedOut e) {
-      // A queue that is away has another exit code than an xT that is late.
+      // Probe the queue, so that an outage gives a different exit code than a slow xT.
       var _ = queue.ask(client -> client.xts().get(xt));
       throw e;
     }

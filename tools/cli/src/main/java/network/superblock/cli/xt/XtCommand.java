@@ -40,7 +40,7 @@ public final class XtCommand {
       @Mixin NetworkOption network,
       @Mixin Output output) {
     var queue = network.queue();
-    // The report also has the events of earlier submissions, which the stream leaves out.
+    // Fetch the report first: unlike the event stream, it includes earlier submissions.
     var report = queue.ask(client -> client.xts().get(xt));
     var past = requireNonNullElse(report.timeline(), List.<EventReport>of());
     past.forEach(output::item);
@@ -56,7 +56,7 @@ public final class XtCommand {
     wait.follow(queue, xt, (client, limit) -> client.waitForEnd(xt, limit, printNew));
   }
 
-  @Command(name = "withdraw", description = "Withdraws an xT with the key of one of its signers.")
+  @Command(name = "withdraw", description = "Cancels an xT with the key of one of its signers.")
   void withdraw(
       @Parameters(paramLabel = "<xT id>", description = "0x and 64 hex digits") XtId xt,
       @Option(

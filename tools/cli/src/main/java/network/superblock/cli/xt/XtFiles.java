@@ -77,8 +77,8 @@ final class XtFiles {
   }
 
   /**
-   * Converts a file's JSON to {@code type}, and names the place of any mistake. A misspelt field
-   * must not be dropped: a call without {@code to} would create a contract.
+   * Deserializes a file's JSON, and reports errors with their JSON path. Unknown fields are errors,
+   * because a call with a misspelt {@code to} would create a contract.
    */
   private static <T> T bind(String file, JsonNode json, Class<T> type) {
     if (!json.isObject()) {

@@ -5,7 +5,7 @@ import network.superblock.api.xt.EventReport;
 import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.queue.StatusName;
 
-/** Tells each change of an xT's status in one line, and why the xT is back in the queue. */
+/** Prints one line for each change of an xT's status, with the reason if it was requeued. */
 public final class XtProgress implements Consumer<EventReport> {
 
   private final Consumer<String> lines;
@@ -25,7 +25,7 @@ public final class XtProgress implements Consumer<EventReport> {
     }
   }
 
-  /** Returns the last line that was told, or {@code unknown}. */
+  /** Returns the last printed line, or {@code unknown}. */
   public String last() {
     return last;
   }

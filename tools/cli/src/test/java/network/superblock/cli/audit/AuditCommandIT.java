@@ -341,7 +341,7 @@ class AuditCommandIT {
     var json = JsonNodeFactory.instance;
     assertThat(withLogs(json.arrayNode())).contains("logs that do not lead to the mailbox's roots");
     assertThat(withLogs(json.arrayNode().add(json.objectNode().put("blockNumber", 1))))
-        .contains("gives no usable answer to eth_getLogs");
+        .contains("gives no usable response to eth_getLogs");
     var huge = json.arrayNode();
     while (huge.size() < 400_000) {
       huge.addObject();

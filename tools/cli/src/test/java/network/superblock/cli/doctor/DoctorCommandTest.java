@@ -142,7 +142,7 @@ class DoctorCommandTest {
         .containsExactly(
             "sequencer-2 is not ready, or lacks a dependency: sequencer-2 reports DOWN: l2: 403",
             "the key of sequencer-2 is not registered: sequencer-2 reports DOWN: join [2J",
-            "rollup 2: blocks stand still, are not accepted, or hold no xTs: sequencer-2 reports"
+            "rollup 2: blocks are stalled, are not accepted, or hold no xTs: sequencer-2 reports"
                 + " DOWN: blocks: old",
             "rollup 2: cannot confirm its heads on L1: sequencer-2 reports DOWN: foreign");
   }
@@ -232,7 +232,7 @@ class DoctorCommandTest {
   void readsNoHugeAnswerOfASequencer() {
     actuator("sequencer-2", "health/dependencies", UP.replace("}", " ".repeat(2 << 20) + "}"));
 
-    assertThat(bad(ONE_SEQUENCER)).singleElement().asString().contains("does not answer");
+    assertThat(bad(ONE_SEQUENCER)).singleElement().asString().contains("does not respond");
   }
 
   @Test
@@ -246,7 +246,7 @@ class DoctorCommandTest {
           exchange.getResponseBody().flush();
         });
 
-    assertThat(bad(ONE_SEQUENCER)).singleElement().asString().contains("does not answer");
+    assertThat(bad(ONE_SEQUENCER)).singleElement().asString().contains("does not respond");
   }
 
   @Test

@@ -168,7 +168,7 @@ class TailIT {
   void saysThatNoBrokerAnswers() {
     var said = Terminal.run("tail", "slot", "--kafka", "127.0.0.1:" + Port.findFree().number());
     assertThat(said.code()).isEqualTo(Exit.UNREACHABLE);
-    assertThat(said.err()).contains("no Kafka broker answers at 127.0.0.1");
+    assertThat(said.err()).contains("no Kafka broker responds at 127.0.0.1");
   }
 
   @Test

@@ -190,7 +190,7 @@ class InitCommandIT {
     try (var slow = new NewNetwork(directory.resolve("slow"), 1)) {
       slow.prepare("");
 
-      assertThat(slow.init("--yes --wait 0s").out()).contains("the wait has ended");
+      assertThat(slow.init("--yes --wait 0s").out()).contains("--wait has expired");
       assertThat(slow.root.resolve("values.yaml")).doesNotExist();
 
       var _ = slow.l1.call("anvil_mine", 2);
@@ -229,7 +229,7 @@ class InitCommandIT {
   @Test
   void aMultisigGetsItsTransactionsAsAFile() throws IOException {
     network.prepare("--owner " + NewNetwork.MULTISIG);
-    assertThat(network.init("").out()).contains("is no contract on this chain");
+    assertThat(network.init("").out()).contains("is not a contract on this chain");
     assertThat(network.init("--yes").out()).contains("init.safe.json");
     assertThat(network.init("--yes").code()).isEqualTo(Exit.NO);
     var publisher = network.read("secret/publisher.key");

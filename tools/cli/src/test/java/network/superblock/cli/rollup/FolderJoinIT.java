@@ -53,7 +53,7 @@ class FolderJoinIT {
     assertThat(join(" --dry-run").out()).contains("will register the rollup 901");
     assertThat(network.registry().rollups()).isEmpty();
 
-    assertThat(join("").out()).contains("waiting until L1 has finalized", "the wait has ended");
+    assertThat(join("").out()).contains("waiting until L1 has finalized", "--wait has expired");
 
     assertHasJoined();
     var sent = network.l1.minedNonce(network.address("owner.key"));
@@ -65,7 +65,7 @@ class FolderJoinIT {
 
     var owner = KeyFiles.read(directory.resolve("owner.key"));
     network.l1.transact(owner, network.registry().address(), RegistryContract.deactivate(CHAIN));
-    assertThat(join("").out()).contains("was taken out");
+    assertThat(join("").out()).contains("was deactivated");
     assertThat(network.registry().active(CHAIN)).isEmpty();
     assertThat(join(" --chain 901").code()).isZero();
     assertHasJoined();
@@ -96,7 +96,7 @@ class FolderJoinIT {
 
   @Test
   void takesEitherAFolderOrOneRollupsOptions() {
-    assertThat(join(" --node http://a").err()).contains("--network does not go with --node");
+    assertThat(join(" --node http://a").err()).contains("--network cannot be combined with --node");
     assertThat(Terminal.run("rollup", "join", "--node", "http://a").err())
         .contains("give --network, or also --sequencer-address");
   }

@@ -21,10 +21,10 @@ import network.superblock.ethereum.transaction.Wei;
 /** A public test key, derived from its name. Never use it outside a devnet. */
 public record DevKey(String name, String privateKey) {
 
-  // Each signature needs the address, which is derived from the key.
+  // Caches parsed keys, so that the address is not derived again for each signature.
   private static final Map<String, SigningKey> KEYS = new ConcurrentHashMap<>();
 
-  // Even a plain payment then covers what the coordinator spends on a leg, at a base fee of 1 gwei.
+  // With this tip, even a plain transfer covers a leg's coordinator gas at a 1 gwei base fee.
   private static final Wei TIP = Wei.of(3_000_000_000L);
   private static final Wei MAX_FEE = Wei.of(20_000_000_000L);
 

@@ -1,2 +1,2 @@
-/** Holds the devnet's public test keys, which sign transactions with its usual fees. */
+/** The devnet's public test keys, which sign transactions with default fees. */
 package network.superblock.devnet.chain;

@@ -6,15 +6,13 @@ import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.EtherReserve;
 
-/** Tells people how to use the network that has just started. */
+/** Prints a devnet's URLs, contract addresses and test accounts after startup. */
 final class Banner {
   private static final int USERS_SHOWN = 3;
 
   private Banner() {}
 
-  /**
-   * With {@code freePorts} it also names L1 and Kafka, which are not where commands expect them.
-   */
+  /** Prints the banner. With {@code freePorts} it includes the L1 and Kafka addresses. */
   static void print(Endpoints endpoints, boolean freePorts, Terminal out) {
     var l1 = ChainSetup.ON_L1;
     var l2 = ChainSetup.ON_ROLLUPS;
@@ -32,7 +30,7 @@ final class Banner {
     }
     out.line(
         "                " + EtherReserve.ADDRESS + " is the first two rollups' ether reserve");
-    out.line("  These test accounts have money on every rollup. Their keys are public:");
+    out.line("  These test accounts are funded on every rollup. Their keys are public:");
     for (var i = 0; i < USERS_SHOWN; i++) {
       out.line("    " + Accounts.user(i).address() + "  key " + Accounts.user(i).privateKey());
     }
@@ -41,7 +39,7 @@ final class Banner {
     out.line("    REST API    /api/v1, described at /swagger-ui.html");
     for (var chain : endpoints.sequencers().keySet()) {
       out.line(
-          "    JSON-RPC    /rpc/%s, or /wallet/%s for calls that cross".formatted(chain, chain));
+          "    JSON-RPC    /rpc/%s, or /wallet/%s for cross-chain calls".formatted(chain, chain));
     }
     out.line("  Ctrl-C stops the network. Start it with --verbose to see the protocol at work.");
     out.line("");

@@ -8,7 +8,7 @@ import network.superblock.devnet.network.NetworkFacts;
 import network.superblock.embedded.Port;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the values of the devnet's options. */
+/** Parses the values of the devnet's command-line options. */
 final class Converters {
   private Converters() {}
 
@@ -20,7 +20,7 @@ final class Converters {
     }
   }
 
-  /** The devnet calls its own console on loopback, so the host must include that interface. */
+  /** Parses --listen. The host must include loopback, where the devnet calls its own console. */
   static ListenAddress listening(String text) {
     var match = Pattern.compile("(127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d{1,5})").matcher(text);
     if (!match.matches() || Integer.parseInt(match.group(2)) > 65_535) {

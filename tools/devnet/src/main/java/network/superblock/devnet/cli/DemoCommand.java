@@ -18,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Submits a demo xT to a devnet that runs in another process, and follows it to its end. */
+/** Submits a demo xT to a devnet in another process, and waits for its final status. */
 @Command(
     name = "demo",
     mixinStandardHelpOptions = true,
@@ -62,7 +62,7 @@ final class DemoCommand implements Callable<Integer> {
       return 0;
     } catch (ApiException.Unreachable | ApiException.BadAnswer _) {
       throw new UnreachableException(
-          "the network does not answer at %s. Start it, or correct the address (--url)"
+          "the network does not respond at %s. Start it, or correct the address (--url)"
               .formatted(network.url()));
     } catch (NodeException.Unreachable e) {
       throw new UnreachableException(e.getMessage() + ". Run 'superblock doctor'");

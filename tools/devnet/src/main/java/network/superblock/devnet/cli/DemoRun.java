@@ -16,15 +16,12 @@ import network.superblock.devnet.demo.Demos;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.XtRequest;
 
-/**
- * Sends a demo xT from one user to the network's first two rollups, and tells its steps in words
- * that a newcomer knows.
- */
+/** Sends a demo xT to the network's first two rollups, and explains each status to the user. */
 record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal) {
 
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
-  /** Asks the network at this address for its rollups. */
+  /** Creates a run on the first two rollups of the network at {@code url}. */
   static DemoRun at(URI url, Terminal terminal) {
     var network = new SuperblockClient(url);
     var rollups = network.network().rollups();
@@ -34,7 +31,7 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
     return new DemoRun(network, rollups.get(0), rollups.get(1), terminal);
   }
 
-  /** Waits for the xT's end, and returns 0 if it ended as the demo expects, else 1. */
+  /** Submits the xT and waits. Returns 0 if it reaches the expected status, otherwise 1. */
   int run(Demo demo, DevKey user) {
     terminal.say(
         "sending the xT %s to the rollups %s (A) and %s (B): %s"
@@ -52,7 +49,7 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
     }
   }
 
-  /** Prints a request to post by other means; nothing is sent. */
+  /** Prints the signed request as JSON without submitting it. */
   void print(Demo demo, DevKey user) {
     terminal.line(ApiJson.MAPPER.writeValueAsString(XtSubmission.of(sign(demo, user))));
   }
@@ -62,7 +59,7 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
     return new Demos(rollups, new SecureRandom()).sign(demo, user, a, b);
   }
 
-  /** Tells a new status. The other events, such as a corrected result, are left to the explorer. */
+  /** Prints an event if it changes the xT's status or has a failure reason. */
   private void tell(EventReport event) {
     var reason = event.reason();
     if (reason != null || event.event().equals(event.status().name())) {
@@ -81,7 +78,7 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
       case SETTLED -> "superblock " + event.superblock() + " holds these blocks";
       case PUBLISHED -> "the superblock is on L1";
       case FINALIZED -> "the superblock is final on L1";
-      case WITHDRAWING -> "somebody has asked to withdraw it";
+      case WITHDRAWING -> "somebody has asked to cancel it";
       case ABORTED, EXPIRED, WITHDRAWN, REPLACED -> "it has run on no rollup";
       case BROKEN -> "a rollup has lost its part";
     };

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs a devnet until Ctrl-C, and tells what happens in it. */
+/** Runs a devnet until Ctrl-C, and prints its progress. */
 @Command(
     name = "devnet",
     mixinStandardHelpOptions = true,
@@ -50,7 +50,8 @@ final class DevnetCommand implements Callable<Integer> {
 
   @Option(
       names = "--free-ports",
-      description = "give the inner parts free ports, so that two devnets can run side by side")
+      description =
+          "use free ports for internal components, so that two devnets can run side by side")
   private boolean freePorts;
 
   @Option(names = "--slot", paramLabel = "<seconds>", description = "the length of a slot (12s)")
@@ -66,7 +67,7 @@ final class DevnetCommand implements Callable<Integer> {
       names = "--client",
       paramLabel = "<client>",
       split = ",",
-      description = "what the rollups run on: anvil, geth or op-stack; a list mixes them (anvil)")
+      description = "the execution client: anvil, geth or op-stack; a list mixes them (anvil)")
   private List<RollupClient> clients = new ArrayList<>();
 
   @Option(
@@ -199,7 +200,7 @@ final class DevnetCommand implements Callable<Integer> {
     }
     terminal.say("stopping the services, then Kafka, Postgres and the chains");
     shutdown.close();
-    // A part that is still starting must be closed before this process ends.
+    // Wait for a component that is still starting, so that it is closed before the JVM exits.
     started.completeOnTimeout(false, 30, TimeUnit.SECONDS).join();
     terminal.say("stopped; the next start continues this network");
   }

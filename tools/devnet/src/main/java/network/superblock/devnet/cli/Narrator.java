@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Prints what happens on the network's topics. */
+/** Prints the notable records of the network's Kafka topics, for --verbose. */
 final class Narrator implements AutoCloseable {
 
   private static final Set<Topic> TOPICS =
@@ -34,7 +34,7 @@ final class Narrator implements AutoCloseable {
   /** Starts with the records written since {@code begin}. The topics must exist. */
   Narrator(Instant begin, String kafka, Terminal terminal) {
     this.terminal = terminal;
-    // It fetches once a second, which is enough for a human reader.
+    // Fetch about once per second, which is enough for a human reader.
     var settings =
         Map.<String, Object>of(
             "bootstrap.servers",
@@ -73,11 +73,11 @@ final class Narrator implements AutoCloseable {
         tell(consumer.poll(Duration.ofSeconds(1)));
       }
     } catch (WakeupException e) {
-      // Closed.
+      // close() has woken up the consumer.
     }
   }
 
-  /** Sorts by time, because a poll groups its records by topic. */
+  /** Prints the records in timestamp order, because a poll groups them by topic. */
   private void tell(ConsumerRecords<byte[], byte[]> records) {
     StreamSupport.stream(records.spliterator(), false)
         .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))

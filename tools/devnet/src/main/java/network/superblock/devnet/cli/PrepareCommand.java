@@ -20,13 +20,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Sets up chains that run outside the devnet. */
+/** Deploys the devnet's contracts and accounts on externally run anvil nodes. */
 @Command(
     name = "prepare",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description =
-        "Sets up external anvil nodes for a trial:"
+        "Sets up external anvil nodes for testing:"
             + " contracts, accounts and registry. It waives the verifying clients.")
 final class PrepareCommand implements Callable<Integer> {
 

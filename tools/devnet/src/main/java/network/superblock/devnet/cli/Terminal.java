@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 
-/** Prints whole lines, most of them with the time of day; for many threads. */
+/** Prints lines to the terminal, optionally with a timestamp. Thread-safe. */
 record Terminal(PrintWriter out, InstantSource time) {
 
   private static final DateTimeFormatter TIME =

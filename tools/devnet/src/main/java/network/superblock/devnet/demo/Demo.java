@@ -7,8 +7,8 @@ import network.superblock.protocol.queue.StatusName;
 
 /** The demo xTs between two rollups, A and B, by their names on the command line. */
 public enum Demo {
-  /** Each side needs the other's message: a true cycle. */
-  PINGPONG("A sends PING and B answers PONG"),
+  /** A cyclic dependency: each rollup needs the other's message. */
+  PINGPONG("A sends PING and B replies PONG"),
   BRIDGE("A burns 5 tokens and calls B, which mints them"),
   BRIDGE_NO_FUNDS("the user bridges too many tokens, so the xT aborts"),
   RELAY("A and B pass a message back and forth in four hops"),
@@ -46,9 +46,9 @@ public enum Demo {
   }
 
   /**
-   * Reads a name of the command line.
+   * Returns the demo with the given command-line name.
    *
-   * @throws IllegalArgumentException if there is no such demo; names those that there are
+   * @throws IllegalArgumentException if there is none; the message lists the valid names
    */
   public static Demo named(String name) {
     var names = Stream.of(values()).map(Demo::toString).toList();

@@ -25,7 +25,7 @@ record DemoCalls(ChainId a, ChainId b, Address user, Hash32 session) {
 
   record Invocation(Address contract, Bytes input) {}
 
-  /** Returns the call on A and the call on B. */
+  /** Returns the demo's two contract calls: on rollup A, then on rollup B. */
   List<Invocation> of(Demo demo) {
     return switch (demo) {
       case PINGPONG -> pingPong();

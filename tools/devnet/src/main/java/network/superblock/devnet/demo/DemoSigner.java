@@ -25,12 +25,12 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Signs demo xTs for the console's page with the devnet's public test keys. It sends nothing. */
+/** Signs demo xTs for the web console with the public test keys, without submitting them. */
 public final class DemoSigner implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(DemoSigner.class);
   private static final String DEMOS = "/api/v1/demos";
-  // Users take turns, as a failed demo would delay its user's next. The CLI uses the lower ones.
+  // Accounts rotate, as a failed demo delays its account's next xT. The CLI uses lower ones.
   private static final int FIRST_USER = 8;
 
   private record Answer(int status, Object body) {}
@@ -100,7 +100,7 @@ public final class DemoSigner implements AutoCloseable {
       return problem(404, String.valueOf(e.getMessage()));
     } catch (NodeException | IllegalStateException e) {
       log.warn("{} was not signed: {}", name, e.getMessage());
-      return problem(503, "A sequencer does not answer. Try again in a moment.");
+      return problem(503, "A sequencer does not respond. Try again in a moment.");
     }
   }
 

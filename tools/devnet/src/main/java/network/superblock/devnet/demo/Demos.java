@@ -19,7 +19,7 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.service.clock.WallClock;
 import org.jspecify.annotations.Nullable;
 
-/** Signs demo xTs against the running sequencers. */
+/** Signs demo xTs, using nonces from the running sequencers. */
 public final class Demos {
 
   private static final long GAS = 1_000_000;
@@ -31,16 +31,16 @@ public final class Demos {
   private volatile @Nullable NetworkId network;
 
   /**
-   * Connects to the sequencers when it needs them. Each xT gets a deadline in ten minutes.
+   * Creates a signer that connects lazily and gives each xT a ten-minute deadline.
    *
-   * @param sequencers the JSON-RPC of each
-   * @param random gives each xT a session of its own
+   * @param sequencers each sequencer's JSON-RPC URL
+   * @param random generates a unique session id for each xT
    */
   public Demos(Map<ChainId, URI> sequencers, RandomGenerator random) {
     this(sequencers, random, LIFETIME);
   }
 
-  /** Gives each xT a deadline that lies {@code lifetime} after its signing. */
+  /** Creates a signer whose xTs expire {@code lifetime} after signing. */
   public Demos(Map<ChainId, URI> sequencers, RandomGenerator random, Duration lifetime) {
     sequencers.forEach((chain, uri) -> rollups.put(chain, new NodeClient(uri)));
     this.random = random;
@@ -64,7 +64,7 @@ public final class Demos {
         .sign();
   }
 
-  /** Starts an xT for this network, with its deadline. Safe for many threads. */
+  /** Returns an xT builder with this network's id and a deadline. Thread-safe. */
   public XtBuilder newXt() {
     var known = network;
     if (known == null) {
@@ -75,7 +75,7 @@ public final class Demos {
         known, ChainSetup.ON_ROLLUPS.mailbox(), new WallClock().instant().plus(lifetime));
   }
 
-  /** Asks one sequencer after the other, because some may be down. */
+  /** Fetches the network id from the first sequencer that responds. */
   private NetworkId askNetwork() {
     RuntimeException failure = new IllegalStateException("there is no sequencer to ask");
     for (var rollup : rollups.values()) {

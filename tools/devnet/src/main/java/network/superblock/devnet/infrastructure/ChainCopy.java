@@ -13,7 +13,7 @@ import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.service.clock.WallClock;
 
-/** Gives a new client the blocks of a chain with a history, as an operator does with a snapshot. */
+/** Copies an existing chain's blocks to a new execution client, like restoring a snapshot. */
 public final class ChainCopy {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -22,9 +22,9 @@ public final class ChainCopy {
   private ChainCopy() {}
 
   /**
-   * Makes {@code target} adopt all blocks of {@code source} above its own head.
+   * Imports into {@code target} all blocks of {@code source} above the target's head.
    *
-   * @throws StartFailedException if it refuses one
+   * @throws StartFailedException if the target rejects a block
    */
   public static void copy(Geth source, Geth target) {
     var from = clientOf(source);

@@ -20,7 +20,7 @@ public final class ChainSizeLimit implements AutoCloseable {
   /**
    * Measures each chain's folder in {@code data} now, and then once a minute.
    *
-   * @param exceeded gets a sentence for the user if a folder is too large
+   * @param exceeded receives an error message if a folder is too large
    */
   public ChainSizeLimit(Path data, Consumer<String> exceeded) {
     var _ = timer.scheduleWithFixedDelay(() -> check(data, exceeded), 0, 1, TimeUnit.MINUTES);
@@ -36,7 +36,7 @@ public final class ChainSizeLimit implements AutoCloseable {
         .forEach(exceeded);
   }
 
-  /** A node may delete a file at any time, which would make {@code Files.walk} throw. */
+  /** Sums file sizes. {@code Files.walk} would throw when a node deletes a file concurrently. */
   private static long size(File file) {
     return file.length() + children(file).mapToLong(ChainSizeLimit::size).sum();
   }

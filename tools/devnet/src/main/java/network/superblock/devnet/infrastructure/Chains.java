@@ -34,14 +34,14 @@ import network.superblock.protocol.RollupKind;
 public final class Chains {
   public static final long L1_CHAIN = 1337;
 
-  /** An OP rollup's sequencer keeps its restart note in this file, beside its mode. */
+  /** The file that tells a restarted OP Stack sequencer whether an xT may be outstanding. */
   public static final String NOTE_FILE = "restart-note";
 
   /**
-   * Holds a rollup's execution clients.
+   * A rollup's execution clients.
    *
-   * @param builder the same process as {@code node}, unless the rollup runs on anvil
-   * @param verifier a second one that executes the blocks again
+   * @param builder the same process as {@code node}; empty on anvil
+   * @param verifier a second client that re-executes the blocks
    */
   public record RollupNode(
       Rollup rollup, EthereumNode node, Optional<Geth> builder, Optional<Geth> verifier) {}
@@ -92,12 +92,12 @@ public final class Chains {
     return rollups;
   }
 
-  /** Returns the programs of a started rollup, if it runs on the OP Stack. */
+  /** Returns a started rollup's OP Stack processes, or empty for a standalone rollup. */
   public Optional<OpChain> opChain(Rollup rollup) {
     return Optional.ofNullable(opChains.get(rollup));
   }
 
-  /** Starts a rollup's clients with the contracts in their genesis. It does not register it. */
+  /** Starts a rollup's execution clients, with the contracts in genesis. Does not register it. */
   public RollupNode startRollup(Rollup rollup) {
     var genesis = Genesis.of(rollup.chain().value()).at(facts.rollupGenesis());
     return switch (facts.clientOf(rollup)) {
@@ -124,7 +124,7 @@ public final class Chains {
     return new RollupNode(rollup, builder.node(), Optional.of(builder), Optional.of(verifier));
   }
 
-  /** Starts an OP rollup's two clients in its folder and on its ports, but not op-node. */
+  /** Starts an OP rollup's building and verifying execution clients, but not op-node. */
   public RollupNode startOpRollup(Rollup rollup, OpChainOptions rules) {
     var name = "rollup-" + rollup.chain();
     var options =
@@ -154,18 +154,15 @@ public final class Chains {
     return sequencerData(rollup).resolve("mode");
   }
 
-  /**
-   * Returns the folder of the sequencer's own files. They belong to the chain, so they lie beside
-   * it.
-   */
+  /** Returns the sequencer's data directory, which it shares with its chain's data. */
   public Path sequencerData(Rollup rollup) {
     return data.resolve("rollup-" + rollup.chain());
   }
 
   /**
-   * Gives a new sequencer the mode {@code on}, and a closed note for the chain's head. Without the
-   * note it would look as if it had lost its disk, and hold the next block until it has read the
-   * log. The files of a sequencer that has run stay.
+   * Initializes a new sequencer with mode {@code on} and a restart file that says no xT is
+   * outstanding. Without that file it would assume disk loss, and delay the next block until it has
+   * read the slot topic. Does nothing if the sequencer has run before.
    */
   static void takePartFromTheStart(Path modeFile, BlockRef head) {
     try {

@@ -12,13 +12,13 @@ import network.superblock.messages.envelope.EnvelopeHeader;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.vote.Decision;
 
-/** Looks for the publisher's decisions in the bytes that Kafka sends to a reader. */
+/** Scans raw Kafka fetch responses for the publisher's commit and abort decisions. */
 final class FetchedDecisions {
 
-  /** A record's value begins with a tag, a length and the name of its sender. */
+  /** A record's value begins with a protobuf tag, a length and this sender prefix. */
   private static final String SENDER = "slot-service/";
 
-  /** The number of headers follows the value, and then the first header with its two lengths. */
+  /** Matches the bytes after a decision's value: the header count and the message type header. */
   private static final Pattern AFTER_VALUE =
       Pattern.compile(
           ".." + EnvelopeHeader.MESSAGE_TYPE.key() + "." + MessageType.DECIDED.wireName(),
@@ -26,7 +26,7 @@ final class FetchedDecisions {
 
   private FetchedDecisions() {}
 
-  /** Says whether the bytes hold a decision after which its xTs do not run again. */
+  /** Returns true if the bytes contain a final decision, whose xTs will not be retried. */
   static boolean holdFinalOne(byte[] fetched) {
     var text = new String(fetched, ISO_8859_1);
     return AFTER_VALUE

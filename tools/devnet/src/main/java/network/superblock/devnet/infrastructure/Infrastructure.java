@@ -20,13 +20,14 @@ public final class Infrastructure {
   private final Chains chains;
 
   /**
-   * Starts all parts side by side.
+   * Starts all components in parallel.
    *
-   * @param l1 describes L1, which gets its directory and port here
-   * @param l1Confs how many blocks deep the OP rollups keep their L1 origins
-   * @param distance how long data takes between Kafka and the rollups, one way
-   * @param given stores that run already, and that replace the devnet's own
-   * @throws StartFailedException if a part does not start; {@code shutdown} then holds the others
+   * @param l1 the L1 node's options, except for its directory and port
+   * @param l1Confs the L1 confirmation depth of the OP rollups
+   * @param distance the one-way latency between Kafka and the rollups
+   * @param given external Kafka and Postgres servers to use instead of embedded ones
+   * @throws StartFailedException if a component does not start; the others stay registered in
+   *     {@code shutdown}
    */
   public Infrastructure(
       Path data,
@@ -38,7 +39,7 @@ public final class Infrastructure {
       Optional<StoreAddresses> given,
       ShutdownSequence shutdown) {
     // Closing the executor waits for all three starts, even if one fails. Virtual threads could
-    // deadlock here, because one that initializes a class keeps its carrier while it waits.
+    // deadlock here, because one that initializes a class pins its carrier while it waits.
     try (var threads = Executors.newCachedThreadPool()) {
       var nodes = supplyAsync(() -> new Chains(data, facts, ports, l1, l1Confs, shutdown), threads);
       this.ownStores =
@@ -56,7 +57,7 @@ public final class Infrastructure {
     return stores;
   }
 
-  /** Returns the running servers. A network on other stores has none. */
+  /** Returns the embedded Kafka and Postgres. Throws if the network uses external ones. */
   public OwnStores ownStores() {
     return ownStores.orElseThrow();
   }

@@ -22,7 +22,7 @@ import network.superblock.embedded.postgres.EmbeddedPostgres;
 import network.superblock.embedded.postgres.PostgresDatabase;
 import network.superblock.embedded.postgres.PostgresOptions;
 
-/** Runs the devnet's one Kafka broker and its one Postgres server. */
+/** Runs the devnet's embedded Kafka broker and Postgres server. */
 public final class OwnStores {
 
   private final ShutdownSequence shutdown;
@@ -78,12 +78,12 @@ public final class OwnStores {
     return new StoreAddresses(kafkaOptions.port().address(), kafkaOfRollups.address(), database);
   }
 
-  /** Completes with the reason if Kafka meets a fatal fault. */
+  /** Returns a future that completes with the reason if Kafka has a fatal error. */
   public CompletionStage<String> kafkaFailed() {
     return kafka.failed();
   }
 
-  /** Moves Kafka out of this JVM while {@code test} runs, which can then kill or pause it. */
+  /** Runs Kafka as a separate process during {@code test}, which can kill or pause it. */
   public void withKafkaProcess(Consumer<SupervisedProcess> test) {
     withoutKafka(() -> {
       try (var process = KafkaProcess.of(kafkaOptions)) {
@@ -104,9 +104,9 @@ public final class OwnStores {
   }
 
   /**
-   * Cuts the sequencers off from the slot topic at the next final decision, until {@code meanwhile}
-   * has run. They still read that a seal or the timer has ended an attempt, and their votes still
-   * arrive. The network must have a distance.
+   * Stalls the sequencers' reads of the slot topic at the next final decision, until {@code
+   * meanwhile} returns. They still see retryable aborts, and their votes still arrive. Requires a
+   * non-zero simulated latency, which sets up the proxy.
    */
   public void withoutDecisions(Runnable meanwhile) {
     link.orElseThrow().holding(FetchedDecisions::holdFinalOne, meanwhile);

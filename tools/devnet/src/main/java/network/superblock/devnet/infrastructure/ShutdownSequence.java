@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes parts in the opposite order of their start, even if some fail to close. Another thread may
- * close it while parts still start.
+ * Closes components in reverse start order, even if some fail to close. Another thread may close it
+ * while components are still starting.
  */
 public final class ShutdownSequence implements AutoCloseable {
 
@@ -21,9 +21,9 @@ public final class ShutdownSequence implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Takes over a part; the last one taken is the first to be closed.
+   * Registers a component for closing. The last one added is closed first.
    *
-   * @throws StartFailedException if everything was closed meanwhile; the part is closed too
+   * @throws StartFailedException if shutdown has begun; the component is then closed too
    */
   public <T extends AutoCloseable> T add(String name, T resource) {
     var part = new Part(name, resource);
@@ -34,7 +34,7 @@ public final class ShutdownSequence implements AutoCloseable {
     throw new StartFailedException("stopped while " + name + " was starting");
   }
 
-  /** Starts a part and takes it over. The message of a failure gets the part's name. */
+  /** Starts and registers a component. Prefixes a startup error with the component's name. */
   <T extends AutoCloseable> T start(String name, Supplier<T> start) {
     try {
       return add(name, start.get());
@@ -43,7 +43,7 @@ public final class ShutdownSequence implements AutoCloseable {
     }
   }
 
-  /** Gives a restarted server the old one's place, so that it still outlives its clients. */
+  /** Replaces a restarted server at the same position, so it still closes after its clients. */
   synchronized <T extends AutoCloseable> T replace(T old, T restarted) {
     if (closed) {
       return add("a server", restarted);

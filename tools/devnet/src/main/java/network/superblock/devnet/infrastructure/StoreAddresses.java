@@ -3,8 +3,8 @@ package network.superblock.devnet.infrastructure;
 import network.superblock.embedded.postgres.PostgresDatabase;
 
 /**
- * Says where a network's services find Kafka and Postgres.
+ * The addresses of a network's Kafka and Postgres.
  *
- * @param kafkaOfRollups the bootstrap servers for the sequencers, which may be far away
+ * @param kafkaOfRollups the sequencers' bootstrap servers, which may add simulated latency
  */
 public record StoreAddresses(String kafka, String kafkaOfRollups, PostgresDatabase database) {}

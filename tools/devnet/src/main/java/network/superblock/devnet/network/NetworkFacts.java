@@ -14,14 +14,14 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SlotSchedule;
 
 /**
- * Holds the settings that never change in a network's life.
+ * A devnet's settings that never change after its creation.
  *
- * @param id names the network; part of what is signed
+ * @param id the network id, which signatures cover
  * @param genesis when slot 1 starts; a multiple of the slot's length since the epoch
  * @param genesisHash the parent of the first superblock
  * @param slot a slot's length, in whole seconds
- * @param chains how many rollups the network starts with, 2 to 8
- * @param clients what they run on, in order; the last entry also holds for all later rollups
+ * @param chains the initial number of rollups, 2 to 8
+ * @param clients each rollup's execution client; the last applies to all remaining rollups
  */
 public record NetworkFacts(
     String id,
@@ -55,7 +55,7 @@ public record NetworkFacts(
     }
   }
 
-  /** A new network, whose slot 1 starts in some seconds. */
+  /** Creates the settings of a new network, whose slot 1 starts in a few seconds. */
   public static NetworkFacts create(
       Duration slot, int chains, List<RollupClient> clients, Instant now, RandomGenerator random) {
     var salt = new byte[32];
@@ -66,8 +66,8 @@ public record NetworkFacts(
   }
 
   /**
-   * Scales a slot of 12 s, which is open for 8 s and gives an xT 3 s. In shorter slots an xT keeps
-   * its 3 s, up to half a slot.
+   * Returns the slot timing. A slot is sealed after two thirds. The vote timeout is a quarter of a
+   * slot, but short slots raise it to 3 s or half a slot, whichever is less.
    */
   public SlotSchedule schedule() {
     var vote =

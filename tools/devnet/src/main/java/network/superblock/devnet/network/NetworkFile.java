@@ -25,7 +25,7 @@ public record NetworkFile(Path directory) {
   private static final JsonMapper JSON = JsonMapper.shared();
 
   /**
-   * Returns nothing before the network's first start.
+   * Reads the saved settings, or returns empty before the network's first start.
    *
    * @throws StartFailedException if the file is damaged or from another version of the protocol
    */
@@ -81,7 +81,7 @@ public record NetworkFile(Path directory) {
   /**
    * Deletes everything in the directory except its lock.
    *
-   * @throws StartFailedException if the directory holds something else than a network
+   * @throws StartFailedException if the directory holds something other than a network
    */
   public void deleteNetwork() {
     try (var entries = Files.list(directory)) {
@@ -92,7 +92,7 @@ public record NetworkFile(Path directory) {
                 .formatted(directory, data.getFirst().getFileName()));
       }
       data.forEach(DataDirectory::delete);
-      // This file goes last, so that an interrupted deletion can be repeated.
+      // Delete network.json last, so that an interrupted deletion can be retried.
       Files.deleteIfExists(path());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot clear " + directory, e);

@@ -11,9 +11,9 @@ import network.superblock.devnet.setup.Rollup;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.StartFailedException;
 
-/** Gives each part of a network its port, and the same one at each call. */
+/** Assigns a stable port to each component of a devnet. */
 public final class Ports {
-  /** Lists the usual ports. Parts that each rollup has count up from theirs. */
+  /** The default ports. Per-rollup components add the rollup's index. */
   public enum Use {
     KAFKA(19_092),
     POSTGRES(15_432),
@@ -40,13 +40,13 @@ public final class Ports {
     }
   }
 
-  // The sequencers skip the default port of a gateway that runs outside the devnet.
+  // Sequencer ports skip this one, the default of a p2p-gateway run outside the devnet.
   private static final int DEFAULT_GATEWAY = 8090;
 
   private final Map<Integer, Port> given = new ConcurrentHashMap<>();
   private final boolean free;
 
-  /** If {@code free} is set, the parts get free ports instead of their usual ones. */
+  /** With {@code free}, components get free ports instead of their default ones. */
   public Ports(Port console, boolean free) {
     this.free = free;
     given.put(Use.CONSOLE.usual, console.equals(Port.FREE) ? Port.findFree() : console);
@@ -65,7 +65,7 @@ public final class Ports {
     return given.computeIfAbsent(usual, _ -> free ? Port.findFree() : Port.fixed(usual));
   }
 
-  /** Throws a {@link StartFailedException} that names all ports of services that are in use. */
+  /** Throws a {@link StartFailedException} listing any service ports that are already in use. */
   public void requireFreeForServices(List<Rollup> rollups) {
     var needed = new LinkedHashMap<Port, Use>();
     for (var use : EnumSet.range(Use.CONSOLE, Use.DEMO_SIGNER)) {

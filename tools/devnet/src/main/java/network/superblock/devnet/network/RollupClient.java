@@ -2,13 +2,13 @@ package network.superblock.devnet.network;
 
 import java.util.Locale;
 
-/** The programs that a rollup runs on. */
+/** The execution stack that a devnet rollup runs on. */
 public enum RollupClient {
-  /** One anvil, on our own clock. */
+  /** A standalone rollup on one anvil. */
   ANVIL,
-  /** Two geths, on our own clock: one builds the blocks, the other executes them again. */
+  /** A standalone rollup on two geths: one builds the blocks, the other re-executes them. */
   GETH,
-  /** op-node, op-batcher and two op-geths. op-node says when a block is due. */
+  /** op-node, op-batcher and two op-geths. op-node drives block production. */
   OP_STACK;
 
   /** Returns the name on the command line. */

@@ -9,7 +9,7 @@ import network.superblock.slot.SlotServiceApplication;
 import network.superblock.superblock.SuperblockServiceApplication;
 import network.superblock.xtqueue.XtQueueApplication;
 
-/** The programs that a devnet's services run. */
+/** The Spring applications that a devnet can run as services. */
 public enum Program {
   SLOT_SERVICE(SlotServiceApplication.NAME, SlotServiceApplication.class),
   XT_QUEUE_SERVICE(XtQueueApplication.NAME, XtQueueApplication.class),

@@ -5,9 +5,9 @@ import java.util.function.Consumer;
 public interface ServiceHost {
 
   /**
-   * Starts a service; it may not be ready yet. Closing the result stops it.
+   * Starts a service without waiting for readiness. Closing the result stops it.
    *
-   * @param ended is told why, when the service ends without having been closed
+   * @param ended called with the reason if the service exits unexpectedly
    */
   StartedService start(ServiceSpec service, Consumer<String> ended);
 

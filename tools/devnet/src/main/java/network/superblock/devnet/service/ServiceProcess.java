@@ -30,7 +30,7 @@ public final class ServiceProcess implements ServiceHost.StartedService {
           // By default G1 shrinks the heap so far that it must mark all objects again and again.
           "-XX:MinHeapFreeRatio=70",
           "-XX:MaxHeapFreeRatio=80",
-          // These five flags lower the cost of an idle service. Huge pages need Linux.
+          // These five flags lower an idle service's CPU usage. Huge pages need Linux.
           "-XX:CompileThresholdScaling=0.25",
           "-XX:ReservedCodeCacheSize=240m",
           "-XX:G1ConcRefinementThreads=0",
@@ -56,9 +56,9 @@ public final class ServiceProcess implements ServiceHost.StartedService {
   /**
    * Starts the process.
    *
-   * @param data the absolute path of the devnet's directory, which gets the log and the process ID
-   * @param environment variables that the process gets beside those of this one
-   * @param ended gets the reason when this class gives up
+   * @param data the absolute path of the devnet's directory, for the log and the PID file
+   * @param environment extra environment variables
+   * @param ended called with the reason when the service will not be restarted again
    */
   public ServiceProcess(
       ServiceSpec service,
@@ -84,7 +84,7 @@ public final class ServiceProcess implements ServiceHost.StartedService {
       command.addAll(
           List.of("-jar", UnpackedJar.of(service.program(), service.checkout()).toString()));
       builder.environment().putAll(environment);
-      // The settings hold keys, and every user of the machine can read a command line.
+      // Pass the settings in the environment: they contain keys, and command lines are public.
       var settings = JsonMapper.shared().writeValueAsString(service.settings());
       builder.environment().put("SPRING_APPLICATION_JSON", settings);
       builder.redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));

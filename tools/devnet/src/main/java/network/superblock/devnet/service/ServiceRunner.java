@@ -17,10 +17,10 @@ import network.superblock.devnet.service.ServiceHost.StartedService;
 import network.superblock.embedded.Polling;
 import network.superblock.embedded.StartFailedException;
 
-/** Starts services and notices when one of them ends by itself. */
+/** Starts services and detects when one exits unexpectedly. */
 public final class ServiceRunner {
 
-  // Many processes that start at once on a busy machine need minutes.
+  // The startup timeout: many processes starting at once on a busy machine need minutes.
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final ServiceHost host;
@@ -45,7 +45,7 @@ public final class ServiceRunner {
     awaitInStep(services);
   }
 
-  /** Starts services, and waits only until they say that they are ready. */
+  /** Starts services and waits for their readiness probes, but not for sequencers to sync. */
   public void launch(List<ServiceSpec> services) {
     for (var service : services) {
       progress.accept(
@@ -60,19 +60,19 @@ public final class ServiceRunner {
     }
   }
 
-  /** A sequencer that has not caught up with the publisher votes against every xT. */
+  /** Waits until each sequencer is in sync with the publisher; before that it rejects all xTs. */
   public void awaitInStep(List<ServiceSpec> services) {
     for (var service : services) {
       if (service.program() == Program.SEQUENCER_SERVICE) {
         await(
             service,
-            "in step with the publisher",
+            "in sync with the publisher",
             client -> client.sequencer().report().outOfStep());
       }
     }
   }
 
-  /** Stops a service that was started; without effect on one that is stopped. */
+  /** Stops a service. Does nothing if it is not running. */
   public void stop(ServiceSpec service) {
     var found = running.remove(service.label());
     if (found != null) {
@@ -106,12 +106,12 @@ public final class ServiceRunner {
     return health.isUp() ? Optional.empty() : Optional.of(health.status() + " " + health.reason());
   }
 
-  /** Reports the failure of something that the services need. */
+  /** Reports that a dependency of the services, such as Kafka, has failed. */
   public void fail(String reason) {
     failed.complete(reason);
   }
 
-  /** Completes with the reason when something ends that the network needs. */
+  /** Returns a future that completes with the reason when a service or dependency fails. */
   public CompletionStage<String> failed() {
     return failed.minimalCompletionStage();
   }

@@ -9,10 +9,10 @@ import network.superblock.embedded.Port;
 /**
  * One service to run.
  *
- * @param label unique in the network, fit for a file's name
- * @param port where it serves HTTP
- * @param settings override those of the program's file; hold the service's private key
- * @param checkout a folder of the built checkout whose jar a process runs
+ * @param label unique in the network, and usable as a file name
+ * @param port the HTTP port
+ * @param settings overrides of the default configuration, including the service's private key
+ * @param checkout a folder in the built checkout that provides the service's jar
  */
 public record ServiceSpec(
     String label, Program program, Port port, Map<String, String> settings, Path checkout) {
@@ -21,7 +21,7 @@ public record ServiceSpec(
     settings = Map.copyOf(settings);
   }
 
-  /** Takes the checkout of the working directory. */
+  /** Creates a spec that uses the jars of the current checkout. */
   public ServiceSpec(String label, Program program, Port port, Map<String, String> settings) {
     this(label, program, port, settings, Path.of(""));
   }
@@ -42,12 +42,12 @@ public record ServiceSpec(
     return new ServiceSpec(label, program, port, more, checkout);
   }
 
-  /** Returns the same service in the version that was built in another checkout. */
+  /** Returns a copy of this spec that runs the jar from another checkout. */
   public ServiceSpec builtIn(Path other) {
     return new ServiceSpec(label, program, port, settings, other);
   }
 
-  /** Leaves out the settings, because they hold keys. */
+  /** Returns the label and URL, but not the settings, which contain private keys. */
   @Override
   public String toString() {
     return label + " at " + http();

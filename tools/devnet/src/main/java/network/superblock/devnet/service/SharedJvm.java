@@ -17,7 +17,7 @@ public record SharedJvm() implements ServiceHost {
   /** Keeps each new Spring context from resetting the logging of this JVM. */
   public SharedJvm {
     System.setProperty(LoggingSystem.SYSTEM_PROPERTY, LoggingSystem.NONE);
-    // Spring would do this. Without it, OpenTelemetry writes to the terminal.
+    // Bridge JUL to SLF4J, as Spring would. Otherwise OpenTelemetry logs to the terminal.
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
   }

@@ -41,7 +41,7 @@ final class UnpackedJar {
       Files.move(draft, directory, ATOMIC_MOVE);
     } catch (IOException e) {
       DataDirectory.delete(draft);
-      // Another JVM may have been faster.
+      // Ignore the failure if another JVM has unpacked the jar first.
       if (!Files.isDirectory(directory)) {
         throw e;
       }
@@ -55,7 +55,7 @@ final class UnpackedJar {
     }
   }
 
-  /** Searches upwards from a folder of the checkout. */
+  /** Finds the service's executable jar, searching upwards from {@code checkout}. */
   private static Path find(Program program, Path checkout) throws IOException {
     for (var above = checkout.toAbsolutePath(); above != null; above = above.getParent()) {
       var target = above.resolve(program.programName(), "target");
@@ -63,7 +63,7 @@ final class UnpackedJar {
       if (!Files.exists(notes)) {
         continue;
       }
-      // Maven leaves the jars of other versions in the folder, and notes which one it built last.
+      // Read the version last built from pom.properties, since target/ may have older jars.
       var built = new Properties();
       try (var in = Files.newInputStream(notes)) {
         built.load(in);

@@ -9,39 +9,39 @@ import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.ethereum.Address;
 
-/** Names the keys of the devnet. */
+/** The devnet's well-known test keys. */
 public final class Accounts {
 
   private static final BigInteger BALANCE = BigInteger.TEN.pow(18 + 4);
 
-  /** How many demo users have money and tokens on every rollup. */
+  /** The number of demo users, who have ether and tokens on every rollup. */
   public static final int USERS = 16;
 
   private static final int RELAYER_KEYS = 128;
 
   private Accounts() {}
 
-  /** Owns the network, creates the contracts, and is the settlement authority and each admin. */
+  /** Returns the key of the network owner, deployer, settlement authority and rollup admins. */
   public static DevKey owner() {
     return DevKey.named("owner");
   }
 
-  /** Pays for publishing superblocks. */
+  /** Returns the key that pays for publishing superblocks on L1. */
   public static DevKey l1Publisher() {
     return DevKey.named("l1 publisher");
   }
 
-  /** The key with which a publisher's service signs its messages. */
+  /** Returns the key with which a publisher service signs its Kafka messages. */
   public static DevKey keyOf(PublisherRole role) {
     return DevKey.named("publisher " + role);
   }
 
-  /** The relayer pays for orders with these keys. */
+  /** Returns the keys with which the relayer pays the gas for users' orders. */
   public static List<DevKey> relayerKeys() {
     return IntStream.range(0, RELAYER_KEYS).mapToObj(i -> DevKey.named("relayer " + i)).toList();
   }
 
-  /** Its first contract is the first app's GOLD, in which the relayer takes a fee. */
+  /** Returns the deployer of the tutorial's GOLD token, in which the relayer charges a fee. */
   public static DevKey goldIssuer() {
     return DevKey.named("gold issuer");
   }
@@ -60,7 +60,7 @@ public final class Accounts {
     }
   }
 
-  /** Lists the accounts that have money on a rollup from its genesis on. */
+  /** Returns the accounts that are funded in a rollup's genesis. */
   static List<Address> fundedOn(Rollup rollup) {
     var accounts = new ArrayList<>(users());
     accounts.add(rollup.coordinator().address());

@@ -19,7 +19,7 @@ import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 
-/** Puts contracts and accounts on the chains. It skips the work of earlier starts. */
+/** Deploys contracts and funds accounts on the chains. Idempotent across restarts. */
 public final class ChainSetup {
 
   public static final L1Deployment ON_L1 = L1Deployment.by(Accounts.owner().address());
@@ -28,10 +28,10 @@ public final class ChainSetup {
   private static final long CREATION_GAS = 6_000_000;
   private static final long CALL_GAS = 1_000_000;
 
-  /** The contract of EIP-2935. The BLOCKHASH opcode does not need it. */
+  /** The EIP-2935 block hash history contract. The BLOCKHASH opcode does not need it. */
   private static final String BLOCK_HASH_HISTORY = "0x0000f90827f1c53a10cb7a02335b175320002935";
 
-  /** This code does nothing. */
+  /** Bytecode that does nothing: a single STOP opcode. */
   private static final String STOP = "0x00";
 
   private ChainSetup() {}
@@ -58,11 +58,11 @@ public final class ChainSetup {
     return ON_L1;
   }
 
-  /** Puts contracts and accounts into the genesis of its anvil. */
+  /** Adds the contracts and accounts to the genesis state of a rollup's anvil. */
   public static RollupDeployment prepareRollup(NodeClient l2, Rollup rollup) {
     if (l2.height() == 0) {
       GenesisState.apply(GenesisState.of(rollup), l2);
-      // Anvil saves 128 whole states, and this contract would add up to 8,191 hashes to each.
+      // Disable EIP-2935: it would add up to 8,191 hashes to each of anvil's 128 saved states.
       l2.call("anvil_setCode", BLOCK_HASH_HISTORY, STOP);
     }
     return ON_ROLLUPS;
@@ -80,7 +80,7 @@ public final class ChainSetup {
   /**
    * Registers new rollups, updates changed endpoints, and mines until the changes are final.
    *
-   * @param verified the rollups that have a verifying client; the others get a waiver
+   * @param verified the rollups that have a verifying client; the others are exempted
    */
   public static void register(
       NodeClient l1, List<RegisteredRollup> rollups, Set<ChainId> verified) {
@@ -107,7 +107,7 @@ public final class ChainSetup {
     }
   }
 
-  /** Makes the registry's entry for a rollup that the network follows from {@code anchor} on. */
+  /** Builds a rollup's registry entry. The network follows it from the block {@code anchor}. */
   public static RegisteredRollup registration(
       Rollup rollup, RollupKind kind, BlockRef anchor, URI endpoint) {
     return new RegisteredRollup(

@@ -16,14 +16,15 @@ import network.superblock.ethereum.transaction.Wei;
 import org.web3j.crypto.ContractUtils;
 
 /**
- * Gives each of the first two rollups a reserve that exchanges the other's ether for its own. Both
- * begin as if they had sent each other the same stock, so the bridge's books balance.
+ * Gives each of the first two rollups a liquidity reserve that swaps the other's wrapped ether for
+ * native ether. Both start as if they had bridged the same amount to each other, so the wrapped
+ * ether is fully backed.
  */
 public final class EtherReserve {
 
   private static final DevKey FUNDER = DevKey.named("reserve funder");
 
-  /** It is the same on both rollups. The SDK exports it as {@code devnetEtherReserve}. */
+  /** The reserve's address on both rollups. The SDK exports it as {@code devnetEtherReserve}. */
   public static final Address ADDRESS =
       Address.fromHex(
           ContractUtils.generateContractAddress(FUNDER.address().toString(), BigInteger.ZERO));
@@ -33,12 +34,12 @@ public final class EtherReserve {
   private static final long FEE_IN_MILLIONTHS = 500;
   private static final long GAS = 2_000_000;
 
-  /** This holds up nobody, and {@code doctor} would warn of locked ether without a limit. */
+  /** A bridge limit too high to matter. Without any limit, {@code doctor} would warn. */
   private static final BigInteger HOURLY_LIMIT = BigInteger.TEN.pow(18 + 6);
 
   private EtherReserve() {}
 
-  /** Opens and fills it on a scratch anvil that has the bridge, and returns the new accounts. */
+  /** Deploys and funds the reserve on a scratch anvil with the bridge. Returns the new accounts. */
   static List<Address> open(NodeClient anvil, Rollup rollup) {
     if (rollup.index() > 1) {
       return List.of();

@@ -29,8 +29,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Builds a rollup's genesis: its contracts, and accounts with money. The contracts are created on a
- * scratch node, and what that leaves behind is copied.
+ * Builds a rollup's genesis state by deploying the contracts and funding the accounts on a scratch
+ * node, then copying that node's state.
  */
 public final class GenesisState {
 
@@ -39,10 +39,12 @@ public final class GenesisState {
   private static final BigInteger SUPPLY = TOKENS.multiply(BigInteger.valueOf(Accounts.USERS));
   private static final long CALL_GAS = 500_000;
 
-  /** The demo token moves between this many rollups, from the first on. */
+  /** The number of rollups, starting with the first, between which the demo token can move. */
   private static final int TOKEN_PEERS = 3;
 
-  /** This is all that the peers have together, so it holds up no demo and no benchmark. */
+  /**
+   * The demo token's hourly limit: the supply of all rollups, so it blocks no demo or benchmark.
+   */
   private static final BigInteger HOURLY_LIMIT = SUPPLY.multiply(BigInteger.valueOf(TOKEN_PEERS));
 
   private GenesisState() {}
@@ -85,7 +87,7 @@ public final class GenesisState {
     }
   }
 
-  /** Names the demo token's peers, and gives its supply to the users. */
+  /** Registers the demo token's peer rollups, and distributes its supply to the users. */
   private static void setUpToken(NodeClient chain, Rollup rollup) {
     var token = ChainSetup.ON_ROLLUPS.token();
     var batch = new TransactionBatch(chain, Accounts.owner(), CALL_GAS);
@@ -102,7 +104,7 @@ public final class GenesisState {
     batch.mine();
   }
 
-  /** Puts the accounts on an anvil that has no block yet. */
+  /** Writes the accounts into the state of an anvil that has mined no block yet. */
   static void apply(SortedMap<Address, Account> accounts, NodeClient anvil) {
     accounts.forEach((address, account) -> {
       var at = address.toString();
@@ -118,7 +120,7 @@ public final class GenesisState {
     });
   }
 
-  /** Writes an anvil's state where it looks for it when it starts again. */
+  /** Dumps anvil's state into the file that anvil loads on restart. */
   static void save(NodeClient anvil, Path file) {
     try {
       Files.write(file, unzipped(anvil));
@@ -147,7 +149,7 @@ public final class GenesisState {
         storage);
   }
 
-  /** The node dumps words without leading zeros. */
+  /** Pads a storage word to 32 bytes, because anvil dumps words without leading zeros. */
   private static Hash32 word(String hex) {
     return Hash32.fromHex("0x%064x".formatted(Numeric.toBigInt(hex)));
   }

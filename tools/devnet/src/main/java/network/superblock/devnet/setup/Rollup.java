@@ -6,7 +6,7 @@ import network.superblock.ethereum.ChainId;
 /** One rollup of the devnet: its chain and its sequencer's keys. */
 public record Rollup(int index, ChainId chain, DevKey sequencer, DevKey coordinator) {
 
-  /** Chain ids that are easily told apart: 77777, 88888, 99999 and then 100001, 100002, ... */
+  /** Returns the rollup at an index. Chain ids are 77777, 88888, 99999, then 100001 and up. */
   public static Rollup number(int index) {
     var id = index < 3 ? 77_777 + 11_111L * index : 100_001 + (index - 3);
     return new Rollup(

@@ -37,7 +37,7 @@ final class TransactionBatch {
   }
 
   /**
-   * Sends the transactions, and makes a block of them.
+   * Sends the transactions, and mines them in one block.
    *
    * @throws network.superblock.contracts.node.NodeException if one of them failed
    */
@@ -45,8 +45,8 @@ final class TransactionBatch {
     if (isEmpty()) {
       return;
     }
-    // Anvil can leave a transaction waiting for good if it arrives while the nonce before it is
-    // mined. So the first nonce goes last, and nothing can be mined until all have arrived.
+    // A transaction can get stuck in anvil if it arrives while the previous nonce is being mined.
+    // So send in reverse order: nothing can be mined until all have arrived.
     var sent = signed.reversed().stream().map(chain::send).toList().reversed();
     chain.call("anvil_mine", "0x1");
     sent.forEach(chain::awaitSuccess);

@@ -50,7 +50,7 @@ class CommandLineTest {
   @Test
   void refusesToSubmitWhereNoNetworkWasStarted() {
     assertThat(run("demo", "pingpong", "--url", "http://127.0.0.1:1")).isEqualTo(3);
-    assertThat(err.toString()).contains("does not answer at http://127.0.0.1:1", "--url");
+    assertThat(err.toString()).contains("does not respond at http://127.0.0.1:1", "--url");
   }
 
   @Test

@@ -7,7 +7,7 @@ import java.util.List;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ServerCommand;
 
-/** Gives anvil's command line and protects its state file. */
+/** Builds anvil's command line, and backs up and repairs its state file. */
 record AnvilCommand(Path program, NodeOptions options, StateFile state, Port port)
     implements ServerCommand {
   @Override
@@ -21,7 +21,7 @@ record AnvilCommand(Path program, NodeOptions options, StateFile state, Port por
         "--port=" + port.number(),
         "--quiet",
         "--no-request-size-limit",
-        // The network knows this fork's header fields and rules.
+        // Pin the fork whose header fields and rules Superblock supports.
         "--hardfork=osaka",
         "--slots-in-an-epoch=" + options.epoch(),
         "--chain-id=" + options.genesis().chainId(),
@@ -34,15 +34,15 @@ record AnvilCommand(Path program, NodeOptions options, StateFile state, Port por
         "--prune-history=128",
         "--cache-path=" + state.path().resolveSibling("cache"));
     line.addAll(mining());
-    // A sequencer orders the transactions itself.
+    // Keep arrival order, because the sequencer orders the transactions itself.
     if (options.sequenced()) {
       Collections.addAll(line, "--order=fifo", "--disable-pool-balance-checks");
     }
-    // With interval mining, anvil would write 1,500 old states each time.
+    // Do not save old states with interval mining: anvil would write 1,500 in each dump.
     if (!(options.mining() instanceof Mining.Every)) {
       line.add("--preserve-historical-states");
     }
-    // On a later start, this option would turn the node's clock back.
+    // Set the timestamp only on the first start; later it would rewind the node's clock.
     if (state.isEmpty()) {
       options.genesis().timestamp().ifPresent(at -> line.add("--timestamp=" + at.getEpochSecond()));
     }
@@ -51,7 +51,7 @@ record AnvilCommand(Path program, NodeOptions options, StateFile state, Port por
 
   private List<String> mining() {
     return switch (options.mining()) {
-      // Saving seldom spares the disk. After a kill, the sequencer finds the lost blocks in Kafka.
+      // Save rarely to limit disk writes. The sequencer recovers lost blocks from Kafka.
       case Mining.OnDemand _ -> List.of("--no-mining", "--state-interval=60");
       case Mining.EveryTransaction _ -> List.of("--state-interval=1");
       case Mining.Every(var interval) ->

@@ -18,7 +18,7 @@ public final class EthereumNode extends SupervisedProcess {
 
   private final long chainId;
 
-  /** Starts the node and returns when it answers. */
+  /** Starts the node and returns when it responds. */
   public EthereumNode(
       String program,
       ServerCommand command,
@@ -31,7 +31,7 @@ public final class EthereumNode extends SupervisedProcess {
   }
 
   /**
-   * Starts an anvil and returns when it answers.
+   * Starts an anvil and returns when it responds.
    *
    * @throws StartFailedException if anvil is missing or fails, or the port or directory is in use
    */
@@ -51,7 +51,7 @@ public final class EthereumNode extends SupervisedProcess {
     return chainId;
   }
 
-  /** Asks for the chain ID, because another one means that another node has taken the port. */
+  /** Returns a liveness probe. It checks the chain ID, in case another node has taken the port. */
   private static BooleanSupplier probe(Port port, long chainId) {
     var rpc = JsonRpcClient.of(port.http(), PROBE_TIMEOUT);
     return () -> {

@@ -7,7 +7,7 @@ import network.superblock.embedded.StartFailedException;
 /**
  * Runs geth on loopback. It makes blocks only when the Engine API tells it to.
  *
- * @param engine the address of the Engine API
+ * @param engine the URL of the Engine API
  * @param jwtSecret the file with the secret for that API, in hex
  */
 public record Geth(EthereumNode node, URI engine, Path jwtSecret) implements AutoCloseable {
@@ -16,7 +16,7 @@ public record Geth(EthereumNode node, URI engine, Path jwtSecret) implements Aut
   }
 
   /**
-   * Returns when the node answers.
+   * Starts geth and waits until it responds.
    *
    * @throws StartFailedException if geth is missing or fails, or a port or the directory is in use
    */

@@ -13,7 +13,7 @@ import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ServerCommand;
 
-/** Gives geth's command line and writes its genesis. */
+/** Builds geth's command line and writes its genesis. */
 record GethCommand(
     Path program,
     GethOptions options,
@@ -21,7 +21,7 @@ record GethCommand(
     Port port,
     Port enginePort)
     implements ServerCommand {
-  /** All options but paths, ports and the chain. docs/rollups/sequencer.md explains each. */
+  /** Geth's flags except paths, ports and chain id. docs/rollups/sequencer.md explains each. */
   static final List<String> OPTIONS =
       List.of(
           "--http",
@@ -76,7 +76,7 @@ record GethCommand(
     var draft = directory.resolve("genesis-next.json");
     Files.writeString(draft, GethGenesis.json(options, created));
     run(data, "init", "--state.scheme=hash", draft.toString());
-    // The file gets its name last, so that the next start repeats an interrupted attempt.
+    // Rename to genesis.json last, so that the next start repeats an interrupted init.
     Files.move(draft, directory.resolve("genesis.json"));
   }
 

@@ -22,9 +22,9 @@ public final class GethGenesis {
   private GethGenesis() {}
 
   /**
-   * The genesis as geth reads it.
+   * Returns the genesis in geth's JSON format.
    *
-   * @param created when block 0 was made, unless the options say it
+   * @param created the timestamp of block 0, unless the options set one
    */
   static String json(GethOptions options, Instant created) {
     var chain = new ChainId(options.genesis().chainId());
@@ -48,7 +48,7 @@ public final class GethGenesis {
     var entry = accounts.putObject(address.toString());
     entry.put("balance", hex(account.balance()));
     entry.put("nonce", hex(account.nonce()));
-    // op-reth 2 takes an account with empty code for a contract, and refuses its transactions.
+    // Omit empty code: op-reth 2 would see a contract and reject the account's transactions.
     if (!account.code().isEmpty()) {
       entry.put("code", account.code().toString());
     }

@@ -13,14 +13,14 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 
 /**
- * How to start a geth.
+ * Options for starting geth.
  *
- * @param genesis what the chain begins with; two nodes of one chain need the same timestamp in it
- * @param accounts stand in the genesis besides those that it funds, contracts for example
- * @param data where the chain is kept; one node at a time may use a directory
- * @param port where JSON-RPC is served, over HTTP and WebSocket
- * @param enginePort where the Engine API is served
- * @param overrides follow the handbook's options on the command line, and so replace them
+ * @param genesis block 0; all nodes of one chain need the same timestamp in it
+ * @param accounts genesis accounts in addition to the test accounts, such as contracts
+ * @param data the data directory; one node at a time may use it
+ * @param port the JSON-RPC port, for HTTP and WebSocket
+ * @param enginePort the Engine API port
+ * @param overrides flags that are appended to the default flags, and so override them
  */
 public record GethOptions(
     Genesis genesis,
@@ -48,7 +48,7 @@ public record GethOptions(
     overrides = List.copyOf(overrides);
   }
 
-  /** Temporary, on free ports, with the test accounts alone. */
+  /** Returns options for a temporary node on free ports, with only the test accounts. */
   public static GethOptions of(Genesis genesis) {
     return new GethOptions(
         genesis, new TreeMap<>(), DataDirectory.temporary(), Port.FREE, Port.FREE, List.of());

@@ -4,18 +4,18 @@ import java.time.Duration;
 
 public sealed interface Mining {
 
-  /** Only when asked to, by {@code evm_mine}. */
+  /** Mines a block only on {@code evm_mine}. */
   record OnDemand() implements Mining {}
 
-  /** As soon as a transaction arrives, one block for each. */
+  /** Mines one block for each transaction, as soon as it arrives. */
   record EveryTransaction() implements Mining {}
 
-  /** At a steady pace, with or without transactions. */
+  /** Mines blocks at a fixed interval, with or without transactions. */
   record Every(Duration interval) implements Mining {
 
     public Every {
       if (interval.toMillis() <= 0) {
-        throw new IllegalArgumentException("a block interval of at least 1 ms: " + interval);
+        throw new IllegalArgumentException("the block interval must be at least 1 ms: " + interval);
       }
     }
   }

@@ -6,7 +6,7 @@ import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
 
 /**
- * Says how to start an anvil.
+ * Options for starting anvil.
  *
  * @param sequenced whether blocks hold transactions in the order of arrival instead of by fee
  * @param data where the chain is kept; one node at a time may use a directory

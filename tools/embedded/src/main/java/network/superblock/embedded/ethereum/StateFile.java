@@ -15,9 +15,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Keeps a copy of anvil's state file. Anvil overwrites the file in place, so a kill can cut it off.
- */
+/** Backs up anvil's state file, which anvil overwrites in place, so a kill can truncate it. */
 record StateFile(Path path) {
 
   private static final Logger log = LoggerFactory.getLogger(StateFile.class);
@@ -31,8 +29,8 @@ record StateFile(Path path) {
   }
 
   /**
-   * Copies the file if it is whole now; if the node is just writing it, the last copy stays. The
-   * file grows with the chain and is never held in memory.
+   * Backs up the state file, unless anvil is in the middle of writing it. The file grows with the
+   * chain, so it is never loaded into memory.
    */
   void backUp() {
     try {
@@ -41,7 +39,7 @@ record StateFile(Path path) {
       }
       var next = path.resolveSibling("state-next.json");
       Files.copy(path, next, REPLACE_EXISTING, COPY_ATTRIBUTES);
-      // If anvil wrote meanwhile, the copy may mix two versions.
+      // Discard the copy if anvil wrote concurrently, because it may mix two versions.
       if (!isWhole(next) || Files.mismatch(next, path) != -1) {
         Files.delete(next);
         return;
@@ -69,9 +67,9 @@ record StateFile(Path path) {
       }
       if (!Files.exists(copy())) {
         throw new StartFailedException(
-            path + " is cut off and has no copy: delete it to begin a new chain");
+            path + " is truncated and has no backup: delete it to begin a new chain");
       }
-      log.warn("{} is cut off: going on from its copy, a few seconds older", path);
+      log.warn("{} is truncated: restoring its backup, a few seconds older", path);
       Files.copy(copy(), path, REPLACE_EXISTING);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + path, e);

@@ -25,12 +25,12 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Time;
 
 /**
- * A real Kafka broker in this JVM, its own KRaft controller, reachable on loopback alone. Topics
- * are never created by use. Records of up to 17 MiB pass where the topic allows them.
+ * A real Kafka broker and KRaft controller in this JVM, listening only on loopback. Topics are not
+ * auto-created. Accepts records of up to 17 MiB if the topic allows them.
  */
 public final class EmbeddedKafka implements AutoCloseable {
 
-  /** Brokers that form a cluster get the same value for this setting. */
+  /** The setting for the cluster id, which all brokers of a cluster must share. */
   static final String CLUSTER_ID = "cluster.id";
 
   private final Port port;
@@ -56,10 +56,10 @@ public final class EmbeddedKafka implements AutoCloseable {
   }
 
   /**
-   * Starts a broker and returns when it serves clients: about three seconds for the first of a JVM,
-   * half a second afterwards, some four after a hard kill.
+   * Starts a broker and waits until it serves clients. That takes about 3 s for a JVM's first
+   * broker, 0.5 s for later ones, and 4 s after a hard kill.
    *
-   * @throws StartFailedException when the port or the directory is in use, or the broker refuses
+   * @throws StartFailedException if the port or the directory is in use, or the broker fails
    */
   public static EmbeddedKafka start(KafkaOptions options) {
     var directory = options.data().lock("Kafka broker");
@@ -127,14 +127,14 @@ public final class EmbeddedKafka implements AutoCloseable {
   }
 
   /**
-   * Completes with the reason when Kafka meets a fault that it cannot survive, such as a full disk,
-   * and never otherwise. The broker is of no use then; the JVM goes on.
+   * Returns a future that completes with the reason only if Kafka has a fatal error, such as a full
+   * disk. The broker is then unusable, but the JVM keeps running.
    */
   public CompletionStage<String> failed() {
     return exit.asked();
   }
 
-  /** Stops the broker; kept data stays. Closing again does nothing. */
+  /** Stops the broker and keeps a persistent data directory. Idempotent. */
   @Override
   public synchronized void close() {
     if (!directory.lock().isOpen()) {

@@ -28,8 +28,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Runs brokers as processes, which are also the controllers. A client can reach them over a link of
- * its own, which has a proxy for each broker.
+ * Runs a Kafka cluster whose broker processes are also its controllers. For fault injection, a
+ * client can connect through its own named link, which is one TCP proxy per broker.
  */
 public final class KafkaCluster implements AutoCloseable {
 
@@ -42,8 +42,8 @@ public final class KafkaCluster implements AutoCloseable {
   /**
    * Starts a new cluster, and returns when all brokers listen.
    *
-   * @param common the settings that all brokers get beside those of {@link EmbeddedKafka}
-   * @param delays names each link, and says how long its data takes one way
+   * @param common settings for all brokers, in addition to those of {@link EmbeddedKafka}
+   * @param delays the one-way latency of each proxied link, by name
    */
   public KafkaCluster(
       Path data, int size, Map<String, String> common, Map<String, Duration> delays) {
@@ -64,7 +64,7 @@ public final class KafkaCluster implements AutoCloseable {
           KafkaProcess.of(
               KafkaOptions.keptIn(data.resolve("broker-" + id)).on(port).with(settings)));
     }
-    // No broker starts before a majority of the controllers has.
+    // Start the brokers in parallel, because each waits for a controller quorum.
     try (var threads = Executors.newCachedThreadPool()) {
       brokers.stream()
           .map(it -> CompletableFuture.runAsync(it::start, threads))
@@ -74,7 +74,7 @@ public final class KafkaCluster implements AutoCloseable {
     this.admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()));
   }
 
-  /** Gives a broker a listener for each link, because a client goes where the listener sends it. */
+  /** Configures one listener per proxy, because clients connect to the advertised address. */
   private Map<String, String> listeners(Port own, Port controller, Map<String, Duration> delays) {
     var bound =
         new StringBuilder("CONTROLLER://" + controller.address() + ",PLAINTEXT://" + own.address());
@@ -99,12 +99,12 @@ public final class KafkaCluster implements AutoCloseable {
     return Port.fixed(proxy.port()).address();
   }
 
-  /** Returns the brokers' own addresses, which no fault of a link touches. */
+  /** Returns the brokers' direct addresses, which skip the fault-injecting proxies. */
   public String bootstrapServers() {
     return brokers.stream().map(it -> it.port().address()).collect(joining(","));
   }
 
-  /** Returns the addresses with which a client uses this link. */
+  /** Returns the bootstrap servers that lead through the named link's proxies. */
   public String bootstrapServers(String link) {
     return link(link).stream().map(KafkaCluster::address).collect(joining(","));
   }
@@ -118,21 +118,21 @@ public final class KafkaCluster implements AutoCloseable {
     return List.copyOf(brokers);
   }
 
-  /** Returns the brokers, and first the one that leads this topic's first partition. */
+  /** Returns the brokers, starting with the leader of the topic's first partition. */
   public List<SupervisedProcess> leaderFirst(String topic) {
     var sorted = new ArrayList<>(brokers);
     Collections.rotate(sorted, -partitionsOf(Set.of(topic)).getFirst().leader().id());
     return sorted;
   }
 
-  /** Says whether every broker has caught up with every partition. */
+  /** Returns true if every broker is up and in the ISR of every partition. */
   public boolean isInSync() {
     return brokers.stream().allMatch(SupervisedProcess::answers)
         && partitionsOf(answer(admin.listTopics().names())).stream()
             .allMatch(it -> it.isr().size() == brokers.size());
   }
 
-  /** Restarts the brokers in turn, each when the one before has caught up. */
+  /** Performs a rolling restart, waiting for each broker to catch up. */
   public void roll() {
     for (var broker : brokers) {
       broker.stop();
@@ -158,7 +158,7 @@ public final class KafkaCluster implements AutoCloseable {
   public void close() {
     admin.close(Duration.ZERO);
     links.values().forEach(link -> link.forEach(TcpProxy::close));
-    // The last broker would wait for controllers that have gone.
+    // Kill the brokers: in a clean shutdown the last would wait for the stopped controllers.
     for (var broker : brokers) {
       broker.kill();
       broker.close();

@@ -7,7 +7,7 @@ import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
 
 /**
- * Says how to start a broker.
+ * Options for starting a Kafka broker.
  *
  * @param settings override the broker's properties
  * @param formatArguments go to Kafka's storage tool when the directory is new

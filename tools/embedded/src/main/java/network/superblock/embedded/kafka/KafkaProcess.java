@@ -19,9 +19,7 @@ public final class KafkaProcess {
 
   private KafkaProcess() {}
 
-  /**
-   * Describes the process, and does not start it. The options must keep the data, and fix the port.
-   */
+  /** Returns the broker process, not yet started. Needs a persistent directory and a fixed port. */
   public static SupervisedProcess of(KafkaOptions options) {
     var data = options.data().kept().orElseThrow();
     var folder = SupervisedProcess.lock(DataDirectory.kept(data.resolve("process")), "kafka");
@@ -32,7 +30,8 @@ public final class KafkaProcess {
 
   private static List<String> command(Path classPath, Path data, KafkaOptions options)
       throws IOException {
-    // Java cannot read a very long command line, so the process would look like a zombie.
+    // Pass the class path in a file: ProcessHandle cannot read a very long command line, so the
+    // process would look like a zombie.
     Files.writeString(classPath, "-cp '%s'".formatted(System.getProperty("java.class.path")));
     var command =
         new ArrayList<>(
@@ -57,7 +56,7 @@ public final class KafkaProcess {
     }
   }
 
-  /** Takes the folder, the port, and then each setting's name and value. */
+  /** Runs a broker. Arguments: the data directory, the port, then setting names and values. */
   public static void main(String[] arguments) {
     var port = Port.fixed(Integer.parseInt(arguments[1]));
     var settings = new HashMap<String, String>();

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a failing broker from ending the JVM. Kafka exits after a fatal fault; here only the
- * exiting thread fails, and all watchers are told. Kafka does not say which broker failed.
+ * Intercepts Kafka's JVM exit after a fatal error. Only the exiting thread fails. All watchers are
+ * notified, because Kafka does not say which broker failed.
  */
 final class ProcessExit implements AutoCloseable {
 
@@ -32,7 +32,7 @@ final class ProcessExit implements AutoCloseable {
     return watch;
   }
 
-  /** Completes with Kafka's reason when it wants to end the process. */
+  /** Returns a future that completes with the reason when Kafka tries to exit the JVM. */
   CompletionStage<String> asked() {
     return asked.minimalCompletionStage();
   }

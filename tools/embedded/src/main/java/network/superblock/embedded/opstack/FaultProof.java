@@ -8,10 +8,7 @@ import java.util.stream.Stream;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.ethereum.Hash32;
 
-/**
- * Runs op-program natively: it derives a range of blocks from L1, executes them, and judges a
- * claim.
- */
+/** Runs op-program natively to derive blocks from L1, execute them and validate an output root. */
 public final class FaultProof {
 
   private final Path log;
@@ -31,7 +28,7 @@ public final class FaultProof {
             "--l2.genesis=" + config.genesis(),
             "--l1.chainconfig=" + config.l1Rules(),
             "--l1=" + config.l1().rpc(),
-            // The batches are calldata, so it never asks for a blob.
+            // A dummy beacon URL: the batches are calldata, so op-program never fetches a blob.
             "--l1.beacon=" + config.l1().rpc(),
             "--l1.head=" + end.at("/syncStatus/head_l1/hash").asString(),
             "--l2=" + client.node().rpc(),
@@ -40,15 +37,15 @@ public final class FaultProof {
             "--l2.blocknumber=" + claimed);
   }
 
-  /** Returns the output root of the last block, as the sequencer's op-node has it. */
+  /** Returns the last block's output root, as reported by the sequencer's op-node. */
   public Hash32 outputRoot() {
     return outputRoot;
   }
 
   /**
-   * Says whether op-program finds this output root for the last block.
+   * Returns true if op-program computes the claimed output root for the last block.
    *
-   * @throws IOException if it ends without a judgement
+   * @throws IOException if op-program fails without a result
    */
   public boolean accepts(Hash32 claim) throws IOException, InterruptedException {
     var line = Stream.concat(command.stream(), Stream.of("--l2.claim=" + claim)).toList();

@@ -32,18 +32,18 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.jsonrpc.JsonRpcClient;
 
 /**
- * Runs one OP Stack rollup on an anvil L1. A new chain first makes a few blocks by itself. Then
- * only the sequencer's client runs, so that the caller can put something between it and op-node.
- * Closing the chain ends all its programs.
+ * Runs one OP Stack rollup on an anvil L1. A new chain first produces a few blocks. Then only the
+ * execution client keeps running, so that the caller can put a proxy between it and op-node.
+ * Closing the chain stops all its processes.
  */
 public final class OpChain implements AutoCloseable {
-  /** op-node moves on by at most one L1 block for each of its own, so L1 must be slower. */
+  /** L1's block time must exceed L2's, as the L1 origin advances at most once per L2 block. */
   public static final Duration L1_INTERVAL = Duration.ofSeconds(3);
 
   private static final long L1_CHAIN = 900;
   private static final int L1_EPOCH = 4;
 
-  /** Two blocks activate the forks, and the third is the first ordinary one. */
+  /** A new chain's initial blocks: two fork activation blocks and one ordinary block. */
   private static final int HISTORY = 3;
 
   private static final Duration TO_DERIVE = Duration.ofMinutes(2);
@@ -93,7 +93,7 @@ public final class OpChain implements AutoCloseable {
     if (!Polling.until(TO_DERIVE, () -> rpc.height() >= HISTORY)) {
       throw new StartFailedException("op-node makes no blocks; see its log in " + directory.root());
     }
-    // A kill alone could leave a block that the client adopts a moment later.
+    // Stop sequencing before the kill, or the client might still import one more block.
     node.call("admin_stopSequencer");
     node.process().stop();
   }
@@ -104,7 +104,7 @@ public final class OpChain implements AutoCloseable {
   }
 
   /**
-   * Creates the chain or continues a saved one, and returns when its client answers.
+   * Creates the chain or continues a saved one, and returns when its client responds.
    *
    * @param l1 an anvil, which several chains may share; the caller closes it
    * @throws StartFailedException if a program is missing or fails, or a port is in use
@@ -130,7 +130,7 @@ public final class OpChain implements AutoCloseable {
     return directory.root();
   }
 
-  /** Returns the sequencer's client. All programs of the chain share its JWT secret. */
+  /** Returns the sequencer's execution client. The chain's processes share its JWT secret. */
   public Geth client() {
     return client;
   }
@@ -145,23 +145,23 @@ public final class OpChain implements AutoCloseable {
     return batcher;
   }
 
-  /** Starts op-node on an Engine API that answers already, and op-batcher. Blocks then come. */
+  /** Starts op-node and op-batcher, and so block production. {@code engine} must be up. */
   public void sequence(URI engine) {
     node.pointAt(engine);
     batcher.start();
   }
 
-  /** Returns the program of the sequencer's client. */
+  /** Returns which execution client the sequencer uses: op-geth or op-reth. */
   public OpClientProgram program() {
     return OpClientProgram.savedIn(directory.resolve("client")).orElse(config.options().client);
   }
 
-  /** Starts one more client like the sequencer's, without an op-node. */
+  /** Starts another execution client of the sequencer's type, without an op-node. */
   public Geth startClient(String name, Port rpc, Port engine) {
     return startClient(name, program(), rpc, engine);
   }
 
-  /** Starts one more client of this chain, without an op-node. A saved one keeps its program. */
+  /** Starts another execution client without an op-node. Existing data determines its type. */
   public Geth startClient(String name, OpClientProgram wanted, Port rpc, Port engine) {
     var program = OpClientProgram.savedIn(directory.resolve(name)).orElse(wanted);
     var data = SupervisedProcess.lock(DataDirectory.kept(directory.resolve(name)), program.label());
@@ -179,7 +179,7 @@ public final class OpChain implements AutoCloseable {
             }));
   }
 
-  /** Returns a client whose op-node reads only L1. The first call starts the two. */
+  /** Returns a replica that derives the chain only from L1, starting it on first use. */
   public Geth replica() {
     return startedReplica().client();
   }
@@ -196,8 +196,8 @@ public final class OpChain implements AutoCloseable {
   }
 
   /**
-   * Waits until the {@link #replica} has derived a block's height from L1, and says whether it has
-   * the same hash there. All earlier blocks are then the same too.
+   * Waits until the {@link #replica} has derived the block's height from L1, and returns true if
+   * the hashes match. All earlier blocks then match too.
    *
    * @throws IllegalStateException if the height is not derived within two minutes
    */
@@ -211,9 +211,7 @@ public final class OpChain implements AutoCloseable {
     return new NodeClient(reader.client().node().rpc()).blockAt(height).equals(block);
   }
 
-  /**
-   * Makes the sequencer's client lose its blocks after this one. A kill does so only now and then.
-   */
+  /** Rewinds the execution client to a block, to simulate the data loss that a kill can cause. */
   public void loseBlocksAfter(long number) throws IOException {
     switch (program()) {
       case OP_GETH ->
@@ -273,7 +271,7 @@ public final class OpChain implements AutoCloseable {
     return created;
   }
 
-  /** op-batcher follows whichever of the sequencers makes the blocks. */
+  /** Creates an op-batcher process that follows whichever sequencer is active. */
   SupervisedProcess batcher(String name, List<Geth> blocks, List<OpNode> heads) {
     var flags =
         List.of(
@@ -283,7 +281,7 @@ public final class OpChain implements AutoCloseable {
             "--rollup-rpc=" + heads.stream().map(it -> it.rpc().toString()).collect(joining(",")),
             "--private-key=" + config.key("batcher").exportHex(),
             "--data-availability-type=calldata",
-            // These post each block as soon as L1 allows, so that it is final within seconds.
+            // Post each block as soon as L1 allows, so that it is finalized within seconds.
             "--max-channel-duration=1",
             "--poll-interval=1s",
             "--sub-safety-margin=2",
@@ -294,7 +292,7 @@ public final class OpChain implements AutoCloseable {
     return own(OpService.process(config, name, "op-batcher", Port.findFree(), all));
   }
 
-  /** Returns the flags that send op-batcher's throttle to whatever stands before the clients. */
+  /** Returns the flags that also send op-batcher's throttling calls to Engine API proxies. */
   private static Stream<String> throttledProxies(List<Geth> clients, List<OpNode> nodes) {
     return nodes.stream()
         .map(OpNode::engine)

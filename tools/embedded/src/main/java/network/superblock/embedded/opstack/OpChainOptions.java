@@ -11,7 +11,7 @@ import network.superblock.embedded.ethereum.Genesis;
 import network.superblock.embedded.ethereum.GethOptions.Account;
 import network.superblock.ethereum.Address;
 
-/** Collects the choices for an {@link OpChain}. A saved chain keeps its genesis and its rules. */
+/** Options for an {@link OpChain}. An existing chain keeps its genesis and rollup config. */
 public final class OpChainOptions {
   public static final Duration BLOCK_TIME = Duration.ofSeconds(2);
 
@@ -53,13 +53,13 @@ public final class OpChainOptions {
     return this;
   }
 
-  /** Runs a new chain on this client, whatever {@link OpPrograms#client} says. */
+  /** Sets a new chain's execution client, overriding {@link OpPrograms#client}. */
   public OpChainOptions client(OpClientProgram program) {
     client = program;
     return this;
   }
 
-  /** Sets the ports of the sequencer's client. */
+  /** Sets the JSON-RPC and Engine API ports of the sequencer's execution client. */
   public OpChainOptions on(Port rpc, Port engine) {
     port = rpc;
     enginePort = engine;
@@ -88,7 +88,7 @@ public final class OpChainOptions {
     return this;
   }
 
-  /** Puts Jovian off until this long after the genesis. */
+  /** Delays the Jovian fork until this long after genesis. */
   public OpChainOptions jovianAfter(Duration value) {
     jovianAfter = value;
     return this;
@@ -103,19 +103,19 @@ public final class OpChainOptions {
     return this;
   }
 
-  /** Sets how many L1 blocks must follow one before op-node takes it as an origin; at first 0. */
+  /** Sets the confirmations that an L1 block needs to become an L1 origin. The default is 0. */
   public OpChainOptions l1Confs(int blocks) {
     l1Confs = blocks;
     return this;
   }
 
-  /** Activates Lagoon this long after the genesis, which must be after Karst. */
+  /** Activates the Lagoon fork this long after genesis. It must come after Karst. */
   public OpChainOptions lagoonAfter(Duration value) {
     lagoonAfter = Optional.of(value);
     return this;
   }
 
-  /** Lets Lagoon bring interop with another chain, and runs op-supernode in place of op-node. */
+  /** Enables interop with a second chain at the Lagoon fork, using op-supernode as op-node. */
   public OpChainOptions withInterop() {
     hasInterop = true;
     return this;

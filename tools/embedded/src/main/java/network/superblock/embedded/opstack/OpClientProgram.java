@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public enum OpClientProgram {
   OP_GETH("geth"),
 
-  /** The user brings this program, and names it in the variable {@code OP_RETH}. */
+  /** op-reth, whose binary the user supplies in the {@code OP_RETH} environment variable. */
   OP_RETH("reth");
 
   private final String engineKind;
@@ -27,7 +27,7 @@ public enum OpClientProgram {
     return "op-" + engineKind;
   }
 
-  /** Returns the program that has run in this folder. The other one cannot read its database. */
+  /** Returns the client that created a data directory, since their databases are incompatible. */
   static Optional<OpClientProgram> savedIn(Path directory) {
     return Stream.of(values())
         .filter(it -> Files.exists(directory.resolve(it.label() + ".pid")))

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  * OpChain#sequence}. One leads, and the others get its blocks by gossip. The chain closes them.
  */
 public final class OpCluster {
-  /** op-conductor takes the lead from a sequencer whose newest block is older than this. */
+  /** op-conductor fails over when the leader's latest block is older than this. */
   public static final Duration UNSAFE_INTERVAL = Duration.ofSeconds(10);
 
   private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -36,7 +36,7 @@ public final class OpCluster {
    * Describes one sequencer.
    *
    * @param client the chain's own op-geth, or one from {@link OpChain#startClient}
-   * @param engine the Engine API that its op-node drives; it must answer already
+   * @param engine the Engine API that its op-node drives; it must already be up
    * @param node where its op-node will serve JSON-RPC
    * @param conductor where its op-conductor will serve JSON-RPC
    */
@@ -47,16 +47,16 @@ public final class OpCluster {
     }
   }
 
-  /** Holds the running programs of one sequencer. */
+  /** The running processes of one sequencer in the cluster. */
   public record Member(
       String name, Geth client, OpNode node, SupervisedProcess conductor, Port raft) {
 
-    /** Says whether its op-node makes the blocks now. */
+    /** Returns true if this member's op-node is the active sequencer. */
     public boolean isSequencing() {
       return node.call("admin_sequencerActive").asBoolean();
     }
 
-    /** Says whether its op-conductor would let it lead. */
+    /** Returns true if op-conductor considers this member healthy enough to lead. */
     public boolean isHealthy() {
       return ask("sequencerHealthy").asBoolean();
     }
@@ -71,7 +71,7 @@ public final class OpCluster {
   private final Map<String, String> gossipAddresses = new ConcurrentSkipListMap<>();
   private final SupervisedProcess batcher;
 
-  /** From then on, a conductor that starts again takes part at once. */
+  /** True once the cluster has formed. A restarted op-conductor then starts unpaused. */
   private volatile boolean isFormed;
 
   private OpCluster(OpChain chain, List<Sequencer> sequencers) {
@@ -85,9 +85,10 @@ public final class OpCluster {
   }
 
   /**
-   * Returns when the first sequencer leads and all are healthy. Three survive the loss of one.
+   * Starts the cluster, and waits until the first member leads and all are healthy. Three members
+   * tolerate one failure.
    *
-   * @throws StartFailedException if a program fails, or the cluster does not form
+   * @throws StartFailedException if a process fails, or the cluster does not form
    */
   public static OpCluster start(OpChain chain, List<Sequencer> sequencers) {
     var cluster = new OpCluster(chain, sequencers);
@@ -131,7 +132,8 @@ public final class OpCluster {
                 "--paused=" + !isFormed,
                 "--raft.bootstrap=" + members.isEmpty(),
                 "--raft.server.id=" + name,
-                // Otherwise two unhealthy members may pass the lead between them.
+                // Without round-robin, two unhealthy members may keep passing leadership to each
+                // other.
                 "--raft.round-robin-leader-transfer",
                 "--raft.storage.dir=" + config.root().resolve(name + "-conductor"),
                 "--consensus.addr=127.0.0.1",
@@ -150,7 +152,7 @@ public final class OpCluster {
 
   private List<String> nodeFlags(String name, Port conductor, Port gossip) {
     var config = chain.config();
-    // A member that starts again dials all others, who would take a minute to dial it.
+    // A restarted member dials all peers, because they would take a minute to redial it.
     var peers = new TreeMap<>(gossipAddresses);
     peers.remove(name);
     return List.of(
@@ -177,12 +179,12 @@ public final class OpCluster {
     return batcher;
   }
 
-  /** Returns the members in the order of their sequencers. */
+  /** Returns the members in the order in which their sequencers were passed to {@link #start}. */
   public List<Member> members() {
     return List.copyOf(members);
   }
 
-  /** Makes the leader hand over, and returns when the other member's op-node makes the blocks. */
+  /** Transfers leadership, and waits until the new leader's op-node is sequencing. */
   public void transferLead(Member from, Member to) {
     from.ask("transferLeaderToServer", to.name(), to.raft().address());
     await(to.name() + " does not take over", to::isSequencing);

@@ -31,9 +31,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes the files that all programs of one chain share, and prepares L1. The chain has the
- * contracts of a live chain's genesis, which is older than Isthmus. op-node upgrades them at each
- * fork.
+ * Writes the configuration files of one OP Stack chain, and prepares L1. The predeploys come from a
+ * live chain's pre-Isthmus genesis, and op-node upgrades them at each fork.
  */
 record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
   private static final JsonMapper JSON = JsonMapper.shared();
@@ -50,7 +49,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
   private static final List<String> OP_FORKS =
       List.of("regolith", "canyon", "ecotone", "fjord", "granite", "holocene");
 
-  // These are OP Mainnet's kind of values. The parameters are a denominator and an elasticity.
+  // EIP-1559 parameters and L1 fee scalars, similar to OP Mainnet's.
   private static final int DENOMINATOR = 250;
   private static final int ELASTICITY = 6;
   private static final String FEE_PARAMETERS = "%08x%08x".formatted(DENOMINATOR, ELASTICITY);
@@ -90,13 +89,13 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     return key("portal").address();
   }
 
-  /** Prepares L1, and writes all files but the rollup's rules, which need block 0's hash. */
+  /** Prepares L1, and writes all files except rollup.json, which needs the genesis hash. */
   void writeGenesis() throws IOException {
     var origin = prepareL1(new NodeClient(l1.rpc()));
     var secret = new byte[32];
     new SecureRandom().nextBytes(secret);
     Files.writeString(jwtSecret(), HexFormat.of().formatHex(secret));
-    // No flag stops op-geth from listening for peers on every interface.
+    // Use a config file, as no flag stops op-geth from listening for peers on all interfaces.
     Files.writeString(gethSettings(), "[Node.P2P]\nListenAddr = \"\"\n");
     Files.writeString(originFile(), origin.toString());
 
@@ -114,17 +113,14 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     JSON.writeValue(dependencySet(), Map.of("dependencies", dependencies));
   }
 
-  /**
-   * Puts the portal and the system's settings on L1, and returns the block from which the rollup
-   * starts.
-   */
+  /** Installs OptimismPortal and SystemConfig on L1, and returns the rollup's first L1 origin. */
   private JsonNode prepareL1(NodeClient node) {
     var owner = key("owner");
     for (var payer : List.of("owner", "batcher", "depositor")) {
       node.call("anvil_setBalance", key(payer).address().toString(), RICH);
     }
     var systemConfig = key("system config").address();
-    // An interrupted first start may have come this far.
+    // Skip the installation if an interrupted earlier start has already done it.
     if (node.nextNonce(owner.address()) == 0) {
       install(node, systemConfig, "SystemConfig", Bytes.EMPTY);
       install(node, portal(), "OptimismPortal2", OpStackContracts.portalArguments());
@@ -148,7 +144,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     return node.call("eth_getBlockByNumber", "latest", false);
   }
 
-  /** Gives an address a contract's code. It has no storage yet, like a new proxy. */
+  /** Installs a contract's runtime code at an address, with empty storage like a new proxy. */
   private static void install(NodeClient node, Address at, String contract, Bytes arguments) {
     var creation = OpPrograms.ofThisProcess().creationOf(contract).concat(arguments);
     var code = node.call("eth_call", Map.of("data", creation.toString()), "latest");
@@ -190,7 +186,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     return genesis;
   }
 
-  /** Asks op-geth, which holds the genesis of each chain in Optimism's registry. */
+  /** Reads a live chain's genesis accounts from the Superchain registry built into op-geth. */
   private static JsonNode liveAccounts() throws IOException {
     var program = OpPrograms.ofThisProcess().path(OpClientProgram.OP_GETH.label());
     var dump =
@@ -202,7 +198,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     }
   }
 
-  /** Returns when each fork begins, in seconds since 1970. These programs call Lagoon "interop". */
+  /** Returns each fork's Unix activation time. op-node and op-geth call Lagoon "interop". */
   private Map<String, Long> forks(long genesisTime) {
     var block = options.blockTime.toSeconds();
     var forks = new LinkedHashMap<String, Long>();
@@ -214,7 +210,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     return forks;
   }
 
-  /** Writes op-node's {@code rollup.json}. The chain exists once that file does. */
+  /** Writes op-node's {@code rollup.json}, whose presence marks the chain as initialized. */
   void writeRollup(EthereumNode client) throws IOException {
     var origin = JSON.readTree(originFile());
     var first = JsonRpcClient.of(client.rpc()).call("eth_getBlockByNumber", "0x0", false);
@@ -250,7 +246,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     return root.resolve("l1-origin.json");
   }
 
-  /** Rounds up to a multiple of the block time, so that all chains' blocks are due together. */
+  /** Returns the genesis time, rounded up to the block time so that all chains' blocks align. */
   private long startTime(JsonNode origin) {
     var step = options.blockTime.toSeconds();
     return Math.ceilDiv(quantity(origin, "timestamp"), step) * step;

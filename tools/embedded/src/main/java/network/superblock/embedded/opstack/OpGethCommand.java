@@ -10,7 +10,7 @@ import network.superblock.embedded.DataDirectory.LockedDirectory;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ServerCommand;
 
-/** Gives op-geth's command line, and hands it the genesis before its first start. */
+/** Builds op-geth's command line, and initializes its genesis before the first start. */
 record OpGethCommand(OpConfig config, LockedDirectory directory, Port port, Port enginePort)
     implements ServerCommand {
   private static final String PROGRAM = OpClientProgram.OP_GETH.label();
@@ -18,7 +18,7 @@ record OpGethCommand(OpConfig config, LockedDirectory directory, Port port, Port
   private static final List<String> OPTIONS =
       List.of(
           "--http",
-          // op-batcher throttles the sequencer through the miner's methods.
+          // op-batcher throttles the sequencer through the miner RPC namespace.
           "--http.api=eth,net,web3,debug,txpool,miner",
           "--ws",
           "--ws.api=eth,net,web3",
@@ -53,8 +53,8 @@ record OpGethCommand(OpConfig config, LockedDirectory directory, Port port, Port
     var line = new ArrayList<>(List.of(program, data, "--config=" + config.gethSettings()));
     line.addAll(OPTIONS);
     if (config.options().hasInterop) {
-      // Once a minute op-geth returns its RPC's transactions to the mempool, even a message that a
-      // rewind has dropped. This chain has no interop filter that would refuse it.
+      // Each minute op-geth resubmits local transactions to the mempool, even an interop message
+      // that a reorg has dropped. This chain has no interop filter to reject that message.
       line.add("--txpool.nolocals");
     }
     Collections.addAll(

@@ -73,7 +73,7 @@ public final class OpNode {
     return flags;
   }
 
-  /** Returns its JSON-RPC, also while it does not run. */
+  /** Returns op-node's JSON-RPC URL, even while op-node is stopped. */
   public URI rpc() {
     return url;
   }
@@ -87,14 +87,13 @@ public final class OpNode {
     return process;
   }
 
-  /** Starts or restarts op-node with another Engine API, as an operator does to join or leave. */
+  /** Restarts op-node on another Engine API URL, as when a rollup joins or leaves a network. */
   public void pointAt(URI other) {
     process.stop();
     engine.set(other);
     process.start();
   }
 
-  /** Returns the newest block. */
   public BlockRef unsafeHead() {
     return head("unsafe_l2");
   }

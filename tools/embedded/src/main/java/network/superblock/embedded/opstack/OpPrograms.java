@@ -85,7 +85,7 @@ public final class OpPrograms {
     return NAMES.stream().allMatch(this::has) && Files.isDirectory(folder.resolve("contracts"));
   }
 
-  /** Says whether a program such as {@code op-program} is built. */
+  /** Returns true if a binary such as {@code op-program} is installed. */
   public boolean has(String name) {
     return Files.isExecutable(folder.resolve(name));
   }

@@ -10,11 +10,11 @@ import network.superblock.embedded.DataDirectory.LockedDirectory;
 import network.superblock.embedded.Port;
 import network.superblock.embedded.ServerCommand;
 
-/** Gives op-reth's command line. It reads op-geth's genesis file. */
+/** Builds op-reth's command line, using the same genesis file as op-geth. */
 record OpRethCommand(OpConfig config, LockedDirectory directory, Port port, Port enginePort)
     implements ServerCommand {
 
-  /** docs/rollups/op-stack.md gives the reason for each. */
+  /** The recommended op-reth flags. docs/rollups/op-stack.md explains each. */
   private static final List<String> AS_IN_THE_HANDBOOK =
       List.of(
           "--http",
@@ -25,10 +25,10 @@ record OpRethCommand(OpConfig config, LockedDirectory directory, Port port, Port
           "--engine.persistence-threshold=0",
           "--engine.memory-block-buffer-target=0");
 
-  /** Several clients share one small machine, and none has a peer. */
+  /** Flags for running several clients without peers on one small machine. */
   private static final List<String> FOR_ONE_MACHINE =
       List.of(
-          // A new database would count as 4 GiB.
+          // By default, a new database file would have an apparent size of 4 GiB.
           "--db.growth-step=64MB",
           "--engine.cross-block-cache-size=64",
           "--engine.legacy-state-root",
@@ -43,10 +43,7 @@ record OpRethCommand(OpConfig config, LockedDirectory directory, Port port, Port
           "--color=never",
           "-vv");
 
-  /**
-   * Removes the blocks after this one from a stopped client. A running one ignores {@code
-   * debug_setHead}.
-   */
+  /** Rewinds a stopped op-reth to a block. A running op-reth ignores {@code debug_setHead}. */
   static void unwind(OpConfig config, Path directory, long number) throws IOException {
     var log = directory.resolve("unwind.log");
     var process =

@@ -13,9 +13,9 @@ import network.superblock.embedded.SupervisedProcess;
 import network.superblock.jsonrpc.JsonRpcClient;
 
 /**
- * Gives the command line of op-node, op-supernode, op-batcher or op-conductor.
+ * Builds the command line of op-node, op-supernode, op-batcher or op-conductor.
  *
- * @param flags is asked at each start
+ * @param flags evaluated at each start
  */
 record OpService(String program, Port port, Supplier<List<String>> flags) implements ServerCommand {
   static final String SUPERNODE = "op-supernode";
@@ -32,7 +32,7 @@ record OpService(String program, Port port, Supplier<List<String>> flags) implem
     return new SupervisedProcess(program, command, directory, port, () -> answers(rpc));
   }
 
-  /** Returns a program's JSON-RPC. op-supernode has a path for each chain. */
+  /** Returns a program's JSON-RPC URL. op-supernode has one path per chain. */
   static URI addressOf(OpConfig config, String program, Port port) {
     return program.equals(SUPERNODE)
         ? port.http().resolve("/" + config.options().chainId)
@@ -57,7 +57,10 @@ record OpService(String program, Port port, Supplier<List<String>> flags) implem
     return line;
   }
 
-  /** These programs recover from L1 and the client. op-batcher would first post all that it has. */
+  /**
+   * Returns KILL, because these programs recover their state from L1 and the execution client. A
+   * clean stop would wait for op-batcher to post all pending blocks.
+   */
   @Override
   public String stopSignal() {
     return "KILL";

@@ -1,2 +1,2 @@
-/** Builds and runs real OP Stack rollups on an anvil L1, with handles for faults. */
+/** Builds and runs real OP Stack rollups on an anvil L1, with hooks for fault injection. */
 package network.superblock.embedded.opstack;

@@ -18,17 +18,14 @@ import network.superblock.embedded.ProcessWatchdog;
 import network.superblock.embedded.ServerProcess;
 import network.superblock.embedded.StartFailedException;
 
-/**
- * Runs a real Postgres server on loopback. As in production, it answers a commit when it is on
- * disk.
- */
+/** Runs a real Postgres server on loopback, with durable commits as in production. */
 public final class EmbeddedPostgres implements AutoCloseable {
   private static final String LOG = "postgres.log";
 
-  /** A backup takes the write-ahead log last, and no lock of the running server. */
+  /** Excluded from a backup's first pass: lock files, and the WAL, which is copied last. */
   private static final Set<String> NOT_COPIED = Set.of("pg_wal", "postmaster.pid", "epg-lock");
 
-  // The library's defaults give up durability.
+  // Overrides the defaults of the Zonky library, which disable durability.
   private static final Map<String, String> SETTINGS =
       Map.of(
           "fsync", "on",
@@ -36,7 +33,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
           "full_page_writes", "on",
           "checkpoint_timeout", "30min",
           "listen_addresses", "127.0.0.1",
-          // A kill would leave a socket and its lock behind in a shared directory.
+          // No Unix socket: a kill would leave it and its lock file in a shared directory.
           "unix_socket_directories", "",
           "timezone", "UTC",
           "log_timezone", "UTC");
@@ -60,7 +57,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
   }
 
   /**
-   * Returns when the server answers. It first ends a server that a killed JVM left behind.
+   * Stops any orphaned server in the directory, starts Postgres and waits until it responds.
    *
    * @throws StartFailedException if the port or the directory is in use, or the server fails
    */
@@ -88,7 +85,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         io.zonky.test.db.postgres.embedded.EmbeddedPostgres.builder()
             .setDataDirectory(data)
             .setCleanDataDirectory(false)
-            // The devnet stops its parts in order.
+            // No shutdown hook, because the devnet stops its components in a defined order.
             .setRegisterShutdownHook(false)
             .setPort(port.number())
             .setPGStartupWait(timeout)
@@ -104,7 +101,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     try {
       return builder.start();
     } catch (IOException | RuntimeException _) {
-      // The first start after a kill may fail. The library then still holds its lock file.
+      // Retry: the first start after a kill may fail and leave the library's lock file held.
       Files.deleteIfExists(data.resolve("epg-lock"));
       return builder.start();
     }
@@ -114,7 +111,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     return port;
   }
 
-  /** Names a database, which need not exist. */
+  /** Returns the connection details of a database, which need not exist. */
   public PostgresDatabase database(String name) {
     return new PostgresDatabase(port, name);
   }
@@ -156,7 +153,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         }
       }
     } catch (NoSuchFileException _) {
-      // The server has deleted it meanwhile, and its log says so.
+      // Postgres deleted the file during the backup; the WAL records that deletion.
     }
   }
 

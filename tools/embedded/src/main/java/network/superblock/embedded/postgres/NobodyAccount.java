@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs Postgres for root where user namespaces are refused, as they are in most containers:
- * Postgres itself refuses root. The server becomes {@code nobody} but keeps the right to pass
- * through directories that only root may enter, such as root's home.
+ * Runs Postgres as {@code nobody} when the JVM is root and user namespaces are unavailable, as in
+ * most containers, because Postgres refuses to run as root. The server keeps the capability to
+ * traverse root-only directories, such as root's home.
  */
 final class NobodyAccount {
 
@@ -38,7 +38,7 @@ final class NobodyAccount {
         && !LinuxUtils.isUnshareAvailable();
   }
 
-  /** Where binaries are unpacked that only this account uses. */
+  /** Returns the directory of the Postgres binaries that run as {@code nobody}. */
   static Path binaries() {
     return Path.of(System.getProperty("java.io.tmpdir", "/tmp"), "superblock-postgres");
   }
@@ -62,7 +62,7 @@ final class NobodyAccount {
     }
   }
 
-  // The library unpacks only when it starts a server. This start fails, because it runs as root.
+  // Zonky unpacks Postgres only when starting it. The start itself fails, as it runs as root.
   private static void unpackByStarting() {
     try (var data = DataDirectory.temporary().lock("Postgres server")) {
       EmbeddedPostgres.builder()
@@ -75,7 +75,7 @@ final class NobodyAccount {
     }
   }
 
-  // Postgres finds its libraries and its catalogue beside its own folder, which must be called bin.
+  // Moves lib and share along with bin, because Postgres looks for them next to a "bin" folder.
   private static void putLaunchers(Path home) throws IOException {
     var moved = Files.createTempDirectory(home, "real");
     Files.setPosixFilePermissions(moved, READABLE);

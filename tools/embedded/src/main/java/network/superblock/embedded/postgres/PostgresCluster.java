@@ -14,8 +14,8 @@ import network.superblock.embedded.ServerProcess;
 import network.superblock.embedded.TcpProxy;
 
 /**
- * Runs a Postgres primary with two standbys, one of which must confirm each commit. One address
- * leads to the primary. This class does what Patroni or a cloud's service would do at a failover.
+ * Runs a Postgres primary with two standbys, one of which must confirm each commit. A proxy routes
+ * clients to the primary. Performs failovers as Patroni or a managed service would.
  */
 public final class PostgresCluster implements AutoCloseable {
 
@@ -28,7 +28,7 @@ public final class PostgresCluster implements AutoCloseable {
       this(directory, EmbeddedPostgres.start(PostgresOptions.keptIn(directory).on(port)));
     }
 
-    /** Returns the first value of the answer, or 0 if the statement has none. */
+    /** Executes SQL and returns the first value of the result, or 0 if there is none. */
     long run(String sql) {
       try (var session = postgres.database("postgres").connect();
           var statement = session.createStatement()) {
@@ -51,7 +51,7 @@ public final class PostgresCluster implements AutoCloseable {
     servers.add(primary);
     this.link = TcpProxy.to(primary.postgres().port());
     this.replication = TcpProxy.to(primary.postgres().port());
-    // The standbys get these settings with their backups.
+    // The standbys inherit these settings through their base backups.
     List.of(
             "synchronous_standby_names = 'ANY 1 (*)'",
             "wal_keep_size = '256MB'",
@@ -87,14 +87,14 @@ public final class PostgresCluster implements AutoCloseable {
     return EmbeddedPostgres.processIn(servers.get(server).directory()).orElseThrow().handle();
   }
 
-  /** Starts a server again in the same role, also after a kill. */
+  /** Restarts a server in the same role, even after a kill. */
   public void restart(int server) {
     var old = servers.get(server);
     old.postgres().close();
     servers.set(server, new Server(old.directory(), old.postgres().port()));
   }
 
-  /** Says whether both standbys follow the primary. */
+  /** Returns true if both standbys are streaming from the primary. */
   public boolean isInSync() {
     return servers
             .get(PRIMARY)
@@ -104,8 +104,8 @@ public final class PostgresCluster implements AutoCloseable {
   }
 
   /**
-   * Fences the primary, so that its clients hear nothing more, and promotes the standby that has
-   * received most. The old primary then becomes a new standby.
+   * Fences the primary, so that its clients get no more responses, and promotes the most up-to-date
+   * standby. The old primary then becomes a new standby.
    */
   public void failOver() {
     var fenced = new ServerProcess(process(PRIMARY));

@@ -6,10 +6,10 @@ import java.sql.SQLException;
 import java.util.Set;
 import network.superblock.embedded.Port;
 
-/** One database and all that a client needs to connect to it. */
+/** The connection details of one Postgres database. */
 public record PostgresDatabase(Port port, String name) {
 
-  /** Lower case, so that it means the same quoted and unquoted; 63 bytes are Postgres' limit. */
+  /** Valid database names: lower case, so quoting is irrelevant, and at most 63 bytes. */
   private static final String NAME = "[a-z][a-z0-9_]{0,62}";
 
   // Postgres reports a duplicate database, or a unique violation if two creations race.
@@ -21,7 +21,7 @@ public record PostgresDatabase(Port port, String name) {
     }
   }
 
-  /** Creates it unless it exists. */
+  /** Creates the database unless it exists. */
   public PostgresDatabase create() {
     try (var connection = new PostgresDatabase(port, "postgres").connect();
         var statement = connection.createStatement()) {
@@ -46,7 +46,7 @@ public record PostgresDatabase(Port port, String name) {
     return "postgres";
   }
 
-  /** The server trusts everyone on loopback; this is for clients that insist on a password. */
+  /** Returns a dummy password for clients that require one. The server trusts loopback. */
   public String password() {
     return "postgres";
   }

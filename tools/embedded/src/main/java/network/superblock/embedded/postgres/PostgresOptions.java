@@ -5,19 +5,19 @@ import network.superblock.embedded.DataDirectory;
 import network.superblock.embedded.Port;
 
 /**
- * How to start a Postgres server.
+ * Options for starting a Postgres server.
  *
  * @param data where the databases are kept; one server at a time may use a directory
  * @param port where clients connect; fixed, when clients must find the server again after a restart
  */
 public record PostgresOptions(DataDirectory data, Port port) {
 
-  /** A server that forgets everything when it closes, on a free port. */
+  /** Returns options for a server on a free port, whose data is deleted on close. */
   public static PostgresOptions temporary() {
     return new PostgresOptions(DataDirectory.temporary(), Port.FREE);
   }
 
-  /** A server that continues from what the directory holds, on a free port. */
+  /** Returns options for a server on a free port, whose data persists in the directory. */
   public static PostgresOptions keptIn(Path directory) {
     return new PostgresOptions(DataDirectory.kept(directory), Port.FREE);
   }

@@ -1,12 +1,12 @@
 #!/bin/sh
 # Builds the OP Stack programs that go.mod pins into the given folder, and fetches its contracts for L1.
-# It skips what is there. With `nightly` behind the folder, it also builds what only the third tier of tests runs.
+# It skips existing files. With `nightly` after the folder, it also builds what only the third tier of tests runs.
 set -eu
 mkdir -p "$1"
 target=$(cd "$1" && pwd)
 cd "$(dirname "$0")"
 
-# Each result gets its name last, so that an interrupted run leaves none.
+# Each output is renamed last, so that an interrupted run leaves no partial result.
 build() {
   [ ! -x "$target/$2" ] || return 0
   echo "building $2 ($1)"

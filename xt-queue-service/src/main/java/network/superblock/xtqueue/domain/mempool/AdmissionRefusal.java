@@ -7,7 +7,7 @@ public enum AdmissionRefusal {
   EMPTY_LEG,
   /** No rollup of this chain ID is registered. */
   UNKNOWN_CHAIN,
-  /** The rollup is registered but takes no part now. */
+  /** The rollup is registered but currently inactive. */
   INACTIVE_CHAIN,
   /** Two of the chains run no xT with each other until their admins resume the pair. */
   PAIR_SUSPENDED,
@@ -27,12 +27,12 @@ public enum AdmissionRefusal {
   INSUFFICIENT_FUNDS,
   NONCE_TOO_LOW,
   NONCE_TOO_HIGH,
-  /** An xT that cannot be replaced holds a nonce. It may still fail, which frees the nonce. */
+  /** A non-replaceable xT holds the nonce. If that xT fails, the nonce becomes free. */
   NONCE_TAKEN,
   /** A waiting xT holds a nonce, and the tip is not 10 % higher. */
   REPLACEMENT_UNDERPRICED,
   QUEUE_FULL,
-  /** Too many xTs wait for a turn of these rollups. */
+  /** Too many xTs are waiting for these rollups. */
   OVERLOADED,
   /** One of the signers has too many xTs waiting. */
   SIGNER_LIMIT,
@@ -40,7 +40,7 @@ public enum AdmissionRefusal {
   UNBOUND,
   /** The binding's deadline is past or more than an hour away. */
   BAD_DEADLINE,
-  /** A signer or an operator has withdrawn the xT. */
+  /** A signer or an operator has cancelled the xT. */
   WITHDRAWN,
   ADMISSION_PAUSED
 }

@@ -2,10 +2,10 @@ package network.superblock.xtqueue.domain.mempool;
 
 import java.time.Instant;
 
-/** Says whether a waiting xT may be offered. See docs/policy/order.md, "Nonces". */
+/** Whether a waiting xT is eligible for a bundle. See docs/policy/order.md, "Nonces". */
 public sealed interface Clearance {
 
-  /** Says whether it may be offered on its signers' credit. */
+  /** Returns whether the xT is ready and its signers' reputation covers its gas limits. */
   default boolean isCovered() {
     return this instanceof Ready(var covered) && covered;
   }
@@ -17,11 +17,11 @@ public sealed interface Clearance {
   record Ready(boolean covered) implements Clearance {}
 
   /**
-   * An earlier transaction of a signer must come first.
+   * The xT is blocked by an earlier nonce of one of its signers.
    *
-   * @param checkAt when the queue looks again
-   * @param behindGap whether it waits, itself or behind other xTs, for a nonce that no xT holds.
-   *     That may last until its deadline, so ordinary transactions must not line up behind it
+   * @param checkAt when the queue checks the xT again
+   * @param behindGap whether the xT waits, directly or through other xTs, for a nonce that no xT
+   *     holds. That may last until its deadline, so ordinary transactions must not queue after it
    */
   record HeldBack(Instant checkAt, boolean behindGap) implements Clearance {}
 }

@@ -2,17 +2,19 @@ package network.superblock.xtqueue.domain.mempool;
 
 import java.time.Duration;
 
-/** The gas that somebody has paid for and not lost since. See docs/policy/credit.md, "Credit". */
+/**
+ * A signer's reputation: gas paid for and not forfeited. See docs/policy/credit.md, "Reputation".
+ */
 public record Credit(long gas) {
 
   public static final Credit NONE = new Credit(0);
 
-  /** A credit that has not changed for this long is forgotten. */
+  /** Reputation expires after this long without a change. */
   public static final Duration MEMORY = Duration.ofDays(5);
 
   /**
-   * A credit stops growing here, so that an attacker cannot save up for a long attack. The limit
-   * still covers 256 waiting xTs with gas limits of 500,000 each.
+   * The cap on reputation, so that an attacker cannot save up for a long attack. It still covers
+   * 256 waiting xTs with gas limits of 500,000 each.
    */
   static final long MAX_GAS = 128_000_000;
 

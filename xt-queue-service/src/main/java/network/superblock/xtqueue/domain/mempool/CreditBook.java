@@ -17,24 +17,24 @@ import network.superblock.xtqueue.domain.status.XtStatus;
 import network.superblock.xtqueue.domain.status.XtTransition;
 
 /**
- * Holds the credits that one transaction has loaded, moves gas between them and the stakes of xTs,
- * and remembers what to store. See docs/policy/credit.md, "Credit".
+ * Holds the reputations loaded by one database transaction, stakes them on xTs and refunds them,
+ * and tracks the changes to persist. See docs/policy/credit.md, "Reputation".
  */
 public final class CreditBook {
 
   /**
-   * A signer has one credit for each set of rollups. A rollup can make any of its xTs fail or
-   * commit, so that must not count for xTs without it.
+   * Reputation is kept per signer and set of rollups. A rollup can make any of its xTs fail or
+   * commit, which must not affect xTs between other rollups.
    */
   public record Key(Address signer, SortedSet<ChainId> chains) {}
 
   /**
-   * The parts of an xT that credit goes by.
+   * The fields of an xT that reputation accounting needs.
    *
-   * @param owners its signers, or the user of a relayed order. There are none if a stranger may
-   *     have sent it, and it is then never covered
-   * @param gasUsed the gas of its latest run
-   * @param stake the gas that it has taken from each owner, and may still return
+   * @param owners its signers, or the user of a relayed order. Empty if a third party may have
+   *     submitted the xT, which reputation then never covers
+   * @param gasUsed the gas used by its latest execution
+   * @param stake the refundable reputation, in gas, that it has taken from each owner
    */
   public record SignedXt(
       XtId id,
@@ -49,8 +49,8 @@ public final class CreditBook {
     }
 
     /**
-     * Returns one owner's share of the gas. The owners share all gas equally, or one payment would
-     * give credit to many keys.
+     * Returns one owner's equal share of the gas. Without the split, one payment would earn full
+     * reputation for many keys.
      */
     private long shareOf(long gas) {
       return gas / Math.max(1, owners.size());
@@ -65,13 +65,13 @@ public final class CreditBook {
     this.credits = new HashMap<>(credits);
   }
 
-  /** Says whether each owner's credit covers what the xT has still to stake. */
+  /** Returns whether each owner has enough reputation for the xT's outstanding stake. */
   public boolean covers(SignedXt xt) {
     return !xt.owners().isEmpty()
         && xt.keys().stream().allMatch(key -> creditOf(key).covers(missingStake(xt)));
   }
 
-  /** Takes the gas limits of a covered xT from its owners, unless it has them already. */
+  /** Stakes the owners' reputation on the xT, up to its gas limits. Idempotent. */
   public void stake(SignedXt xt) {
     var gas = missingStake(xt);
     stakes.put(xt.id(), stakeOf(xt) + gas);
@@ -82,14 +82,14 @@ public final class CreditBook {
     return stakes.getOrDefault(xt.id(), xt.stake());
   }
 
-  /** Says whether {@link #apply} needs the change. */
+  /** Returns whether the status change affects reputation, and must go to {@link #apply}. */
   public static boolean counts(XtChange change) {
     return isBlamed(change) || hasCommitted(change) || hasExpired(change);
   }
 
   /**
-   * Forfeits the stakes of blamed xTs, and pays out the xTs that have committed or expired. Wasted
-   * time is never given back, so a blamed xT must stake anew to be covered again.
+   * Forfeits the staked reputation of blamed xTs, rewards committed xTs and refunds expired ones. A
+   * forfeit is permanent, so a blamed xT must stake again to regain priority.
    */
   public void apply(List<XtChange> changes, Map<XtId, SignedXt> xts) {
     for (var change : changes) {
@@ -109,12 +109,12 @@ public final class CreditBook {
     return changed;
   }
 
-  /** Returns the stakes that have changed. */
+  /** Returns the staked reputation of each xT whose stake has changed. */
   public Map<XtId, Long> stakes() {
     return stakes;
   }
 
-  /** Says whether the xT and its signers' later xTs are held back until a new check. */
+  /** Returns whether the xT and its signers' later xTs must wait for a new eligibility check. */
   public static boolean needsNewCheck(XtChange change) {
     return (change.after().isLeaving() && !change.before().isLeaving()) || isBlamed(change);
   }
@@ -139,9 +139,7 @@ public final class CreditBook {
     return isExpired(change.after().status()) && !isExpired(change.before().status());
   }
 
-  /**
-   * The queue plans no xT beyond its deadline, so a vote for that cause means that we were late.
-   */
+  /** A deadline abort counts as expiry: the xT was planned in time, so the delay was ours. */
   private static boolean isExpired(XtStatus status) {
     return status instanceof XtStatus.Expired
         || (status instanceof XtStatus.Aborted(var reason)

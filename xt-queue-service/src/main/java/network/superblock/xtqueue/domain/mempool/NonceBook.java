@@ -20,8 +20,8 @@ import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.queue.RequestLimits;
 
 /**
- * Knows which xT holds which nonce, as far as one transaction has loaded that. It decides whether
- * an xT gets its nonces, and whether it may be offered yet. See docs/policy/order.md, "Nonces".
+ * Tracks which xT holds which nonce, for the rows loaded by one database transaction. Decides
+ * whether an xT gets its nonces and is eligible for a bundle. See docs/policy/order.md, "Nonces".
  */
 public final class NonceBook {
 
@@ -29,22 +29,22 @@ public final class NonceBook {
   private static final Duration SHORTEST_WAIT = Duration.ofMillis(100);
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
-  /** How far the xT that holds a nonce has come. */
+  /** The lifecycle stage of the xT that holds a nonce. */
   public enum Stage {
-    /** It enters in the same batch, so its user cannot mean to replace it yet. */
+    /** The xT is being admitted in the same batch, so its user cannot intend to replace it yet. */
     ENTERING,
     WAITING,
     OFFERED,
-    /** It is withdrawn or replaced, and only its offer has not ended. */
+    /** The xT is cancelled or replaced, but its offer to the slot leader is still open. */
     LEAVING,
     STARTED,
     COMMITTED
   }
 
   /**
-   * A nonce of an xT that has not failed.
+   * A nonce held by an xT that has not failed.
    *
-   * @param isResent whether the xT has ended before. Anybody may have submitted it again
+   * @param isResent whether the xT was resubmitted after it ended, which anyone can do
    */
   public record HeldNonce(
       Account account,
@@ -57,7 +57,7 @@ public final class NonceBook {
       long rank,
       boolean isResent) {}
 
-  /** Counts an account's held nonces from its next one on, and the wei that their gas may cost. */
+  /** The number of an account's pending nonces held by xTs, and their maximum gas cost in wei. */
   public record Reserved(Account account, int nonces, BigInteger gasCost) {}
 
   private record Nonce(Account account, long value) {}
@@ -113,9 +113,9 @@ public final class NonceBook {
   }
 
   /**
-   * Returns why a new xT may not take a nonce from its holder, or empty if it may. Anybody can read
-   * a failed xT from the log and submit it again. So such an xT never replaces another one, and
-   * gives way to any new one.
+   * Returns why a new xT may not take a nonce from its holder, or empty if it may. Anyone can
+   * resubmit a failed xT from the log, so a resubmitted xT replaces no other, and any new xT
+   * replaces it.
    */
   private Optional<Objection> objectionToReplacing(
       HeldNonce holder, NonceUse use, boolean isResent) {
@@ -161,8 +161,8 @@ public final class NonceBook {
   }
 
   /**
-   * Corrects an xT's rank, so that its signers' xTs start in the order of their nonces, and
-   * remembers it for the xTs behind it. A replacement takes the place of the xT that it replaces.
+   * Adjusts and records an xT's queue rank so that each signer's xTs start in nonce order. A
+   * replacement inherits the position of the xT that it replaces.
    */
   public long rank(XtId xt, List<NonceUse> uses, long earned) {
     var rank = earned;
@@ -212,9 +212,9 @@ public final class NonceBook {
   }
 
   /**
-   * Decides whether an xT may be offered, and remembers that for the xTs behind it.
+   * Decides whether an xT is eligible for a bundle, and records the result for later nonces.
    *
-   * @param hasCredit whether its signers' credit covers it
+   * @param hasCredit whether its signers' reputation covers its gas limits
    */
   public Clearance clear(
       XtId xt,
@@ -225,7 +225,7 @@ public final class NonceBook {
       Instant now) {
     var later = now.plus(waitAt(Duration.between(queuedAt, now)));
     var firsts = firstOfEachAccount(uses);
-    // If an ordinary transaction has used a nonce meanwhile, the screening ends the xT.
+    // If an ordinary transaction has used a nonce meanwhile, a solo simulation aborts the xT.
     var isCovered = hasCredit && firsts.stream().noneMatch(use -> isUsed(use, accounts));
     var clearance =
         firsts.stream()
@@ -250,19 +250,19 @@ public final class NonceBook {
     if (before.isEmpty()) {
       return next.isPresent() ? behindGap : ready;
     }
-    // A screening runs on the newest block, so it cannot follow an xT that is in no block yet.
+    // A solo simulation runs on the latest block, so the previous nonce must be mined first.
     return switch (stageOf(before.get())) {
       case LEAVING -> behindGap;
       case COMMITTED -> isCovered || next.isEmpty() ? ready : heldBack;
       case STARTED -> isCovered ? ready : heldBack;
       case ENTERING, WAITING, OFFERED ->
           switch (clearanceOf(before.get())) {
-            // Both are checked in the same round, so a long row of xTs starts all at once.
+            // Reuse the predecessor's check time, so that a nonce sequence unblocks all at once.
             case Clearance.HeldBack first ->
                 first.checkAt().isAfter(now)
                     ? first
                     : new Clearance.HeldBack(later, first.behindGap());
-            // The tail is ranked apart, so a covered xT could overtake an xT of the tail.
+            // Lanes are ranked separately, so an xT could overtake a low-priority predecessor.
             case Clearance.Ready first -> isCovered && first.covered() ? ready : heldBack;
           };
     };
@@ -272,10 +272,7 @@ public final class NonceBook {
     return accounts.stateOf(use.account()).filter(it -> use.nonce() < it.nonce()).isPresent();
   }
 
-  /**
-   * Returns the pause before the queue asks an xT's sequencers again: a quarter of the xT's age,
-   * within bounds.
-   */
+  /** Returns the delay before an xT's nonces are checked again: a quarter of its age, clamped. */
   private static Duration waitAt(Duration age) {
     return Duration.ofMillis(
         Math.clamp(age.toMillis() / 4, SHORTEST_WAIT.toMillis(), LONGEST_WAIT.toMillis()));

@@ -7,11 +7,11 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.queue.Account;
 
 /**
- * The nonce that one transaction of an xT uses, and what it offers to pay.
+ * The nonce and fees of one transaction of an xT.
  *
- * @param tip the most that it pays above the base fee, for each gas
- * @param feeCap the most that it pays for each gas
- * @param gasCost the most that its gas and its L1 fees can cost; the client demands this balance
+ * @param tip the maximum priority fee per gas
+ * @param feeCap the maximum fee per gas
+ * @param gasCost the maximum gas and L1 fees, which the execution client requires as balance
  */
 public record NonceUse(Account account, long nonce, Wei tip, Wei feeCap, Wei gasCost) {
 

@@ -2,7 +2,7 @@ package network.superblock.xtqueue.domain.mempool;
 
 import java.util.Optional;
 
-/** A rule of admission that an xT breaks. The detail is for people. */
+/** An admission rule that an xT violates, with a human-readable detail. */
 public record Objection(AdmissionRefusal reason, String detail) {
 
   static Optional<Objection> of(AdmissionRefusal reason, String detail) {

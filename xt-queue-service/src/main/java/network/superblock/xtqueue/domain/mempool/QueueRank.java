@@ -10,10 +10,10 @@ import java.time.Instant;
  */
 public final class QueueRank {
 
-  // Each bit of a tip earns an equal part of the head start, so 2^49 wei (563,000 gwei) earn all.
+  // The head start in the queue grows with log2 of the tip, up to 2^49 wei (563,000 gwei).
   private static final int TIP_BITS = 50;
 
-  /** An xT that is not covered may never pay its tip, so every such tip counts as 1 gwei. */
+  /** An xT without enough reputation may never pay its tip, so the tip counts as 1 gwei. */
   private static final BigInteger TIP_WITHOUT_CREDIT = BigInteger.TEN.pow(9);
 
   private QueueRank() {}

@@ -6,7 +6,7 @@ import java.util.Optional;
 import network.superblock.ethereum.Address;
 
 /**
- * The limits of the queue. See docs/policy/order.md, "Room in the queue".
+ * The limits of the queue. See docs/policy/order.md, "Capacity in the queue".
  *
  * @param maxQueued how many xTs wait at most
  * @param maxPerSigner how many of them one signer may have waiting
@@ -32,12 +32,12 @@ public record QueueRules(int maxQueued, int maxPerSigner, Duration maxHeadStart)
   }
 
   /**
-   * Checks that the queue has a place for one more xT. The less an xT has proven, the sooner the
-   * queue is full for it, so free xTs cannot lock out signers who have paid.
+   * Checks that the queue has capacity for another xT. Less trusted xTs get a lower limit, so free
+   * spam cannot lock out signers who have paid.
    *
-   * @param isVerified whether the sequencers have reported all its accounts
-   * @param waiting how many xTs wait in all
-   * @param waitingOfSigners how many of them each of its signers has
+   * @param isVerified whether the sequencers have reported all the xT's accounts
+   * @param waiting the total number of waiting xTs
+   * @param waitingOfSigners the number of waiting xTs of each of the xT's signers
    */
   public Optional<Objection> objectionTo(
       boolean isCovered, boolean isVerified, int waiting, Map<Address, Integer> waitingOfSigners) {

@@ -6,15 +6,15 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.queue.CallerName;
 
 /**
- * The xTs that wait for a turn of an overloaded group of rollups. It decides who may add to them.
- * See docs/policy/order.md, "Overload".
+ * The xTs waiting for an overloaded group of rollups. Decides which callers may submit more. See
+ * docs/policy/order.md, "Overload".
  *
- * @param places how many xTs the group commits in about three seconds
- * @param waiting how many xTs each caller has waiting
+ * @param places the capacity: how many xTs the group commits in about three seconds
+ * @param waiting the number of waiting xTs per caller
  */
 public record Backlog(SortedSet<ChainId> chains, int places, Map<CallerName, Integer> waiting) {
 
-  /** Work that has begun comes first, so a signed xT finds four times as many places as a quote. */
+  /** The request type. Signed xTs get four times the capacity of quotes, to favor begun work. */
   public enum Work {
     QUOTE,
     XT
@@ -25,8 +25,8 @@ public record Backlog(SortedSet<ChainId> chains, int places, Map<CallerName, Int
   }
 
   /**
-   * Says whether one more xT of this caller would get a place, if all callers took places in turn.
-   * So the heaviest callers are refused first, and a few cannot shut out the others.
+   * Returns whether another xT from this caller fits if capacity is shared round-robin. The
+   * heaviest callers are rejected first, so a few callers cannot starve the others.
    */
   public boolean admits(CallerName caller, Work work) {
     var round = waiting.getOrDefault(caller, 0) + 1L;

@@ -13,24 +13,24 @@ import network.superblock.protocol.message.Bundle;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 
 /**
- * The xTs that one plan tries, in order. See docs/policy/order.md, "Bundles".
+ * The xTs selected for one plan, in order. See docs/policy/order.md, "Bundles".
  *
- * @param isFull whether the allowance has kept an xT out
+ * @param isFull whether the gas allowance excluded an xT
  */
 record Batch(List<PendingXt> xts, boolean isFull) {
 
-  /** The covered xTs leave this part of the allowance to a tail that waits. */
+  /** Up to 1/n of a bundle's gas allowance is reserved for the low-priority lane. */
   private static final int TAIL_PART = 4;
 
   /**
-   * Takes the covered xTs by rank, and then the tail by caller. Both get at least one xT. Suspects
-   * stand last, where they can change nothing for the others.
+   * Selects reputation-backed xTs by rank, then low-priority xTs round-robin by caller. Each lane
+   * gets at least one xT. Throttled xTs go last, where they cannot affect the others.
    *
-   * @param ready the group's xTs that a plan may take, by rank
-   * @param allowance the most gas, counted in gas limits
+   * @param ready the group's eligible xTs, by rank
+   * @param allowance the maximum sum of gas limits
    */
   static Batch of(List<PendingXt> ready, Strikes strikes, long allowance, Instant now) {
-    // These get only the room that the others leave, and keep their order.
+    // Nonce successors and xTs of often-late callers get only leftover gas, in their order.
     Predicate<PendingXt> yields = xt -> !xt.after.isEmpty() || strikes.isOftenLate(xt, now);
     var chosen = new LinkedHashSet<PendingXt>();
     var isFull = false;

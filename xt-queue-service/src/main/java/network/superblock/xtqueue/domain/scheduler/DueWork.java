@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects the tasks that the scheduler wants to start, and when it runs again. */
+/** Collects the tasks that the scheduler wants to start, and its next wake-up time. */
 final class DueWork {
 
   private final List<PlanningTask> tasks = new ArrayList<>();
@@ -21,7 +21,7 @@ final class DueWork {
     return taken;
   }
 
-  /** Says whether this time is still to come, and if so asks to run again then. */
+  /** Returns whether the time is in the future, and if so schedules a wake-up for it. */
   boolean waitsFor(Instant time, Instant now) {
     if (time.isAfter(now) && time.isBefore(wakeAt)) {
       wakeAt = time;
@@ -29,7 +29,7 @@ final class DueWork {
     return time.isAfter(now);
   }
 
-  /** Forgets the alarm, because each run of the scheduler sets it anew. */
+  /** Clears the wake-up time, which each run of the scheduler recomputes. */
   void reset() {
     wakeAt = Instant.MAX;
   }

@@ -9,23 +9,24 @@ import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
- * Says how a turn has ended. Each ending is one row of the table in docs/policy/order.md, "How a
- * turn ends". Where {@code rollups} is empty, nobody knows which one is behind it.
+ * The outcome of an attempt to plan and commit a bundle. Each type is a row of the table in
+ * docs/policy/order.md, "How an attempt ends". An empty {@code rollups} means that the responsible
+ * rollup is unknown.
  */
 sealed interface Ending {
 
   record Committed() implements Ending {}
 
-  /** Time or room ran out, and no xT is named. */
+  /** The bundle ran out of time or block space, and no xT is blamed. */
   record Late(Set<ChainId> rollups) implements Ending {}
 
-  /** One xT has failed, was too slow, or was withdrawn. */
+  /** One xT made the bundle abort: it failed, was too slow, or was cancelled. */
   record Spoiled(PendingXt culprit, Set<ChainId> rollups) implements Ending {}
 
-  /** The rollups could not try the bundle, or not on the state of its plan. */
+  /** The rollups could not execute the bundle, or their state changed since it was planned. */
   record Unavailable(Set<ChainId> rollups) implements Ending {}
 
-  /** The publisher has ended the instance for a reason of its own. */
+  /** The publisher aborted the bundle for an unrelated reason, such as a leader change. */
   record Interrupted() implements Ending {}
 
   static Ending of(Decision decision, Turn turn, List<PendingXt> xts, Instant now) {
@@ -40,7 +41,7 @@ sealed interface Ending {
             case AbortReason.VotedDown(var chain, var why)
                 when why.cause() == VoteRefusal.Cause.BLOCK_FULL || abort.isForDeadline() ->
                 new Late(Set.of(chain));
-            // A stale plan fails at whichever xT first reads a busy contract.
+            // Blame no xT for a stale plan: it fails at whichever xT first reads changed state.
             case AbortReason.VotedDown(var chain, _) when abort.isForStalePlan() ->
                 now.isAfter(turn.dueAt())
                     ? new Late(Set.of(chain))

@@ -1,21 +1,21 @@
 package network.superblock.xtqueue.domain.scheduler;
 
 /**
- * The size of the queue's window: the xTs that it holds ready for its plans. The limits apply to
- * the covered xTs and to the others separately.
+ * The size of the scheduling window: the xTs that the queue keeps in memory for planning. The
+ * limits apply separately to xTs with and without sufficient reputation.
  *
- * @param maxOffers how many xTs the window holds
- * @param maxPerChain how many places each rollup has. An xT needs a free one on any of its rollups
+ * @param maxOffers the total capacity, in xTs
+ * @param maxPerChain the capacity per rollup. An xT needs free capacity on any one of its rollups
  */
 public record OfferRules(int maxOffers, int maxPerChain) {
 
-  // A queue that sets nothing has these rules.
+  // The default limits of the scheduling window.
   public static final int DEFAULT_MAX_OFFERS = 1_024;
   public static final int DEFAULT_MAX_PER_CHAIN = 256;
 
   public OfferRules {
     if (maxOffers < 1 || maxPerChain < 1) {
-      throw new IllegalArgumentException("the window must have room for an offer");
+      throw new IllegalArgumentException("the window must have capacity for an offer");
     }
   }
 }

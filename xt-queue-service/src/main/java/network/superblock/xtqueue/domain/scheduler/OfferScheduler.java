@@ -36,20 +36,20 @@ import network.superblock.xtqueue.domain.status.OpenSlot;
 import network.superblock.xtqueue.domain.status.XtEventApplier;
 
 /**
- * Decides which xTs the queue's leader screens, plans and offers, and when. A group of rollups has
- * its <i>turn</i> from the start of a plan to the decision, and no other group uses these rollups
- * meanwhile. Only one thread may use it. See docs/spec/queue.md, "Plans", "Screening", and
- * docs/policy/credit.md, "Waste".
+ * Decides which xTs the queue's leader simulates, plans and offers, and when. An <i>attempt</i>
+ * lasts from the start of planning to the decision, and has exclusive use of its rollups. Not
+ * thread-safe. See docs/spec/queue.md, "Plans", "Solo simulation", and docs/policy/credit.md,
+ * "Waste".
  */
 public final class OfferScheduler {
 
   /**
-   * An xT that the store has marked for the open slot.
+   * An xT that the store has marked as offered in the open slot.
    *
-   * @param owners whose credit and strikes count for it: its signers, or the user of a relayed
-   *     order. There are none if anybody may have sent it again
-   * @param credit the gas that its owners could stake for it beyond what they have staked
-   * @param queued false if it runs, or if its user has withdrawn it
+   * @param owners the accounts whose reputation and penalties apply: its signers, or the user of a
+   *     relayed order. Empty if anyone may have resubmitted the xT
+   * @param credit the owners' unstaked reputation, in gas
+   * @param queued false if the xT is running or its user has cancelled it
    */
   public record WindowXt(
       XtRequest request,
@@ -66,43 +66,41 @@ public final class OfferScheduler {
   public record WaitingXt(
       XtId id, long rank, SortedSet<ChainId> chains, boolean covered, CallerName caller) {}
 
-  /**
-   * Asks for the best covered xTs that name a chain, or the best others, but not of these callers.
-   */
+  /** A query for a chain's best-ranked xTs in one priority lane, excluding some callers. */
   public record Room(ChainId chain, boolean covered, int places, List<String> without) {}
 
-  /** The queue's durable xTs. After a call has failed, the scheduler must be replaced. */
+  /** The queue's persistent xT store. After a failed call, the scheduler must be recreated. */
   public interface Store {
 
-    /** Lists the xTs that are marked for a slot. */
+    /** Returns the xTs that are marked as offered in a slot. */
     List<WindowXt> offered(Slot slot);
 
-    /** Lists the marked xTs that are withdrawn or replaced. */
+    /** Returns the slot's offered xTs that have been cancelled or replaced. */
     List<XtId> toWithdraw(Slot slot);
 
-    /** Finds the best xTs for each room that are not marked and may run in the open slot. */
+    /** Returns each query's best-ranked xTs that are eligible and not yet marked as offered. */
     List<WaitingXt> candidates(List<Room> rooms, Instant now);
 
-    /** Marks those of the xTs for the slot that are still candidates, and returns them. */
+    /** Marks the given xTs as offered in the slot if they are still eligible, and returns them. */
     List<WindowXt> mark(List<XtId> xts, Slot slot);
 
-    /** Returns the messages of an xT that has passed a screening before its user signed it. */
+    /** Returns the cached messages of an xT that passed a solo simulation before it was signed. */
     default Optional<List<MailboxMessage>> prepared(XtRequest xt) {
       return Optional.empty();
     }
 
-    /** Aborts an xT that has failed its screening, if it still waits. No offer of it can start. */
+    /** Aborts a waiting xT that failed its solo simulation. The xT must have no open offer. */
     void abort(XtId xt, AbortReason reason, Instant now);
   }
 
-  /** Says how far a group's turn has come. */
+  /** The stage of a rollup group's current attempt to commit a bundle. */
   private sealed interface Stage {
     Turn turn();
   }
 
   private record Planning(Turn turn, RollupGroup.Plan plan) implements Stage {}
 
-  /** The plan waits for the next call of {@link #advance}, which has the newest marks. */
+  /** A finished plan, to be offered by the next {@link #advance} with up-to-date xT states. */
   private record Planned(Turn turn, Bundle bundle) implements Stage {}
 
   private record Offered(Turn turn, Bundle bundle) implements Stage {}
@@ -121,7 +119,7 @@ public final class OfferScheduler {
   private OpenSlot slot;
   private XtTraffic traffic = XtTraffic.NOT_READ_YET;
 
-  /** Starts in the slot that the store has folded last. */
+  /** Creates a scheduler that starts in the last slot applied to the store. */
   public OfferScheduler(OfferRules rules, Store store, OpenSlot slot) {
     this.window = new XtWindow(rules, store);
     this.order = new TurnOrder(window, rollups, work);
@@ -129,9 +127,9 @@ public final class OfferScheduler {
     this.slot = slot;
   }
 
-  // The log and the store
+  // Inputs from the slot log and the store
 
-  /** Takes the slot records of a fold in their order, and what the fold has changed. */
+  /** Handles slot records that the store has applied, in order, and the resulting xT changes. */
   public void folded(List<SlotRecord> records, List<XtEventApplier.XtChange> changes, Instant now) {
     for (var record : records) {
       if (record instanceof SlotRecord.Opens opens) {
@@ -149,7 +147,7 @@ public final class OfferScheduler {
     slot = new OpenSlot(opening.slot(), new TreeSet<>(opening.heads().keySet()));
     window.byRank().forEach(xt -> xt.mayStart = false);
     turns.values().removeIf(stage -> stage instanceof Running);
-    // The plan of an offer that has met the seal is as good in the new slot, but gets no more time.
+    // An offer cut off by the slot's seal is repeated in the new slot, with the same timeout.
     turns.replaceAll((_, stage) ->
         stage instanceof Offered(var turn, var bundle) ? new Planned(turn, bundle) : stage);
   }
@@ -188,7 +186,7 @@ public final class OfferScheduler {
     order.group(chains).ended(ending, requireNonNull(turns.remove(chains)).turn(), xts, now);
   }
 
-  /** Reads the store for new and withdrawn xTs. Call it whenever the store may have changed. */
+  /** Loads new and cancelled xTs from the store. Call whenever the store may have changed. */
   public void refill(XtTraffic halt, Instant now) {
     traffic = halt;
     if (!slot.chains().isEmpty() && traffic != XtTraffic.NOT_READ_YET) {
@@ -196,13 +194,13 @@ public final class OfferScheduler {
     }
   }
 
-  /** Notes that some of the messages so far may not have reached the topic. */
+  /** Handles a failed Kafka write, after which earlier offers and cancellations may be lost. */
   public void writeFailed() {
     window.byRank().forEach(xt -> xt.isWithdrawalSent = false);
     turns.values().removeIf(stage -> stage instanceof Offered);
   }
 
-  // The tasks
+  // Planning tasks and their results
 
   /** Returns the tasks that must start now. */
   public List<PlanningTask> takeTasks() {
@@ -210,20 +208,21 @@ public final class OfferScheduler {
   }
 
   /**
-   * Ends a {@link PlanningTask.Announce}.
+   * Completes a {@link PlanningTask.Announce} with the rollup's next block.
    *
-   * @param answeredAt when the sequencer answered, before the wait for the planning node
+   * @param answeredAt when the sequencer responded, before the wait for the planning node
    */
   public void announced(ChainId chain, AnnouncedBlock block, Instant answeredAt, Instant now) {
     rollups.get(chain).announced(block, answeredAt, now);
   }
 
-  /** Ends a plan or a screening whose planner has no next round. */
+  /** Completes a bundle plan or solo simulation whose planner has finished. */
   public void finished(PlanningTask task, Instant now) {
     switch (task) {
       case PlanningTask.Plan(var planner) -> planOf(planner).ifPresent(plan -> planned(plan, now));
       case PlanningTask.Screen screen -> screenings.ended(screen, true, now);
-      case PlanningTask.Announce _ -> throw new IllegalArgumentException("it has an answer");
+      case PlanningTask.Announce _ ->
+          throw new IllegalArgumentException("an announcement must end with a block");
     }
   }
 
@@ -233,7 +232,7 @@ public final class OfferScheduler {
     bundle.ifPresent(it -> turns.put(plan.chains(), new Planned(plan.turn(), it)));
   }
 
-  /** Ends a task that got no definite answer, which never aborts an xT. */
+  /** Completes a task that produced no definite result. This never aborts an xT. */
   public void failed(PlanningTask task, Optional<ChainId> culprit, Instant now) {
     switch (task) {
       case PlanningTask.Plan(var planner) -> {
@@ -246,7 +245,7 @@ public final class OfferScheduler {
     }
   }
 
-  /** Finds the turn that waits for this planner, unless a start or its time has ended it. */
+  /** Finds this planner's attempt, unless it timed out or another bundle has started. */
   private Optional<RollupGroup.Plan> planOf(BundlePlanner planner) {
     return turns.values().stream()
         .flatMap(stage -> stage instanceof Planning it ? Stream.of(it.plan()) : Stream.empty())
@@ -254,9 +253,9 @@ public final class OfferScheduler {
         .findFirst();
   }
 
-  // The decisions
+  // Scheduling decisions
 
-  /** Returns the withdrawals and offers that are due, in the order in which to write them. */
+  /** Returns the cancellations and offers that are due, in the order to publish them. */
   public List<ProtocolMessage> advance(Instant now) {
     work.reset();
     if (traffic == XtTraffic.NOT_READ_YET) {
@@ -295,8 +294,8 @@ public final class OfferScheduler {
   }
 
   /**
-   * Lists the rollups whose planning nodes are needed for the first bundle of a block, as of the
-   * last {@link #advance}. They import its parent, plan it, or check its candidate block.
+   * Returns the rollups whose planning nodes are busy with a block's first bundle (importing the
+   * parent, planning, or validating the candidate block), as of the last {@link #advance}.
    */
   public Set<ChainId> neededNodes() {
     return Set.copyOf(neededNodes);
@@ -317,11 +316,11 @@ public final class OfferScheduler {
     return work.wakeAt();
   }
 
-  /** Ends a plan that has taken a whole block, or an offer that does not start. */
+  /** Times out planning that has taken a whole block time, or an offer that does not start. */
   private void endIfOverdue(SortedSet<ChainId> chains, Instant now) {
     if (turns.get(chains) instanceof Planning(var turn, var plan)
         && !work.waitsFor(turn.beganAt().plus(order.group(chains).blockTime()), now)) {
-      // Without seeds the next plan would take as long.
+      // Find the xTs' messages in solo simulations, or the next plan would time out too.
       plan.xts().forEach(PendingXt::screenOnce);
       end(chains, new Ending.Late(Set.of()), plan.xts(), now);
     } else if (turns.get(chains) instanceof Offered(var turn, _)
@@ -330,7 +329,7 @@ public final class OfferScheduler {
     }
   }
 
-  /** Ends a turn whose bundle must not start. A withdrawal has spoiled it, but a halt has not. */
+  /** Abandons a bundle before it starts. Blames a cancelled xT, but none if traffic is halted. */
   private void giveUp(SortedSet<ChainId> chains, List<PendingXt> gone, Instant now) {
     var culprit = gone.stream().filter(xt -> xt.isWithdrawn).findFirst();
     var spoiled = culprit.<Ending>map(xt -> new Ending.Spoiled(xt, Set.of()));

@@ -24,17 +24,17 @@ final class OverloadDetector {
   private final Deque<Served> turns = new ArrayDeque<>();
   private Instant overloadedUntil = Instant.MIN;
 
-  /** Notes a turn in which the rollups have worked, and how many xTs it has committed. */
+  /** Records an attempt that the rollups worked on, and how many xTs it committed. */
   void served(int xts, Instant now) {
     forgetOldTurns(now);
     turns.add(new Served(now, xts));
   }
 
   /**
-   * Returns the backlog, if the group is overloaded. A group without turns is not overloaded but
-   * sick, and its xTs can wait in the store.
+   * Returns the backlog if the rollup group is overloaded. A group without recent attempts is
+   * unhealthy rather than overloaded, and its xTs can wait in the store.
    *
-   * @param waiting the xTs that have a turn, or wait for nothing else
+   * @param waiting the xTs that are in an attempt or ready for one
    */
   Optional<Backlog> backlog(
       List<PendingXt> waiting, Set<CallerName> crowding, Duration blockTime, Instant now) {

@@ -6,21 +6,21 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Finds how much gas a group of rollups gets from the start of a plan to its decision in a second,
- * by additive increase and multiplicative decrease (AIMD). Gas means the gas limits of all legs,
- * the draft's too. See docs/policy/budgets.md, "The size of a bundle".
+ * Estimates how much gas per second a group of rollups can plan and decide, using additive increase
+ * and multiplicative decrease (AIMD). Gas is the sum of all legs' gas limits, including the
+ * draft's. See docs/policy/budgets.md, "The size of a bundle".
  */
 final class Pace {
 
-  /** This is about twenty swaps a second. */
+  /** The initial gas rate, about twenty swaps per second. */
   private static final long FIRST = 16_000_000;
 
-  /** Below this, round trips make a turn late and not its size, so each commit leads back here. */
+  /** Below this gas rate, latency outweighs bundle size, so commits pull the rate back up. */
   private static final long LEAST = FIRST / 4;
 
   /**
-   * A step is the gas that a commit adds to a block, however long that block is. It grows with the
-   * time that a turn has left, and is negative after a very late commit.
+   * The base increase in gas per block after a commit, regardless of block time. The increase grows
+   * with the time that the attempt had left, and is negative after a very late commit.
    */
   private static final long STEP = 500_000;
 
@@ -30,31 +30,30 @@ final class Pace {
   private long gasOfABlock = Long.MAX_VALUE;
   private Duration lastTurn = Duration.ZERO;
 
-  /** Returns the gas that would be decided within this time, and has room in the blocks. */
+  /** Returns how much gas can be decided within this time and still fits in the blocks. */
   long allowance(Duration time) {
-    // The next xTs may be a little heavier than the last.
+    // Leave headroom, since the next xTs may use slightly more gas than the last ones.
     return Math.min(gasASecond / 1000 * time.toMillis(), gasOfABlock / 8 * 7);
   }
 
-  /** Takes the gas that would fill the xTs' share of a block, judging by the last plan. */
+  /** Records the last plan's estimate of the gas that fills the xTs' share of a block. */
   void planned(long gasOfAFullBlock) {
     gasOfABlock = gasOfAFullBlock;
   }
 
   /**
-   * Returns how long before the last moment for votes a turn must begin to have a chance. A block's
-   * first third always has one.
+   * Returns the minimum time that an attempt needs before the voting deadline. An attempt in the
+   * first third of a block always qualifies.
    */
   Duration leastTime(Duration blockTime) {
-    // The verdict and the decision may come in the 200 ms after that moment.
+    // The verdict and the decision may arrive up to 200 ms after the voting deadline.
     return Duration.ofMillis(
         Math.clamp(lastTurn.toMillis(), 300, blockTime.toMillis() * 2 / 3) - 200);
   }
 
-  /** Adds a step, or jumps to the pace that this turn has shown. */
+  /** Raises the gas rate by one step, or to the rate that this attempt achieved if higher. */
   void grow(Turn turn, long gas, Duration blockTime, Instant now) {
-    // A leader that was paused reads the decision late. If that counted, no block would seem to
-    // leave enough time again.
+    // Cap the duration: after a process pause, no block would ever seem to leave enough time.
     lastTurn = Duration.between(turn.beganAt(), Collections.min(List.of(now, turn.dueAt())));
 
     var unused = Math.clamp(Duration.between(now, turn.dueAt()).toMillis(), -1_000, 1_000);
@@ -64,7 +63,7 @@ final class Pace {
     gasASecond = Math.max(raised, perSecond(gas, Duration.between(turn.beganAt(), now)));
   }
 
-  /** Falls below the pace that this turn has tried, but by half at most. */
+  /** Lowers the gas rate below the rate that this attempt tried, by at most half. */
   void shrink(Turn turn, long gas) {
     var tried = Math.min(gasASecond, perSecond(gas, turn.time()));
     gasASecond = Math.max(gasASecond / 2, tried * 7 / 10);

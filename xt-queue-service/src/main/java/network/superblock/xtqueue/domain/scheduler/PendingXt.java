@@ -18,19 +18,19 @@ import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 
-/** An xT of the queue's window, and what its plans and screenings have shown so far. */
+/** An xT in the scheduling window, with the results of its simulations so far. */
 final class PendingXt {
 
   static final Comparator<PendingXt> BY_RANK =
       Comparator.<PendingXt>comparingLong(it -> it.stored.rank()).thenComparing(it -> it.id);
 
-  /** A light xT that works alone may fail for its neighbours this often without a strike. */
+  /** How often a low-gas xT that passes alone may fail in a bundle without a penalty. */
   private static final int FREE_SETBACKS = 2;
 
-  /** An xT with such gas limits can take over a second each time that it runs. */
+  /** Above this total gas limit, each execution of an xT can take over a second. */
   private static final long HEAVY = 3_000_000;
 
-  /** This bounds the work for an xT with very many signers. */
+  /** The most signers tracked per xT, which bounds the work for an xT with very many. */
   private static final int SIGNERS_ORDERED = 8;
 
   enum Screening {
@@ -45,44 +45,44 @@ final class PendingXt {
   final List<Account> accounts;
   final List<Address> owners;
 
-  /** The gas limits of all its legs. */
+  /** The sum of the gas limits of all legs. */
   final long gas;
 
   OfferScheduler.WindowXt stored;
   boolean isQueued;
   boolean isWithdrawn;
 
-  /** Whether the publisher may still start an offer that holds it. Then nothing may abort it. */
+  /** Whether the publisher may still start an offer with this xT, which forbids aborting it. */
   boolean mayStart;
 
   boolean isWithdrawalSent;
 
-  /** The xTs of the window that hold its signers' nonces before its own. */
+  /** The xTs in the scheduling window that hold earlier nonces of this xT's signers. */
   List<PendingXt> after = List.of();
 
   Screening screening;
   List<MailboxMessage> seeds = List.of();
   Instant notBefore = Instant.MIN;
 
-  /** A screening aborts it only on top of these blocks, which hold all that committed before. */
+  /** The blocks with all earlier commits. A solo simulation may abort the xT only after them. */
   final Map<ChainId, BlockNumber> judgedAfter = new HashMap<>();
 
   Instant screenAt;
 
-  /** How often it had to wait for another try. */
+  /** How often the xT has been deferred for a retry. */
   int setbacks;
 
   int strikes;
 
-  /** See {@link Strikes#against}. Above 0 the xT is a suspect. */
+  /** The penalty level; see {@link Strikes#against}. Above 0, the xT is throttled. */
   int suspicion;
 
   boolean isPaused;
 
-  /** When a plan could first have taken it. */
+  /** When the xT first became eligible for a bundle. */
   Instant readyAt = Instant.MAX;
 
-  /** When it came, or when its caller was last served. */
+  /** When the xT arrived, or when another xT of its caller was last scheduled. */
   private Instant inLineSince;
 
   PendingXt(OfferScheduler.WindowXt stored, Instant now) {
@@ -108,14 +108,14 @@ final class PendingXt {
     return isQueued && !isWithdrawn && now.isBefore(stored.expiresAt());
   }
 
-  /** Says whether a plan may take it now, if it also takes the xTs before it. */
+  /** Returns whether a bundle may include the xT now, along with its nonce predecessors. */
   boolean isReady(Instant now) {
     return isWaiting(now)
         && !now.isBefore(notBefore)
         && (screening == Screening.NOT_NEEDED || screening == Screening.PASSED);
   }
 
-  /** Says whether each rollup's policy and prices allow its leg, with its last messages. */
+  /** Returns whether each leg meets its rollup's policy and fees, given its last messages. */
   boolean obeys(Map<ChainId, BundlePlanner.Base> bases) {
     return bases.entrySet().stream()
         .allMatch(on -> {
@@ -127,12 +127,12 @@ final class PendingXt {
         });
   }
 
-  /** Says whether a failure in this block of a rollup counts. */
+  /** Returns whether a failed solo simulation in this block is grounds to abort the xT. */
   boolean isJudgedIn(ChainId chain, BlockNumber block) {
     return block.compareTo(judgedAfter.getOrDefault(chain, block)) > 0;
   }
 
-  /** Says whether it is ready and not paused, and notes since when. */
+  /** Returns whether the xT is ready and not paused, and records when it became so. */
   boolean checkReady(Instant now) {
     var mayRun = !isPaused && isReady(now);
     if (isPaused || !after.isEmpty()) {
@@ -143,18 +143,18 @@ final class PendingXt {
     return mayRun;
   }
 
-  /** Says whether it has its turn, or waits for nothing else. */
+  /** Returns whether the xT is in an attempt, or waits only for its rollups to be free. */
   boolean isInLine(Instant now) {
     var hasTurn = !isQueued && !isWithdrawn;
     return (hasTurn || isReady(now)) && !isPaused && setbacks == 0 && after.isEmpty();
   }
 
-  /** Says whether it stands behind the covered xTs that nobody suspects. */
+  /** Returns whether the xT is low-priority: it lacks reputation or is throttled. */
   boolean isTail() {
     return !stored.covered() || suspicion > 0;
   }
 
-  /** Such an xT leaves its rollups' places in the window to others. */
+  /** Returns whether the xT may wait long, and so is exempt from per-rollup window capacity. */
   boolean mayWaitLong() {
     return suspicion >= Strikes.ONE_STRIKE || !after.isEmpty();
   }
@@ -163,17 +163,17 @@ final class PendingXt {
     return gas > HEAVY;
   }
 
-  /** Returns the gas that speaks for it: none for a newcomer, and else at least its stake. */
+  /** Returns the reputation backing the xT: zero if insufficient, else at least its gas limits. */
   long credit() {
     return stored.covered() ? Math.max(stored.credit(), gas) : 0;
   }
 
-  /** Sets its suspicion. It cannot run before its signers' earlier xTs, so it shares theirs. */
+  /** Sets the penalty level, raised to that of any nonce predecessor, which must run first. */
   void suspect(int own) {
     suspicion = after.stream().mapToInt(it -> it.suspicion).reduce(own, Math::max);
   }
 
-  /** Orders xTs so that their callers take turns. Those of one caller keep their order. */
+  /** Orders xTs round-robin by caller, preserving the order of each caller's xTs. */
   static List<PendingXt> byCaller(List<PendingXt> xts) {
     var counts = new HashMap<CallerName, Integer>();
     var rounds = new HashMap<PendingXt, Integer>();
@@ -185,27 +185,29 @@ final class PendingXt {
         .toList();
   }
 
-  /** Notes that it is served, so the other callers in this line come before its own again. */
+  /** Moves the other xTs of this xT's caller to the back of the round-robin order. */
   void sendCallerToTheBack(List<PendingXt> line, Instant now) {
     line.stream()
         .filter(xt -> !xt.equals(this) && xt.stored.caller().equals(stored.caller()))
         .forEach(xt -> xt.inLineSince = now);
   }
 
-  /** Notes that a screening has found these messages. */
+  /** Records a successful solo simulation and the messages that it found. */
   void passed(List<MailboxMessage> messages) {
     screening = Screening.PASSED;
     seeds = messages;
     judgedAfter.clear();
   }
 
-  /** Has it screened, and says whether it wastes plans although it works alone. */
+  /**
+   * Schedules a solo simulation. Returns true if the xT passes alone but keeps failing in bundles.
+   */
   boolean failedInPlan(Instant nextBlockAt, boolean wasLate, Instant now) {
     var worksAlone = screening == Screening.PASSED;
     screening = Screening.NEEDED;
     screenAt = now;
     if (worksAlone) {
-      // Its neighbours stay until the next block.
+      // The xTs that made this xT fail stay in the draft until the next block.
       notBefore = nextBlockAt;
       setbacks++;
     }
@@ -213,20 +215,20 @@ final class PendingXt {
   }
 
   /**
-   * Puts the next screening off, at least until then, and twice as long each time. So an xT that
-   * never gets a definite answer is screened about 15 times in an hour.
+   * Defers the next solo simulation with exponential backoff, at least until {@code earliest}. An
+   * xT that never gets a definite result is simulated about 15 times in an hour.
    */
   void screenLater(Instant earliest, Instant now) {
     screening = Screening.NEEDED;
     screenAt = Collections.max(List.of(earliest, afterSetback(now)));
   }
 
-  /** Has its messages found outside a turn, unless a screening has done that. */
+  /** Schedules a solo simulation to find the xT's messages, unless it already had one. */
   void screenOnce() {
     screening = screening == Screening.NOT_NEEDED ? Screening.NEEDED : screening;
   }
 
-  /** Counts a strike, and keeps it out of plans for twice as long as the last time. */
+  /** Penalizes the xT and excludes it from bundles, with exponential backoff. */
   void strike(Instant now) {
     strikes++;
     notBefore = afterSetback(now);

@@ -19,18 +19,18 @@ import network.superblock.protocol.planning.BundleRound.SignedLeg;
 /** Holds what the queue knows of one rollup's next block, from its sequencer and from the log. */
 final class PlannedRollup {
 
-  /** A sequencer whose block is late is asked again after this time. */
+  /** The polling interval for a sequencer whose block is late. */
   private static final Duration POLL = Duration.ofMillis(25);
 
   private static final Duration AFTER_FAILURE = Duration.ofMillis(250);
 
-  /** An announcement, with its times on the queue's clock. */
+  /** A sequencer's announcement of its next block, with times on the queue's clock. */
   record NextBlock(AnnouncedBlock block, Instant askedAt, Instant votesUntil, Instant dueAt) {}
 
-  /** Holds the time that this rollup may still waste. */
+  /** The budget of time that this rollup may lose in failed attempts. */
   final TokenBucket waste = new TokenBucket();
 
-  /** Holds the time that all suspects together may still waste on this rollup. */
+  /** The budget of time that all throttled xTs together may waste on this rollup. */
   final TokenBucket suspects = new TokenBucket();
 
   private final ChainId chain;
@@ -50,20 +50,20 @@ final class PlannedRollup {
     this.chain = chain;
   }
 
-  /** Returns the longest time to a block that the rollup has announced, up to an SCP timer. */
+  /** Estimates the block time: the longest announced voting time, capped at the vote timeout. */
   Duration blockTime() {
     return Duration.ofSeconds(blockSeconds);
   }
 
   /**
-   * Returns the next block, unless the head may have moved between the question and {@code since}.
-   * It does not move before the block is due.
+   * Returns the cached next block, unless the head may have advanced between the request and {@code
+   * since}. The head does not advance before the block is due.
    */
   Optional<NextBlock> next(Instant since) {
     return next.filter(it -> since.isBefore(it.dueAt()) || !it.askedAt().isBefore(since));
   }
 
-  /** Asks the sequencer when it is time, unless an earlier question is still open. */
+  /** Requests the next block from the sequencer when due, unless a request is in flight. */
   void ask(DueWork work, Instant now) {
     if (!work.waitsFor(askAt, now) && !isAsked) {
       isAsked = true;
@@ -90,7 +90,7 @@ final class PlannedRollup {
     hasFailed = false;
   }
 
-  /** Notes that the sequencer or the planning node gave no answer. */
+  /** Records that the sequencer or the planning node did not respond. */
   void failed(boolean wasAnnouncement, Instant now) {
     next = Optional.empty();
     askAt = now.plus(AFTER_FAILURE);
@@ -102,7 +102,7 @@ final class PlannedRollup {
     return hasFailed;
   }
 
-  /** Drops an announcement that a vote has shown to be out of date. */
+  /** Invalidates the cached next block after a vote has shown it to be stale. */
   void forgetNext() {
     next = Optional.empty();
     askAt = Instant.MIN;

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 import network.superblock.xtqueue.domain.scheduler.PlannedRollup.NextBlock;
 
-/** Holds what the queue knows of each rollup's next block, and asks for it when it is needed. */
+/** Caches each rollup's next block, and requests it from the sequencer on demand. */
 final class PlannedRollups {
 
   private final Map<ChainId, PlannedRollup> byChain = new HashMap<>();
@@ -25,14 +25,14 @@ final class PlannedRollups {
     return byChain.computeIfAbsent(chain, PlannedRollup::new);
   }
 
-  /** Lists the rollups whose sequencer or planning node has not yet answered for the next block. */
+  /** Returns the rollups whose next-block request still awaits the sequencer or planning node. */
   List<ChainId> asked() {
     return byChain.keySet().stream().filter(chain -> get(chain).isAsked()).toList();
   }
 
   /**
-   * Returns the next block of each rollup, or nothing while one is missing. Their parents hold all
-   * that was in a block at {@code since}.
+   * Returns the next block of each rollup, or an empty map while any is unknown. The parents
+   * include everything that was mined by {@code since}.
    */
   SortedMap<ChainId, NextBlock> nextBlocks(Set<ChainId> chains, Instant since, Instant now) {
     var blocks = new TreeMap<ChainId, NextBlock>();

@@ -8,9 +8,8 @@ import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 
 /**
- * Work for the rollups that {@link OfferScheduler} hands out. The caller runs tasks side by side,
- * bounds their time, and reports the end of each one exactly once. Until then the task and its
- * planner belong to the caller.
+ * An I/O task issued by {@link OfferScheduler}. The caller runs tasks concurrently with a timeout,
+ * and reports each completion exactly once. Until then, the caller owns the task and its planner.
  */
 public sealed interface PlanningTask {
 
@@ -19,10 +18,10 @@ public sealed interface PlanningTask {
    */
   record Announce(ChainId chain) implements PlanningTask {}
 
-  /** Run the planner's rounds until it has no next one. */
+  /** Plans a bundle by running simulation rounds until the planner has finished. */
   record Plan(BundlePlanner planner) implements PlanningTask {}
 
-  /** Run the rounds of one xT in these blocks, until the planner has no next one. */
+  /** Simulates one xT alone in these blocks until the planner has finished. */
   record Screen(XtRequest xt, Planner planner, SortedMap<ChainId, AnnouncedBlock> blocks)
       implements PlanningTask {}
 }

@@ -21,18 +21,19 @@ import network.superblock.xtqueue.domain.scheduler.PlannedRollup.NextBlock;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 
 /**
- * The rollups that some xTs name together. It chooses the xTs of their next plan, and learns from
- * how each turn has ended. See docs/policy/order.md, "Bundles" and "How a turn ends".
+ * The scheduling state for xTs that share the same set of rollups. Selects the next bundle's xTs,
+ * and adapts to each attempt's outcome. See docs/policy/order.md, "Bundles" and "How an attempt
+ * ends".
  */
 final class RollupGroup {
 
-  /** A plan that comes too late for its block is sized as if it had this long. */
+  /** The minimum time assumed when sizing a bundle, even if it is too late for its block. */
   private static final Duration LEAST_TIME = Duration.ofMillis(200);
 
-  /** A wallet that sends one xT after the other has none waiting for a moment. */
+  /** How long demand outlasts a commit, to bridge the gap between a wallet's sequential xTs. */
   private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
 
-  /** A slow machine can make this many turns late in a row, until their size fits it. */
+  /** Consecutive late attempts tolerated while the bundle size adapts to a slow machine. */
   private static final int LATE_BY_CHANCE = 3;
 
   private static final Comparator<PendingXt> BY_DOUBT =
@@ -40,17 +41,17 @@ final class RollupGroup {
           .thenComparingInt(xt -> xt.suspicion)
           .thenComparingLong(xt -> xt.gas);
 
-  /** A turn that begins, its xTs, and the planner that must now run. */
+  /** A new attempt to commit a bundle, with its xTs and the planner to run. */
   record Plan(SortedSet<ChainId> chains, Turn turn, List<PendingXt> xts, BundlePlanner planner) {}
 
   final SortedSet<ChainId> chains;
   final Strikes strikes = new Strikes();
   final OverloadDetector overload = new OverloadDetector();
 
-  /** Until when xTs with each suspicion count as wanting the rollups. */
+  /** When the demand of each penalty level expires. */
   private final SortedMap<Integer, Instant> wantedUntil = new TreeMap<>();
 
-  /** Since when it has xTs that are ready, and no turn. */
+  /** When the group started waiting for an attempt with xTs ready. */
   Instant waitsSince = Instant.MAX;
 
   Instant notBefore = Instant.MIN;
@@ -64,12 +65,12 @@ final class RollupGroup {
     this.rollups = rollups;
   }
 
-  /** Returns the block time of its slowest rollup. */
+  /** Returns the block time of the group's slowest rollup. */
   Duration blockTime() {
     return Collections.max(chains.stream().map(it -> rollups.get(it).blockTime()).toList());
   }
 
-  /** Counts its rollups that have wasted their part of the time. Each adds to an xT's suspicion. */
+  /** Counts the rollups over their budget of wasted time. Each raises the xTs' penalty level. */
   private int wasteful(Instant now) {
     return (int) chains.stream().filter(it -> !rollups.get(it).waste.holds(0, now)).count();
   }
@@ -78,15 +79,15 @@ final class RollupGroup {
     wantedUntil.merge(suspicion, until, (old, _) -> old.isAfter(until) ? old : until);
   }
 
-  /** Returns the least suspicion among its xTs that want the rollups. */
+  /** Returns the lowest penalty level among the group's xTs that compete for the rollups. */
   Optional<Integer> leastSuspicion(Instant now) {
     wantedUntil.values().removeIf(now::isAfter);
     return wantedUntil.keySet().stream().findFirst().map(it -> it + wasteful(now));
   }
 
   /**
-   * Says whether xTs with this suspicion may run. The {@code least} suspected on a rollup always
-   * may. Each further step needs a fuller bucket, so the worst cannot use up the time of the
+   * Returns whether xTs of this penalty level may run. The lowest level on a rollup ({@code least})
+   * always may. Each higher level needs a fuller token bucket, so the worst xTs cannot starve the
    * others.
    */
   boolean hasTimeFor(int suspicion, Map<ChainId, Integer> least, Instant now) {
@@ -99,7 +100,9 @@ final class RollupGroup {
         });
   }
 
-  /** Begins a turn, unless the group must wait for an announcement or for the next block. */
+  /**
+   * Begins an attempt, unless the next blocks are unknown or the group must wait for later ones.
+   */
   Optional<Plan> plan(List<PendingXt> ready, Slot slot, Instant now) {
     var blocks = rollups.nextBlocks(chains, waitsSince, now);
     var bases = new TreeMap<ChainId, BundlePlanner.Base>();
@@ -122,7 +125,7 @@ final class RollupGroup {
       return Optional.empty();
     }
     var dueAt = Collections.min(next.stream().map(NextBlock::dueAt).toList());
-    // Policy or prices may have changed since an xT's quote. It then waits, and gets no strike.
+    // Policy or prices may have changed since an xT's quote. Defer such xTs without a penalty.
     if (batch.xts().stream().anyMatch(xt -> !xt.obeys(bases))) {
       ready.stream().filter(xt -> !xt.obeys(bases)).forEach(xt -> xt.screenLater(dueAt, now));
       return plan(ready.stream().filter(xt -> xt.isReady(now)).toList(), slot, now);
@@ -136,7 +139,8 @@ final class RollupGroup {
   }
 
   /**
-   * Says whether a rollup will still vote for its next block, or no later block offers more time.
+   * Returns whether a rollup will still vote for its next block, or no later block offers more
+   * time.
    */
   private boolean comesInTime(ChainId chain, NextBlock next, Slot slot, Instant now) {
     var rollup = rollups.get(chain);
@@ -146,11 +150,11 @@ final class RollupGroup {
       return left.compareTo(least) >= 0
           || waitsSince.isBefore(next.dueAt().minus(rollup.blockTime()));
     }
-    // Each step of a turn runs the draft again. P2 starts nothing behind the xTs of a sealed slot.
+    // Each step re-executes the draft. Spec row P2 starts no bundle after a sealed slot's draft.
     return left.compareTo(least.multipliedBy(2)) >= 0 && rollup.draftedIn().equals(slot);
   }
 
-  /** Takes an xT with a strike alone, or else all that fits. */
+  /** Selects one penalized xT to run alone, or otherwise all unpenalized xTs that fit. */
   private Batch choose(List<PendingXt> ready, long allowance, boolean hasDraft, Instant now) {
     var struck =
         ready.stream()
@@ -165,7 +169,7 @@ final class RollupGroup {
     return fits ? batch : new Batch(List.of(), false);
   }
 
-  /** Takes what the rounds have shown about the xTs, and returns the bundle to offer. */
+  /** Applies the planner's results to the xTs, and returns the bundle to offer. */
   Optional<Bundle> planned(Plan plan, Instant now) {
     var planner = plan.planner();
     var seeds = planner.seeds();
@@ -186,11 +190,11 @@ final class RollupGroup {
     var bundle = planner.bundle();
     bundle.ifPresent(_ -> pace.planned(planner.gasLimitsOfAFullBlock()));
     if (bundle.isEmpty() && failed.isEmpty()) {
-      // The draft has used up what a batcher allows.
+      // The draft has exhausted a batcher's byte limit, so wait for the next block.
       notBefore = plan.turn().dueAt();
     }
-    // An offer that misses its block spoils the next one too. On a slow machine every offer is
-    // that late, so only every other one is given up.
+    // An offer too late for its block also wastes the next block. On a slow machine every offer is
+    // that late, so only every second one is abandoned.
     var isGivenUp = isLate && lateInARow % 2 == 0;
     if (hasWasted) {
       chargeSuspects(plan.turn().costAt(now), now);
@@ -200,7 +204,7 @@ final class RollupGroup {
     return bundle.filter(_ -> !isGivenUp);
   }
 
-  /** Applies the row of the ending. */
+  /** Updates the gas rate, penalties and time budgets according to an attempt's outcome. */
   void ended(Ending ending, Turn turn, List<PendingXt> xts, Instant now) {
     var gas = turn.draftGas() + Batch.gasOf(xts);
     switch (ending) {
@@ -218,7 +222,7 @@ final class RollupGroup {
         notBefore = turn.dueAt();
         lateInARow++;
         strikes.late(xts, now);
-        // A slow machine makes any bundle late, so there is often no culprit.
+        // A slow machine makes any bundle late, so often no xT is at fault.
         xts.reversed().stream()
             .max(BY_DOUBT)
             .filter(xt -> xt.isHeavy() || xt.strikes > 0 || lateInARow > LATE_BY_CHANCE)
@@ -238,11 +242,11 @@ final class RollupGroup {
   }
 
   /**
-   * Charges lost time to the suspects, if they or a new culprit may have caused it. The rollups pay
-   * too if there was no suspect before, because a hostile one could blame one good xT after the
-   * other.
+   * Charges lost time to the budget of throttled xTs, if they or a new offender may have caused it.
+   * If no xT was throttled before, also charges the rollups, since a malicious rollup could blame
+   * one honest xT after another.
    *
-   * @param behind the rollups that pay; all of the group if it is empty
+   * @param behind the rollups to charge; empty means the whole group
    */
   void charge(List<PendingXt> causes, Set<ChainId> behind, Duration lost, Instant now) {
 

@@ -18,10 +18,12 @@ import network.superblock.xtqueue.domain.scheduler.PendingXt.Screening;
 import network.superblock.xtqueue.domain.scheduler.PlannedRollup.NextBlock;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 
-/** Screens the xTs that need it, a few at a time. See docs/spec/queue.md, "Screening". */
+/**
+ * Schedules solo simulations with limited concurrency. See docs/spec/queue.md, "Solo simulation".
+ */
 final class Screenings {
 
-  // A slow rollup or caller holds some screenings, and leaves places for the others.
+  // Concurrency limits, so that a slow rollup or caller cannot block all solo simulations.
   private static final int OPEN_TO_ALL = 2;
   private static final int PER_GROUP = 6;
   private static final int PER_CHAIN = 8;
@@ -39,9 +41,7 @@ final class Screenings {
     this.work = work;
   }
 
-  /**
-   * Starts the screenings that are due: covered xTs first, repetitions last, and callers in turn.
-   */
+  /** Starts due solo simulations: high-priority xTs first, retries last, callers round-robin. */
   void start(Instant now) {
     var needing =
         window.byRank().stream()
@@ -81,13 +81,13 @@ final class Screenings {
     xt.screening = Screening.RUNNING;
     xt.screenAt = now;
     var chains = xt.request().transactions().stream().map(TransactionRequest::chain).toList();
-    // A screening takes no seeds, so that its result depends on no neighbour.
+    // A solo simulation uses no cached messages, so that no other xT affects its result.
     var task = new PlanningTask.Screen(xt.request(), new Planner(chains), blocks);
     running.put(task, xt);
     work.start(task);
   }
 
-  /** Ends a screening. One that has kept the nodes busy for long, and in vain, is waste too. */
+  /** Completes a solo simulation. Penalizes the xT if the simulation was slow and failed. */
   void ended(PlanningTask.Screen task, boolean isAnswered, Instant now) {
     var xt = requireNonNull(running.remove(task));
     var took = Duration.between(xt.screenAt, now);
@@ -109,7 +109,7 @@ final class Screenings {
       xt.passed(task.planner().messages());
       return;
     }
-    // The xT may need what a draft brings, and the draft may run otherwise in a round.
+    // The xT may depend on a draft, which may simulate differently, so wait until it is mined.
     var lacksADraft =
         task.blocks().entrySet().stream()
             .filter(each -> !xt.isJudgedIn(each.getKey(), each.getValue().number()))

@@ -13,18 +13,18 @@ import network.superblock.ethereum.Address;
 import network.superblock.protocol.queue.CallerName;
 
 /**
- * Remembers who has wasted the turns of one group of rollups. Wallets are free, so a strike also
- * casts doubt on the xTs that may come from the same hands. See docs/policy/credit.md, "Strikes".
+ * Tracks who has wasted the attempts of one group of rollups. New wallets are free, so a penalty
+ * also throttles xTs that may have the same origin. See docs/policy/credit.md, "Penalties".
  */
 final class Strikes {
 
   private static final Duration MEMORY = Duration.ofMinutes(5);
   private static final int KEPT = 64;
 
-  /** Once so many callers have sent culprits, a new address proves nothing. */
+  /** Once this many callers are penalized, all callers without an API key count as one. */
   private static final int CROWD = 8;
 
-  /** The suspicion against an owner with one strike. */
+  /** The penalty level of an xT whose owner has one penalty. */
   static final int ONE_STRIKE = 2;
 
   private record Strike(
@@ -37,7 +37,7 @@ final class Strikes {
   private final Deque<Strike> recent = new ArrayDeque<>();
   private final Map<CallerName, TokenBucket> lateness = new HashMap<>();
 
-  /** Notes a late turn, of which each xT may have taken up to 2 s for a million gas. */
+  /** Records a late attempt, charging each xT's caller 2 s per million gas. */
   void late(List<PendingXt> xts, Instant now) {
     lateness.values().removeIf(bucket -> bucket.holds(1, now));
     for (var xt : xts) {
@@ -46,7 +46,7 @@ final class Strikes {
     }
   }
 
-  /** Says whether its caller has had much gas in late turns. That proves nothing against it. */
+  /** Returns whether the xT's caller had a lot of gas in late attempts, which proves no fault. */
   boolean isOftenLate(PendingXt xt, Instant now) {
     var bucket = lateness.get(xt.stored.caller());
     return bucket != null && !bucket.holds(0, now);
@@ -56,7 +56,7 @@ final class Strikes {
     add(xt, List.of(), now);
   }
 
-  /** Strikes an xT, which may be the victim of those that ran {@code ahead} of it. */
+  /** Penalizes an xT, and records the callers of the xTs before it, which may be the cause. */
   void add(PendingXt xt, List<PendingXt> ahead, Instant now) {
     var callers =
         ahead.stream().filter(it -> it.isTail() == xt.isTail()).map(it -> it.stored.caller());
@@ -68,7 +68,9 @@ final class Strikes {
     }
   }
 
-  /** Returns 1 for an xT that is like a culprit, 2 for one strike of its own, and 3 for more. */
+  /**
+   * Returns an xT's penalty level: 1 if it resembles an offender, 2 for one penalty, 3 for more.
+   */
   int against(PendingXt xt, Instant now) {
     recent.removeIf(strike -> strike.until().isBefore(now));
     var ofOwners = 0;
@@ -87,7 +89,7 @@ final class Strikes {
     return own > 0 ? Math.min(own + 1, ONE_STRIKE + 1) : isAlike ? 1 : 0;
   }
 
-  /** Counts how often its caller has lately run ahead of a blamed xT. */
+  /** Counts how often the xT's caller recently preceded a blamed xT in a bundle. */
   long timesAhead(PendingXt xt) {
     return recent.stream().filter(strike -> strike.ahead().contains(xt.stored.caller())).count();
   }

@@ -5,18 +5,18 @@ import java.time.Instant;
 import network.superblock.protocol.SlotSchedule;
 
 /**
- * The time from the start of a plan to its decision.
+ * One attempt to commit a bundle, from the start of planning to the decision.
  *
- * @param time how long its rollups would still vote when it began
- * @param dueAt when the first of their blocks is due
- * @param isFull whether the allowance has kept an xT out
+ * @param time the time from the attempt's start to the rollups' voting deadline
+ * @param dueAt when the earliest of the rollups' blocks is due
+ * @param isFull whether the gas allowance excluded an xT
  */
 record Turn(Instant beganAt, Duration time, Instant dueAt, long draftGas, boolean isFull) {
 
-  /** An offer that does not start holds the rollups as long as an SCP timer. */
+  /** How long an offer may block its rollups without starting. Equals the vote timeout. */
   static final Duration PATIENCE = Duration.ofSeconds(SlotSchedule.DEFAULT_SCP_SECONDS);
 
-  /** Stands for a turn that an earlier leader of the queue has begun. */
+  /** Returns a placeholder for an attempt begun by a previous queue leader. */
   static Turn inherited(Instant now) {
     return new Turn(now, PATIENCE, now, 0, false);
   }
@@ -25,7 +25,7 @@ record Turn(Instant beganAt, Duration time, Instant dueAt, long draftGas, boolea
     return beganAt.plus(time);
   }
 
-  /** Returns what it costs if it is lost: the rest of its block, or its length if that is more. */
+  /** Returns the time lost if the attempt fails: until its block is due, or now if later. */
   Duration costAt(Instant now) {
     return Duration.between(beganAt, now.isAfter(dueAt) ? now : dueAt);
   }

@@ -22,8 +22,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 
 /**
- * Decides which groups of rollups get their turn, where they overlap. The one that has waited
- * longest goes first, unless it has wasted time. See docs/policy/order.md, "Turns", and
+ * Decides which of several overlapping rollup groups gets the next attempt. The longest-waiting
+ * group goes first, unless it has wasted time. See docs/policy/order.md, "Attempts", and
  * docs/policy/credit.md, "Waste".
  */
 final class TurnOrder {
@@ -40,7 +40,7 @@ final class TurnOrder {
   private final DueWork work;
   private final SequencedMap<SortedSet<ChainId>, RollupGroup> groups = new LinkedHashMap<>();
 
-  /** The groups that have kept free rollups from others since {@code lookedAt}. */
+  /** The groups whose reservations have kept rollups idle since {@code lookedAt}. */
   private final List<RollupGroup> holding = new ArrayList<>();
 
   private Instant lookedAt = Instant.EPOCH;
@@ -59,9 +59,9 @@ final class TurnOrder {
   }
 
   /**
-   * Begins the turns that can begin now.
+   * Begins an attempt for each rollup group that can start one now.
    *
-   * @param busy the groups that have a turn
+   * @param busy the groups with an attempt in progress
    */
   List<RollupGroup.Plan> begin(Set<SortedSet<ChainId>> busy, Slot slot, Instant now) {
     holding.forEach(it -> it.charge(List.of(), Set.of(), Duration.between(lookedAt, now), now));
@@ -97,7 +97,7 @@ final class TurnOrder {
     return plans;
   }
 
-  /** Lists the overloaded groups, as the last {@link #begin} has judged the xTs. */
+  /** Returns the overloaded rollup groups, as of the last {@link #begin}. */
   List<Backlog> backlogs(Instant now) {
     var backlogs = new ArrayList<Backlog>();
     byGroup(xt -> xt.isInLine(now))
@@ -108,7 +108,7 @@ final class TurnOrder {
     return backlogs;
   }
 
-  /** Judges all xTs of the window, and returns those that a plan may take. */
+  /** Updates the penalty levels of the window's xTs, and returns those ready for a bundle. */
   private Map<RollupGroup, List<PendingXt>> readyByGroup(Instant now) {
     for (var xt : window.byRank()) {
       xt.suspect(group(xt.chains).strikes.against(xt, now));
@@ -137,7 +137,7 @@ final class TurnOrder {
         .collect(groupingBy(xt -> group(xt.chains), LinkedHashMap::new, toList()));
   }
 
-  /** Says whether a group has waited long enough to keep others off its rollups. */
+  /** Returns whether a group has waited long enough to reserve its rollups. */
   private boolean reserves(RollupGroup group, Instant now) {
     return !group.waitsSince.isAfter(now.minus(RESERVE_AFTER))
         && group.chains.stream().noneMatch(it -> rollups.get(it).hasFailed());

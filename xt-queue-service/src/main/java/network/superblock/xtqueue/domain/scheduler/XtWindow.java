@@ -32,14 +32,14 @@ import network.superblock.xtqueue.domain.status.XtEntry;
 import network.superblock.xtqueue.domain.status.XtStatus;
 
 /**
- * Holds the xTs that the store has marked for the open slot. Only they are planned, so each replica
- * of the queue can tell from the store whether an xT may still start.
+ * The scheduling window: the xTs that the store has marked as offered in the open slot. Only these
+ * are planned, so every queue replica can tell from the store whether an xT may still start.
  */
 final class XtWindow {
 
   /**
-   * A number of places. A caller gets one only while it holds fewer than are free, as with the
-   * dynamic thresholds of a switch's buffer. So a few callers cannot take them all.
+   * Capacity shared among callers. A caller may add an xT only while it holds less than is free
+   * (dynamic thresholds, as in a network switch's buffer), so a few callers cannot take it all.
    */
   private static final class Places {
     private final Map<CallerName, Integer> held = new HashMap<>();
@@ -59,7 +59,7 @@ final class XtWindow {
     }
   }
 
-  /** The covered xTs have places of their own, which new keys cannot take. */
+  /** One lane's capacity. xTs backed by reputation have their own, which new keys cannot use. */
   private record Half(Places all, Map<ChainId, Places> byChain) {
     boolean admits(ChainId chain, CallerName caller) {
       return all.admits(caller) && byChain.containsKey(chain) && byChain.get(chain).admits(caller);
@@ -71,7 +71,7 @@ final class XtWindow {
     }
   }
 
-  /** These callers have all their places, and so may have any number of xTs more in the store. */
+  /** The callers that have used up their quota, and may have many more xTs in the store. */
   final Set<CallerName> crowding = new HashSet<>();
 
   private final OfferScheduler.Store store;
@@ -80,7 +80,7 @@ final class XtWindow {
   private final Map<XtId, PendingXt> byId = new HashMap<>();
   private final NavigableSet<PendingXt> byRank = new TreeSet<>(PendingXt.BY_RANK);
 
-  /** A new slot ends all marks, but an xT keeps its seeds and its strikes. */
+  /** xTs whose offers ended with the slot, kept for their cached messages and penalties. */
   private final SequencedMap<XtId, PendingXt> unmarked = new LinkedHashMap<>();
 
   private boolean hasInherited;
@@ -95,7 +95,7 @@ final class XtWindow {
     return Optional.ofNullable(byId.get(id));
   }
 
-  /** Finds an xT that is marked, or may soon be marked again. */
+  /** Finds an xT that is in the scheduling window, or that left it and may soon return. */
   Optional<PendingXt> recall(XtId id) {
     return find(id).or(() -> Optional.ofNullable(unmarked.get(id)));
   }
@@ -127,17 +127,17 @@ final class XtWindow {
     return xt;
   }
 
-  /** Marks the best waiting xTs for the free places if {@code isOpen}, and finds withdrawn xTs. */
+  /** Fills free capacity with the best-ranked xTs if {@code isOpen}, and finds cancelled xTs. */
   void refill(OpenSlot slot, boolean isOpen, Instant now) {
     if (!hasInherited) {
       hasInherited = true;
-      // An earlier leader may have offered any of them.
+      // A previous leader may have offered any xT that is marked for this slot.
       store.offered(slot.slot()).forEach(stored -> add(stored, now).mayStart = true);
     }
     if (isOpen) {
       fill(slot, now);
     }
-    // The withdrawals are read last, so no plan holds an xT together with its replacement.
+    // Cancellations are read last, so no plan contains both an xT and its replacement.
     if (!byId.isEmpty()) {
       for (var id : store.toWithdraw(slot.slot())) {
         find(id).ifPresent(xt -> xt.isWithdrawn = true);
@@ -163,13 +163,13 @@ final class XtWindow {
     }
     var marked = chosen.isEmpty() ? List.<WindowXt>of() : store.mark(chosen, slot.slot());
     marked.forEach(stored -> add(stored, now));
-    // A caller that has just filled its places may have hidden the others' xTs.
+    // Query again: a caller that just reached its quota may have crowded out other results.
     if (!marked.isEmpty() && chosen.size() < candidates.size()) {
       fill(slot, now);
     }
   }
 
-  /** Counts the taken places of one half, and adds its free ones to the rooms. */
+  /** Computes one lane's usage, and adds a query for each rollup with free capacity. */
   private Half count(boolean covered, OpenSlot slot, List<Room> rooms) {
     var half = new Half(new Places(rules.maxOffers()), new TreeMap<>());
     slot.chains().forEach(chain -> half.byChain().put(chain, new Places(rules.maxPerChain())));
@@ -209,7 +209,7 @@ final class XtWindow {
     return xt;
   }
 
-  /** Tells each xT which ones must commit before it. The ranks follow the nonces. */
+  /** Links each xT to the xTs with its signers' preceding nonces. Rank order is nonce order. */
   void orderByNonces() {
     if (isOrdered) {
       return;

@@ -8,7 +8,7 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 
-/** An accepted block of a rollup holds the xT of an instance. */
+/** Records that an accepted rollup block includes the xTs of a two-phase commit instance. */
 public record Inclusion(
     Slot slot, SequenceNumber sequence, ChainId chain, BlockNumber number, Hash32 hash) {
 

@@ -29,7 +29,7 @@ import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 
-/** Collects the records for one fold, and the keys of all rows that they may change. */
+/** Collects Kafka records to apply together, and the keys of all rows that they may change. */
 public final class RecordBatch {
 
   record Timed(ProtocolMessage message, Instant at) {}
@@ -39,26 +39,26 @@ public final class RecordBatch {
 
   public final Set<Hash32> superblocks = new HashSet<>();
 
-  /** Accepted blocks in the batch hold these instances. */
+  /** The two-phase commit instances included by the batch's accepted blocks. */
   public final Set<InstanceId> inBlocks = new HashSet<>();
 
-  /** The fold needs the stored inclusions of these instances. */
+  /** The instances whose stored block inclusions must be loaded to apply the batch. */
   public final Set<InstanceId> instances = new HashSet<>();
 
-  /** The status on L1 of these superblocks has changed, which affects all their xTs. */
+  /** The superblocks whose L1 status has changed, which affects all their xTs. */
   public final Set<SuperblockNumber> onL1 = new HashSet<>();
 
-  /** These OP rollups have finalized blocks up to these numbers, which may finalize their xTs. */
+  /** The highest newly finalized block of each OP rollup, which may finalize xTs. */
   public final SortedMap<ChainId, BlockNumber> finalized = new TreeMap<>();
 
-  /** These verdicts give the results of xTs, which change no status. */
+  /** The verdicts that carry execution results of xTs. Results change no status. */
   public final List<BlockVerdict> withResults = new ArrayList<>();
 
   private Set<ChainPair> suspended = Set.of();
   private Optional<OpenSlot> openedSlot = Optional.empty();
   private long lastValid = Long.MAX_VALUE;
 
-  /** Adds a record, unless it cannot change an xT, like a claim or a block without xTs. */
+  /** Adds a record, unless it cannot affect an xT, like a leader claim or a block without xTs. */
   public void add(ProtocolMessage message, Instant at) {
     switch (message) {
       case StartSc start -> {
@@ -108,7 +108,7 @@ public final class RecordBatch {
     records.add(new Timed(message, at));
   }
 
-  /** Says whether no record can change a status. The batch may still have results. */
+  /** Returns whether no record can change a status. The batch may still have results. */
   public boolean isEmpty() {
     return records.isEmpty();
   }

@@ -4,7 +4,7 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 
 /**
- * How far an OP rollup's accepted blocks are firm. A rollup on our own clock has no such entry.
+ * The finality of an OP rollup's accepted blocks. Standalone rollups have no such entry.
  *
  * @param finalized the highest accepted block that the rollup has finalized
  * @param rewinds how many of its rewinds the queue has read

@@ -20,19 +20,19 @@ public record XtEntry(
     Optional<Slot> offeredIn,
     boolean isReplaced) {
 
-  /** Says whether it takes up a place in the queue. */
+  /** Returns whether the xT counts against the queue's capacity. */
   public boolean isWaiting() {
     return status instanceof XtStatus.Queued || status instanceof XtStatus.Withdrawing;
   }
 
-  /** Says whether it has ended without a commit, or will unless its open offer starts. */
+  /** Returns whether the xT has ended without a commit, or will unless its open offer starts. */
   public boolean isLeaving() {
     return !(status instanceof XtStatus.Queued
         || status instanceof XtStatus.Started
         || status instanceof XtStatus.Final);
   }
 
-  /** Returns the instance in which it runs or was committed. */
+  /** Returns the two-phase commit instance in which the xT is running or was committed. */
   public Optional<InstanceId> instance() {
     if (status instanceof XtStatus.Started started) {
       return Optional.of(started.instance());
@@ -42,7 +42,7 @@ public record XtEntry(
         : Optional.empty();
   }
 
-  /** Returns the xT in its next status. A replaced xT leaves as a withdrawn one does. */
+  /** Returns a copy with the new status. A replaced xT ends as replaced, not cancelled. */
   public XtEntry with(XtStatus next) {
     var named = isReplaced && next instanceof XtStatus.Withdrawn ? new XtStatus.Replaced() : next;
     return new XtEntry(seq, id, constraints, named, offeredIn, isReplaced);

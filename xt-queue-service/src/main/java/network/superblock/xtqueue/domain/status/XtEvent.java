@@ -8,14 +8,14 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.vote.Decision;
 
-/** What can happen to an xT after it was queued. */
+/** An event in the lifecycle of a queued xT. */
 public sealed interface XtEvent {
 
   record StartedAs(InstanceId instance) implements XtEvent {}
 
   record DecidedAs(InstanceId instance, Decision decision) implements XtEvent {}
 
-  /** Its bundle was decided 0. That does not count as an attempt, and its offer stays open. */
+  /** The xT's bundle was aborted, but the xT itself is only deferred and stays offered. */
   record PutOff(InstanceId instance, Decision.Abort decision) implements XtEvent {}
 
   /** Returns what a decision means for each xT of its bundle. */
@@ -26,8 +26,8 @@ public sealed interface XtEvent {
   }
 
   /**
-   * An accepted block of a participant holds the xT, which implies that it was decided 1. This
-   * event comes from another topic, so it may arrive before the decision.
+   * An accepted block includes the xT, which implies that it committed. This event comes from
+   * another topic, so it may arrive before the decision.
    */
   record IncludedIn(InstanceId instance, ChainId chain, BlockRef block) implements XtEvent {}
 
@@ -58,7 +58,7 @@ public sealed interface XtEvent {
   /** The next slot has started, so offers for the previous slot have ended. */
   record SlotStarted() implements XtEvent {}
 
-  /** The user withdraws the xT. {@code offered} says whether it has an open offer. */
+  /** The user cancels the xT. {@code offered} is true if the xT has an open offer. */
   record WithdrawalRequested(boolean offered) implements XtEvent {}
 
   /** The queue's simulation shows that the xT would be aborted. It has no open offer. */

@@ -39,8 +39,8 @@ import network.superblock.xtqueue.domain.status.XtEvent.PublishedOnL1;
 import network.superblock.xtqueue.domain.status.XtEvent.ReorgedOut;
 
 /**
- * Applies events to the xTs that one transaction has loaded, and remembers what to store. It uses
- * each record's own time, so the same log always gives the same result.
+ * Applies events to the xTs loaded by one database transaction, and tracks the changes to persist.
+ * Uses each record's own timestamp, so replaying the log is deterministic.
  */
 public final class XtEventApplier {
 
@@ -75,8 +75,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Tells the applier which rollups may rewind. For each loaded xT of theirs that may become final,
-   * it needs the superblock and the inclusions.
+   * Registers the rollups that can rewind. For each of their loaded xTs that may become final, the
+   * superblock and block inclusions must be loaded too.
    */
   public XtEventApplier with(Collection<RollupFinality> rollups) {
     rollups.forEach(each -> finality.put(each.chain(), each));
@@ -134,7 +134,7 @@ public final class XtEventApplier {
     return this;
   }
 
-  /** Withdraws every loaded xT, as its user or a replacement asks. */
+  /** Cancels every loaded xT, at its user's request or because it was replaced. */
   public XtEventApplier withdrawAll(Instant at) {
     for (var id : loaded.keySet()) {
       apply(id, new XtEvent.WithdrawalRequested(entry(id).offeredIn().isPresent()), at);
@@ -172,8 +172,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Returns the block to which each rewound rollup went back. The stored inclusions above these
-   * blocks must go before the new ones are stored.
+   * Returns the new head of each rewound rollup. Stored inclusions above these blocks must be
+   * deleted before the new ones are stored.
    */
   public SortedMap<ChainId, BlockNumber> rewoundTo() {
     return rewoundTo;
@@ -202,15 +202,15 @@ public final class XtEventApplier {
     }
     apply(id, new XtEvent.StartedAs(instance), at);
     xtsOf(instance).add(id);
-    // Verdicts come from another topic, so they may have been read before the start.
+    // Verdicts come from another topic, so they may have been read before the xT's start.
     for (var inclusion : inclusionsOf(instance)) {
       include(id, inclusion, at);
     }
   }
 
   /**
-   * Applies a decision to its xTs, and ends their offer. An xT that was put off stays marked as
-   * offered, because the queue keeps it in its window and plans it again.
+   * Applies a decision to its xTs and ends their offer. A deferred xT stays marked as offered,
+   * because the scheduler keeps it and plans it again.
    */
   private void decide(SlotRecord.Decided decided, Instant at) {
     for (var id : decided.xts()) {
@@ -281,8 +281,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Marks the xTs of a final superblock as finalized. An xT stays published while a rewind can
-   * still take a leg of it.
+   * Marks the xTs of a finalized superblock as finalized. An xT stays published while a rewind can
+   * still drop one of its legs.
    */
   private void finalizeXts(SuperblockStatus.Finalized superblock, Instant at) {
     var finalized = new FinalizedOnL1(superblock.number(), superblock.l1Transaction());
@@ -335,7 +335,7 @@ public final class XtEventApplier {
       return;
     }
     switch (superblock.onL1().get()) {
-      // L1 holds nothing yet, so the xTs stay settled.
+      // The superblock is not on L1 yet, so its xTs stay settled.
       case SuperblockStatus.Sent _ -> {}
       case SuperblockStatus.Included s ->
           applyToAll(new PublishedOnL1(s.number(), s.l1Transaction()), at);
@@ -354,7 +354,7 @@ public final class XtEventApplier {
       return;
     }
     entries.put(id, before.with(status));
-    // Another block counts as a transition only if it changes the xT's status.
+    // A block inclusion counts as a transition only if it changes the xT's status.
     if (!(event instanceof XtEvent.IncludedIn) || status.getClass() != before.status().getClass()) {
       transitions.add(new XtTransition(entry(id), event, at));
     }

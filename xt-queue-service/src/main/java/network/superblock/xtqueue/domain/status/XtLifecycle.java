@@ -38,10 +38,10 @@ import network.superblock.xtqueue.domain.status.XtStatus.XtBlocks;
 public final class XtLifecycle {
 
   /**
-   * The facts of an xT that do not come from the topics.
+   * The properties of an xT that do not come from Kafka.
    *
    * @param expiresAt the deadline of its binding
-   * @param withdrawn whether a signer or an operator has withdrawn it, even while it was running
+   * @param withdrawn whether a signer or an operator has cancelled it, even while it was running
    */
   public record XtConstraints(
       SortedSet<ChainId> participants, Instant expiresAt, boolean withdrawn) {
@@ -59,7 +59,7 @@ public final class XtLifecycle {
     return switch (new When(status, event)) {
       case When(Queued s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
       case When(Withdrawing s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
-      // It was submitted again, and a restore of Postgres has lost that.
+      // The aborted xT was resubmitted, but a Postgres restore lost the resubmission.
       case When(Aborted _, StartedAs e) -> new Started(1, e.instance());
       case When(Queued s, WithdrawalRequested e) ->
           e.offered() ? new Withdrawing(s.attempts()) : new Withdrawn();

@@ -15,28 +15,28 @@ import network.superblock.protocol.queue.StatusName;
 public sealed interface XtStatus {
 
   /**
-   * It waits for its turn.
+   * The xT is waiting in the queue.
    *
    * @param attempts how often it was started before
    */
   record Queued(int attempts) implements XtStatus {}
 
-  /** The user has withdrawn it, but the publisher may still start its offer in this slot. */
+  /** The user has cancelled the xT, but the publisher may still start its offer in this slot. */
   record Withdrawing(int attempts) implements XtStatus {}
 
-  /** Its participants vote. */
+  /** The xT's rollups are voting on it. */
   record Started(int attempts, InstanceId instance) implements XtStatus {}
 
-  /** It was decided 1, and never runs again. Unless it breaks, each participant executes it. */
+  /** The xT has committed and never restarts. Every rollup executes it, unless it is broken. */
   sealed interface Final extends XtStatus {
     XtBlocks blocks();
   }
 
   /**
-   * The accepted blocks that hold an xT.
+   * The accepted blocks that include an xT.
    *
-   * @param instance the instance that was decided 1
-   * @param byChain those that are known so far
+   * @param instance the two-phase commit instance in which the xT committed
+   * @param byChain the blocks known so far
    */
   record XtBlocks(InstanceId instance, SortedMap<ChainId, BlockRef> byChain) {
 
@@ -61,33 +61,33 @@ public sealed interface XtStatus {
     }
   }
 
-  /** Some participants' blocks with the xT are still to come. */
+  /** The xT has committed, but some of its rollups have not yet included it in a block. */
   record Committed(XtBlocks blocks) implements Final {}
 
-  /** An accepted block of each participant holds it. */
+  /** Each of the xT's rollups has included it in an accepted block. */
   record Included(XtBlocks blocks) implements Final {}
 
-  /** A superblock holds it that is not on L1 yet. */
+  /** The xT is in a superblock that is not on L1 yet. */
   record Settled(XtBlocks blocks, SuperblockNumber superblock) implements Final {}
 
   record Published(XtBlocks blocks, SuperblockNumber superblock, Hash32 l1Transaction)
       implements Final {}
 
-  /** Its superblock is final on L1, and each OP rollup has finalized the block with its leg. */
+  /** The xT's superblock is final on L1, and each OP rollup has finalized its leg's block. */
   record Finalized(XtBlocks blocks, SuperblockNumber superblock, Hash32 l1Transaction)
       implements Final {}
 
-  /** An OP rollup could not put it back, so only its other rollups have executed it. */
+  /** An OP rollup could not restore the xT after a rewind, so only the others executed it. */
   record Broken(XtBlocks blocks) implements Final {}
 
-  /** It was decided 0 through its own fault, or failed its simulation. */
+  /** The xT was aborted through its own fault, or failed its simulation. */
   record Aborted(AbortReason reason) implements XtStatus {}
 
   record Expired() implements XtStatus {}
 
   record Withdrawn() implements XtStatus {}
 
-  /** Another xT has taken one of its nonces with a higher tip. */
+  /** Another xT with a higher tip has taken one of this xT's nonces. */
   record Replaced() implements XtStatus {}
 
   /** Returns the name of this status in the API and in the database. */

@@ -2,7 +2,7 @@ package network.superblock.xtqueue.domain.status;
 
 import java.time.Instant;
 
-/** An event changed an xT's status; {@code xt} has the new one. Users see it in the timeline. */
+/** A status change in an xT's user-visible timeline. {@code xt} has the new status. */
 public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
 
   /** Names the new status, or the way in which the xT returned to an earlier one. */

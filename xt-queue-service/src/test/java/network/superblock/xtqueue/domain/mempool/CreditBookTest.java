@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The rules of docs/policy/credit.md, "Credit". */
+/** The rules of docs/policy/credit.md, "Reputation". */
 class CreditBookTest {
 
   private static final ChainId A = new ChainId(1);

@@ -15,7 +15,7 @@ import network.superblock.protocol.queue.AccountStates;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An xT with nonce 1 waits for the xT with nonce 0. See docs/policy/credit.md, "Credit". */
+/** An xT with nonce 1 waits for the xT with nonce 0. See docs/policy/credit.md, "Reputation". */
 class NonceBookTest {
 
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");

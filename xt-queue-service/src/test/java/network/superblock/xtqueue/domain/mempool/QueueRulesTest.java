@@ -7,7 +7,7 @@ import network.superblock.ethereum.Address;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules of docs/policy/order.md, "Room in the queue". */
+/** The rules of docs/policy/order.md, "Capacity in the queue". */
 class QueueRulesTest {
 
   @ParameterizedTest

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import network.superblock.protocol.Slot;
 import org.junit.jupiter.api.Test;
 
-/** The rules of docs/spec/queue.md, "Screening". */
+/** The rules of docs/spec/queue.md, "Solo simulation". */
 class ScreeningsTest {
 
   private final SchedulerScene scene = new SchedulerScene();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules of docs/policy/credit.md, "Strikes" and "Waste". */
+/** The rules of docs/policy/credit.md, "Penalties" and "Waste". */
 class StrikesTest {
 
   private static final Optional<String> ATTACKER = Optional.of("192.0.2.1");

@@ -26,7 +26,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtOffer;
 import org.junit.jupiter.api.Test;
 
-/** The rules of docs/policy/order.md, "Turns", and docs/policy/credit.md, "Waste". */
+/** The rules of docs/policy/order.md, "Attempts", and docs/policy/credit.md, "Waste". */
 class WasteTest {
 
   private final SchedulerScene scene = new SchedulerScene();

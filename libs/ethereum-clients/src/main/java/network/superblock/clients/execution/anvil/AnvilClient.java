@@ -69,8 +69,8 @@ public final class AnvilClient implements ExecutionClient {
   private static final int ROLLBACK_INTERVAL = 256;
 
   /**
-   * Live rollups have a floor of about this many wei. Without one, empty blocks soon bring the base
-   * fee to 7 wei, which hides every mistake about fees.
+   * The minimum base fee in wei, similar to that of live rollups. Without it, empty blocks soon
+   * lower the base fee to 7 wei, which hides fee bugs.
    */
   private static final BigInteger MIN_BASE_FEE = BigInteger.valueOf(10_000_000);
 
@@ -81,18 +81,19 @@ public final class AnvilClient implements ExecutionClient {
   private final AnvilReads reads;
   private final AnvilTraces traces;
 
-  /** Set while the anvil's newest block may be one that is not adopted. */
+  /** Present while anvil's newest block may be a speculative block that must be rolled back. */
   private Optional<TrialBlock> trial = Optional.empty();
 
   /**
-   * A block that anvil has mined only to execute it. It is rolled back unless it is adopted.
+   * A speculative block that anvil has mined only to execute it. It is rolled back unless it
+   * becomes canonical.
    *
-   * @param parent the adopted head
-   * @param block empty until the anvil has said what it mined
+   * @param parent the canonical head
+   * @param block empty until anvil has returned the mined block
    */
   private record TrialBlock(BlockHeader parent, Optional<Payload> block) {}
 
-  /** Anvil needs these values before it mines a block. It chooses the randomness itself. */
+  /** The block parameters to set before anvil mines. Anvil chooses prevRandao itself. */
   private record Environment(
       Instant timestamp, Address feeRecipient, long gasLimit, BigInteger baseFee) {
 
@@ -111,7 +112,7 @@ public final class AnvilClient implements ExecutionClient {
     this.traces = new AnvilTraces(this.rpc);
   }
 
-  /** Returns the adopted head, after rolling back any trial block. */
+  /** Returns the canonical head, after rolling back any speculative block. */
   @Override
   public synchronized BlockHeader head() {
     var newest = rpc.head();
@@ -119,7 +120,7 @@ public final class AnvilClient implements ExecutionClient {
       return newest;
     }
     var parent = trial.get().parent();
-    // A restarted anvil has already lost the trial block.
+    // If anvil has restarted, the speculative block is already gone and needs no rollback.
     var isOnTrial = newest.parentHash().equals(parent.hash());
     if (isOnTrial) {
       rpc.callOnce("anvil_rollback", 1);
@@ -132,8 +133,8 @@ public final class AnvilClient implements ExecutionClient {
   }
 
   /**
-   * Takes the trial block back, if there is one. A sequencer that was killed must not find an
-   * undecided xT on the chain.
+   * Rolls back any speculative block, so that a sequencer never finds an undecided xT on the chain
+   * after a crash.
    */
   @Override
   public synchronized void endTrial() {
@@ -219,7 +220,7 @@ public final class AnvilClient implements ExecutionClient {
     return new Built(payload);
   }
 
-  /** Works out why anvil has left a transaction out, which it does silently. */
+  /** Determines why anvil omitted a transaction from a block, since anvil gives no reason. */
   private Refused refusal(Bytes transaction, BlockHeader without, Map<Bytes, String> refusals) {
     if (!(decoder.decode(transaction) instanceof Decoded(var signed))) {
       return new Refused(Cause.INVALID, Optional.empty(), "no transaction of this chain");
@@ -366,7 +367,7 @@ public final class AnvilClient implements ExecutionClient {
             .formatted(header.parentHash(), header.number()));
   }
 
-  /** Takes the blocks above {@code number} back; their transactions wait again. */
+  /** Rolls back the blocks above {@code number}, and returns their transactions to the mempool. */
   private List<Payload> goBack(BlockHeader head, BlockNumber number) {
     var depth = head.number().value() - number.value();
     if (depth == 0) {
@@ -386,7 +387,7 @@ public final class AnvilClient implements ExecutionClient {
     return replaced;
   }
 
-  /** Mines a block again; it must come out the same. */
+  /** Validates a block by mining it again and comparing the headers. */
   private PayloadStatus mine(Payload payload) {
     var environment = Environment.of(payload.header());
     mine(environment, payload.block().transactions(), List.of());
@@ -406,7 +407,7 @@ public final class AnvilClient implements ExecutionClient {
       prepare(block);
     }
     var refusals = new HashMap<Bytes, String>();
-    // One after the other: anvil runs the calls of a batch at the same time, in any order.
+    // Send sequentially, because anvil runs the calls of a batch concurrently, in any order.
     for (var transaction : top) {
       try {
         rpc.callOnce("eth_sendRawTransaction", transaction.toString());
@@ -457,7 +458,7 @@ public final class AnvilClient implements ExecutionClient {
               .map(each -> Call.of("eth_sendRawTransaction", each.toString()))
               .toList());
     } catch (JsonRpcException _) {
-      // Anvil has refused some transactions and taken the others.
+      // Ignore the error: anvil has rejected some transactions, but accepted the others.
     }
   }
 }

@@ -15,9 +15,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Keeps users' filters ({@code eth_newFilter} and its kin). Anvil's own filters would also report
- * blocks that are mined for a vote and taken back. These report adopted blocks only. One thread at
- * a time may call it.
+ * Implements {@code eth_newFilter} and related methods for canonical blocks only. Anvil's own
+ * filters would also report blocks that are mined for a vote and rolled back. Not thread-safe.
  */
 final class AnvilFilters {
 
@@ -35,14 +34,14 @@ final class AnvilFilters {
   private record Pending(ArrayNode hashes) implements Filter {}
 
   private final EthereumRpc rpc;
-  // The filter that was asked least recently comes first, and makes room for a new one.
+  // In LRU order: the least recently polled filter comes first, and is evicted first.
   private final SequencedMap<String, Filter> filters = new LinkedHashMap<>();
 
   AnvilFilters(EthereumRpc rpc) {
     this.rpc = rpc;
   }
 
-  /** Answers a call; empty if the method is not about filters. */
+  /** Handles an RPC request; empty if it is not a filter method. */
   Optional<JsonNode> answer(String method, ArrayNode parameters) {
     var first = parameters.path(0);
     var id = first.isString() ? first.stringValue() : "";
@@ -72,10 +71,7 @@ final class AnvilFilters {
     }
   }
 
-  /**
-   * Moves the filters back to {@code head}, so that they report the blocks that replace those above
-   * it.
-   */
+  /** Rewinds the filters to {@code head} after a reorg, so that they report the new blocks. */
   void wentBackTo(BlockNumber head) {
     filters.replaceAll((_, filter) ->
         switch (filter) {
@@ -90,7 +86,7 @@ final class AnvilFilters {
         || given.toString().length() > MAX_CRITERIA_LENGTH) {
       throw JsonRpcException.invalidParams("a filter is an object of at most 16 KiB");
     }
-    // Anvil says what is wrong with the criteria.
+    // Let anvil validate the criteria, by installing and removing a filter.
     rpc.forward("eth_uninstallFilter", rpc.forward("eth_newFilter", criteria));
     return new Logs(head(), criteria);
   }

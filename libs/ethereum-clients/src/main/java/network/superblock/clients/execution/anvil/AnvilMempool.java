@@ -8,10 +8,10 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionDecoding.Decoded;
 
-/** Transactions that wait for a block, in the order in which they came. */
+/** Holds pending transactions for anvil, in order of arrival. */
 final class AnvilMempool {
 
-  /** A transaction may wait for a nonce or for funds for ever, so the oldest are dropped. */
+  /** The mempool's capacity. The oldest transactions are evicted, as some may be stuck forever. */
   private static final int CAPACITY = 2_000;
 
   private final TransactionDecoder decoder;
@@ -45,7 +45,7 @@ final class AnvilMempool {
     }
   }
 
-  /** Drops what a block has made useless: its transactions, and all with the same nonces. */
+  /** Removes a block's transactions from the mempool, and all others whose nonces are now used. */
   void removeMined(List<Bytes> block) {
     for (var transaction : block) {
       if (decoder.decode(transaction) instanceof Decoded(var mined)) {

@@ -6,7 +6,7 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Answers users' calls as geth does where anvil differs, since wallets are written for geth. */
+/** Handles users' calls as geth does where anvil differs, since wallets are written for geth. */
 final class AnvilReads {
 
   private static final String WORD = "0x\\p{XDigit}{1,64}";

@@ -16,7 +16,7 @@ record AnvilTraces(EthereumRpc rpc) {
   List<CallSummary> summaries(Hash32 block) {
     var outcomes = trace(block, Tracers.OUTCOME, Tracers.ONLY_TOP_CALL);
     var selectors = trace(block, Tracers.SELECTORS, Map.of());
-    // Anvil's trace of a block gives the gas of all transactions so far, so the receipts must tell.
+    // Anvil's block trace reports cumulative gas, so take each transaction's from its receipt.
     var receipts = rpc.call("eth_getBlockReceipts", block.toString());
     return IntStream.range(0, outcomes.size())
         .mapToObj(i -> {

@@ -19,14 +19,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Gives contracts back the code that anvil loses: the past states of a restarted anvil hold the
- * hashes of code but not the code, so that a rollback to one of them leaves contracts empty.
+ * Restores contract code that anvil loses in a rollback. After a restart, anvil's historical states
+ * have only code hashes, so rolling back to one leaves contracts empty.
  */
 record ContractCodeBackup(EthereumRpc rpc, SortedMap<Address, Bytes> codes) {
 
   private static final Logger log = LoggerFactory.getLogger(ContractCodeBackup.class);
 
-  /** Remembers the code of every contract as it is now. */
+  /** Takes a snapshot of the code of every contract. */
   static ContractCodeBackup before(EthereumRpc rpc) {
     var codes = new TreeMap<Address, Bytes>();
     var accounts = Hex.required(dump(rpc), "accounts");
@@ -39,7 +39,7 @@ record ContractCodeBackup(EthereumRpc rpc, SortedMap<Address, Bytes> codes) {
     return new ContractCodeBackup(rpc, codes);
   }
 
-  /** Restores what was lost since. */
+  /** Restores any contract code that anvil has lost since the snapshot. */
   void restore() {
     for (var contract : codes.entrySet()) {
       var address = contract.getKey().toString();

@@ -10,8 +10,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Calls the Engine API of one endpoint. A call fails as those of {@link EthereumRpc} do, and with
- * an {@link UnavailableException} if the answer cannot be read.
+ * Calls the Engine API of one endpoint. Throws as {@link EthereumRpc} does, and an {@link
+ * UnavailableException} if a response is malformed.
  */
 public final class EngineApi {
 
@@ -21,7 +21,7 @@ public final class EngineApi {
     this.rpc = rpc;
   }
 
-  /** Has the client execute a block. Its head stays where it is. */
+  /** Executes a block on the client, without changing its head. */
   public PayloadStatusV1 newPayloadV4(
       ExecutionPayloadV3 payload,
       List<Hash32> expectedBlobVersionedHashes,
@@ -43,10 +43,10 @@ public final class EngineApi {
   }
 
   /**
-   * Builds a block on the head, and does not adopt it. The method has the Engine API's types, but
-   * geth serves it on its ordinary endpoint.
+   * Builds a block on the head, without making it canonical. The method uses the Engine API's
+   * types, but geth serves it on its ordinary endpoint.
    *
-   * @param transactions all of the block's, in order; if there is no list, the mempool's
+   * @param transactions the block's transactions, in order; if absent, the client uses its mempool
    */
   public GetPayloadResponse buildBlockV1(
       Hash32 parent,
@@ -66,13 +66,13 @@ public final class EngineApi {
     JsonNode array = EngineJson.MAPPER.valueToTree(params);
     var result = rpc.call(method, array.valueStream().toArray());
     if (result.isNull()) {
-      throw new UnavailableException("the execution client gave no answer to " + method);
+      throw new UnavailableException("the execution client gave no response to " + method);
     }
     try {
       return EngineJson.MAPPER.treeToValue(result, type);
     } catch (JacksonException e) {
       throw new UnavailableException(
-          "the execution client's answer to " + method + " cannot be read", e);
+          "the execution client's response to " + method + " cannot be read", e);
     }
   }
 }

@@ -17,7 +17,7 @@ import network.superblock.ethereum.trie.PatriciaTrie;
 import org.web3j.crypto.Hash;
 
 /**
- * A block without its beacon root and its requests.
+ * A block in the Engine API's format, without its beacon root and EIP-7685 requests.
  *
  * @param timestamp in seconds since the epoch
  * @param transactions each in its EIP-2718 encoding

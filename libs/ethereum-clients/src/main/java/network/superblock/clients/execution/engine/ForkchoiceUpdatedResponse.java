@@ -4,8 +4,8 @@ import java.util.Optional;
 import network.superblock.ethereum.Bytes;
 
 /**
- * The answer to a fork choice.
+ * The response to {@code engine_forkchoiceUpdated}.
  *
- * @param payloadId names the block that the client has begun to build, if it was asked for one
+ * @param payloadId identifies the build that the client has started, if one was requested
  */
 public record ForkchoiceUpdatedResponse(PayloadStatusV1 payloadStatus, Optional<Bytes> payloadId) {}

@@ -5,7 +5,7 @@ import java.util.Optional;
 import network.superblock.ethereum.Bytes;
 
 /**
- * A block that a client has built. The answer's other fields are not read.
+ * A block that a client has built. The response's other fields are not read.
  *
  * @param executionRequests empty if the client leaves the field out, as it does before Prague
  */

@@ -6,7 +6,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.block.BlockAttributes;
 
 /**
- * What a client needs to build a block, apart from its parent and its transactions.
+ * The parameters for building a block, apart from its parent and its transactions.
  *
  * @param timestamp in seconds since the epoch
  */

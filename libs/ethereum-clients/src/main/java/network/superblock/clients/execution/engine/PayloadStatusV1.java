@@ -4,11 +4,10 @@ import java.util.Optional;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A client's verdict on a block, as it stands on the wire.
+ * An execution client's verdict on a block, in the Engine API's format.
  *
- * @param latestValidHash the newest valid block on the way to the judged one, if the client knows
- *     it
- * @param validationError why the block is invalid, in the client's words
+ * @param latestValidHash the newest valid block on this block's branch, if the client knows it
+ * @param validationError the client's reason why the block is invalid
  */
 public record PayloadStatusV1(
     Status status, Optional<Hash32> latestValidHash, Optional<String> validationError) {

@@ -21,8 +21,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Signs each request to the Engine API with a token (JWT, HS256) that is good for a minute. See the
- * Engine API, "Authentication".
+ * Signs each request to the Engine API with a token (JWT, HS256) that is valid for a minute. See
+ * the Engine API, "Authentication".
  */
 public final class EngineToken implements Interceptor {
 
@@ -52,7 +52,7 @@ public final class EngineToken implements Interceptor {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the execution client's secret " + file, e);
     } catch (IllegalArgumentException _) {
-      // The original exception's message would show the secret.
+      // Drop the original exception, whose message would reveal the secret.
       throw new IllegalArgumentException(file + " does not hold 32 bytes in hex");
     }
   }

@@ -47,17 +47,17 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A geth, or a client that answers the same calls. It also executes and adopts the blocks of an OP
- * Stack rollup, so op-reth and op-geth can be verifying clients.
+ * Drives geth, or a client with the same API. It can also import OP Stack blocks, so op-reth and
+ * op-geth can be used to verify blocks.
  */
 public final class GethClient implements ExecutionClient {
 
   private static final Logger log = LoggerFactory.getLogger(GethClient.class);
 
-  /** Geth goes back at most this many blocks in one call ({@code EngineMaxReorgDepth}). */
+  /** The deepest reorg that geth allows in one call ({@code EngineMaxReorgDepth}). */
   private static final int BLOCKS_BACK = 32;
 
-  /** The Engine API's error for a fork choice that goes back too far. */
+  /** The Engine API's error code for a reorg that is too deep. */
   private static final int TOO_DEEP = -38006;
 
   private static final String START =
@@ -68,10 +68,12 @@ public final class GethClient implements ExecutionClient {
   private final EngineApi engineApi;
   private final EngineApi testingApi;
 
-  /** The client found this block valid last, so it can adopt it without executing it again. */
+  /** The last block that the client validated, which can become the head without re-execution. */
   private volatile Hash32 executed = Hash32.ZERO;
 
-  /** If the mempool adds nothing, the next block is often this one. */
+  /**
+   * Caches the last speculative build, which is often the next block if the mempool adds nothing.
+   */
   private volatile @Nullable CachedBuild lastTrial;
 
   private record CachedBuild(BlockAttributes attributes, List<Bytes> transactions, Built built) {}
@@ -87,7 +89,7 @@ public final class GethClient implements ExecutionClient {
     this(engine, rpc, chain, START);
   }
 
-  /** Makes a client that tells an operator to {@code start} another program than geth. */
+  /** Creates a client whose errors give {@code start} as the hint on how to start the node. */
   public GethClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain, String start) {
     this.engine = new EthereumRpc(engine, chain, start);
     this.rpc = new EthereumRpc(rpc, chain, start);
@@ -122,8 +124,8 @@ public final class GethClient implements ExecutionClient {
   }
 
   /**
-   * Reads a stored block's requests, or returns none if they are lost. Only another client needs
-   * them, so the rollup goes on, and a verifying client's rejection calls an operator.
+   * Recovers a stored block's EIP-7685 requests, or returns none if that fails. Only other clients
+   * need them, so the rollup continues, and the block's failed verification alerts an operator.
    */
   private List<Bytes> requests(BlockHeader header) {
     var why = "they are of an unknown kind";
@@ -149,8 +151,8 @@ public final class GethClient implements ExecutionClient {
   }
 
   /**
-   * Builds the top, followed by admitted transactions of the mempool. Geth builds from a list or
-   * from its mempool, so a first build finds the pool part.
+   * Builds the top, followed by admitted mempool transactions. Geth builds either from a list or
+   * from its mempool, so a first build selects the mempool transactions.
    */
   @Override
   public BuildResult build(
@@ -238,20 +240,20 @@ public final class GethClient implements ExecutionClient {
   @Override
   public PayloadStatus adopt(Payload payload) {
     var hash = payload.hash();
-    // A block of the client's own chain needs no execution, and so it needs no requests.
+    // A block that is already canonical needs no execution, and so no EIP-7685 requests.
     if (!hash.equals(executed) && !isAdopted(payload.header())) {
       var status = execute(payload);
       if (!(status instanceof Valid)) {
         return status;
       }
     }
-    // A client that was started again has forgotten it.
+    // Clear the cached hash, so that a retry executes the block again if the client has restarted.
     executed = Hash32.ZERO;
-    // Some clients answer VALID and stay where they are.
+    // Verify the head, because some clients return VALID without moving it.
     if (choose(hash) && isHead(hash)) {
       return new Valid();
     }
-    // An OP client never goes back on its own chain. It executes on any block of it, though.
+    // An OP client never rewinds its head to an ancestor, but can still execute on top of one.
     if (payload.block().isOpStack() && isAdopted(payload.header())) {
       return new Valid();
     }
@@ -283,7 +285,7 @@ public final class GethClient implements ExecutionClient {
     return engine.head().hash().equals(block);
   }
 
-  /** Makes a fork choice; false if the client refuses it. */
+  /** Sends a fork choice update. Returns false if the client rejects it. */
   private boolean choose(Hash32 head) {
     try {
       var answer = engineApi.forkchoiceUpdatedV3(ForkchoiceStateV1.of(head), Optional.empty());
@@ -303,7 +305,7 @@ public final class GethClient implements ExecutionClient {
       case VALID -> new Valid();
       case SYNCING, ACCEPTED ->
           new Syncing(
-              ("the execution client answers %s: it lacks the block's parent or its state;"
+              ("the execution client returns %s: it lacks the block's parent or its state;"
                       + " adopt the blocks before it first")
                   .formatted(status));
       case INVALID -> new Invalid(reason);

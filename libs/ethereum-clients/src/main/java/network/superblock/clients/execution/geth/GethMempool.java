@@ -24,34 +24,35 @@ import network.superblock.jsonrpc.JsonRpcClient.Call;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Chooses transactions from geth's mempool without geth. Its own choice spends gas and time on
- * transactions that we leave out. These never pay, so they could keep all others out for free.
+ * Selects transactions from geth's mempool, bypassing geth's own selection. That one spends gas and
+ * time on transactions that we exclude, which never pay and so could crowd out all others.
  *
- * <p>A block waits for this choice, and users fill the mempool for free. So an instance serves one
- * block, and reads only as much as its budgets of bytes and time allow.
+ * <p>Block building waits for this selection, and filling the mempool is free. So an instance
+ * serves one block, and has budgets for bytes read and for time.
  */
 final class GethMempool {
 
   private static final int BATCH = 250;
 
-  /** No batch of senders can have more bytes, and none starts after we have read as many. */
+  /** The maximum bytes per batch of mempool reads. No new batch starts after this total. */
   private static final long BYTES = 2 << 20;
 
-  /** These times count from the start. The first batches run in any case, so nobody starves. */
+  /**
+   * Time budgets from the start of selection. The first batches always run, to avoid starvation.
+   */
   private static final Duration TO_READ_SENDERS = Duration.ofMillis(100);
 
   private static final Duration TO_FETCH = Duration.ofMillis(200);
 
   /**
-   * A transaction that waits for nothing but a block.
+   * An executable mempool transaction.
    *
-   * @param rank its tip for each unit of its gas limit, and no more than an earlier one's of its
-   *     sender. We cannot know the gas that it will use, so a high limit must not reserve the block
-   *     cheaply
+   * @param rank its tip divided by its gas limit, capped at the rank of its sender's earlier
+   *     transactions. The gas used is unknown, so a high limit must not reserve the block cheaply
    */
   private record Pending(Hash32 hash, Address sender, long gas, double rank) {}
 
-  /** A sender, and the most bytes that its transactions can have in JSON. */
+  /** A sender, and an upper bound for the JSON size of its mempool transactions. */
   private record Candidate(Address sender, long bytes) {}
 
   private final EthereumRpc rpc;
@@ -61,7 +62,7 @@ final class GethMempool {
     this.rpc = rpc;
   }
 
-  /** Chooses admitted transactions of other senders than {@code leftOut} to follow the block's. */
+  /** Selects admitted transactions to append to the block, skipping senders in {@code leftOut}. */
   List<PoolTransaction> toFollow(
       Payload block, Set<Address> leftOut, Predicate<PoolTransaction> admitted) {
     var room = block.header().gasLimit() - block.header().gasUsed();
@@ -77,7 +78,7 @@ final class GethMempool {
             || each.gas() > room
             || skipped.contains(each.sender())
             || !admitted.test(transaction)) {
-          // The sender's later transactions would leave a gap.
+          // Skip the sender's later transactions too, to avoid a nonce gap.
           skipped.add(each.sender());
         } else {
           chosen.add(transaction);
@@ -93,8 +94,8 @@ final class GethMempool {
   }
 
   /**
-   * Lists the senders whose transactions may follow the block. A sender whose transactions could be
-   * too large to read is left to geth's own choice.
+   * Lists the senders whose transactions could be appended to the block. Senders whose transactions
+   * may be too large to read are left to geth's own selection.
    */
   private List<Candidate> candidates(Payload block, long room, Set<Address> leftOut) {
     if (room < MempoolSender.SMALLEST_GAS) {
@@ -109,9 +110,9 @@ final class GethMempool {
   }
 
   /**
-   * Reads senders' pending transactions. Batches take the smallest senders and random ones in turn,
-   * so neither a few large senders nor many small ones keep the others out. The fee cap gives no
-   * order, because a high one costs nothing.
+   * Reads senders' pending transactions. Batches alternate between the senders with the least data
+   * and random senders, so neither a few large nor many small senders starve the others. The fee
+   * cap is not used for ordering, because a high cap costs nothing.
    */
   private List<JsonNode> contents(List<Candidate> candidates) {
     var shuffled = new ArrayList<>(candidates);
@@ -143,7 +144,7 @@ final class GethMempool {
     return calls;
   }
 
-  /** Reads the transactions that may be chosen, unless they have left the mempool meanwhile. */
+  /** Fetches the eligible raw transactions, skipping any that have left the mempool. */
   private Map<Pending, PoolTransaction> fetch(
       List<Pending> batch, long room, Set<Address> skipped) {
     var wanted =
@@ -163,7 +164,7 @@ final class GethMempool {
     return fetched;
   }
 
-  /** Lists what pays a tip and is not in the block, best first, and each sender's by nonce. */
+  /** Lists tip-paying transactions that are not in the block, best first and in nonce order. */
   private static List<Pending> pending(Payload block, List<JsonNode> contents) {
     var included =
         block.block().transactions().stream().map(Keccak256::hash).collect(Collectors.toSet());

@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
  * A sender's transactions as {@code txpool_inspect} lists them. That listing has one short line for
  * each, whatever its size, but no hash and no tip. Geth's other listings hold all calldata.
  *
- * @param pending these wait for nothing but a block, and are sorted by nonce
- * @param queued these wait behind a gap in the nonces
+ * @param pending the executable transactions, sorted by nonce
+ * @param queued the transactions after a nonce gap
  */
 record MempoolSender(Address address, List<Line> pending, List<Line> queued) {
 
@@ -27,7 +27,7 @@ record MempoolSender(Address address, List<Line> pending, List<Line> queued) {
   private static final long LARGEST_TRANSACTION = 128 << 10;
   private static final long JSON_WITHOUT_DATA = 1 << 10;
 
-  /** No byte of a transaction's data costs less (EIP-7623). */
+  /** The minimum gas per byte of calldata (EIP-7623). */
   private static final long GAS_PER_BYTE = 10;
 
   /** One transaction, with its gas limit and its fee cap in wei. */
@@ -38,7 +38,7 @@ record MempoolSender(Address address, List<Line> pending, List<Line> queued) {
     return listing.path("pending").propertyNames().stream().map(key -> of(listing, key)).toList();
   }
 
-  /** Reads one sender's nonces, also those behind a gap. */
+  /** Returns the nonces of one sender's pending and queued transactions. */
   static List<Long> noncesIn(JsonNode listing, Address sender) {
     var name = sender.toString();
     return listing
@@ -68,7 +68,7 @@ record MempoolSender(Address address, List<Line> pending, List<Line> queued) {
   private static Line line(Map.Entry<String, JsonNode> entry) {
     var fields = GAS_AND_FEE_CAP.matcher(entry.getValue().asString(""));
     if (!fields.find()) {
-      throw new MalformedResponseException(LISTING + " was answered with " + entry.getValue());
+      throw new MalformedResponseException(LISTING + " returned " + entry.getValue());
     }
     return new Line(
         Long.parseUnsignedLong(entry.getKey()),
@@ -76,14 +76,17 @@ record MempoolSender(Address address, List<Line> pending, List<Line> queued) {
         new BigInteger(fields.group(2)));
   }
 
-  /** Says whether one of its transactions could pay a tip in a block with this much gas left. */
+  /** Returns true if a pending transaction of this sender fits the gas left and could pay a tip. */
   boolean mayFollow(long room, BigInteger baseFee) {
     return pending.stream()
         .takeWhile(line -> line.feeCap().compareTo(baseFee) > 0)
         .anyMatch(line -> line.gas() <= room);
   }
 
-  /** Bounds the bytes of this sender's {@code txpool_contentFrom} by the gas limits. */
+  /**
+   * Returns an upper bound, from gas limits, for the size of this sender's {@code
+   * txpool_contentFrom}.
+   */
   long largestContent() {
     var all = new ArrayList<>(pending);
     all.addAll(queued);

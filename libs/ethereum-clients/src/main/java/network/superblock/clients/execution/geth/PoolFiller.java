@@ -27,17 +27,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts a pool part behind one top. Geth builds a whole list or nothing, and op-reth skips what is
- * invalid.
+ * Fills a block with mempool transactions after its top. Geth rejects a whole list if one
+ * transaction is invalid, whereas op-reth skips that transaction.
  */
 public final class PoolFiller {
 
   private static final Logger log = LoggerFactory.getLogger(PoolFiller.class);
 
   /**
-   * Anyone can put bad transactions into the pool, so only this many rebuilds are for one sender
-   * each. Then all senders are screened. After as many more, the pool part ends at the next bad
-   * one.
+   * Bounds the rebuilds caused by invalid mempool transactions. After this many, each excluding one
+   * sender, all senders are checked at once. After as many more, the list is truncated at the next
+   * invalid transaction.
    */
   private static final int SENDERS_LEFT_OUT = 3;
 
@@ -47,7 +47,7 @@ public final class PoolFiller {
   private final Function<List<Bytes>, BuildResult> build;
   private final Function<Payload, PayloadStatus> execute;
 
-  /** The result of a build, and the pool part with which it came about. */
+  /** The result of a block build, and the mempool transactions that it used. */
   private record Filled(BuildResult result, PoolPart pool) {}
 
   /**
@@ -71,8 +71,8 @@ public final class PoolFiller {
   }
 
   /**
-   * Builds the top, followed by the admitted transactions of the client's own choice. Other senders
-   * get the room of those that are left out.
+   * Builds the top, followed by the admitted transactions that the client selected. Gas freed by
+   * excluded transactions goes to other senders.
    *
    * @param own the block that the client has built from its mempool alone
    * @param chosen its signed transactions
@@ -89,14 +89,14 @@ public final class PoolFiller {
         : first.result();
   }
 
-  /** Builds the top, followed by as many of these transactions as the client takes behind it. */
+  /** Builds the top, followed by as many of these transactions as the client accepts. */
   public BuildResult fromList(List<Bytes> offered) {
     return fill(PoolPart.of(offered, top, _ -> true), offered.size()).result();
   }
 
-  /** Gives other senders the room that geth had given to the transactions that we left out. */
+  /** Fills the gas freed by excluded transactions with transactions of other senders. */
   private Built refill(Built built, PoolPart pool, Predicate<PoolTransaction> admitted) {
-    // The top may have used the nonces or the funds of its senders.
+    // Also exclude the top's senders, whose nonces or funds the top may have used.
     var leftOut = new HashSet<>(pool.leftOut());
     top.forEach(raw -> TransactionSender.of(raw).ifPresent(leftOut::add));
     try {
@@ -113,7 +113,7 @@ public final class PoolFiller {
     }
   }
 
-  /** Builds a block of the top and of as much of the pool part as geth takes behind it. */
+  /** Builds a block of the top and as many of the mempool transactions as geth accepts. */
   private Filled fill(PoolPart offered, int mempool) {
     var pool = offered;
     for (var leftOut = 1; ; leftOut++) {
@@ -130,7 +130,7 @@ public final class PoolFiller {
         return new Filled(result, pool);
       }
       var rest = withoutCulprit(pool, refused, leftOut > 2 * SENDERS_LEFT_OUT, mempool);
-      // Nothing could be removed from the pool part, so the refused transaction is in the top.
+      // No mempool transaction could be removed, so the rejected transaction is in the top.
       if (rest.transactions().size() == pool.transactions().size()) {
         return new Filled(result, pool);
       }
@@ -156,9 +156,9 @@ public final class PoolFiller {
   }
 
   /**
-   * Makes room in a block that is too full. On an OP rollup one transaction may claim a whole
-   * block, which then never fits behind a top and never pays. So its sender is left out, and the
-   * refill gives the room to others.
+   * Removes mempool transactions from an overfull block. On an OP rollup a transaction may declare
+   * the whole block's gas, so that it never fits after a top and never pays. Its sender is
+   * excluded, and the freed gas goes to others.
    */
   private PoolPart shortened(PoolPart pool, Refused refused, int mempool) {
     var raw = pool.raw();
@@ -171,11 +171,12 @@ public final class PoolFiller {
       return index.isPresent() ? pool.before(index.getAsInt()) : pool;
     }
     if (da.equals(DaLimit.NONE)) {
-      // Geth does not say by how much the block is too full.
+      // Geth does not report by how much the block is overfull, so drop a tenth of the
+      // transactions.
       return pool.withoutLast(mempool / 10 + 1);
     }
     var smaller = pool.keeping(da.roomAfter(top.stream().mapToLong(da::atMost).sum()));
-    // op-reth names no transaction, and does not say which of the two limits is reached.
+    // op-reth reports neither the transaction, nor whether the gas or the DA limit was reached.
     if (smaller.transactions().size() == raw.size()
         && !raw.isEmpty()
         && build.apply(top) instanceof Built(var topOnly)) {

@@ -17,16 +17,16 @@ import network.superblock.jsonrpc.JsonRpcClient.Call;
  */
 final class SenderScreen {
 
-  /** geth takes 1,000 calls in a batch. */
+  /** Keeps a batch within geth's limit of 1,000 calls, at five calls per sender. */
   private static final int SENDERS_IN_A_BATCH = 200;
 
   private SenderScreen() {}
 
   /**
-   * Leaves out the senders whose nonce or funds the top has used. Those with code go last, because
-   * a transaction of the pool part can still do the same to them.
+   * Excludes the senders whose nonce or funds the top has used. Senders with code go last, because
+   * a mempool transaction can still invalidate theirs.
    *
-   * @param topOnly an executed block that has the top and no pool part
+   * @param topOnly an executed block that has the top and no mempool transactions
    */
   static PoolPart screen(EthereumRpc rpc, PoolPart pool, BlockHeader topOnly) {
     var before = topOnly.parentHash().toString();

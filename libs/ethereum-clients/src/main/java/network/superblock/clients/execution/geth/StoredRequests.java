@@ -15,8 +15,8 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.BlockHeader;
 
 /**
- * Finds the requests (EIP-7685) of a stored block again. Geth keeps only their hash, but its logs
- * and its state still hold their parts, and the hash tells which parts are the right ones.
+ * Reconstructs the execution requests (EIP-7685) of a stored block. Geth keeps only their hash, so
+ * candidates are built from logs and state, and checked against that hash.
  */
 final class StoredRequests {
 
@@ -37,11 +37,11 @@ final class StoredRequests {
    */
   private record Queue(int type, String contract, int size, int perBlock) {}
 
-  /** See EIP-7002. */
+  /** The system contract for withdrawal requests (EIP-7002). */
   private static final Queue WITHDRAWALS =
       new Queue(1, "0x00000961ef480eb55e80d19ad83579a64c007002", 76, 16);
 
-  /** See EIP-7251. */
+  /** The system contract for consolidation requests (EIP-7251). */
   private static final Queue CONSOLIDATIONS =
       new Queue(2, "0x0000bbddc7ce488642fb579f8b00f3a590007251", 116, 2);
 
@@ -51,7 +51,9 @@ final class StoredRequests {
     this.rpc = rpc;
   }
 
-  /** Returns the requests that hash to the header's value; empty if the block has other kinds. */
+  /**
+   * Returns the EIP-7685 requests that match the header's hash; empty for unknown request types.
+   */
   Optional<List<Bytes>> of(BlockHeader block) {
     if (block.requestsHash().equals(NONE) || block.number().value() == 0) {
       return Optional.of(List.of());
@@ -66,8 +68,8 @@ final class StoredRequests {
   }
 
   /**
-   * Lists each number of requests that the block may have taken from the queue. The contract never
-   * clears an entry, so it returns the same ones again if its head is put back.
+   * Lists each prefix of the request queue that the block may have dequeued. The contract never
+   * clears entries, so overriding its head pointer makes it return them again.
    */
   private List<Bytes> possible(Queue queue, BlockHeader block) {
     var head =
@@ -107,7 +109,7 @@ final class StoredRequests {
         .reduce(Bytes.EMPTY, Bytes::concat);
   }
 
-  /** Cuts the key, credentials, amount, signature and index out of the event's ABI encoding. */
+  /** Extracts the key, credentials, amount, signature and index from a deposit event. */
   private static Stream<Bytes> depositFields(Bytes event) {
     return Stream.of(
         event.slice(192, 240),

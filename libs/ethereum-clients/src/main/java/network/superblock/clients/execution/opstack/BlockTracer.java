@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  */
 final class BlockTracer {
 
-  /** op-geth's plain endpoint takes 5 MiB, and hex doubles a block's size. */
+  /** The largest block to send for tracing: op-geth accepts 5 MiB, and hex doubles the size. */
   static final int LARGEST_BLOCK_SENT = 2 << 20;
 
   /** A deposit's receipt has had this version since the fork Canyon. */
@@ -35,7 +35,7 @@ final class BlockTracer {
   private final List<JsonNode> selectors;
 
   /**
-   * Runs the first trace, which measures the inputs.
+   * Runs the first trace, which measures the calldata of each transaction's calls.
    *
    * @param execute makes the client import the block
    */
@@ -57,11 +57,11 @@ final class BlockTracer {
   }
 
   /**
-   * Puts the block's receipts together from a trace. The caller must check them against the header,
-   * because some or all are missing if the block passes too many bytes.
+   * Reconstructs the block's receipts from a trace. The caller must check them against the header,
+   * because some or all are missing if the block's calls have too much input.
    */
   List<Bytes> receipts() {
-    // This trace returns each input, so the limit holds for the whole block.
+    // The trace with logs returns all call inputs, so apply the size limit to the whole block.
     if (selectors.stream().mapToLong(Tracers::inputBytes).sum() > Tracers.MOST_INPUT_BYTES) {
       return List.of();
     }
@@ -91,9 +91,9 @@ final class BlockTracer {
   }
 
   /**
-   * Says whether a trace shows that no call has run. A deposit that fails before its call has a
-   * trace without an error. op-reth shows it as a call of the zero address that uses all its gas.
-   * If a real call looks so, the header's root shows our mistake.
+   * Returns true if a trace shows that no call ran. A deposit that fails before its call has a
+   * trace without an error. op-reth shows it as a call to the zero address that uses all its gas. A
+   * false positive is caught by the receipts root.
    */
   private static boolean isEmpty(JsonNode call) {
     return call.path("type").asString("").equals("STOP")
@@ -125,7 +125,7 @@ final class BlockTracer {
     if (sent.size() > LARGEST_BLOCK_SENT && count == block.transactions().size()) {
       execute.run();
       var hash = block.header().hash().toString();
-      // op-reth does not find a block that it has not adopted, but it takes larger requests.
+      // op-reth cannot look up a non-canonical block by hash, but it accepts larger requests.
       if (!rpc.call("eth_getHeaderByHash", hash).isNull()) {
         return rpc.traceBlock("debug_traceBlockByHash", hash, options);
       }

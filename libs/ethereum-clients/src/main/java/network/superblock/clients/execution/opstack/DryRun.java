@@ -22,17 +22,18 @@ import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionSender;
 
 /**
- * Times a pool part or a trial before the client builds it. op-geth cannot stop a build, and
- * op-node's next call waits for it. A trace runs the same code, and nobody waits for that. No other
- * run says anything about the time, because a transaction can see the top and only then burn its
- * gas.
+ * Times mempool transactions or a bundle with a trace before the client builds them. op-geth cannot
+ * cancel a build, which blocks op-node's next call, whereas a trace blocks nothing. The trace must
+ * run the exact block, because a transaction may be slow only after a particular top.
  */
 final class DryRun {
 
-  /** The build and the import each take as long again, and op-node waits 500 ms for the block. */
+  /** The trace's timeout. Build and import each take as long again, and op-node waits 500 ms. */
   private static final Duration LIMIT = Duration.ofMillis(250);
 
-  /** Even the slowest code uses up this much gas in about that time. */
+  /**
+   * Up to this much gas needs no dry run: even the slowest code uses it in about {@link #LIMIT}.
+   */
   private static final long HARMLESS_GAS = 3_000_000;
 
   private static final long INTRINSIC_GAS = 21_000;
@@ -44,20 +45,21 @@ final class DryRun {
   /** The trace has ended at an invalid transaction. */
   private record Invalid(String reason) implements Outcome {}
 
-  /** The client has given no answer in time. */
+  /** The client did not respond before the deadline. */
   private record Late() implements Outcome {}
 
   private DryRun() {}
 
   /**
-   * Builds the block with as much of its pool part as a trace has run in time. What is too large to
-   * send stays out.
+   * Builds the block if a trace runs its mempool transactions in time. Transactions beyond the
+   * request size limit are omitted.
    *
    * @param header of any block with the same attributes
    * @param before the deposits and the top
-   * @param build builds the block with so many of the pool part's first transactions
-   * @return what {@code build} returns; or without a build, that the pool part is too slow or has
-   *     an invalid transaction. op-reth would skip that one, and run what no trace has reached
+   * @param build builds the block with the given number of leading mempool transactions
+   * @return the result of {@code build}, or a failure without building if the transactions are too
+   *     slow or one is invalid. op-reth would skip an invalid one, and run later ones that were not
+   *     timed
    */
   static BuildResult guard(
       EthereumRpc rpc,
@@ -81,7 +83,7 @@ final class DryRun {
     var room = BlockTracer.LARGEST_BLOCK_SENT - new EthereumBlock(header, before).encoded().size();
     var sendable = pool.subList(0, countWithin(room, pool, Bytes::size));
     for (var timed = 0; timed < sendable.size(); ) {
-      // A trace ignores the block's gas limit, so each one adds at most a block's worth of limits.
+      // Tracing ignores the block gas limit, so extend each trace by at most one block's gas.
       var end =
           timed
               + Math.max(
@@ -112,8 +114,7 @@ final class DryRun {
   }
 
   /**
-   * Names the sender of the first invalid transaction in a range. op-reth's error does not, so this
-   * halves the range.
+   * Finds the sender of the first invalid transaction by bisection, as op-reth's error omits it.
    */
   private static BuildResult refusal(
       String reason, List<Bytes> pool, int from, int to, IntFunction<Outcome> traceFirst) {
@@ -135,8 +136,8 @@ final class DryRun {
   }
 
   /**
-   * Says whether a trace of the whole block ends within the limit, at its last transaction or at an
-   * invalid one. A block that is too large to send fails, because a trial may pay for nothing.
+   * Returns true if tracing the block completes, or hits an invalid transaction, within the limit.
+   * Returns false for a block too large to send, because a speculative build may never be paid for.
    */
   static boolean endsWithin(EthereumRpc rpc, Bytes block, Duration limit) {
     return block.size() <= BlockTracer.LARGEST_BLOCK_SENT
@@ -144,8 +145,8 @@ final class DryRun {
   }
 
   /**
-   * Returns a test that accepts transactions as long as they need no dry run together. It counts
-   * those. None gets more than half of what is left, so one gas limit cannot take all the room.
+   * Returns a stateful filter that keeps the total gas low enough to need no dry run. Each
+   * transaction may take at most half of the remaining gas, so that none can take it all.
    */
   static Predicate<PoolTransaction> harmless() {
     var left = new AtomicLong(HARMLESS_GAS);
@@ -172,11 +173,11 @@ final class DryRun {
         trace(rpc, block, Duration.ofNanos(left).plusMillis(1))
             .completeOnTimeout(new Late(), left, TimeUnit.NANOSECONDS)
             .join();
-    // The client's own timeout is an error too, but it never comes before the deadline.
+    // Treat any result after the deadline as late: it may be the client's own timeout error.
     return System.nanoTime() - deadline < 0 ? outcome : new Late();
   }
 
-  /** Returns the client's words for why the block's last transaction is invalid. */
+  /** Returns the client's reason why the block's last transaction is invalid. */
   static Optional<String> objection(EthereumRpc rpc, EthereumBlock block) {
     return trace(rpc, block.encoded(), LIMIT).join() instanceof Invalid(var reason)
         ? Optional.of(reason)

@@ -13,16 +13,18 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The forks that op-node has scheduled and with which a rollup takes no xT. See
+ * The unsupported forks in op-node's schedule, which stop a rollup from running xTs. See
  * docs/spec/op-stack.md, "Unknown forks".
  *
- * @param unsupported the first of them; empty if we support all
+ * @param unsupported the earliest such fork; empty if all are supported
  */
 public record ForkSchedule(Optional<Fork> unsupported) {
 
   private static final String SUFFIX = "_time";
 
-  /** The first is no fork, but its setting has the same suffix. */
+  /**
+   * The supported forks. "block" is listed because {@code block_time} has a fork setting's suffix.
+   */
   private static final Set<String> KNOWN =
       Set.of(
           "block",
@@ -42,14 +44,14 @@ public record ForkSchedule(Optional<Fork> unsupported) {
   private static final Set<String> LAGOON = Set.of("lagoon", "interop");
 
   /**
-   * A fork.
+   * A scheduled hard fork.
    *
-   * @param name for people, as in "the fork %s"
-   * @param start blocks from this timestamp on belong to it
+   * @param name the display name, as in "the fork %s"
+   * @param start the activation timestamp
    */
   public record Fork(String name, Instant start) {
 
-    /** Describes it in a clause. */
+    /** Describes the unsupported fork, for use in an error message. */
     public String text() {
       return "op-node activates the fork %s at %s, which this version does not support"
           .formatted(name, start);
@@ -57,7 +59,7 @@ public record ForkSchedule(Optional<Fork> unsupported) {
   }
 
   /**
-   * Asks op-node, and fails as the calls of {@code opNode} do.
+   * Reads the fork schedule from op-node, and propagates RPC failures.
    *
    * @throws WrongClientException if it runs another chain
    */
@@ -72,7 +74,7 @@ public record ForkSchedule(Optional<Fork> unsupported) {
   static ForkSchedule of(JsonNode config, BooleanSupplier hasInterop) {
     var forks = new ArrayList<Fork>();
     config.forEachEntry((setting, time) -> {
-      // Some chains put a fork off with the largest number.
+      // Some chains disable a fork by setting its time to the maximum value.
       if (!setting.endsWith(SUFFIX)
           || !time.canConvertToLong()
           || time.asLong() > Instant.MAX.getEpochSecond()) {
@@ -90,8 +92,7 @@ public record ForkSchedule(Optional<Fork> unsupported) {
   }
 
   /**
-   * Says whether the chain has others in its dependency set. An op-node that will not tell may have
-   * some.
+   * Returns true if the interop dependency set has other chains, or op-node does not disclose it.
    */
   private static boolean hasInterop(JsonRpcClient opNode) {
     try {

@@ -8,9 +8,9 @@ import network.superblock.ethereum.transaction.Deposit;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists what op-node and its client exchange in the forks from Isthmus to Lagoon. Anything else
- * belongs to a fork whose blocks we might build wrongly. Each method names the first unknown thing
- * for an operator. See docs/spec/op-stack.md, "Unknown forks".
+ * Lists the Engine API methods, attributes and transaction types of the forks from Isthmus to
+ * Lagoon. Anything else indicates a fork whose blocks we might build wrongly. Each check describes
+ * the first unknown item. See docs/spec/op-stack.md, "Unknown forks".
  */
 public final class KnownForks {
 
@@ -37,7 +37,9 @@ public final class KnownForks {
   /** Legacy transactions, EIP-2930, EIP-1559, EIP-7702, and deposits. */
   private static final Set<Integer> TRANSACTION_TYPES = Set.of(0, 1, 2, 4, (int) Deposit.TYPE);
 
-  /** An operator may switch these on from Lagoon on. They change the gas in receipts. */
+  /**
+   * The transaction type for gas refunds, optional since Lagoon. They change the gas in receipts.
+   */
   private static final int GAS_REFUNDS = 0x7d;
 
   private KnownForks() {}
@@ -47,7 +49,7 @@ public final class KnownForks {
     return METHODS.contains(method) ? Optional.empty() : Optional.of("the method " + method);
   }
 
-  /** Checks the names of payload attributes. One that is null belongs to no active fork. */
+  /** Finds an unknown payload attribute. Ignores null values, which belong to inactive forks. */
   public static Optional<String> unknownAttribute(JsonNode attributes) {
     return attributes.propertyNames().stream()
         .filter(name -> attributes.hasNonNull(name) && !ATTRIBUTES.contains(name))

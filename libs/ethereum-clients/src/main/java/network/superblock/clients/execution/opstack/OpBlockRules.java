@@ -22,7 +22,7 @@ import network.superblock.protocol.scp.LegBudget;
 /** Reads the prices and limits of an OP Stack block, and checks a block that a client has built. */
 final class OpBlockRules {
 
-  /** Jovian appends two bytes to the L1 attributes: the DA footprint of each byte. */
+  /** The offset of the two-byte DA footprint scalar that Jovian appends to the L1 attributes. */
   private static final int FOOTPRINT_AT = 176;
 
   private OpBlockRules() {}
@@ -45,9 +45,7 @@ final class OpBlockRules {
     return new DaLimit(gasLimit, perByte.longValue());
   }
 
-  /**
-   * Says whether these transactions fit behind the deposits, however much of their gas they use.
-   */
+  /** Returns true if the transactions fit after the deposits even if they use all their gas. */
   static boolean surelyFit(OpAttributes attributes, List<Bytes> transactions) {
     var da = daLimitOf(attributes);
     var ofDeposits = attributes.deposits().stream().mapToLong(it -> deposit(it).gasLimit()).sum();
@@ -80,7 +78,7 @@ final class OpBlockRules {
   }
 
   /**
-   * Finds the faults for which a client still returns a block, apart from a missing transaction.
+   * Checks a built block for unknown types, unrequested transactions and an excessive DA footprint.
    */
   static BuildResult checked(Payload built, List<Bytes> listed) {
     var header = built.header();
@@ -88,7 +86,7 @@ final class OpBlockRules {
     if (!new HashSet<>(listed).containsAll(built.block().transactions())) {
       throw new WrongClientException("the execution client ignores noTxPool");
     }
-    // From Jovian on, this field is the DA footprint. No client accepts a block with more.
+    // Since Jovian, blobGasUsed is the DA footprint, which must not exceed the gas limit.
     if (header.blobGasUsed() > header.gasLimit()) {
       return new Refused(
           Cause.BLOCK_FULL,

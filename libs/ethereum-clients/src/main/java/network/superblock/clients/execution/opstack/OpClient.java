@@ -50,29 +50,28 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * An op-reth or op-geth, on which a sequencer builds. Every block begins with the deposits of
- * op-node's attributes, and payloads, receipts and traces include them. Safe for many threads.
+ * Builds a sequencer's blocks on op-reth or op-geth. Every block begins with the deposits of
+ * op-node's attributes, and payloads, receipts and traces include them. Thread-safe.
  *
- * <p>A build starts with a fork choice for the block's parent. That moves the client back to a
+ * <p>A build starts with a fork choice for the block's parent. That could move the client back to a
  * parent that op-node has abandoned, so the caller's connection to the engine must drop such calls.
  */
 public final class OpClient implements ExecutionClient {
 
   private static final String START = "start op-reth or op-geth with --http.api eth,debug,txpool";
 
-  /** op-geth's error for a listed transaction begins with these words. */
+  /** The prefix of op-geth's error for an invalid transaction in the payload attributes. */
   private static final String REFUSAL = "failed to force-include tx";
 
   /**
-   * op-reth shows a block that it has not adopted only under this tag, and only the last new child
-   * of its head.
+   * The only tag under which op-reth serves a non-canonical block: the newest child of its head.
    */
   private static final String PENDING = "pending";
 
   private final EthereumRpc rpc;
   private final OpEngine engine;
 
-  /** Everything but building works as on geth. */
+  /** The delegate for everything except block building, which alone differs from geth. */
   private final GethClient geth;
 
   private volatile @Nullable KnownProof lastProof;
@@ -156,8 +155,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Builds a block with the first {@code required} transactions. op-reth leaves out later ones that
-   * are invalid.
+   * Builds a block that must include the first {@code required} transactions. op-reth skips later
+   * ones that are invalid.
    */
   private BuildResult buildAtLeast(
       int required, BlockAttributes attributes, List<Bytes> transactions) {
@@ -191,8 +190,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Refuses the first wanted transaction that the built block lacks. op-reth skips an invalid
-   * transaction without a word. A trace ends there, and says why.
+   * Returns a refusal for the first required transaction that the built block lacks. op-reth skips
+   * invalid transactions without an error, so a trace supplies the reason.
    */
   private Optional<BuildResult> firstLeftOut(Payload built, List<Bytes> wanted) {
     var held = built.block().transactions();
@@ -212,8 +211,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Builds the top, followed by a pool part from the block of op-node's own job. A job with both a
-   * top and the mempool would give an invalid block from the fork Jovian on.
+   * Builds the top, followed by mempool transactions from the payload that op-node requested. Since
+   * Jovian, one build with both forced and mempool transactions would give an invalid block.
    */
   @Override
   public BuildResult build(
@@ -227,16 +226,16 @@ public final class OpClient implements ExecutionClient {
     var built =
         filler(op, top, inTime(attributes, own.header(), top))
             .fromMempool(new Built(own), chosen, admitted);
-    // After a slow build op-node has another block, and importing this one would delay its next.
+    // Fail if op-node has moved on during a slow build: importing this block would delay its next.
     engine.requireHead(attributes.parent().hash());
     return built;
   }
 
   /**
-   * Builds a block of all {@code forced} transactions, followed by those {@code optional} ones that
-   * are valid there. After a few senders with an invalid one, it leaves all the rest out.
+   * Builds a block of all {@code forced} transactions, followed by the valid {@code optional} ones.
+   * After several senders with invalid transactions, the remaining ones are dropped.
    *
-   * @param optional signed transactions, each sender's by nonce
+   * @param optional signed transactions, in nonce order per sender
    */
   public BuildResult build(BlockAttributes attributes, List<Bytes> forced, List<Bytes> optional) {
     return filler(opOf(attributes), forced, list -> buildAtLeast(forced.size(), attributes, list))
@@ -244,16 +243,16 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Narrows a test of the mempool's transactions to so few that the pool part is never too slow.
-   * The result counts what it accepts, so it serves one build.
+   * Restricts a mempool filter to so little gas that the block is never too slow. The result is
+   * stateful, so use it for one build only.
    */
   public static Predicate<PoolTransaction> lightly(Predicate<PoolTransaction> admitted) {
     return admitted.and(DryRun.harmless());
   }
 
   /**
-   * Builds the top and those of {@code pool} that are valid, unless that would make the block late.
-   * A part of a quick block can be slow, because a transaction can see that another one is missing.
+   * Builds the top and the valid transactions of {@code pool}, unless the block would be late. A
+   * subset of a fast block can be slow, because a transaction can detect that another is missing.
    */
   public BuildResult buildInTime(BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
     var header = depositsOnly(attributes).header();
@@ -300,10 +299,10 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Says what each transaction behind the deposits of a built block reads and changes. The results
-   * name no xT, and end where {@link #trace} does.
+   * Returns the read and write sets of a built block's non-deposit transactions. The results have
+   * no xT id, and are truncated like those of {@link #trace}.
    *
-   * @param ignored accounts that do not count, beside the L1 attributes and the fee vaults
+   * @param ignored accounts to omit, besides the L1 attributes and the fee vaults
    */
   public List<Footprint> footprints(Payload built, Set<Address> ignored) {
     var accesses = new StateAccesses(ignored, built.header().feeRecipient());
@@ -383,7 +382,7 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Proves an account by the block's hash, or else in the pending block. It keeps the last proof,
+   * Proves an account by the block's hash, or else in the pending block. Caches the last proof,
    * because op-reth 2 does not make a block pending again that is built a second time.
    */
   @Override

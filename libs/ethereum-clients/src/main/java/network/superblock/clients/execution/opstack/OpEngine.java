@@ -17,16 +17,18 @@ import network.superblock.protocol.block.OpAttributes;
 import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 
-/** Starts jobs in the client and fetches their blocks, without losing op-node's own job. */
+/**
+ * Starts payload builds in the client and fetches their blocks, without evicting op-node's build.
+ */
 final class OpEngine {
 
   private static final int UNKNOWN_PAYLOAD = -38001;
   private static final int UNSUPPORTED_FORK = -38005;
 
-  /** op-geth keeps its last ten jobs. The margin is for jobs that we have not counted. */
+  /** op-geth keeps only its last ten payload builds. This leaves a margin for uncounted builds. */
   private static final int JOBS_BEFORE_LOSS = 8;
 
-  /** A job that is asked at once has taken next to nothing from the mempool. */
+  /** How long a payload build gets to read the mempool. Fetched at once, it is almost empty. */
   private static final Duration TO_READ_MEMPOOL = Duration.ofMillis(50);
 
   private final EthereumRpc engine;
@@ -35,7 +37,7 @@ final class OpEngine {
   private Hash32 countedParent = Hash32.ZERO;
   private int jobs;
 
-  /** By this {@link System#nanoTime}, op-node's job has read the mempool. */
+  /** The {@link System#nanoTime} by which op-node's payload build has read the mempool. */
   private volatile long filledAt = System.nanoTime();
 
   OpEngine(EthereumRpc engine) {
@@ -43,15 +45,15 @@ final class OpEngine {
   }
 
   /**
-   * Builds a block of these transactions, deposits included. op-reth leaves invalid ones out.
+   * Builds a block of these transactions, deposits included. op-reth skips invalid ones.
    *
-   * @return empty if the job is gone. op-reth ends a job without a word if a transaction does not
-   *     fit, and also when another caller fetches the same block
+   * @return empty if the build job is gone. op-reth drops a job without an error if a transaction
+   *     does not fit, and also when another caller fetches the same block
    */
   Optional<Payload> build(Hash32 parent, OpAttributes attributes, List<Bytes> transactions) {
     var id = start(parent, OpJson.withOnly(attributes, transactions));
     if (countJob(parent) >= JOBS_BEFORE_LOSS) {
-      // The client ignores this while it has op-node's job, and else starts that job again.
+      // Restart op-node's payload build if it was evicted. Otherwise the client ignores this call.
       var _ = start(parent, OpJson.unchanged(attributes));
       filledAt = System.nanoTime() + TO_READ_MEMPOOL.toNanos();
     }
@@ -59,8 +61,8 @@ final class OpEngine {
   }
 
   /**
-   * Fetches the block of op-node's own job, unless op-node is doing so just now. The job then reads
-   * the mempool no more.
+   * Fetches the payload that op-node requested; empty if op-node is fetching it concurrently.
+   * Fetching stops the build from adding mempool transactions.
    */
   Optional<Payload> clientsOwn(Hash32 parent, OpAttributes attributes) {
     var id = start(parent, OpJson.unchanged(attributes));
@@ -71,7 +73,9 @@ final class OpEngine {
     return fetch(id);
   }
 
-  /** Fails if op-node has left this parent, because the connection then drops our fork choice. */
+  /**
+   * Throws if op-node's head has moved off this parent: the connection then drops our fork choice.
+   */
   void requireHead(Hash32 parent) {
     JsonNode state = MAPPER.valueToTree(ForkchoiceStateV1.of(parent));
     engine.call(KnownForks.FORK_CHOICE, state, MAPPER.nullNode());

@@ -29,7 +29,7 @@ public final class OpJson {
   private OpJson() {}
 
   /**
-   * Reads the second parameter of op-node's fork choice for {@code parent}.
+   * Parses the payload attributes of op-node's fork choice for {@code parent}.
    *
    * @param isClosed whether we must add nothing to the block, as with {@code noTxPool}
    */
@@ -93,7 +93,7 @@ public final class OpJson {
   public static JsonNode envelope(Payload payload) {
     var envelope = MAPPER.createObjectNode();
     envelope.set("executionPayload", MAPPER.valueToTree(ExecutionPayloadV3.of(payload.block())));
-    // op-node has only one builder, so it never compares values.
+    // The block value can be zero: op-node has only one builder, so it never compares values.
     envelope.put("blockValue", "0x0");
     var blobs = envelope.putObject("blobsBundle");
     List.of("commitments", "proofs", "blobs").forEach(blobs::putArray);

@@ -13,13 +13,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
 /**
- * Passes users' reads to an OP rollup's client. On op-reth the tag {@code pending} names the block
- * that was built last. That is often a trial, whose xTs may still abort, so users get {@code
- * latest} in its place. op-geth does the same by default.
+ * Forwards users' reads to an OP rollup's client. On op-reth the tag {@code pending} means the last
+ * block built. That block is often speculative and its xTs may still abort, so users get {@code
+ * latest} instead. op-geth does the same by default.
  */
 record PublicReads(EthereumRpc rpc, Function<Address, List<Long>> mempoolNonces) {
 
-  /** op-reth undoes each later block in its memory for a proof. */
+  /** The maximum age of a proof in blocks, because op-reth reverts each later block in memory. */
   private static final int OLDEST_PROOF = 128;
 
   private static final String NONCE = "eth_getTransactionCount";
@@ -38,8 +38,8 @@ record PublicReads(EthereumRpc rpc, Function<Address, List<Long>> mempoolNonces)
   }
 
   /**
-   * Says whether a parameter names the pending block. op-reth reads a tag in any case, also inside
-   * an object (EIP-1898).
+   * Returns true if a parameter refers to the pending block. op-reth accepts tags in any letter
+   * case, and inside an object (EIP-1898).
    */
   private static boolean isPending(JsonNode block) {
     var tag = block.isObject() ? block.path("blockNumber") : block;
@@ -47,8 +47,8 @@ record PublicReads(EthereumRpc rpc, Function<Address, List<Long>> mempoolNonces)
   }
 
   /**
-   * Returns an account's pending nonce, without the effects of our trials. If a trial has changed
-   * the account, only the mempool may raise its nonce. Listing that is costly.
+   * Returns an account's pending nonce, ignoring speculative blocks. If such a block has changed
+   * the account, the nonce is computed from the mempool listing, which is expensive.
    */
   private JsonNode pendingNonce(JsonNode account) {
     var pending = rpc.forward(NONCE, account, "pending");

@@ -14,7 +14,9 @@ import tools.jackson.databind.JsonNode;
 /** Reads from {@code prestateTracer} which state a transaction has read and changed. */
 final class StateAccesses {
 
-  /** Without code, an answer has at most some hundred bytes for each 2,000 gas. */
+  /**
+   * Tracer options for reads. Omitting code limits the response to a few 100 bytes per 2,000 gas.
+   */
   static final Map<String, Object> READS =
       Tracers.options("prestateTracer", Map.of("disableCode", true, "includeEmpty", true));
 
@@ -32,14 +34,16 @@ final class StateAccesses {
     this.ignored.add(feeRecipient);
   }
 
-  /** Reads a result of {@link #READS}. A slot that is written counts as read too. */
+  /** Parses the read set from a prestate trace. Written slots also count as read. */
   Set<Footprint.Key> reads(JsonNode prestate) {
     var keys = slots(prestate);
     prestate.propertyNames().forEach(account -> keys.add(key(account)));
     return counted(keys);
   }
 
-  /** Reads a result of {@link #WRITES}. A slot that was or becomes zero is on one side only. */
+  /**
+   * Parses the write set from a state diff. A slot that was or becomes zero is on one side only.
+   */
   Set<Footprint.Key> writes(JsonNode difference) {
     var before = difference.path("pre");
     var after = difference.path("post");
@@ -50,7 +54,7 @@ final class StateAccesses {
         keys.add(key(account.getKey()));
       }
     }
-    // These accounts have destroyed themselves.
+    // Accounts that are missing from the post-state have self-destructed.
     before.propertyNames().stream().filter(it -> !after.has(it)).forEach(it -> keys.add(key(it)));
     return counted(keys);
   }

@@ -10,7 +10,7 @@ import network.superblock.ethereum.block.Receipt;
 import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 
-/** Reads what {@code eth_getBlockByNumber} and {@code eth_getBlockReceipts} answer. */
+/** Parses the responses of {@code eth_getBlockByNumber} and {@code eth_getBlockReceipts}. */
 final class BlockJson {
 
   private BlockJson() {}

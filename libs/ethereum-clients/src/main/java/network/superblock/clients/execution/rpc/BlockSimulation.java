@@ -35,17 +35,14 @@ public final class BlockSimulation {
   private static final String CHANGES = "prestateTracer";
   private static final Map<String, Object> AS_DIFFERENCE = Map.of("diffMode", true);
 
-  /**
-   * Geth begins the error for an invalid transaction with the first words. The others have no
-   * prefix.
-   */
+  /** Matches errors for invalid transactions. Only geth prefixes them with "tracing failed". */
   private static final Pattern INVALID =
       Pattern.compile("(?i)^tracing failed|intrinsic gas|insufficient funds|initcode size");
 
   /** Precompiles have addresses from 1 to 0x1ff (EIP-7587). */
   private static final Pattern PRECOMPILE = Pattern.compile("0x0{37}(?!000)[01]..");
 
-  /** Anvil's {@code debug_traceCall} lacks {@code 4byteTracer}, so this does the same. */
+  /** A JavaScript version of {@code 4byteTracer}, which anvil's {@code debug_traceCall} lacks. */
   private static final String SELECTORS_SCRIPT =
       """
       {
@@ -68,7 +65,7 @@ public final class BlockSimulation {
     JsonNode call(String method, Object... parameters);
   }
 
-  /** The clients differ in the tracers that they offer. */
+  /** The kind of execution client, which determines the available tracers. */
   public enum Dialect {
     /** Geth, op-geth and op-reth. */
     GETH,
@@ -78,13 +75,13 @@ public final class BlockSimulation {
   /** A transaction without a signature. It runs with its sender's next nonce. */
   public record Call(Address sender, Transaction body) {}
 
-  /** The outcome of {@link #run}. */
+  /** The outcome of simulating one transaction. */
   public sealed interface Outcome {}
 
   /** The transaction ran. It may have reverted. */
   public record Ran(TracedTransaction transaction) implements Outcome {}
 
-  /** No block could hold the transaction, for the client's {@code reason}. */
+  /** The transaction cannot be included in a block. {@code reason} is the client's error. */
   public record Invalid(String reason) implements Outcome {}
 
   private final Rpc rpc;
@@ -105,7 +102,7 @@ public final class BlockSimulation {
             "feeRecipient", next.feeRecipient().toString(),
             "prevRandao", next.randomness().toString(),
             "baseFeePerGas", Hex.of(next.baseFee().amount()));
-    // A coordinator without funds is the rollup's fault, and must not look like an invalid leg.
+    // Fund the coordinator: a low balance is the rollup's fault, and must not fail the leg.
     state.withObjectProperty(next.coordinator().toString()).put("balance", Hex.of(AMPLE_FUNDS));
   }
 
@@ -126,11 +123,11 @@ public final class BlockSimulation {
   }
 
   /**
-   * Runs calls in one {@code eth_simulateV1}, behind the traced ones, and forgets their changes.
+   * Runs calls in one {@code eth_simulateV1}, after the traced calls, and discards their changes.
    *
-   * @return the calls' results, whose summaries count no inner calls; empty if the client refuses.
-   *     It does so for one invalid transaction and for too much gas, and anvil also for the
-   *     creation of a contract. Logs beyond the largest answer count as a refusal too
+   * @return the calls' results, whose summaries count no inner calls; empty if the response is too
+   *     large or the client rejects the request: for an invalid transaction, too much gas or, on
+   *     anvil, a contract creation
    * @throws JsonRpcException if the client lacks the method, the parent or its state
    */
   public Optional<List<ExecutedTransaction>> runUntraced(List<Call> calls) {
@@ -149,8 +146,7 @@ public final class BlockSimulation {
       if (e.code() == NO_SUCH_METHOD) {
         throw e;
       }
-      // Clients word their errors differently. This call fails too if the parent's state is
-      // missing.
+      // Error texts vary by client, so probe for missing parent state with a call that then throws.
       rpc.call("eth_getBalance", calls.getFirst().sender().toString(), Map.of("blockHash", parent));
       return Optional.empty();
     }
@@ -211,14 +207,14 @@ public final class BlockSimulation {
   }
 
   private void apply(JsonNode changes) {
-    // A slot that became zero appears only in the state before.
+    // A storage slot that became zero appears only in the diff's pre-state.
     for (var account : changes.path("pre").properties()) {
       for (var slot : account.getValue().path("storage").propertyNames()) {
         storageOf(account.getKey()).put(slot, Hash32.ZERO.toString());
       }
     }
     for (var account : changes.path("post").properties()) {
-      // Geth lists a precompile that was only called, and turns it off if it gets an override.
+      // Skip precompiles: geth lists them when called, and a state override would disable them.
       if (PRECOMPILE.matcher(account.getKey()).matches()) {
         continue;
       }

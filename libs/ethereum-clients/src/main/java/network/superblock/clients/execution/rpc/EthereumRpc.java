@@ -29,7 +29,7 @@ import network.superblock.protocol.queue.AccountStates;
 import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 
-/** Calls an execution client, and waits for its answer. */
+/** Makes blocking JSON-RPC calls to an execution client. */
 public final class EthereumRpc {
 
   private static final int METHOD_NOT_FOUND = -32601;
@@ -41,9 +41,9 @@ public final class EthereumRpc {
   private final String start;
 
   /**
-   * Calls a client that must run {@code chain}.
+   * Creates a connection to a client that must run {@code chain}.
    *
-   * @param start tells an operator how to start a client that has a missing method
+   * @param start a hint on how to start the client, shown if it lacks a method
    */
   public EthereumRpc(JsonRpcClient client, ChainId chain, String start) {
     this.client = client;
@@ -61,17 +61,19 @@ public final class EthereumRpc {
     return answer(() -> client.callOnce(method, params));
   }
 
-  /** Passes a user's call on. A method that the client lacks is then the user's mistake. */
+  /**
+   * Forwards a user's call. An unknown method counts as the user's error, not a misconfiguration.
+   */
   public JsonNode forward(String method, Object... params) {
     return client.forward(method, params);
   }
 
-  /** Makes several calls in one exchange, which the client may run at the same time. */
+  /** Sends several calls in one batch, which the client may run concurrently. */
   public List<JsonNode> callAll(List<Call> calls) {
     return answer(() -> client.callAll(calls));
   }
 
-  /** Returns the newest adopted block, and checks the client's chain id. */
+  /** Returns the head block, and checks the client's chain id. */
   public BlockHeader head() {
     var calls = List.of(Call.of("eth_chainId"), Call.of("eth_getBlockByNumber", LATEST, false));
     var answers = callAll(calls);
@@ -115,7 +117,7 @@ public final class EthereumRpc {
     return block.isNull() ? Optional.empty() : Optional.of(BlockJson.header(block));
   }
 
-  /** Reads a block from anvil, which has no requests and does not limit a batch. */
+  /** Reads a block from anvil, which has no EIP-7685 requests and no batch size limit. */
   public Payload payload(BlockHeader adopted) {
     var hash = adopted.hash().toString();
     var size = Hex.quantity(call("eth_getBlockTransactionCountByHash", hash));
@@ -172,7 +174,7 @@ public final class EthereumRpc {
     return prove(block.toString(), account, slots);
   }
 
-  /** Does the same for a block that a tag or a number in hex names. */
+  /** Proves an account and storage slots at a block given as a tag or a hex number. */
   public AccountProof prove(String block, Address account, List<Hash32> slots) {
 
     var keys = slots.stream().map(Hash32::toString).toList();

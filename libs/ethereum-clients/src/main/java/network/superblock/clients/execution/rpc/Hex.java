@@ -51,7 +51,7 @@ public final class Hex {
     return array.valueStream().map(Hex::bytes).toList();
   }
 
-  /** Reads a word, which some answers write as a quantity. */
+  /** Reads a 32-byte word, which some responses encode as a quantity without leading zeros. */
   public static Hash32 word(JsonNode node) {
     var number = integer(node);
     if (number.bitLength() > 256) {

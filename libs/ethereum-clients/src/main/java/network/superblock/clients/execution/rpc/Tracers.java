@@ -36,13 +36,15 @@ public final class Tracers {
 
   public static final Map<String, Object> ONLY_TOP_CALL = Map.of("onlyTopCall", true);
 
-  /** With this, {@link #OUTCOME} returns all inner calls with their inputs, for {@link #logsOf}. */
+  /** Makes {@code callTracer} return logs, along with all inner calls and their inputs. */
   public static final Map<String, Object> WITH_LOGS = Map.of("withLog", true);
 
-  /** No trace that copies inputs runs on more bytes of them. A leg's budget is far smaller. */
+  /** The maximum total call input for tracers that copy inputs. A leg's limit is far lower. */
   public static final long MOST_INPUT_BYTES = 16 << 20;
 
-  /** These options run both tracers, for {@link #summary}. Only geth takes them. */
+  /**
+   * Options that run {@code callTracer} and {@code 4byteTracer} together. Only geth accepts them.
+   */
   public static final Map<String, Object> SUMMARY =
       options("muxTracer", Map.of(OUTCOME, ONLY_TOP_CALL, SELECTORS, Map.of()));
 
@@ -56,12 +58,12 @@ public final class Tracers {
     return Map.of("tracer", tracer, "tracerConfig", configuration);
   }
 
-  /** Reads the result of {@link #SUMMARY} for one transaction. */
+  /** Parses one transaction's combined result of {@code callTracer} and {@code 4byteTracer}. */
   public static CallSummary summary(JsonNode both) {
     return summary(Hex.required(both, OUTCOME), Hex.required(both, SELECTORS));
   }
 
-  /** Reads the results of {@link #OUTCOME} and {@link #SELECTORS} for one transaction. */
+  /** Parses one transaction's separate results of {@code callTracer} and {@code 4byteTracer}. */
   public static CallSummary summary(JsonNode outcome, JsonNode selectors) {
     return new CallSummary(
         Hex.field(outcome, "error").map(JsonNode::asString),
@@ -71,7 +73,7 @@ public final class Tracers {
         inputBytes(selectors));
   }
 
-  /** Sums up a transaction that passes too many bytes for any tracer but {@link #SELECTORS}. */
+  /** Summarizes a transaction with too much call input for any tracer but {@code 4byteTracer}. */
   static CallSummary summaryWithoutOutcome(JsonNode selectors) {
     return new CallSummary(
         Optional.of("it passes too many bytes to be traced"),
@@ -92,7 +94,7 @@ public final class Tracers {
     return calls;
   }
 
-  /** Reads from the result of {@link #SELECTORS} how many bytes all calls of a transaction pass. */
+  /** Returns the total input size of a transaction's calls, from a {@code 4byteTracer} result. */
   public static long inputBytes(JsonNode selectors) {
     var bytes = 0L;
     for (var entry : selectors.properties()) {
@@ -120,7 +122,7 @@ public final class Tracers {
     return logs;
   }
 
-  /** Returns the source of the JavaScript tracer for a watch. */
+  /** Returns a JavaScript tracer that finds the first failed call of the watched function. */
   public static String script(CallWatch watch) {
     // Geth copies each input before it calls enter(), and only an exception stops that.
     return """

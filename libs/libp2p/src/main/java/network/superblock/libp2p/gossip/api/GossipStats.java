@@ -9,7 +9,7 @@ import network.superblock.libp2p.peer.PeerId;
  *
  * @param mesh the peers to which each subscribed topic's messages are forwarded
  * @param invalid counts messages that broke the signature policy
- * @param pending counts messages that wait for a verdict now
+ * @param pending counts messages that currently await validation
  */
 public record GossipStats(
     SortedMap<PeerId, Double> scores,

@@ -5,10 +5,10 @@ import java.util.SortedSet;
 import network.superblock.libp2p.peer.PeerId;
 
 /**
- * A message of ours on its way.
+ * The result of publishing a gossip message.
  *
- * @param recipients the peers it was queued for; none when no peer listens to the topic
- * @param saturated the peers it was not sent to, because too much waits for them already
+ * @param recipients the peers it was queued for; empty if no peer subscribes to the topic
+ * @param saturated the peers that were skipped because their outbound queue is full
  */
 public record PublishResult(
     ByteString id, SortedSet<PeerId> recipients, SortedSet<PeerId> saturated) {}

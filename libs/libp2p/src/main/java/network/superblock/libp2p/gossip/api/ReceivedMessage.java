@@ -5,10 +5,10 @@ import java.util.Optional;
 import network.superblock.libp2p.peer.PeerId;
 
 /**
- * A message of a subscribed topic, its signature checked.
+ * A message on a subscribed topic that passed the signature check.
  *
- * @param author who signed it; empty on networks that do not sign
- * @param source the peer that brought it first
+ * @param author the signer; empty on networks without signatures
+ * @param source the peer that delivered the message first
  */
 public record ReceivedMessage(
     ByteString id, String topic, ByteString data, Optional<PeerId> author, PeerId source) {}

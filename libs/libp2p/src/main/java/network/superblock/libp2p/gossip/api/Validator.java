@@ -3,8 +3,8 @@ package network.superblock.libp2p.gossip.api;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Receives a topic's messages, each once, and judges them. Called on a virtual thread, several at a
- * time; the message is held back until the verdict, for two minutes at most.
+ * Validates each message of a topic once. Called on a virtual thread; several validations may be
+ * pending at a time. A message is buffered until its verdict, for at most two minutes.
  */
 @FunctionalInterface
 public interface Validator {

@@ -43,12 +43,12 @@ public record BlockEvidence(
     this(receipts, List.of(), mailboxAccount, mailboxSlots);
   }
 
-  /** Says whether it has receipts but no proof. That is not enough for a block with xTs. */
+  /** Returns true if there are receipts but no mailbox proof, which a block with xTs needs. */
   public boolean lacksProofs() {
     return !receipts.isEmpty() && mailboxAccount.isEmpty();
   }
 
-  /** Counts the bytes of a block, its requests and these receipts. The proofs are small. */
+  /** Returns the total size of a block, its requests and receipts. Ignores the small proofs. */
   public long sizeWith(Bytes block, List<Bytes> requests) {
     return block.size()
         + Stream.concat(requests.stream(), receipts.stream()).mapToLong(Bytes::size).sum();

@@ -7,10 +7,10 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.mailbox.MailboxRoots;
 
 /**
- * A rollup's block and its mailbox there.
+ * A rollup's block and the mailbox roots after it.
  *
- * @param timestamp the block's own, in whole seconds
- * @param signature its sequencer's; only a head that has one can settle
+ * @param timestamp the block's timestamp, in whole seconds
+ * @param signature the sequencer's signature; only a signed head can settle
  */
 public record ChainHead(
     BlockNumber number,
@@ -19,7 +19,7 @@ public record ChainHead(
     MailboxRoots mailbox,
     HeadSignature signature) {
 
-  /** Makes a head that nobody has signed, such as an anchor. */
+  /** Creates an unsigned head, such as a rollup's registered starting block. */
   public ChainHead(BlockNumber number, Hash32 hash, Instant timestamp, MailboxRoots mailbox) {
     this(number, hash, timestamp, mailbox, HeadSignature.NONE);
   }

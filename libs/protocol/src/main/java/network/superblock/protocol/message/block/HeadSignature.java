@@ -14,10 +14,10 @@ import network.superblock.ethereum.Hash32;
  */
 public record HeadSignature(long rewinds, Hash32 mailboxRoots, Bytes signature) {
 
-  /** A sequencer signs this if its client was away, or had forgotten the block's state. */
+  /** Signed instead of the mailbox roots if the execution client was down or lacked the state. */
   public static final Hash32 UNKNOWN_ROOTS = Hash32.ZERO;
 
-  /** Stands in an anchor, in a candidate block, and in a block that is not signed yet. */
+  /** The placeholder signature of anchor blocks, candidate blocks and blocks not yet signed. */
   public static final HeadSignature NONE = new HeadSignature(0, UNKNOWN_ROOTS, Bytes.EMPTY);
 
   public HeadSignature {
@@ -26,7 +26,7 @@ public record HeadSignature(long rewinds, Hash32 mailboxRoots, Bytes signature) 
     }
   }
 
-  /** Says whether there is a signature, valid or not. */
+  /** Returns true if a signature is present, without verifying it. */
   public boolean isSigned() {
     return !signature.isEmpty();
   }

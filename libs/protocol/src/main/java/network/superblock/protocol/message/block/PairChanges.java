@@ -6,10 +6,10 @@ import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
 
 /**
- * The changes of a rollup's mailbox that no committed xT made. Each one suspends its pair.
+ * Mailbox changes not caused by a committed xT. Each suspends xTs with the affected peer.
  *
- * @param reset the peers towards which the rollup's admin has reset the roots
- * @param disturbed the peers towards which the roots are no longer known to be right
+ * @param reset the peers whose mailbox roots the rollup's admin has reset
+ * @param disturbed the peers whose mailbox roots may now be incorrect
  */
 public record PairChanges(SortedSet<ChainId> reset, SortedSet<ChainId> disturbed) {
   public static final PairChanges NONE =

@@ -11,10 +11,10 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
 
 /**
- * The xTs of an instance that was decided 1, in order, and the rollups that take part in them.
+ * The ordered xTs of a committed bundle, and its participating rollups.
  *
- * @param broken those of the xTs that a rollup will never run. The ledger lists them only while
- *     another rollup still owes them, and no superblock holds them
+ * @param broken the xTs that some rollup will never execute. The ledger lists them only until the
+ *     other rollups have included them, and no superblock contains them
  */
 public record CommittedBundle(
     List<XtId> ids, SortedSet<ChainId> participants, SortedSet<XtId> broken) {
@@ -25,7 +25,7 @@ public record CommittedBundle(
     broken = Collections.unmodifiableSortedSet(new TreeSet<>(broken));
   }
 
-  /** Makes a bundle of which no xT is broken. */
+  /** Creates a committed bundle with no broken xTs. */
   public CommittedBundle(List<XtId> ids, SortedSet<ChainId> participants) {
     this(ids, participants, Collections.emptySortedSet());
   }

@@ -2,7 +2,7 @@ package network.superblock.protocol.message.settlement;
 
 import network.superblock.ethereum.Hash32;
 
-/** The finalized L1 block whose registry everyone uses in a slot. */
+/** The finalized L1 block at which all services read the registry during a slot. */
 public record L1BlockRef(long number, Hash32 hash) {
 
   public L1BlockRef {

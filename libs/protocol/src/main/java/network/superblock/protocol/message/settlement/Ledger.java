@@ -12,19 +12,19 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.vote.CommitProof;
 
 /**
- * The state of settlement. Every StartSlot carries it, so a reader can start at any slot.
+ * The state of settlement. Every StartSlot carries it, so a consumer can start at any slot.
  *
  * @param number the last superblock's number
  * @param hash the last superblock's hash
- * @param built the slot whose end made the last superblock; 0 before the first
- * @param sealed the last slot that was sealed
- * @param closed the last slot that was closed: {@code sealed}, or the slot before it
+ * @param built the slot that produced the last superblock; 0 before the first
+ * @param sealed the last sealed slot
+ * @param closed the last closed slot: {@code sealed}, or the slot before it
  * @param rollups every rollup that ever took part
- * @param unsettled the xTs decided 1 that no superblock holds yet
+ * @param unsettled the committed xTs that are not yet in a superblock
  * @param rollBacks how many settlement rollbacks have been applied
- * @param suspended the pairs that run no xT and whose mailbox roots are not compared, each with
- *     those of its two rollups that have reset their roots since
- * @param commits the proofs of the outstanding xTs, for a sequencer that has not read their
+ * @param suspended the rollup pairs that run no xTs and whose mailbox roots are not compared, each
+ *     mapped to its members that have since reset their roots
+ * @param commits the commit proofs of the outstanding xTs, for a sequencer that missed their
  *     decisions
  */
 public record Ledger(
@@ -52,7 +52,7 @@ public record Ledger(
     commits = Collections.unmodifiableSortedMap(new TreeMap<>(commits));
   }
 
-  /** Makes a ledger without a suspended pair and without proofs. */
+  /** Creates a ledger without suspended rollup pairs or commit proofs. */
   public Ledger(
       SuperblockNumber number,
       Hash32 hash,

@@ -10,19 +10,18 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.block.ChainHead;
 
 /**
- * How far one rollup is accepted and settled.
+ * One rollup's progress in block acceptance and settlement.
  *
  * @param anchor the registered block from which the network follows the rollup
- * @param settled its latest block in a superblock, or the anchor if there is none yet; it has all
- *     of its mailbox's roots
+ * @param settled the latest block in a superblock, or else the anchor, with all mailbox roots
  * @param accepted the accepted blocks at which the rollup may settle. A block's key is the latest
  *     slot of any xT in the chain up to that block, or 0 if that slot is closed. Each key keeps
- *     only its newest block. An entry holds only the mailbox roots that changed since the previous
+ *     only its newest block. An entry has only the mailbox roots that changed since the previous
  *     entry, or since {@code settled} for the first
- * @param outstanding xTs decided 1 that no accepted block of the rollup holds yet, each with the
- *     hash of the candidate block that was voted on, or of the dropped block that held it
- * @param missedSeals counts the seals in a row at which it still owed xTs of an earlier slot, or
- *     had just rewound; 0 otherwise. An outage of the whole network adds one at most
+ * @param outstanding the committed bundles not yet in an accepted block, each with the hash of its
+ *     candidate block, or of the dropped block that contained it
+ * @param missedSeals the number of consecutive slot seals at which the rollup still had outstanding
+ *     xTs from an earlier slot, or had just rewound. A network-wide outage adds at most one
  */
 public record RollupLedger(
     BlockRef anchor,
@@ -36,9 +35,9 @@ public record RollupLedger(
   public enum Membership {
     /** The registry lists the rollup as active in this slot. */
     ACTIVE,
-    /** The rollup is no longer active. It stays in the slots while it has outstanding xTs. */
+    /** The rollup is deactivated, but remains in slots until it has included its committed xTs. */
     LEFT,
-    /** A settlement rollback has excluded it for good; see docs/spec/publisher.md, P10. */
+    /** A settlement rollback excluded the rollup permanently. See docs/spec/publisher.md, P10. */
     RETIRED
   }
 
@@ -58,7 +57,7 @@ public record RollupLedger(
     this(anchor, membership, settled, accepted, outstanding, missedSeals, Rewinds.NONE);
   }
 
-  /** Returns the last accepted block. An unsettled one has only the roots that changed. */
+  /** Returns the last accepted block. If unsettled, it has only the changed mailbox roots. */
   public ChainHead head() {
     return accepted.isEmpty() ? settled : accepted.sequencedValues().getLast();
   }

@@ -1,2 +1,2 @@
-/** Defines the ledger as it travels: what is committed, accepted and settled. */
+/** Defines the settlement ledger in messages: what is committed, accepted and settled. */
 package network.superblock.protocol.message.settlement;

@@ -28,7 +28,7 @@ public record SlotOpening(
     InputOffsets inputs,
     Ledger ledger) {
 
-  /** This code implements this version of the protocol. */
+  /** The protocol version that this code implements. */
   public static final int VERSION = 6;
 
   public SlotOpening {

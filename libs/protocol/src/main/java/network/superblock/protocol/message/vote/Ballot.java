@@ -7,18 +7,19 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxRoots;
 
-/** A vote is for its bundle or against it, and the ballot says which and on what grounds. */
+/** The content of a vote: commit or abort, with the supporting data. */
 public sealed interface Ballot {
 
   /**
-   * The rollup's execution client has built and executed the block that holds the bundle.
+   * A commit vote: the rollup's execution client has built and executed a block with the bundle.
    *
-   * @param digests the messages of each xT, by which the leader finds one to blame
-   * @param roots the mailbox's roots after the candidate block, towards each other participant
-   * @param bundle the hash of the bundle that the sequencer has run
-   * @param plan the hash of the plan whose messages the sequencer has delivered and confirmed
-   * @param signature covers the vote's {@link SignedVote#statement statement}, and travels on in
-   *     the decision. It is empty until the vote's envelope is signed
+   * @param digests each xT's message digests, with which the leader finds the xT to blame for a
+   *     mismatch
+   * @param roots the mailbox roots for each other participant after the candidate block
+   * @param bundle the hash of the executed bundle
+   * @param plan the hash of the planned messages that the sequencer delivered and confirmed
+   * @param signature signs the vote's {@link SignedVote#statement statement}, and is copied into
+   *     the decision. Empty until the vote's Kafka record is signed
    */
   record Commit(
       CandidateRef candidate,
@@ -46,9 +47,9 @@ public sealed interface Ballot {
   }
 
   /**
-   * The rollup cannot execute the bundle.
+   * An abort vote: the rollup cannot execute the bundle.
    *
-   * @param blamed the first xT that left the plan, if that is known
+   * @param blamed the first xT that deviated from the plan, if known
    */
   record Abort(VoteRefusal refusal, List<XtId> blamed) implements Ballot {
 

@@ -4,7 +4,7 @@ import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Hash32;
 
 /**
- * The block that a vote stands for. Once its xT is decided 1, the rollup's block of this number
- * holds the xT, and has this parent.
+ * Identifies the candidate block that backs a vote. If the bundle commits, the rollup's block with
+ * this number has this parent and includes the bundle.
  */
 public record CandidateRef(BlockNumber number, Hash32 hash, Hash32 parentHash) {}

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 
-/** The signed votes on which a commit rests, one for each participant. */
+/** Proves a commit decision with the signed vote of each participant. */
 public record CommitProof(SortedMap<ChainId, SignedVote> votes) {
 
   public CommitProof {
@@ -23,8 +23,8 @@ public record CommitProof(SortedMap<ChainId, SignedVote> votes) {
   }
 
   /**
-   * Finds the first two rollups that have not signed the same roots for each other. The leader and
-   * the sequencers both ask this, so no rollup can make its partners refuse a commit.
+   * Finds the first two rollups whose signed mailbox roots for each other differ. The leader and
+   * the sequencers run this same check, so no rollup can make its partners reject a commit.
    */
   public Optional<Decision.AbortReason.RootsDiffer> disagreement() {
     for (var each : votes.entrySet()) {

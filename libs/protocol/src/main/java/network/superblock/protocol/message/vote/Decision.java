@@ -11,14 +11,14 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 
-/** The publisher's decision on an instance. */
+/** The publisher's decision to commit or abort a bundle. */
 public sealed interface Decision {
 
   /**
-   * Every participant voted for it, their digests and roots agree, and their candidate blocks are
-   * accepted.
+   * All participants voted to commit, their message digests and mailbox roots agree, and their
+   * candidate blocks are accepted.
    *
-   * @param votes the vote of each participant on which the decision rests
+   * @param votes each participant's counted vote
    */
   record Commit(SortedMap<ChainId, CountedVote> votes) implements Decision {
 
@@ -28,10 +28,9 @@ public sealed interface Decision {
   }
 
   /**
-   * Nothing of the bundle commits.
+   * The whole bundle is aborted.
    *
-   * @param blamed the xTs that spoiled a bundle of several, or made any trial slow, if that is
-   *     known
+   * @param blamed the xTs that made a multi-xT bundle fail, or made execution too slow, if known
    */
   record Abort(AbortReason reason, List<XtId> blamed) implements Decision {
 
@@ -39,32 +38,32 @@ public sealed interface Decision {
       blamed = List.copyOf(blamed);
     }
 
-    /** Says whether the xT that ran alone, or the blamed ones, wasted the rollups' time. */
+    /** Returns true if the abort is the fault of the bundle's only xT, or of the blamed xTs. */
     public boolean isCausedByAnXt() {
       return !reason.mayRunAgain() || isForNonceGap();
     }
 
-    /** Says whether the bundle came too late for the deadline of one of its xTs. */
+    /** Returns true if the bundle aborted because an xT's deadline had passed. */
     public boolean isForDeadline() {
       return reason instanceof AbortReason.VotedDown(_, var refusal)
           && refusal.cause() == VoteRefusal.Cause.DEADLINE_PASSED;
     }
 
-    /** Says whether an xT has left a plan that was made for another state. */
+    /** Returns true if the bundle aborted because the state changed after it was planned. */
     public boolean isForStalePlan() {
       return reason instanceof AbortReason.VotedDown(_, var refusal)
           && refusal.cause() == VoteRefusal.Cause.STALE_PLAN;
     }
 
-    /** Says whether a trial has run out of time. */
+    /** Returns true if the bundle aborted because its trial execution timed out. */
     public boolean isForSlowTrial() {
       return reason instanceof AbortReason.VotedDown(_, var refusal)
           && refusal.cause() == VoteRefusal.Cause.TOO_SLOW;
     }
 
     /**
-     * Whether a rollup voted against the xT because a nonce was too high. The queue offers no xT
-     * with a nonce gap, so its signer has made the gap afterwards.
+     * Returns true if a rollup voted to abort because a nonce was too high. The queue offers no xT
+     * with a nonce gap, so the signer must have created the gap afterwards.
      */
     private boolean isForNonceGap() {
       return reason instanceof AbortReason.VotedDown(_, var refusal)
@@ -84,15 +83,15 @@ public sealed interface Decision {
 
   sealed interface AbortReason {
 
-    /** A participant voted against it. */
+    /** A participant voted to abort. */
     record VotedDown(ChainId chain, VoteRefusal refusal) implements AbortReason {}
 
-    /** All voted for it, but what one chain sent is not what the other consumed. */
+    /** All voted to commit, but the messages one chain sent differ from those its peer read. */
     record MailboxMismatch(ChainId one, ChainId other) implements AbortReason {}
 
     /**
-     * The roots that {@code one} has signed towards {@code other} have no match. An earlier xT ran
-     * on only one of them, or an admin has reset the roots, or a sequencer lies.
+     * Two rollups signed different mailbox roots for each other. Either an earlier xT ran on only
+     * one of them, an admin reset the roots, or a sequencer is dishonest.
      */
     record RootsDiffer(ChainId one, ChainId other) implements AbortReason {}
 
@@ -106,7 +105,7 @@ public sealed interface Decision {
         implements AbortReason {}
 
     /**
-     * The SCP timer ran out.
+     * The bundle's voting timeout expired.
      *
      * @param silent the chains whose votes or verdicts were missing
      */
@@ -120,10 +119,10 @@ public sealed interface Decision {
     /** The slot was sealed before the decision. */
     record CutOff() implements AbortReason {}
 
-    /** Another replica took the lead before the decision. */
+    /** The leader changed before the decision. */
     record LeaderChanged() implements AbortReason {}
 
-    /** Says whether the xT may run again, because it did not cause the abort. */
+    /** Returns true if the xT may be retried, because it did not cause the abort. */
     default boolean mayRunAgain() {
       return switch (this) {
         case VotedDown v -> v.refusal().isForNow();

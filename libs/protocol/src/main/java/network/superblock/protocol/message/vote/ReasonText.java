@@ -6,12 +6,12 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 
-/** Describes reasons in words, for every place that shows one to a person. */
+/** Formats abort reasons as human-readable text. */
 public final class ReasonText {
 
   private ReasonText() {}
 
-  /** Returns a clause that begins in lower case, so that it can follow a colon. */
+  /** Describes an abort reason as a lower-case clause that can follow a colon. */
   public static String of(AbortReason reason) {
     return switch (reason) {
       case AbortReason.VotedDown v ->
@@ -33,7 +33,7 @@ public final class ReasonText {
     };
   }
 
-  /** Returns a clause that can follow "because". */
+  /** Describes a vote's refusal as a clause that can follow "because". */
   public static String of(VoteRefusal refusal) {
     var transaction =
         refusal.transaction().map(it -> "transaction " + it.index()).orElse("a transaction");

@@ -14,8 +14,8 @@ import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.MailboxRoots;
 
 /**
- * A vote 1 in the short form that its sequencer signs. See docs/spec/sequencer.md, "A commit proves
- * itself".
+ * A commit vote in the compact form that its sequencer signs. See docs/spec/sequencer.md, "A commit
+ * proves itself".
  *
  * @param exchanges towards each other participant, the {@link MailboxRoots#exchanges hash of the
  *     running roots} hashed with the plan. It covers all xTs and messages of that pair, up to and
@@ -39,9 +39,9 @@ public record SignedVote(
   }
 
   /**
-   * Hashes all that the vote says.
+   * Returns the hash of the vote's content, which the sequencer signs.
    *
-   * @param bundle the hash of the instance's bundle
+   * @param bundle the hash of the bundle under vote
    */
   public Hash32 statement(InstanceId instance, ChainId from, Hash32 bundle) {
     var hasher = new Keccak256();

@@ -9,13 +9,13 @@ import network.superblock.protocol.UntrustedText;
 import network.superblock.protocol.mailbox.MailboxHeader;
 
 /**
- * Why a sequencer votes against an xT. Users and other rollups choose most of its content, so the
- * constructor cuts every field to a fixed size. See docs/spec/messages.md, "Reasons".
+ * The reason why a sequencer votes to abort. Most of the content is untrusted, so the constructor
+ * truncates every field. See docs/spec/messages.md, "Reasons".
  *
- * @param detail for people, in words; may be empty. See {@link UntrustedText} for its limits
- * @param transaction the transaction that caused the refusal, if one did
- * @param revertData the first {@link #MAX_REVERT_DATA} bytes that the transaction reverted with
- * @param missingMessage the message that the leg asked for and did not get, with the first {@link
+ * @param detail human-readable text; may be empty. See {@link UntrustedText} for its limits
+ * @param transaction the transaction that caused the refusal, if any
+ * @param revertData the first {@link #MAX_REVERT_DATA} bytes of the transaction's revert data
+ * @param missingMessage the undelivered message that the leg tried to read, with the first {@link
  *     #MAX_LABEL} bytes of its label
  * @param missingTip how much more the leg must pay in tips, in total; zero for other causes
  */
@@ -33,11 +33,11 @@ public record VoteRefusal(
   public enum Cause {
     /** A transaction reverted or ran out of gas, or the leg did not repeat its planned messages. */
     EXECUTION_FAILED,
-    /** The client refuses a transaction: its signature, used nonce, fee, balance or chain ID. */
+    /** The execution client rejects a transaction's signature, nonce, fee, balance or chain ID. */
     INVALID_TRANSACTION,
     /** The xT writes to a chain that takes no part in it. */
     WRITE_TO_NON_PARTICIPANT,
-    /** A message's label is not UTF-8 and cannot cross the wire. */
+    /** A message's label is not UTF-8, so it cannot be serialized. */
     LABEL_NOT_UTF8,
     /** The xT waits for a message that no leg writes. */
     MESSAGE_MISSING,
@@ -45,9 +45,9 @@ public record VoteRefusal(
     BLOCK_FULL,
     /** The sequencer has not caught up with the publisher. */
     RECOVERING,
-    /** The sequencer's execution client does not answer. */
+    /** The sequencer's execution client does not respond. */
     NODE_UNAVAILABLE,
-    /** The xT has left a plan that was made for another state, or it ran behind a draft. */
+    /** The xT deviated from a plan made for another state, or ran after other xTs of the draft. */
     STALE_PLAN,
     /** An earlier transaction of the same account must come first. */
     NONCE_TOO_HIGH,
@@ -61,19 +61,16 @@ public record VoteRefusal(
     DEADLINE_PASSED,
     /** The coordinator's {@code begin} or {@code end} failed, which is the rollup's fault. */
     MAILBOX_FAILED,
-    /** The trial did not end in time for its block. A slow leg or a slow machine can cause that. */
+    /** The trial execution missed the block's deadline, due to a slow leg or a slow machine. */
     TOO_SLOW,
-    /**
-     * The operator's lowest tip, its share for xTs or its batcher's throttle keeps the leg out for
-     * now.
-     */
+    /** The leg is excluded for now by the operator's minimum tip, xT quota or batcher throttle. */
     OPERATOR_POLICY
   }
 
   /**
    * A transaction of the refusing rollup's leg.
    *
-   * @param index its place in the leg, from 0
+   * @param index its position in the leg, from 0
    */
   public record LegTransaction(int index, Hash32 hash) {
     public LegTransaction {
@@ -92,15 +89,15 @@ public record VoteRefusal(
     }
   }
 
-  /** Makes a refusal that has only words. The {@code with} methods add the other fields. */
+  /** Creates a refusal with only a cause and text. The {@code with} methods add other fields. */
   public VoteRefusal(Cause cause, String detail) {
     this(cause, detail, Optional.empty(), Bytes.EMPTY, Optional.empty(), Wei.ZERO);
   }
 
   /**
-   * Names the transaction that caused the refusal.
+   * Returns a copy that identifies the transaction which caused the refusal.
    *
-   * @param index its place in the leg, from 0
+   * @param index its position in the leg, from 0
    * @param raw the signed transaction, encoded as in EIP-2718
    */
   public VoteRefusal withTransaction(int index, Bytes raw) {
@@ -128,13 +125,13 @@ public record VoteRefusal(
     return new VoteRefusal(cause, detail, transaction, revertData, missingMessage, amount);
   }
 
-  /** Makes the refusal of a leg that waits for a message in vain. */
+  /** Creates the refusal for a leg that reads a message which is never delivered. */
   public static VoteRefusal waitingFor(MailboxHeader header) {
     return new VoteRefusal(Cause.MESSAGE_MISSING, "it waits for " + header.text())
         .withMissingMessage(header);
   }
 
-  /** Says whether the xT may run again, because it did not cause the refusal. */
+  /** Returns true if the xT may be retried, because it did not cause the refusal. */
   public boolean isForNow() {
     return switch (cause) {
       case EXECUTION_FAILED,

@@ -24,41 +24,41 @@ import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.settlement.ChainPair;
 
 /**
- * Decides what an audit finds. A reader tells it the settlement contract's finalized logs and each
- * mailbox's logs, in order. Its memory is bounded however long they are. Confined to one thread.
- * See docs/rollups/audit.md.
+ * Computes an audit's findings. The caller feeds it the settlement contract's finalized logs and
+ * each mailbox's logs, in order. Memory use is bounded regardless of their length. Confined to one
+ * thread. See docs/rollups/audit.md.
  */
 public final class Auditor {
 
-  /** A reader gives at most this many blocks at once, as many as most nodes search for logs. */
+  /** The maximum number of blocks per batch of logs; most nodes limit log queries to this. */
   public static final int MAX_RANGE = 10_000;
 
-  /** A chain whose newest block is older than this may hide what has happened since. */
+  /** A rollup whose latest block is older than this is reported as stalled. */
   private static final Duration STILL_ROLLUP = Duration.ofMinutes(15);
 
   private static final Duration STILL_L1 = Duration.ofHours(1);
 
-  /** Books are read at most this far behind a chain's newest block, whose state any node has. */
+  /** Bridge balances are read at most this far behind the tip, so no archive node is needed. */
   private static final Duration OLDEST_BOOKS = Duration.ofSeconds(10);
 
-  /** All pairs together remember about this many xTs. */
+  /** The approximate number of xTs kept in memory across all rollup pairs. */
   private static final int KEPT_XTS = 100_000;
 
   private static final int FEWEST_KEPT_XTS = 32;
 
-  /** Looks up timestamps, which logs do not have. Only a pair whose roots differ needs any. */
+  /** Looks up block timestamps, which logs lack. Needed only when a pair's roots differ. */
   @FunctionalInterface
   public interface BlockTimes {
 
     /**
-     * Returns the timestamp of a block that was read.
+     * Returns the timestamp of a block whose logs were read.
      *
-     * @throws UnreadException if the node does not tell it
+     * @throws UnreadException if the node does not return it
      */
     Instant of(ChainId chain, long block);
   }
 
-  /** A node has not given what the audit needs. The message says why, and what to do. */
+  /** Thrown if a node does not return data that the audit needs. States cause and remedy. */
   public static final class UnreadException extends RuntimeException {
 
     public UnreadException(String message) {
@@ -87,18 +87,18 @@ public final class Auditor {
   /**
    * Starts an audit.
    *
-   * @param patience how long a rollup may go on without an xT that its partner has run
+   * @param patience how long a rollup may take to include an xT that its partner has executed
    */
   public Auditor(Duration patience) {
     this.patience = patience;
   }
 
-  /** Takes an entry of the registry. It must come before anything else about its rollup. */
+  /** Records a rollup's registry entry. Must precede all other calls for that rollup. */
   public void registered(ChainId chain, RollupKind kind, boolean isActive) {
     rollups.computeIfAbsent(chain, _ -> new Rollup(chain, kind)).isActive = isActive;
   }
 
-  /** Says that the reader has a node of this rollup, so that its heads wait for a comparison. */
+  /** Notes that a node of this rollup is available, so its settled heads are to be checked. */
   public void hasNode(ChainId chain) {
     withNode.add(chain);
   }
@@ -111,7 +111,7 @@ public final class Auditor {
     }
   }
 
-  /** Takes a settlement rollback, which voids the heads of the later superblocks. */
+  /** Applies a settlement rollback, which voids the heads of the later superblocks. */
   public void rolledBack(SuperblockNumber lastValid) {
     rollups.values().forEach(rollup -> rollup.heads.rollBack(lastValid));
     lastRollBack =
@@ -123,9 +123,9 @@ public final class Auditor {
   }
 
   /**
-   * Takes the mailbox's logs of the chain's next blocks, by block number.
+   * Applies the mailbox logs of the chain's next blocks, keyed by block number.
    *
-   * @throws MalformedAbiException if the mailbox cannot have logged them; call {@link #forget} then
+   * @throws MalformedAbiException if they are not valid mailbox logs; call {@link #forget} then
    */
   public void logged(ChainId chain, SortedMap<Long, List<ContractLog>> blocks)
       throws MalformedAbiException {
@@ -148,16 +148,16 @@ public final class Auditor {
     }
   }
 
-  /** Returns the roots to which the logs have led. */
+  /** Returns the mailbox roots computed from the chain's logs so far. */
   public MailboxRoots roots(ChainId chain) {
     return rollup(chain).mailbox.roots();
   }
 
   /**
-   * Drops what a chain had after a block, because its node has other blocks now.
+   * Handles a reorg by discarding the chain's history after the common block.
    *
-   * @param at when the reader has noticed it
-   * @return false if the audit no longer knows the roots at that block; call {@link #forget} then
+   * @param at when the reorg was detected
+   * @return false if the roots at that block were already evicted; call {@link #forget} then
    */
   public boolean rewound(ChainId chain, long common, Instant at) {
     var rollup = rollup(chain);
@@ -166,7 +166,7 @@ public final class Auditor {
     return rollup.mailbox.rewindTo(common);
   }
 
-  /** Drops all logs of a chain, so that the reader can give them again. */
+  /** Discards a chain's mailbox history, so that the caller can replay its logs. */
   public void forget(ChainId chain) {
     var rollup = rollup(chain);
     rollup.mailbox = new MailboxHistory(chain);
@@ -182,23 +182,23 @@ public final class Auditor {
     return rollup(chain).heads.waiting();
   }
 
-  /** Takes the hash of the chain's block at {@link #nextHead}, whose logs it must have. */
+  /** Compares {@link #nextHead} with the chain's block hash. Apply that block's logs first. */
   public void compareHead(ChainId chain, Hash32 block) {
     var rollup = rollup(chain);
     rollup.heads.compare(block, rollup.mailbox.hashAt(nextHead(chain).orElseThrow()));
   }
 
-  /** Counts the comparisons of a head with its chain. */
+  /** Returns how many settled heads were compared with their rollup's chain. */
   public long checkedHeads() {
     return rollups.values().stream().mapToLong(rollup -> rollup.heads.checked()).sum();
   }
 
   /**
-   * Says what the audit has found, the gravest first. A finding stays while a node is away.
+   * Returns the audit's observations, most severe first. Findings persist while a node is down.
    *
-   * @param l1 the timestamp up to which L1 was read; empty if the reader is not through with it
-   * @param tips the timestamp of the newest block of each chain that was read to its end, and whose
-   *     mailbox has the {@link #roots} there
+   * @param l1 the timestamp up to which L1 was read; empty if the reader has not caught up
+   * @param tips the latest block timestamp of each fully read chain whose on-chain mailbox roots
+   *     match {@link #roots}
    */
   public List<Observation> report(
       Instant now, Optional<Instant> l1, SortedMap<ChainId, Instant> tips, BlockTimes times) {
@@ -234,18 +234,18 @@ public final class Auditor {
   }
 
   /**
-   * Finds blocks at which the bridges' books of a pair can be compared. An xT that only one rollup
-   * has run yet would look like a hole or a surplus. Call it after {@link #report}.
+   * Finds blocks at which two rollups' bridge balances can be compared. An xT that only one of them
+   * has executed so far would look like a deficit or a surplus. Call it after {@link #report}.
    *
-   * @param tips the number of each chain's newest block that was read
-   * @return a block number for both chains; empty if xTs were under way in all recent blocks
-   * @throws UnreadException if a node does not tell a timestamp
+   * @param tips the number of the latest block read from each chain
+   * @return a block number for each chain; empty if xTs were in flight in all recent blocks
+   * @throws UnreadException if a node does not return a timestamp
    */
   public Optional<SortedMap<ChainId, Long>> comparableBlocks(
       ChainPair pair, SortedMap<ChainId, Long> tips, BlockTimes times) {
     if (ofPairs.getOrDefault(pair, List.of()).stream()
         .anyMatch(each -> each.kind().level() == Observation.Level.FINDING)) {
-      // The pair has a finding, so a missing leg will not arrive, and waiting for it is useless.
+      // The audit already found a violation for this pair, so do not wait for a missing leg.
       return Optional.of(tips);
     }
     var one = rollup(pair.first()).mailbox.with(pair.second());
@@ -269,7 +269,7 @@ public final class Auditor {
   }
 
   private SortedSet<ChainPair> pairsOf(SortedMap<ChainId, Instant> tips) {
-    // A rewind may have dropped all xTs of a pair that has a result.
+    // Recheck previously reported pairs too: a rewind may have dropped all their xTs.
     var pairs = new TreeSet<>(ofPairs.keySet());
     for (var chain : tips.keySet()) {
       rollup(chain).mailbox.pairs().keySet().stream()
@@ -306,7 +306,7 @@ public final class Auditor {
           .map(count ->
               new Observation(
                   Kind.UNCHECKED_HEAD,
-                  "%d heads of rollup %s came too far from their blocks. Start the audit again."
+                  "%d heads of rollup %s were read too long before or after their blocks to be checked. Start the audit again."
                       .formatted(count, chain)));
     }
     if (!rollup.isActive) {
@@ -332,7 +332,7 @@ public final class Auditor {
   private static Observation standsStill(String block, Instant time) {
     return new Observation(
         Kind.STANDS_STILL,
-        "%s is from %s. Either the chain or its node stands still.".formatted(block, time));
+        "%s is from %s. Either the chain or its node is stalled.".formatted(block, time));
   }
 
   private Rollup rollup(ChainId chain) {

@@ -20,7 +20,7 @@ import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.block.HeadSignature;
 
-/** Keeps one rollup's heads from L1, and what the comparison with its chain has shown. */
+/** Tracks one rollup's settled heads from L1 and whether they match the rollup's chain. */
 final class HeadChecks {
 
   private static final int KEPT = 2_000;
@@ -47,7 +47,7 @@ final class HeadChecks {
     this.kind = kind;
   }
 
-  /** Looks for two heads of one height. That needs no node, and a rollback changes nothing. */
+  /** Detects equivocation: two signed heads at one height. Needs no node; ignores rollbacks. */
   void signed(SettledHead head) {
     var earlier = signed.putIfAbsent(new Height(head.number(), head.rewinds()), head);
     if (earlier != null && !earlier.hash().equals(head.hash()) && twoHeads.size() < MAX_FAULTS) {
@@ -74,7 +74,7 @@ final class HeadChecks {
     }
   }
 
-  /** Returns the lowest head that waits for its comparison. */
+  /** Returns the lowest settled head that was not yet compared with the rollup's chain. */
   Optional<SettledHead> next() {
     return Optional.ofNullable(waiting.peek());
   }
@@ -114,8 +114,8 @@ final class HeadChecks {
   }
 
   /**
-   * Whether a later superblock holds a good head that counts more rewinds. The order on L1 counts
-   * too, because a publisher can settle a head that was dropped long ago.
+   * Returns true if a later superblock has a verified head with a higher rewind count. The order on
+   * L1 matters too, because a publisher can settle a head that was dropped long ago.
    */
   private boolean isReplaced(SettledHead head) {
     return good.stream()
@@ -130,7 +130,7 @@ final class HeadChecks {
     }
   }
 
-  /** Lets the heads above a block wait again, because the chain has changed there. */
+  /** Queues the settled heads above a block for rechecking, after a reorg. */
   void checkAgainAbove(long block) {
     Predicate<SettledHead> isAbove = head -> head.number() > block;
     for (var heads : List.of(good, offChain, wrongRoots)) {
@@ -149,19 +149,17 @@ final class HeadChecks {
     rewoundAt = at.isAfter(rewoundAt) ? at : rewoundAt;
   }
 
-  /** Says whether the rollup may replace blocks, and is known to have done so since then. */
+  /** Returns true if this is an OP rollup that is known to have rewound since {@code time}. */
   boolean hasRewoundSince(Instant time) {
     return kind == RollupKind.OP_STACK && !rewoundAt.isBefore(time);
   }
 
-  /** Returns the newest head on L1 that has passed. */
+  /** Returns the latest settled head that matches the rollup's chain. */
   Optional<SettledHead> newest() {
     return good.stream().max(comparingLong(head -> head.superblock().value()));
   }
 
-  /**
-   * Returns the last head that an OP rollup has dropped, and replaced on L1 by one on its chain.
-   */
+  /** Returns the last settled head that a rewind dropped and a valid head replaced on L1. */
   Optional<SettledHead> dropped() {
     return dropped;
   }
@@ -171,14 +169,14 @@ final class HeadChecks {
   }
 
   /**
-   * Reports what the comparisons have shown.
+   * Reports the results of comparing the settled heads with the rollup's chain.
    *
-   * @param tip the timestamp of the chain's newest block
+   * @param tip the timestamp of the chain's latest block
    * @param l1 the timestamp of L1's finalized block
    */
   List<Observation> report(Instant tip, Instant l1, Duration patience) {
     var found = new ArrayList<Observation>();
-    // A head is older than its superblock, so a chain that is past that time would have it.
+    // A head predates its superblock, so a chain well past the publication time must have it.
     var beyond = waiting.stream().filter(head -> tip.isAfter(head.publishedAt().plus(patience)));
     Stream.concat(offChain.stream(), beyond.limit(MAX_FAULTS))
         .forEach(head -> found.add(offChain(head, l1.isBefore(head.publishedAt().plus(patience)))));
@@ -207,7 +205,7 @@ final class HeadChecks {
     return found;
   }
 
-  /** Counts the heads that came in such a number, or so late, that they were not compared. */
+  /** Counts the heads left unchecked because the queue was full or their roots were evicted. */
   long skipped() {
     return skipped;
   }

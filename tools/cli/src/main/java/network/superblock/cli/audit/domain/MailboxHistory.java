@@ -14,19 +14,19 @@ import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 
-/** Computes a rollup's mailbox roots from its logs, so that no node needs old state. */
+/** Computes a rollup's mailbox roots from its logs, so that no archive node is needed. */
 final class MailboxHistory {
 
-  /** The ledger holds no more rollups than this. */
+  /** The maximum number of rollups in a network. */
   private static final int MAX_PEERS = 4096;
 
-  /** These are twice the blocks that a reader gives at once. */
+  /** How many blocks' root hashes are kept: twice the largest batch of logs. */
   private static final int KEPT_BLOCKS = 2 * Auditor.MAX_RANGE;
 
   private final ChainId chain;
   private final SortedMap<ChainId, PairHistory> pairs = new TreeMap<>();
 
-  /** Holds the hash of all roots after each block that has changed them. */
+  /** The hash of all mailbox roots after each block that changed them, by block number. */
   private final TreeMap<Long, Hash32> hashes = new TreeMap<>(Map.of(0L, MailboxRoots.EMPTY.hash()));
 
   private XtId running = new XtId(Hash32.ZERO);
@@ -35,7 +35,7 @@ final class MailboxHistory {
     this.chain = chain;
   }
 
-  /** Takes the mailbox's logs of the next block that has any. */
+  /** Applies one block's mailbox logs. Blocks must be added in order. */
   void add(long block, Iterable<ContractLog> logs) throws MalformedAbiException {
     for (var log : logs) {
       MailboxEvent.resetPeer(log.topics())
@@ -66,7 +66,7 @@ final class MailboxHistory {
     return pairs.computeIfAbsent(peer, _ -> new PairHistory(0));
   }
 
-  /** Drops what came after a block; false if the history is of no use now. */
+  /** Discards the history after a block. Returns false if that block's state was evicted. */
   boolean rewindTo(long block) {
     hashes.tailMap(block, false).clear();
     return !hashes.isEmpty() && pairs.values().stream().allMatch(pair -> pair.rewindTo(block));
@@ -78,7 +78,7 @@ final class MailboxHistory {
     return new MailboxRoots(roots);
   }
 
-  /** Returns the hash of all roots after a block that was read, unless it is forgotten. */
+  /** Returns the hash of all mailbox roots after a processed block; empty if evicted. */
   Optional<Hash32> hashAt(long block) {
     return Optional.ofNullable(hashes.floorEntry(block)).map(Map.Entry::getValue);
   }

@@ -5,22 +5,21 @@ import java.util.Locale;
 /**
  * One result of an audit. See docs/rollups/audit.md.
  *
- * @param text says in whole sentences what has happened. It holds no words that a node has chosen,
- *     except cleaned ones
+ * @param text a description in full sentences. Any text that came from a node is sanitized
  */
 public record Observation(Kind kind, String text) {
 
-  /** Says what an observation means for the audit's result. */
+  /** The severity of an audit observation. */
   public enum Level {
-    /** A promise of the network is broken. */
+    /** One of the network's guarantees was violated. */
     FINDING,
     /** The audit could not check something. */
     UNCHECKED,
-    /** Something differs, and an honest network can be the cause. */
+    /** A discrepancy that can also occur in an honest network. */
     NOTE
   }
 
-  /** Scripts and alerts rely on these names. */
+  /** The type of an audit observation. Scripts and alerts rely on these names. */
   public enum Kind {
     SPLIT_XT(Level.FINDING),
     BROKEN_XT(Level.FINDING),

@@ -10,8 +10,8 @@ import network.superblock.cli.audit.domain.PairHistory.Mark;
 import network.superblock.ethereum.ChainId;
 
 /**
- * Compares what two rollups have run with each other. It goes by their chains and not by their
- * heads on L1, because the publisher chooses which heads settle.
+ * Compares the xTs that two rollups have executed with each other. Uses their chains rather than
+ * their heads on L1, because the publisher chooses which heads settle.
  */
 record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patience) {
 
@@ -41,7 +41,7 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
         .orElseGet(this::differ);
   }
 
-  /** Says whether one rollup's head on L1 has an xT that comes after the other's head. */
+  /** Reports an xT that has settled on L1 for one rollup but not yet for the other. */
   private static Optional<Observation> unsettled(Side ahead, Side behind) {
     var settled = ahead.heads.newest().flatMap(head -> ahead.history.lastUpTo(head.number()));
     long height = behind.heads.newest().map(SettledHead::number).orElse(0L);
@@ -57,8 +57,8 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
   }
 
   /**
-   * Reports a pair whose roots only one of the two rollups has reset. The network runs no xT
-   * between the two resets of a pair, so an older xT shows a missing one.
+   * Reports a pair in which only one rollup has reset its mailbox roots. No xT runs between a
+   * pair's two resets, so a history with an xT from before the partner's reset was not reset.
    */
   private Optional<Observation> halfReset(Side reset, Side kept) {
     var block = reset.history.resetBlock();
@@ -107,8 +107,8 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
   }
 
   /**
-   * Whether {@code lacks} has passed over the xT {@code own} and run another one in its place. If
-   * each rollup lacks the other's xT, the later xT may still be on its way.
+   * Returns true if rollup {@code lacks} skipped the xT {@code own} and executed another instead.
+   * If each rollup lacks the other's xT, the later xT may still be in flight.
    */
   private boolean isPassed(Side has, Mark own, Side lacks, Mark instead) {
     var at = times.of(has.chain, own.block());
@@ -118,8 +118,8 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
   }
 
   /**
-   * Reports the first xT that one rollup lacks: as missing once its time is up, and as behind until
-   * then. A rollup makes blocks without the publisher, so its own clock shows that it went on.
+   * Reports the first xT that one rollup lacks: as delayed until the timeout, then as missing. The
+   * timeout uses that rollup's block timestamps, which advance even without the publisher.
    */
   private Observation lacks(Side has, Side lacks) {
     var mark = has.history.after(lacks.history.last().place()).findFirst().orElseThrow();
@@ -137,10 +137,10 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
         "Rollup %s has run xT %s in block %d, and rollup %s went on without it."
             .formatted(has.chain, mark.xt(), mark.block(), lacks.chain);
     return lacks.heads.hasRewoundSince(times.of(has.chain, mark.block()))
-        ? new Observation(Kind.BROKEN_XT, text + " It has rewound, and has not put the xT back.")
+        ? new Observation(Kind.BROKEN_XT, text + " It has rewound, and has not restored the xT.")
         : new Observation(
             Kind.SPLIT_XT,
-            text + " The two were told different decisions, or one of them did not keep to it.");
+            text + " The two received different decisions, or one of them ignored the decision.");
   }
 
   private Observation rootsDiffer(String why) {

@@ -11,16 +11,17 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.PairRoots;
 
 /**
- * The xTs that one rollup has run with one partner since its last reset, as its logs show them. The
- * roots are a running hash, so two histories that agree at one place agree up to there. That lets a
- * long history forget most of its xTs.
+ * The xTs that one rollup has executed with one partner since its last mailbox reset, according to
+ * its logs. The roots are a running hash, so two histories that agree at one position also agree
+ * before it. A long history can therefore evict most of its xTs.
  */
 final class PairHistory {
 
   /**
-   * The roots after one xT.
+   * The mailbox roots after one xT.
    *
-   * @param place 1 for the first xT after a reset; place 0 has no xT and the zero roots
+   * @param place the xT's position since the last reset, from 1; position 0 has no xT and zero
+   *     roots
    */
   record Mark(long place, long block, XtId xt, PairRoots roots) {}
 
@@ -30,7 +31,7 @@ final class PairHistory {
   private final long resetBlock;
   private long firstBlock;
 
-  /** Starts at the block of a reset, or at 0 if there was none. */
+  /** Starts a history at the block of the last mailbox reset, or at 0 if there was none. */
   PairHistory(long resetBlock) {
     this.resetBlock = resetBlock;
     marks.put(0L, new Mark(0, resetBlock, new XtId(Hash32.ZERO), PairRoots.NONE));
@@ -41,8 +42,8 @@ final class PairHistory {
   }
 
   /**
-   * Folds a message into the roots of its xT, and adds the xT if it is not the last one. Only a
-   * rollup that lies has a message for a chain which its {@code begin} did not name.
+   * Applies a message to the roots of its xT, and appends the xT if it is not the latest. Only a
+   * dishonest rollup has a message for a chain that its {@code begin} call did not list.
    */
   void access(long block, XtId xt, MailboxAccess access) {
     var last = last();
@@ -62,7 +63,7 @@ final class PairHistory {
     marks.put(place, new Mark(place, block, xt, roots));
   }
 
-  /** Drops what came after a block; false if the roots at that block are forgotten. */
+  /** Discards the xTs after a block. Returns false if the roots at that block were evicted. */
   boolean rewindTo(long block) {
     while (last().block() > block) {
       var dropped = marks.pollLastEntry().getKey();
@@ -81,7 +82,7 @@ final class PairHistory {
     return Optional.ofNullable(marks.get(place));
   }
 
-  /** Returns the last xT up to a block, unless it is forgotten. */
+  /** Returns the last xT at or before a block; empty if it was evicted. */
   Optional<Mark> lastUpTo(long block) {
     return marks.descendingMap().values().stream()
         .filter(mark -> mark.block() <= block)
@@ -89,7 +90,7 @@ final class PairHistory {
         .filter(mark -> mark.equals(last()) || marks.containsKey(mark.place() + 1));
   }
 
-  /** Lists the xTs after a place that are not forgotten. */
+  /** Lists the retained xTs after a position. */
   Stream<Mark> after(long place) {
     return marks.tailMap(place, false).values().stream();
   }
@@ -98,7 +99,7 @@ final class PairHistory {
     return after(place).anyMatch(mark -> mark.xt().equals(xt));
   }
 
-  /** Returns the last place at which both histories are known to agree. */
+  /** Returns the last position at which both rollups' xT histories are known to agree. */
   long agreedWith(PairHistory other) {
     for (var mark : marks.descendingMap().values()) {
       if (other.at(mark.place()).filter(it -> it.roots().mirrors(mark.roots())).isPresent()) {
@@ -108,7 +109,7 @@ final class PairHistory {
     return 0;
   }
 
-  /** Returns the last place at which both histories agree, and have the end of a block. */
+  /** Returns the last position at which both xT histories agree and are at a block boundary. */
   Optional<Long> lastBlockEndWith(PairHistory other) {
     return marks.headMap(agreedWith(other), true).descendingKeySet().stream()
         .filter(place -> endsBlock(place) && other.endsBlock(place))
@@ -122,12 +123,12 @@ final class PairHistory {
             .isPresent();
   }
 
-  /** Returns the block of the last reset; 0 if there was none. */
+  /** Returns the block of the last mailbox reset; 0 if there was none. */
   long resetBlock() {
     return resetBlock;
   }
 
-  /** Returns the block of the first xT after the last reset, if there is an xT. */
+  /** Returns the block of the first xT since the last mailbox reset, if any. */
   Optional<Long> firstBlock() {
     return last().place() == 0 ? Optional.empty() : Optional.of(firstBlock);
   }
@@ -136,7 +137,7 @@ final class PairHistory {
     return marks.size();
   }
 
-  /** Forgets the oldest xTs, but not those around {@code agreed}, which name a difference. */
+  /** Evicts the oldest xTs, but keeps a few from {@code agreed} on to explain a divergence. */
   void shrinkTo(int size, long agreed) {
     var places = marks.headMap(last().place()).keySet().iterator();
     while (marks.size() > size && places.hasNext()) {

@@ -1,7 +1,7 @@
 /**
- * Judges the heads on L1 and the rollups' mailboxes, as a stranger can read them.
+ * Audits the settled heads on L1 and the rollups' mailboxes, using only public data.
  *
- * <p>{@link Auditor} decides what an audit finds. The command line's {@code Audit} reads the nodes
- * for it.
+ * <p>{@link Auditor} computes the findings. The {@code Audit} command fetches its input from the
+ * nodes.
  */
 package network.superblock.cli.audit.domain;

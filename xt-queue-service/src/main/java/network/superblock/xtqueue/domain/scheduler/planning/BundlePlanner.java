@@ -34,23 +34,23 @@ import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.scp.LegBudget;
 
 /**
- * Finds the messages of a whole batch of xTs for the same rollups. The caller runs each {@link
- * #next} round on that rollup's planning node, and passes the answer in. One thread at a time may
- * use it. See docs/spec/queue.md, "Plans".
+ * Predicts the mailbox messages of a batch of xTs for the same rollups. The caller simulates each
+ * {@link #next} round on that rollup's planning node and passes the results in. Not thread-safe.
+ * See docs/spec/queue.md, "Plans".
  *
- * <p>An xT has <i>settled</i> when it and all xTs before it have run on each rollup with what their
- * partners last wrote. No later round can change its result, so the settled xTs are always a valid
- * plan once those that have failed are gone.
+ * <p>An xT has <i>converged</i> when it and all earlier xTs have run on each rollup with the latest
+ * messages of the other legs. No later round can change its result, so the converged xTs, minus the
+ * failed ones, always form a valid plan.
  */
 public final class BundlePlanner {
 
-  /** The batch is cut after this many rounds on each rollup. A swap without seeds needs four. */
+  /** Simulation rounds per rollup before the batch is truncated. An uncached swap needs four. */
   static final int ROUNDS = 6;
 
-  /** An xT gets this many rounds on each rollup, once the xTs before it have settled. */
+  /** Simulation rounds per rollup that an xT gets once all earlier xTs have converged. */
   static final int ROUNDS_OF_AN_XT = 3;
 
-  /** A bundle ends at this size, so that its offer, start and votes each fit into a record. */
+  /** Size limit of a bundle, so that its offer, start and votes each fit in a Kafka record. */
   static final int FULL_BYTES = 512 * 1024;
 
   private static final int HEADER_BYTES = 160;
@@ -60,9 +60,9 @@ public final class BundlePlanner {
    * An xT of the batch.
    *
    * @param after the xTs of the batch that hold its signers' earlier nonces
-   * @param seeds the messages of its last plan or screening
-   * @param isScreened whether a trace has shown that it hides no missed message
-   * @param isTail whether it leaves first if the node refuses a round
+   * @param seeds the messages from its last simulation, used as an initial guess
+   * @param isScreened whether a trace has shown that no contract catches a failed mailbox read
+   * @param isTail whether it is low-priority, and so is dropped first if the node rejects a round
    */
   public record Candidate(
       XtId id,
@@ -90,23 +90,23 @@ public final class BundlePlanner {
   private final List<Member> batch;
 
   /**
-   * Holds for each rollup how many xTs at the batch's start its last round ran in this very order.
-   * The rollup that has waited longest for a round comes first.
+   * Per rollup, the length of the batch prefix that the last simulation round ran in the current
+   * order. The least recently simulated rollup comes first.
    */
   private final SequencedMap<ChainId, Integer> ran = new LinkedHashMap<>();
 
   private final List<XtId> failed = new ArrayList<>();
 
-  /** Counts for each xT the rounds in which it was the first that had not settled. */
+  /** Per xT, the number of simulation rounds in which it was the first unconverged xT. */
   private final Map<XtId, Integer> ownRounds = new HashMap<>();
 
   private final Set<XtId> longConversations = new HashSet<>();
   private int rounds;
 
   /**
-   * Plans these xTs in this order.
+   * Creates a planner for these xTs, in this order.
    *
-   * @param stopAt when even a long conversation that is alone must leave
+   * @param stopAt when an xT that exceeds its round limit is dropped even if it is alone
    */
   public BundlePlanner(List<Candidate> xts, SortedMap<ChainId, Base> bases, Instant stopAt) {
     var chains =
@@ -116,13 +116,13 @@ public final class BundlePlanner {
     this.all = xts.stream().map(it -> new Member(it, new Planner(chains, it.seeds()))).toList();
     this.batch = new ArrayList<>(all);
     chains.forEach(chain -> ran.put(chain, 0));
-    // Seeds hold the first leg's question. It is usually the answer that changes with the state.
+    // The first leg's request is cached. Simulate the other legs first: their responses vary more.
     if (!xts.getFirst().seeds().isEmpty()) {
       ran.putLast(chains.getFirst(), 0);
     }
   }
 
-  /** Returns the round to run now; empty when the planning is over. */
+  /** Returns the next simulation round, or empty when planning is complete. */
   public Optional<BundleRound> next(Instant now) {
     removeFailed(_ -> false);
     var settled = countSettled();
@@ -136,9 +136,9 @@ public final class BundlePlanner {
   }
 
   /**
-   * Takes the planning node's answer to the last round.
+   * Records the planning node's results for the last simulation round.
    *
-   * @throws IllegalArgumentException unless it has one result for each leg
+   * @throws IllegalArgumentException unless there is one result for each leg
    */
   public void answered(BundleRound round, List<SimulatedLeg> answers) {
     if (answers.size() != batch.size()) {
@@ -154,8 +154,8 @@ public final class BundlePlanner {
   }
 
   /**
-   * Notes that the node has refused the last round as a whole. It does not say for which xT, so the
-   * tail is halved until one xT is left to blame. Without a tail, the batch is.
+   * Handles a simulation round that the node rejected without identifying an xT. Halves the
+   * low-priority xTs (or the whole batch, if there are none) until a single xT is left to blame.
    */
   public void refused() {
     var covered = (int) batch.stream().takeWhile(it -> !it.candidate().isTail()).count();
@@ -191,8 +191,8 @@ public final class BundlePlanner {
   }
 
   /**
-   * Removes the failed xTs from the batch, and those that must follow them. They all leave
-   * together, so the rest runs again only once.
+   * Removes all failed xTs and their nonce successors at once, so that the remaining xTs are
+   * simulated again only once.
    */
   private void removeFailed(Predicate<Member> mustLeave) {
     var settled = countSettled();
@@ -224,9 +224,9 @@ public final class BundlePlanner {
   }
 
   /**
-   * Takes a long conversation out, unless it is alone and has time. After that, or after too many
-   * rounds, only the settled xTs stay. If there is none, one xT goes on, so that even the slowest
-   * machine finishes a plan.
+   * Drops an xT that exceeds its round limit, unless it is alone and time remains. In that case, or
+   * when the batch exceeds its limit, keeps only the converged xTs. If none has converged, keeps
+   * one xT, so that even the slowest machine finishes a plan.
    */
   private void limitRounds(int settled, Instant now) {
     var first = batch.get(settled);
@@ -269,10 +269,7 @@ public final class BundlePlanner {
     return xts.isEmpty() ? Optional.empty() : Optional.of(new Bundle(xts, messages, hashes, logs));
   }
 
-  /**
-   * Counts the xTs at the batch's start for which each rollup's batcher leaves room behind the
-   * draft.
-   */
+  /** Counts the leading xTs that fit after the draft within every rollup's batcher limit. */
   private int countUnthrottled() {
     var count = batch.size();
     for (var base : bases.entrySet()) {
@@ -294,8 +291,8 @@ public final class BundlePlanner {
   }
 
   /**
-   * Returns the gas limits of as many xTs like those of the plan as each rollup's policy allows in
-   * a block. There must be a {@link #bundle}.
+   * Estimates the total gas limits of the xTs that fit in one block under every rollup's policy,
+   * assuming they resemble the planned xTs. Requires a {@link #bundle}.
    */
   public long gasLimitsOfAFullBlock() {
     var limits = batch.stream().mapToLong(it -> LegBudget.gasLimitOf(it.candidate().xt())).sum();
@@ -322,24 +319,24 @@ public final class BundlePlanner {
     return gas;
   }
 
-  /** Lists the xTs that need a screening. A neighbour may have made them fail. */
+  /** Returns the failed xTs. They need a solo simulation, since another xT may be the cause. */
   public List<XtId> failed() {
     return List.copyOf(failed);
   }
 
-  /** Says whether an xT has needed more than its own rounds. */
+  /** Returns whether an xT exceeded its limit of simulation rounds. */
   public boolean isLongConversation(XtId xt) {
     return longConversations.contains(xt);
   }
 
-  /** Returns what each xT last wrote, which seeds its next plan. */
+  /** Returns the messages that each xT last wrote, as the initial guess for its next plan. */
   public Map<XtId, List<MailboxMessage>> seeds() {
     var seeds = new LinkedHashMap<XtId, List<MailboxMessage>>();
     all.forEach(member -> seeds.put(member.candidate().id(), member.planner().seeds()));
     return seeds;
   }
 
-  /** Counts the rounds that have been answered, on all rollups together. */
+  /** Returns the number of completed simulation rounds across all rollups. */
   public int rounds() {
     return rounds;
   }

@@ -11,11 +11,11 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * Sorts an xT's messages so that each is written before it is read. Legs that succeed and agree do
- * not prove that there is such an order: two messages can justify each other.
+ * Sorts an xT's messages so that each is written before it is read. Such an order may not exist
+ * even if all legs succeed and agree, because two messages can depend on each other.
  *
- * @param written the messages in that order, as far as it goes
- * @param neverWritten a message for which a leg would wait for ever; empty if all legs end
+ * @param written the messages that could be ordered
+ * @param neverWritten a message on which a leg would deadlock; empty if all legs finish
  */
 record MessageOrder(List<MailboxMessage> written, Optional<MailboxMessage> neverWritten) {
 

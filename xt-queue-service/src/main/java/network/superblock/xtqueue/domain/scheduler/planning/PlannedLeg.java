@@ -16,20 +16,20 @@ import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
-/** Holds what the rounds so far have shown about one leg. */
+/** Tracks the simulation results of one leg during planning. */
 final class PlannedLeg {
 
   /**
-   * The leg's last round.
+   * The leg's last simulation round.
    *
-   * @param result the answer's result, or a failure if that breaks a rule for messages
+   * @param result the node's result, or a failure if that result violates a message rule
    */
   record Run(Round round, SimulatedLeg answer, SimulationResult result) {}
 
   private final Set<MailboxHeader> missed = new HashSet<>();
   private Optional<Run> last = Optional.empty();
 
-  /** A failed round shows no writes, so the earlier ones stay. */
+  /** The leg's latest outgoing messages. A failed simulation leaves them unchanged. */
   private List<MailboxMessage> written;
 
   private int rounds;
@@ -73,8 +73,8 @@ final class PlannedLeg {
   }
 
   /**
-   * Refuses a leg that has asked for a message and now leaves it unread. Such a leg has read the
-   * message in a call that reverted.
+   * Rejects a leg that requested a message earlier but now leaves it unread, which means that it
+   * read the message in a call that reverted.
    */
   private Optional<VoteRefusal> toLostRead(
       List<MailboxMessage> inbox, List<MailboxMessage> consumed) {
@@ -95,7 +95,7 @@ final class PlannedLeg {
     return last;
   }
 
-  /** Returns the result of the last round, if it is of this kind. */
+  /** Returns the result of the leg's last simulation, if the result has the given type. */
   <R extends SimulationResult> Optional<R> ended(Class<R> kind) {
     return last.map(Run::result).filter(kind::isInstance).map(kind::cast);
   }
@@ -108,14 +108,14 @@ final class PlannedLeg {
     return written.stream().filter(it -> it.header().destination().equals(peer)).toList();
   }
 
-  /** Lists the messages that the last round has read, if it succeeded. */
+  /** Returns the messages that the leg read in its last simulation, if that succeeded. */
   List<MailboxMessage> consumed() {
     return ended(Succeeded.class).map(Succeeded::consumed).orElse(List.of());
   }
 
   /**
-   * Whether a transaction of the last run did not use the mailbox. Such a transaction may have
-   * caught a miss, as an ERC-4337 EntryPoint does.
+   * Returns whether a transaction of the last run did not use the mailbox. Such a transaction may
+   * have caught the revert for a missing message, as an ERC-4337 EntryPoint does.
    */
   boolean hasTransactionWithoutMessage() {
     return last.stream()

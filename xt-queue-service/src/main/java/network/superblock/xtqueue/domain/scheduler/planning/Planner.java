@@ -27,20 +27,20 @@ import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
 /**
- * Finds the messages of one xT, or the reason why it cannot commit. The caller runs each {@link
- * #next} round on that rollup's planning node, always in the same block, and passes the answer in.
- * Confined to one thread. See docs/spec/queue.md, "Screening".
+ * Predicts the mailbox messages of one xT, or finds why it cannot commit. The caller simulates each
+ * {@link #next} round on that rollup's planning node, always in the same block, and passes the
+ * result in. Not thread-safe. See docs/spec/queue.md, "Solo simulation".
  *
- * <p>A leg runs again whenever its partners have written something else than it last got. Rounds
- * are cheap because they show only logs and revert data. But a contract can hide a missed {@code
- * read} from both, so the planner says no only after it has traced every leg.
+ * <p>A leg runs again whenever its incoming messages have changed. Rounds are cheap because they
+ * return only logs and revert data. A contract can hide a failed {@code read} from both, so the
+ * planner rejects an xT only after tracing every leg.
  */
 public final class Planner {
 
-  /** Each message that a leg reads may cost it a round, and another if the leg grows for it. */
+  /** Limit of simulations per leg: one per message read, and one more if that adds a call. */
   static final int ROUNDS_OF_A_LEG = 2 * InboxLimits.MAX_MESSAGES;
 
-  /** The reason names the first of these that there is. */
+  /** Kinds of leg failure, in order of precedence for the xT's abort reason. */
   private enum Blame {
     FAILED,
     COULD_NOT_TRY,
@@ -51,15 +51,15 @@ public final class Planner {
 
   private final SortedMap<ChainId, PlannedLeg> legs = new TreeMap<>();
 
-  /** The leg that has waited longest for a round comes first. */
+  /** The xT's rollups, least recently simulated first. */
   private final SequencedSet<ChainId> turns = new LinkedHashSet<>();
 
-  /** Plans an xT on these rollups. It saves a round if the leg that writes first is the first. */
+  /** Plans an xT on these rollups. Listing the first writer first saves one simulation. */
   public Planner(List<ChainId> chains) {
     this(chains, List.of());
   }
 
-  /** Starts from the messages of an earlier plan. Those that still hold save their rounds. */
+  /** Starts from the messages of an earlier plan. Each one still valid saves a simulation. */
   public Planner(List<ChainId> chains, List<MailboxMessage> seeds) {
     for (var chain : chains) {
       var own = seeds.stream().filter(it -> it.header().source().equals(chain));
@@ -68,13 +68,13 @@ public final class Planner {
     }
   }
 
-  /** Has a leg run whose calls have changed. A rollup that had no leg yet joins the xT. */
+  /** Schedules another simulation of a changed leg. Adds the rollup to the xT if it is new. */
   public void runAgain(ChainId chain) {
     legs.computeIfAbsent(chain, _ -> new PlannedLeg(List.of())).forgetLastRound();
     turns.add(chain);
   }
 
-  /** Returns the round to run now; empty when the planning is over. */
+  /** Returns the next simulation round, or empty when planning is complete. */
   public Optional<Round> next() {
     if (isOverBudget()) {
       return Optional.empty();
@@ -84,7 +84,7 @@ public final class Planner {
         .or(() -> first(this::mayHideAMiss).map(chain -> round(chain, true)));
   }
 
-  /** Takes the planning node's answer to a round. */
+  /** Records the planning node's result for a simulation round. */
   public void answered(Round round, SimulatedLeg answer) {
     leg(round.chain()).ran(round, answer);
     turns.addLast(round.chain());
@@ -104,7 +104,7 @@ public final class Planner {
     return legs.values().stream().flatMap(leg -> leg.writtenTo(chain).stream()).toList();
   }
 
-  /** Says whether each rollup has answered a round. */
+  /** Returns whether every leg has been simulated at least once. */
   public boolean hasRunEverywhere() {
     return turns.stream().allMatch(chain -> leg(chain).rounds() > 0);
   }
@@ -113,12 +113,12 @@ public final class Planner {
     return turns.stream().anyMatch(chain -> overBudget(chain).isPresent());
   }
 
-  /** Says whether some transaction may have caught a miss, which only a trace would show. */
+  /** Returns whether a transaction may have caught a failed read, which only a trace shows. */
   boolean hasTransactionWithoutMessage() {
     return legs.values().stream().anyMatch(PlannedLeg::hasTransactionWithoutMessage);
   }
 
-  /** Says whether the leg has not run yet with all that its partners last wrote. */
+  /** Returns whether the leg has not yet been simulated with its latest incoming messages. */
   boolean isStale(ChainId chain) {
     return leg(chain).last().filter(run -> run.round().inbox().equals(inboxOf(chain))).isEmpty();
   }
@@ -131,7 +131,7 @@ public final class Planner {
   private Optional<VoteRefusal> overBudget(ChainId chain) {
     if (!InboxLimits.allow(inboxOf(chain))) {
       return Optional.of(
-          new VoteRefusal(OVER_BUDGET, "its partners write too much, for " + InboxLimits.TEXT));
+          new VoteRefusal(OVER_BUDGET, "its partners write too much: " + InboxLimits.TEXT));
     }
     return leg(chain).rounds() >= ROUNDS_OF_A_LEG && isStale(chain)
         ? Optional.of(
@@ -141,8 +141,8 @@ public final class Planner {
   }
 
   /**
-   * Says why the xT would not commit as its legs last ran; empty if it would. That is the planner's
-   * result once there is no {@link #next} round.
+   * Returns why the xT would abort according to the latest simulations, or empty if it would
+   * commit. The result is final once there is no {@link #next} round.
    */
   public Optional<AbortReason> objection() {
     return refusals().entrySet().stream()
@@ -152,7 +152,7 @@ public final class Planner {
         .or(this::cycle);
   }
 
-  /** Says whether lower prices could remove the {@link #objection} to this xT. */
+  /** Returns whether the xT fails on insufficient tips, which lower gas prices could fix. */
   public boolean isUnderpriced(XtRequest xt) {
     return objection().orElse(null) instanceof AbortReason.VotedDown(var chain, var refusal)
         && refusal.cause() == VoteRefusal.Cause.TIPS_TOO_LOW
@@ -171,8 +171,8 @@ public final class Planner {
   }
 
   /**
-   * Ranks how much a leg's refusal is to blame for the xT's failure. A leg that waits is to blame
-   * only if the leg that it waits for has ended well.
+   * Ranks a leg's failure as the cause of the xT's failure. A leg that waits for a message is at
+   * fault only if the sending leg succeeded.
    */
   private Blame blameOf(ChainId chain, VoteRefusal refusal) {
     return switch (refusal.cause()) {
@@ -186,8 +186,8 @@ public final class Planner {
   }
 
   /**
-   * Finds the first pair of legs that have not read exactly what they wrote to each other. The
-   * roots are folds, so a leg must read all of a partner's messages, in their order.
+   * Finds the first pair of legs whose reads differ from what they wrote to each other. Mailbox
+   * roots are running hashes, so a leg must read all of a peer's messages, in order.
    */
   private Optional<AbortReason> mismatch() {
     for (var one : legs.keySet()) {
@@ -213,12 +213,12 @@ public final class Planner {
             .toList());
   }
 
-  /** Lists the messages, each written before it is read. The xT must have no objection. */
+  /** Returns the messages, each written before it is read. Planning must have succeeded. */
   public List<MailboxMessage> messages() {
     return order().written();
   }
 
-  /** Lists what the legs last wrote, which seeds the xT's next plan. */
+  /** Returns the messages that the legs last wrote, as the initial guess for the next plan. */
   public List<MailboxMessage> seeds() {
     return legs.values().stream().flatMap(leg -> leg.written().stream()).toList();
   }
@@ -230,28 +230,28 @@ public final class Planner {
         .map(it -> new AbortReason.VotedDown(it.destination(), VoteRefusal.waitingFor(it)));
   }
 
-  /** Says whether the leg's last round ran to its end and succeeded. */
+  /** Returns whether the leg's last simulation succeeded. */
   public boolean hasSucceeded(ChainId chain) {
     return leg(chain).ended(Succeeded.class).isPresent();
   }
 
-  /** Returns the message that the leg's last round has missed. */
+  /** Returns the header of the message that was missing in the leg's last simulation. */
   public Optional<MailboxHeader> awaitedBy(ChainId chain) {
     return leg(chain).ended(MissingMessage.class).map(MissingMessage::header);
   }
 
-  /** Lists the partners' messages to a leg, without those that its last success has read. */
+  /** Returns the incoming messages that the leg's last successful simulation did not read. */
   public List<MailboxMessage> unreadBy(ChainId chain) {
     var read = leg(chain).consumed();
     return inboxOf(chain).stream().filter(message -> !read.contains(message)).toList();
   }
 
-  /** Returns a round that runs a leg once more with its messages. The xT must have no objection. */
+  /** Returns a request to simulate a leg again with its current incoming messages. */
   public Round repetitionOf(ChainId chain) {
     return round(chain, leg(chain).isTraced());
   }
 
-  /** Returns the answer to a leg's last round. The leg must have run. */
+  /** Returns the result of a leg's last simulation. The leg must have been simulated. */
   public SimulatedLeg lastAnswerOf(ChainId chain) {
     return leg(chain).last().orElseThrow().answer();
   }
