@@ -77,8 +77,8 @@ final class BlockMetrics {
     }
   }
 
-  void judged(BlockVerdict judged) {
-    switch (judged) {
+  void validated(BlockVerdict validated) {
+    switch (validated) {
       case Accepted _ -> verdict("accepted", "none");
       case CandidateAccepted _ -> verdict("candidate_accepted", "none");
       case Rejected rejected -> verdict("rejected", rejected.reason());
@@ -88,9 +88,9 @@ final class BlockMetrics {
     }
   }
 
-  void stored(BlockWithVerdict judgement) {
-    if (!(judgement.verdict() instanceof Rejected)) {
-      storedBytes.increment(judgement.block().block().size());
+  void stored(BlockWithVerdict validated) {
+    if (!(validated.verdict() instanceof Rejected)) {
+      storedBytes.increment(validated.block().block().size());
     }
   }
 

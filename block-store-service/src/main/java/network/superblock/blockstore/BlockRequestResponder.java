@@ -31,7 +31,7 @@ final class BlockRequestResponder implements AutoCloseable {
   private final BlockMetrics metrics;
   private final InstantSource clock;
   private final RollupAllowances allowances = RollupAllowances.forRequests();
-  private final ExecutorService turns =
+  private final ExecutorService executor =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("block-requests").factory());
 
   /** The latest request of each rollup. A sequencer requests only one block at a time. */
@@ -46,16 +46,16 @@ final class BlockRequestResponder implements AutoCloseable {
   }
 
   /** Sends the requested blocks to the verdict topic asynchronously. Skips unknown blocks. */
-  void answer(List<BlockRequest> requests) {
+  void respond(List<BlockRequest> requests) {
     for (var request : requests) {
       var chain = request.chain();
       if (waiting.put(chain, request) == null) {
-        turns.execute(() -> answer(requireNonNull(waiting.remove(chain))));
+        executor.execute(() -> respond(requireNonNull(waiting.remove(chain))));
       }
     }
   }
 
-  private void answer(BlockRequest request) {
+  private void respond(BlockRequest request) {
     var chain = request.chain();
     if (allowances.isUsedUp(chain, clock.instant())) {
       metrics.ignored(chain, BlockMetrics.Limit.REQUESTS);
@@ -78,6 +78,6 @@ final class BlockRequestResponder implements AutoCloseable {
 
   @Override
   public void close() {
-    var _ = turns.shutdownNow();
+    var _ = executor.shutdownNow();
   }
 }

@@ -18,11 +18,11 @@ import network.superblock.protocol.Step;
  */
 final class ChainStates {
 
-  private final BlockJudgeFactory judges;
+  private final ChainValidatorFactory validators;
   private final SortedMap<ChainId, ChainState> states;
 
-  ChainStates(BlockJudgeFactory judges, Map<ChainId, ChainState> stored) {
-    this.judges = judges;
+  ChainStates(ChainValidatorFactory validators, Map<ChainId, ChainState> stored) {
+    this.validators = validators;
     this.states = new TreeMap<>(stored);
   }
 
@@ -47,12 +47,13 @@ final class ChainStates {
   List<ChainStep> resume() {
     return apply(
         states.values().stream()
-            .map(state -> new ChainStep(state, List.of(), judges.of(state.chain()).resume(state)))
+            .map(state ->
+                new ChainStep(state, List.of(), validators.of(state.chain()).resume(state)))
             .toList());
   }
 
   /** Passes each rollup's inputs to its validator, in order. */
-  List<ChainStep> judge(SortedMap<ChainId, List<ChainInput>> inputs) {
+  List<ChainStep> validate(SortedMap<ChainId, List<ChainInput>> inputs) {
     // Validate rollups in parallel: they are independent, and each block takes milliseconds.
     return apply(
         inputs.entrySet().parallelStream()
@@ -61,7 +62,7 @@ final class ChainStates {
   }
 
   private ChainStep step(ChainId chain, List<ChainInput> inputs) {
-    var validator = judges.of(chain);
+    var validator = validators.of(chain);
     var before = of(chain);
     var step = Step.<ChainState, ChainEffect>to(before);
     for (var input : inputs) {

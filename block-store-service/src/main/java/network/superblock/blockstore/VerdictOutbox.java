@@ -69,13 +69,13 @@ final class VerdictOutbox {
     sender.send(store.unsentVerdicts());
   }
 
-  void add(BlockWithVerdict judgement) {
-    acceptedBefore(judgement.verdict())
+  void add(BlockWithVerdict validated) {
+    acceptedBefore(validated.verdict())
         .ifPresentOrElse(
             repeated::add,
             () -> {
-              unstored.add(judgement);
-              verdicts.add(judgement.verdict());
+              unstored.add(validated);
+              verdicts.add(validated.verdict());
             });
   }
 
@@ -102,7 +102,7 @@ final class VerdictOutbox {
    * catches up block by block, and one database transaction per block would be slow. The next tick
    * flushes any remaining verdicts.
    */
-  boolean mayGather(ChainStates chains) {
+  boolean mayDeferFlush(ChainStates chains) {
     return !isStoringDue
         && repeated.isEmpty()
         && settlements.isEmpty()
@@ -120,7 +120,7 @@ final class VerdictOutbox {
           lease,
           position,
           new ChainChanges(stored, chains.all()),
-          new Judgements(verdicts, unstored, placements),
+          new ValidationResults(verdicts, unstored, placements),
           settlements,
           now);
       chains.all().forEach(state -> stored.put(state.chain(), state));
@@ -159,7 +159,7 @@ final class VerdictOutbox {
   }
 
   private void report(BlockVerdict verdict) {
-    metrics.judged(verdict);
+    metrics.validated(verdict);
     switch (verdict) {
       case Accepted accepted ->
           log.atLevel(accepted.xts().isEmpty() ? Level.DEBUG : Level.INFO)

@@ -26,12 +26,12 @@ final class FinalizingNode implements AutoCloseable {
         exchange -> {
           try (exchange) {
             var id = JsonMapper.shared().readTree(exchange.getRequestBody()).path("id");
-            var answer =
+            var response =
                 "{\"jsonrpc\":\"2.0\",\"id\":%s,\"result\":%s}"
                     .formatted(id, finalized)
                     .getBytes(UTF_8);
-            exchange.sendResponseHeaders(200, answer.length);
-            exchange.getResponseBody().write(answer);
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
           }
         });
     server.start();

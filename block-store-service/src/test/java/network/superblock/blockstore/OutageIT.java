@@ -35,19 +35,19 @@ class OutageIT {
   /** One history: each part needs what the part before has left. */
   @Test
   void waitsAtItsStartAndGivesEveryVerdictInTheEnd() {
-    var toL1 = network.lineTo(store.l1.url().getPort());
-    var toPostgres = network.lineTo(network.database().port().number());
+    var toL1 = network.proxyTo(store.l1.url().getPort());
+    var toPostgres = network.proxyTo(network.database().port().number());
     network.stopBroker();
     var context = store.replica("a").withL1(store.l1, toL1).withDatabase(toPostgres).start();
     var service = RunningService.of(context);
-    service.awaitAway("kafka", "postgres", "l1");
+    service.awaitDown("kafka", "postgres", "l1");
     assertUnavailable(service.raw().get(BLOCKS + "latest"));
     network.startBroker();
-    service.awaitThere("kafka");
-    toPostgres.mend();
-    service.awaitThere("postgres");
-    service.awaitAway("l1");
-    toL1.mend();
+    service.awaitUp("kafka");
+    toPostgres.heal();
+    service.awaitUp("postgres");
+    service.awaitDown("l1");
+    toL1.heal();
     service.awaitReady();
 
     withoutKafka(service);
@@ -60,24 +60,24 @@ class OutageIT {
     store.publisher.open();
     var block = rollup.moveOn("without Kafka");
     network.stopBroker();
-    service.awaitAway("kafka");
+    service.awaitDown("kafka");
     assertThat(service.isReady()).as("ready without Kafka").isTrue();
     assertRefused(() -> reportOn(block, service), 404, "not-found");
     var submitted = CompletableFuture.runAsync(() -> store.submit(block));
     network.startBroker();
     submitted.join();
     isAccepted(service, block);
-    service.awaitThere("kafka");
+    service.awaitUp("kafka");
   }
 
   private void withoutPostgres(RunningService service, TcpProxy toPostgres) {
     store.publisher.open();
     var block = rollup.moveOn("without Postgres");
     toPostgres.cut();
-    service.awaitAway("postgres");
+    service.awaitDown("postgres");
     store.submit(block);
     assertUnavailable(service.raw().get(BLOCKS + block.hash()));
-    toPostgres.mend();
+    toPostgres.heal();
     isAccepted(service, block);
     service.awaitReady();
   }
@@ -86,13 +86,13 @@ class OutageIT {
   private void withoutL1(RunningService service, TcpProxy toL1) {
     store.publisher.open();
     toL1.cut();
-    service.awaitAway("l1");
+    service.awaitDown("l1");
     service.awaitReady();
     var block = rollup.moveOn("without L1");
     store.submit(block);
     isAccepted(service, block);
-    toL1.mend();
-    service.awaitThere("l1");
+    toL1.heal();
+    service.awaitUp("l1");
   }
 
   private void isAccepted(RunningService service, L2Block block) {

@@ -39,7 +39,7 @@ class ReadOnlyPostgresIT {
       var log = log();
 
       setReadOnly(database, "on");
-      service.awaitAway("postgres");
+      service.awaitDown("postgres");
       eventually(() ->
           assertThat(service.health("readiness").reason())
               .contains("default_transaction_read_only"));

@@ -71,7 +71,7 @@ final class TestStore {
             List.of(SLOTS, SUPERBLOCKS, identityOf("a"), identityOf("b")),
             Stream.of(rollups).map(each -> registered(each)).toList());
     Stream.of(rollups)
-        .forEach(each -> l1.own(RegistryContract.waiveVerification(each.chain(), true)));
+        .forEach(each -> l1.callAsOwner(RegistryContract.waiveVerification(each.chain(), true)));
     l1.mine((int) TestPublisher.L1_BLOCK.number());
     this.publisher =
         new TestPublisher(record -> network.send(SLOTS, Topic.SLOT, TERM, record), rollups);

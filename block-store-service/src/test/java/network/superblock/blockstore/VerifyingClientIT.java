@@ -113,7 +113,7 @@ class VerifyingClientIT {
       assertThat(health).contains("\"77777\":{\"required\":false,\"state\":\"NOT_CONFIGURED\"");
 
       // Once the owner takes the waiver back, blocks wait for a client.
-      store.l1.own(RegistryContract.waiveVerification(CHAIN, false));
+      store.l1.callAsOwner(RegistryContract.waiveVerification(CHAIN, false));
       store.l1.mine(2);
       var registry = alone.getBean(RegistryReader.class);
       await().atMost(TestNetwork.PATIENCE).until(() -> registry.finalized().mustBeVerified(CHAIN));

@@ -30,12 +30,12 @@ final class LiveXts {
 
   private static final int SEARCHED_FOR_DECIDED = 100;
   private static final Set<String> UNDECIDED = Set.of("QUEUED", "STARTED", "WITHDRAWING");
-  private static final int LARGEST_ANSWER = 1 << 20;
+  private static final int MAX_RESPONSE_BYTES = 1 << 20;
   private static final int PARALLEL_READS = 4;
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   /** The xTs, newest first, and the self-reported metadata of their tokens. */
-  record Answer(List<Row> xts, List<TokenNames.Name> tokens) {}
+  record Response(List<Row> xts, List<TokenNames.Name> tokens) {}
 
   /**
    * One xT.
@@ -47,7 +47,7 @@ final class LiveXts {
   record Row(JsonNode report, @Nullable JsonNode legs) {
 
     /** Returns whether the row needs no refetch. The list shows no late results or failed reads. */
-    private boolean lacksNothing() {
+    private boolean isComplete() {
       return legs != null || (report.has("timeline") && report.path("final").asBoolean(false));
     }
   }
@@ -62,17 +62,20 @@ final class LiveXts {
   LiveXts(ConsoleProperties properties, WebClient client, TokenNames names) {
     this.queue = properties.xtQueueService();
     this.client =
-        client.mutate().codecs(it -> it.defaultCodecs().maxInMemorySize(LARGEST_ANSWER)).build();
+        client
+            .mutate()
+            .codecs(it -> it.defaultCodecs().maxInMemorySize(MAX_RESPONSE_BYTES))
+            .build();
     this.names = names;
   }
 
   /** Fetches the rows. Fails only if the request for the queue's list of xTs fails. */
-  Mono<Answer> read() {
+  Mono<Response> read() {
     return newest(ROWS)
         .filter(xts -> xts.size() < ROWS || decided(xts).count() == ROWS_FOR_DECIDED)
         .switchIfEmpty(newest(SEARCHED_FOR_DECIDED).map(LiveXts::choose))
         .flatMap(this::rowsOf)
-        .zipWhen(rows -> names.in(rows.stream().map(Row::report).toList()), Answer::new);
+        .zipWhen(rows -> names.in(rows.stream().map(Row::report).toList()), Response::new);
   }
 
   private Mono<List<JsonNode>> newest(int limit) {
@@ -101,7 +104,7 @@ final class LiveXts {
 
   private Mono<Row> rowOf(JsonNode xt) {
     var before = known.get(xt);
-    if (before != null && before.lacksNothing()) {
+    if (before != null && before.isComplete()) {
       return Mono.just(before);
     }
     var path = "/" + xt.path("xtId").asString();

@@ -93,7 +93,7 @@ class NetworkController {
     return client
         .get()
         .uri(service.url().resolve("/actuator/health/readiness"))
-        .exchangeToMono(answer -> Mono.just(answer.statusCode().is2xxSuccessful()))
+        .exchangeToMono(response -> Mono.just(response.statusCode().is2xxSuccessful()))
         .timeout(TIMEOUT)
         .onErrorReturn(false);
   }

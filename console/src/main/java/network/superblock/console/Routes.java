@@ -49,12 +49,12 @@ class Routes {
       ConsoleProperties properties,
       HttpClient client) {
     for (var service : services) {
-      var away = unreachable(service.name());
+      var outageFilter = unreachable(service.name());
       var url = service.url();
       var own = service.prefix();
       var secrets = hideCredentials(service);
       for (var path : service.paths()) {
-        routes.route(own + path, r -> r.path(path).filters(f -> f.filter(away)).uri(url));
+        routes.route(own + path, r -> r.path(path).filters(f -> f.filter(outageFilter)).uri(url));
       }
       // `superblock doctor` reads health and metrics.
       routes.route(
@@ -64,7 +64,7 @@ class Routes {
                       own + "/api/**",
                       own + "/actuator/health/**",
                       own + "/actuator/metrics/superblock.*")
-                  .filters(f -> f.stripPrefix(2).filter(away).filter(secrets))
+                  .filters(f -> f.stripPrefix(2).filter(outageFilter).filter(secrets))
                   .uri(url));
       if (service.chainId() == null) {
         continue;
@@ -75,7 +75,7 @@ class Routes {
           rpc,
           r ->
               r.path(rpc)
-                  .filters(f -> f.setPath("/").filter(away).filter(secrets).filter(sockets))
+                  .filters(f -> f.setPath("/").filter(outageFilter).filter(secrets).filter(sockets))
                   .uri(url));
     }
     var demos = properties.demos();

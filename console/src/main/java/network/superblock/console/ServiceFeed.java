@@ -41,13 +41,13 @@ final class ServiceFeed {
   private record IndexedFrame(long index, ServerSentEvent<JsonNode> frame) {}
 
   private final NavigableMap<Long, Entry> history = new TreeMap<>();
-  private final Flux<Boolean> news;
+  private final Flux<Boolean> notifications;
   private Optional<Event> connection = Optional.empty();
   private long newest;
   private long size;
 
   ServiceFeed(Upstream service, WebClient client, Duration keepAlive) {
-    this.news =
+    this.notifications =
         Flux.defer(() -> follow(service, client, keepAlive))
             .doOnNext(this::add)
             .doOnCancel(this::forget)
@@ -64,7 +64,7 @@ final class ServiceFeed {
       var unread =
           Flux.<Event>generate(sink -> next(read).ifPresentOrElse(sink::next, sink::complete));
       // Subscribe to notifications before the first read, so that no event is lost.
-      return Flux.merge(news, Mono.just(true))
+      return Flux.merge(notifications, Mono.just(true))
           .onBackpressureLatest()
           .concatMap(_ -> unread)
           .startWith(Mono.justOrEmpty(greeting));
@@ -126,7 +126,7 @@ final class ServiceFeed {
                 })
                 .retrieve()
                 .bodyToFlux(FRAME))
-        .timeout(ApiLimits.streamSilence(keepAlive))
+        .timeout(ApiLimits.streamIdleTimeout(keepAlive))
         .index(IndexedFrame::new)
         .<Event>handle((indexed, sink) -> {
           var frame = indexed.frame();

@@ -24,14 +24,14 @@ import tools.jackson.databind.json.JsonMapper;
 @RestController
 class SharedReadsController {
 
-  private static final Duration GATHERING = Duration.ofMillis(250);
+  private static final Duration COALESCING_WINDOW = Duration.ofMillis(250);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** A longer coalescing window for the xT rows, which cost the queue up to 26 requests. */
-  private static final Duration GATHERING_XTS = Duration.ofSeconds(1);
+  private static final Duration XT_COALESCING_WINDOW = Duration.ofSeconds(1);
 
   /** Limits response size: responses are buffered, and a sequencer may be third-party. */
-  private static final int LARGEST_ANSWER = 1 << 20;
+  private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
   /** Limits each list to the number of rows that the live page shows. */
   private static final String QUERY = "?limit=" + LiveXts.ROWS;
@@ -40,25 +40,28 @@ class SharedReadsController {
   private final WebClient client;
   private final LiveXts xts;
   private final JsonMapper json;
-  private final Map<String, Mono<ResponseEntity<byte[]>>> gathering = new ConcurrentHashMap<>();
+  private final Map<String, Mono<ResponseEntity<byte[]>>> pending = new ConcurrentHashMap<>();
 
   SharedReadsController(Upstreams upstreams, WebClient client, LiveXts xts, JsonMapper json) {
     this.xts = xts;
     this.json = json;
     this.upstreams = upstreams;
     this.client =
-        client.mutate().codecs(it -> it.defaultCodecs().maxInMemorySize(LARGEST_ANSWER)).build();
+        client
+            .mutate()
+            .codecs(it -> it.defaultCodecs().maxInMemorySize(MAX_RESPONSE_BYTES))
+            .build();
   }
 
   @GetMapping("/shared/{name}/{*path}")
   Mono<ResponseEntity<byte[]>> read(@PathVariable String name, @PathVariable String path) {
     var service =
         upstreams.routed().stream()
-            .filter(it -> it.name().equals(name) && isAskedOf(it, path))
+            .filter(it -> it.name().equals(name) && isSharedPath(it, path))
             .findFirst()
             .orElseThrow(
                 () -> ProblemType.NOT_FOUND.exception("The live page makes no such request"));
-    return share(name, path, GATHERING, () -> ask(service.url().resolve(path + QUERY)));
+    return share(name, path, COALESCING_WINDOW, () -> fetch(service.url().resolve(path + QUERY)));
   }
 
   @GetMapping("/shared/xt-queue-service/rows")
@@ -66,7 +69,7 @@ class SharedReadsController {
     return share(
         "xt-queue-service",
         "/rows",
-        GATHERING_XTS,
+        XT_COALESCING_WINDOW,
         () ->
             xts.read()
                 .map(json::writeValueAsBytes)
@@ -74,19 +77,19 @@ class SharedReadsController {
   }
 
   private Mono<ResponseEntity<byte[]>> share(
-      String name, String path, Duration wait, Supplier<Mono<ResponseEntity<byte[]>>> ask) {
-    return gathering.computeIfAbsent(
+      String name, String path, Duration wait, Supplier<Mono<ResponseEntity<byte[]>>> fetch) {
+    return pending.computeIfAbsent(
         name + path,
-        question ->
+        key ->
             Mono.delay(wait)
-                .doOnNext(_ -> gathering.remove(question))
-                .then(Mono.defer(ask).timeout(TIMEOUT))
+                .doOnNext(_ -> pending.remove(key))
+                .then(Mono.defer(fetch).timeout(TIMEOUT))
                 .onErrorMap(
                     _ -> ProblemType.SERVICE_UNREACHABLE.exception(name + " does not respond"))
                 .cache());
   }
 
-  private static boolean isAskedOf(Upstream service, String path) {
+  private static boolean isSharedPath(Upstream service, String path) {
     return path.equals("/actuator/health/progress")
         || switch (service.kind()) {
           case SLOTS -> path.matches("/api/v1/slots(/current|/\\d{1,18})?");
@@ -98,16 +101,16 @@ class SharedReadsController {
         };
   }
 
-  private Mono<ResponseEntity<byte[]>> ask(URI url) {
+  private Mono<ResponseEntity<byte[]>> fetch(URI url) {
     return client
         .get()
         .uri(url)
-        .exchangeToMono(answer ->
-            answer
+        .exchangeToMono(response ->
+            response
                 .bodyToMono(byte[].class)
                 .single()
                 .map(
-                    ResponseEntity.status(answer.statusCode())
+                    ResponseEntity.status(response.statusCode())
                             .contentType(MediaType.APPLICATION_JSON)
                         ::body));
   }

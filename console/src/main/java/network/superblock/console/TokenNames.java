@@ -27,10 +27,10 @@ final class TokenNames {
   private static final String DECIMALS = "0x313ce567";
   private static final String GAS = "0x30000";
   private static final int TOKENS_PER_XT = 8;
-  private static final int TOKENS_KEPT = 1024;
-  private static final int LARGEST_ANSWER = 2048;
-  private static final Duration ANSWER_KEPT = Duration.ofMinutes(10);
-  private static final Duration FAILURE_KEPT = Duration.ofSeconds(10);
+  private static final int CACHE_SIZE = 1024;
+  private static final int MAX_RESPONSE_BYTES = 2048;
+  private static final Duration RESPONSE_TTL = Duration.ofMinutes(10);
+  private static final Duration FAILURE_TTL = Duration.ofSeconds(10);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** How long xT rows wait for token metadata. A late response is cached for the next read. */
@@ -48,8 +48,11 @@ final class TokenNames {
   TokenNames(Upstreams upstreams, WebClient client) {
     this.upstreams = upstreams;
     this.client =
-        client.mutate().codecs(it -> it.defaultCodecs().maxInMemorySize(LARGEST_ANSWER)).build();
-    this.names = new ConcurrentLruCache<>(TOKENS_KEPT, this::ask);
+        client
+            .mutate()
+            .codecs(it -> it.defaultCodecs().maxInMemorySize(MAX_RESPONSE_BYTES))
+            .build();
+    this.names = new ConcurrentLruCache<>(CACHE_SIZE, this::fetch);
   }
 
   /**
@@ -79,14 +82,14 @@ final class TokenNames {
         .map(log -> new Token(leg.path("chainId").asLong(), log.path("address").asString()));
   }
 
-  private Mono<Name> ask(Token token) {
+  private Mono<Name> fetch(Token token) {
     return Mono.defer(() -> call(token, SYMBOL))
         .zipWhen(
             _ -> call(token, DECIMALS),
             (symbol, decimals) ->
                 new Name(Long.toString(token.chain()), token.address(), symbol, decimals))
         .timeout(TIMEOUT)
-        .cache(_ -> ANSWER_KEPT, _ -> FAILURE_KEPT, () -> FAILURE_KEPT);
+        .cache(_ -> RESPONSE_TTL, _ -> FAILURE_TTL, () -> FAILURE_TTL);
   }
 
   private Mono<String> call(Token token, String selector) {
@@ -103,6 +106,6 @@ final class TokenNames {
                 .bodyValue(request)
                 .retrieve()
                 .bodyToMono(JsonNode.class))
-        .map(answer -> answer.required("result").asString());
+        .map(response -> response.required("result").asString());
   }
 }

@@ -60,7 +60,7 @@ final class WebSocketRelay {
             caller ->
                 upstream
                     .handle((from, to) ->
-                        Mono.firstWithSignal(requests(caller, to), answers(from, caller)))
+                        Mono.firstWithSignal(requests(caller, to), responses(from, caller)))
                     .then()
                     .onErrorResume(_ -> caller.close(CloseStatus.SERVER_ERROR)))
         .subscribeOn(JsonRpcSockets.eventLoopOf(exchange));
@@ -75,7 +75,7 @@ final class WebSocketRelay {
         .then();
   }
 
-  private static Mono<Void> answers(WebsocketInbound from, WebSocketSession caller) {
+  private static Mono<Void> responses(WebsocketInbound from, WebSocketSession caller) {
     var frames =
         from.receiveFrames()
             // Copy the frame, because Reactor Netty releases it when this operator returns.

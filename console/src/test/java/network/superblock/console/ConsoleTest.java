@@ -332,8 +332,8 @@ class ConsoleTest {
     assertThat(rpc.text()).isEqualTo("/");
     var preflight =
         send("OPTIONS", "/rpc/77777", "Origin", DAPP, "Access-Control-Request-Method", "POST");
-    for (var answer : List.of(rpc, preflight, send("GET", "/api/v1/slots", "Origin", DAPP))) {
-      assertThat(answer.headers().allValues("Access-Control-Allow-Origin")).containsExactly("*");
+    for (var response : List.of(rpc, preflight, send("GET", "/api/v1/slots", "Origin", DAPP))) {
+      assertThat(response.headers().allValues("Access-Control-Allow-Origin")).containsExactly("*");
     }
     for (var site : Map.of("cross-site", 403, "same-origin", 200).entrySet()) {
       var headers =
@@ -345,18 +345,18 @@ class ConsoleTest {
   @Test
   void theServiceDecidesWhetherOtherPagesMayPostWithoutAKey() {
     for (var path : Map.of("/api/v1/xts/0x01/withdrawal", 200, "/api/v1/xts", 401).entrySet()) {
-      var answer = post("127.0.0.4", path.getKey(), "Origin", DAPP);
-      assertThat(answer.status().code()).isEqualTo(path.getValue());
-      assertThat(answer.responseHeaders().getAll("Access-Control-Allow-Origin"))
+      var response = post("127.0.0.4", path.getKey(), "Origin", DAPP);
+      assertThat(response.status().code()).isEqualTo(path.getValue());
+      assertThat(response.responseHeaders().getAll("Access-Control-Allow-Origin"))
           .containsExactly("*");
     }
   }
 
   @Test
   void otherPagesMayReadAServicesEventStream() {
-    try (var answer = new RawHttp(base).with("Origin", DAPP).events("/api/v1/xts/events")) {
-      assertThat(answer.nextLine()).contains("connected");
-      assertThat(answer.headers().allValues("Access-Control-Allow-Origin")).containsExactly("*");
+    try (var response = new RawHttp(base).with("Origin", DAPP).events("/api/v1/xts/events")) {
+      assertThat(response.nextLine()).contains("connected");
+      assertThat(response.headers().allValues("Access-Control-Allow-Origin")).containsExactly("*");
     }
   }
 
@@ -386,13 +386,13 @@ class ConsoleTest {
     paths.clear();
     var began = System.nanoTime();
     var shared = context.getBean(SharedReadsController.class);
-    var answers =
+    var responses =
         Flux.range(0, 200)
             .flatMap(_ -> shared.read("sequencer-77777", "/api/v1/sequencer"))
             .count()
             .block();
 
-    assertThat(answers).isEqualTo(200);
+    assertThat(responses).isEqualTo(200);
     assertThat(Collections.frequency(paths, "/api/v1/sequencer"))
         .isBetween(1, (int) (Duration.ofNanos(System.nanoTime() - began).toMillis() / 250));
     assertThat(get("/shared/sequencer-5/api/v1/slots/7").status()).isEqualTo(404);
@@ -480,11 +480,11 @@ class ConsoleTest {
         .orElseThrow();
   }
 
-  private static RawHttp.Answer get(String path) {
+  private static RawHttp.Response get(String path) {
     return send("GET", path, "Accept", "*/*");
   }
 
-  private static RawHttp.Answer send(String method, String path, String... headers) {
+  private static RawHttp.Response send(String method, String path, String... headers) {
     var raw = new RawHttp(base);
     for (var i = 0; i < headers.length; i += 2) {
       raw = raw.with(headers[i], headers[i + 1]);

@@ -77,12 +77,12 @@ class LiveXtsTest {
     statuses.addAll(Collections.nCopies(30, "INCLUDED"));
     rollup = Mono.never();
 
-    var answer = read();
+    var response = read();
 
-    assertThat(answer.xts())
+    assertThat(response.xts())
         .map(row -> row.report().path("xtId").asInt())
         .containsExactly(0, 1, 2, 3, 30, 31, 32, 33, 34, 35, 36, 37);
-    assertThat(answer.tokens()).isEmpty();
+    assertThat(response.tokens()).isEmpty();
   }
 
   @Test
@@ -92,7 +92,7 @@ class LiveXtsTest {
     assertThat(read().xts()).map(row -> row.report().toString()).containsExactly(entry(0, ""));
   }
 
-  private LiveXts.Answer read() {
+  private LiveXts.Response read() {
     return xts.read().blockOptional().orElseThrow();
   }
 

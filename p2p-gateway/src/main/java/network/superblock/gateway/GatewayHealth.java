@@ -31,12 +31,12 @@ final class GatewayHealth implements HealthIndicator {
       var status = chain.getValue().status();
       chains.put(chain.getKey().toString(), status.text());
       var isLive = status instanceof HeadSyncStatus.Live;
-      var hasPeer = connected.stream().anyMatch(peer -> mayCarry(peer, chain.getValue()));
+      var hasPeer = connected.stream().anyMatch(peer -> mayServe(peer, chain.getValue()));
       // Without peers the gateway can run, but cannot know whether it is in sync.
       synced &= hasPeer && isLive;
       isBehind |= hasPeer && !isLive;
     }
-    var isReady = listening && !isBehind && peers >= gateway.leastPeers();
+    var isReady = listening && !isBehind && peers >= gateway.minPeers();
     var health = isReady ? Health.up() : Health.down();
     return health
         .withDetail("listening", listening)
@@ -47,8 +47,10 @@ final class GatewayHealth implements HealthIndicator {
   }
 
   /** Says whether the peer speaks the chain's protocol, or has not listed its protocols yet. */
-  private static boolean mayCarry(ConnectedPeer peer, PreconfirmationSdk chain) {
+  private static boolean mayServe(ConnectedPeer peer, PreconfirmationSdk chain) {
     var name = chain.config().protocols().head().name();
-    return peer.description().map(said -> said.protocols().contains(name)).orElse(true);
+    return peer.description()
+        .map(description -> description.protocols().contains(name))
+        .orElse(true);
   }
 }

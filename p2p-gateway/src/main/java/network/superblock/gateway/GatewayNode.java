@@ -79,8 +79,8 @@ public final class GatewayNode implements ServiceTask {
     return properties.chains().stream().anyMatch(it -> it.id() == chain.value() && it.publish());
   }
 
-  int leastPeers() {
-    return properties.leastPeers();
+  int minPeers() {
+    return properties.minPeers();
   }
 
   @Override

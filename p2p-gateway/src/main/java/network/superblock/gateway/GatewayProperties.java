@@ -125,7 +125,7 @@ public record GatewayProperties(
     chains.forEach(Chain::check);
   }
 
-  int leastPeers() {
+  int minPeers() {
     return readyPeers == null ? Math.min(peers.size(), 1) : readyPeers;
   }
 

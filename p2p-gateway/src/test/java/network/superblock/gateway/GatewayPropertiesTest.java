@@ -48,7 +48,7 @@ class GatewayPropertiesTest {
   @CsvSource({"ban,1m,0", "peers,/ip4/127.0.0.1/tcp/1,1", "ready-peers,2,2"})
   void whoeverNamesPeersNeedsOne(String name, String value, int needed) {
     var properties = bind(Map.of("signers", SIGNER, "genesis", "0"), Map.of(name, value));
-    assertThat(properties.leastPeers()).isEqualTo(needed);
+    assertThat(properties.minPeers()).isEqualTo(needed);
   }
 
   private static GatewayProperties bind(Map<String, String> chain) {

@@ -13,11 +13,11 @@ import network.superblock.protocol.scp.LegBudget;
  * The range of gas limits for a sponsored transaction. Its limit also applies to each call on the
  * other rollups. See docs/spec/xt.md, "Sponsored transactions".
  *
- * @param least the highest gas requirement of the transaction and those calls
- * @param wanted that requirement plus the queue's margin
- * @param most the highest limit that fits each leg's budget
+ * @param min the highest gas requirement of the transaction and those calls
+ * @param recommended that requirement plus the queue's margin
+ * @param max the highest limit that fits each leg's budget
  */
-record GuestGas(long least, long wanted, long most) {
+record GuestGas(long min, long recommended, long max) {
 
   /** The highest sponsored gas limit. Reserves gas for the relayer's {@code serve([])} call. */
   static final long HIGHEST = LegBudget.GAS_LIMITS - 100_000;
@@ -25,36 +25,36 @@ record GuestGas(long least, long wanted, long most) {
   /** Derives the gas range from a quote whose first leg ends with the sponsored transaction. */
   static GuestGas of(List<PreparedLeg> legs) {
     var home = legs.getFirst();
-    var least = home.results().getLast().gasUsed();
-    long wanted = requireNonNull(home.transactions().getLast().gas());
-    var most = HIGHEST;
+    var min = home.results().getLast().gasUsed();
+    long recommended = requireNonNull(home.transactions().getLast().gas());
+    var max = HIGHEST;
     for (var leg : legs.subList(1, legs.size())) {
-      most = Math.min(most, LegBudget.GAS_LIMITS / leg.transactions().size());
+      max = Math.min(max, LegBudget.GAS_LIMITS / leg.transactions().size());
       for (var i = 0; i < leg.transactions().size(); i++) {
         var call = leg.transactions().get(i);
-        var spare = CallRouterContract.spareGasOf(call.data()) + XtBinding.ENTRY_GAS;
-        least = Math.max(least, leg.results().get(i).gasUsed() + spare);
-        wanted = Math.max(wanted, requireNonNull(call.gas()));
+        var spare = CallRouterContract.gasHeadroomOf(call.data()) + XtBinding.ENTRY_GAS;
+        min = Math.max(min, leg.results().get(i).gasUsed() + spare);
+        recommended = Math.max(recommended, requireNonNull(call.gas()));
       }
     }
-    return new GuestGas(least, wanted, most);
+    return new GuestGas(min, recommended, max);
   }
 
   /** Returns a gas estimate that {@link #require} accepts, or throws if there is none. */
   long estimate() {
-    return require(Math.min(Math.max(wanted, least), most));
+    return require(Math.min(Math.max(recommended, min), max));
   }
 
   /** Returns the gas limit if in range, or throws a {@link JsonRpcException} with advice. */
   long require(long limit) {
-    if (least > most) {
+    if (min > max) {
       throw JsonRpcException.refused(
           "this call needs too much gas for a sponsored transaction; use an order or the SDK");
     }
-    if (limit < least || limit > most) {
+    if (limit < min || limit > max) {
       throw JsonRpcException.refused(
           "the gas limit also counts on the other rollups, and is too %s there; use the estimate"
-              .formatted(limit < least ? "low" : "high"));
+              .formatted(limit < min ? "low" : "high"));
     }
     return limit;
   }

@@ -31,7 +31,7 @@ import network.superblock.protocol.binding.WithdrawalSignature;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.relayer.jsonrpc.RollupNodes;
-import network.superblock.relayer.jsonrpc.RollupNodes.Alone;
+import network.superblock.relayer.jsonrpc.RollupNodes.LocalOutcome;
 import network.superblock.relayer.postgres.GuestRepository;
 import network.superblock.relayer.postgres.GuestRepository.GuestNonce;
 import network.superblock.relayer.postgres.GuestRepository.GuestRow;
@@ -58,7 +58,7 @@ final class GuestRelay {
   private static final Duration TIME_TO_CROSS = Duration.ofMinutes(1);
 
   private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
-  private static final int PLACES = 1_024;
+  private static final int CAPACITY = 1_024;
   private static final int REPLACEMENT_PERCENT = 110;
   private static final Logger log = LoggerFactory.getLogger(GuestRelay.class);
 
@@ -147,29 +147,31 @@ final class GuestRelay {
     if (same.filter(GuestNonce::isHeld).isPresent()) {
       return;
     }
-    var rivals =
+    var conflicts =
         known.stream()
             .filter(it -> it.isHeld() && it.nonce() == signed.nonce())
             .flatMap(it -> held(it.hash()).stream())
             .toList();
-    rivals.forEach(it -> requireOutbid(it, signed.body()));
+    conflicts.forEach(it -> requireOutbid(it, signed.body()));
     // Wallets rebroadcast even cancelled transactions, so an ended one is never sponsored again.
     var alone =
-        same.isPresent() || signed.nonce() < mined ? Alone.SUCCEEDS : nodes.run(chain, signed);
+        same.isPresent() || signed.nonce() < mined
+            ? LocalOutcome.SUCCEEDS
+            : nodes.run(chain, signed);
     var mayCrossLater =
-        alone == Alone.FAILS
+        alone == LocalOutcome.FAILS
             && signed.nonce() > mined
             && caller.maySubmit()
             && sponsor.covers(signed.body());
-    if (alone == Alone.CROSSES) {
-      WalletRpc.requireRightToCross(caller);
+    if (alone == LocalOutcome.CROSSES) {
+      WalletRpc.requireSubmitRole(caller);
       sponsor.requireSponsored(signed.body());
     }
     Optional<Sponsor.Wrapped> xt = Optional.empty();
-    if (alone == Alone.CROSSES || mayCrossLater) {
+    if (alone == LocalOutcome.CROSSES || mayCrossLater) {
       xt = hold(caller.name().value(), chain, signed, signed.nonce() - mined);
     } else {
-      nodes.giveToMempool(chain, signed);
+      nodes.sendToMempool(chain, signed);
       if (known.stream().anyMatch(GuestNonce::isHeld)) {
         guests
             .add(
@@ -184,15 +186,15 @@ final class GuestRelay {
             .block();
       }
     }
-    rivals.forEach(this::end);
+    conflicts.forEach(this::end);
     xt.ifPresent(it -> submit(caller.name().value(), it));
   }
 
-  private static void requireOutbid(GuestRow rival, Transaction body) {
-    if (rival.status() == Status.COMMITTED) {
-      throw JsonRpcException.refused("nonce too low: " + rival.hash() + " has committed");
+  private static void requireOutbid(GuestRow conflicting, Transaction body) {
+    if (conflicting.status() == Status.COMMITTED) {
+      throw JsonRpcException.refused("nonce too low: " + conflicting.hash() + " has committed");
     }
-    var old = decode(rival).body();
+    var old = decode(conflicting).body();
     if (!outbids(body.feeCap(), old.feeCap()) || !outbids(body.tipCap(), old.tipCap())) {
       throw JsonRpcException.refused("replacement transaction underpriced");
     }
@@ -218,7 +220,10 @@ final class GuestRelay {
     var balance = nodes.balance(chain, signed.sender());
     Sponsor.requireFunds(balance, body.maxCost());
     // Transactions after a nonce gap cost their senders nothing, so they get half the capacity.
-    if (!guests.hasRoomFor(caller, gap > 0 ? PLACES / 2 : PLACES).blockOptional().orElse(false)) {
+    if (!guests
+        .hasCapacityFor(caller, gap > 0 ? CAPACITY / 2 : CAPACITY)
+        .blockOptional()
+        .orElse(false)) {
       throw JsonRpcException.limitExceeded(
           "the relayer holds too many of your transactions; wait for them");
     }
@@ -309,15 +314,15 @@ final class GuestRelay {
     } else if (isOverdue) {
       fail(row, 0, notInTime());
     } else if (row.status() == Status.RELAYING) {
-      askQueue(row);
+      pollQueue(row);
     } else if (row.status() == Status.WAITING && mined == row.nonce()) {
-      judge(row);
+      route(row);
     } else if (row.status() == Status.WAITING && isTooOld(row)) {
       release(row);
     }
   }
 
-  private void askQueue(GuestRow row) {
+  private void pollQueue(GuestRow row) {
     var xt = requireNonNull(row.xt());
     var known = network.xts().statuses(List.of(xt));
     if (known.isEmpty()) {
@@ -341,7 +346,7 @@ final class GuestRelay {
   }
 
   /** Wraps a transaction whose nonce is next in an xT, or forwards it to the mempool. */
-  private void judge(GuestRow row) {
+  private void route(GuestRow row) {
     var signed = decode(row);
     var isLate =
         row.triedAt() != null && clock.instant().isAfter(row.triedAt().plus(TIME_TO_CROSS));
@@ -350,7 +355,7 @@ final class GuestRelay {
       return;
     }
     try {
-      if (nodes.run(row.chain(), signed) == Alone.CROSSES) {
+      if (nodes.run(row.chain(), signed) == LocalOutcome.CROSSES) {
         wrap(
                 row.caller(),
                 row.chain(),
@@ -369,7 +374,7 @@ final class GuestRelay {
   /** Forwards a transaction to the mempool, retrying a rejection for up to an hour. */
   private void release(GuestRow row) {
     try {
-      nodes.giveToMempool(row.chain(), decode(row));
+      nodes.sendToMempool(row.chain(), decode(row));
     } catch (JsonRpcException e) {
       if (e.isTemporary() || !isTooOld(row)) {
         return;

@@ -10,9 +10,9 @@ import network.superblock.service.lifecycle.FailureClassifier;
 final class NetworkFailures implements FailureClassifier {
 
   /** The HTTP statuses with which the network rejects the relayer's API key. */
-  private static final Set<Integer> NOT_LET_IN = Set.of(401, 403);
+  private static final Set<Integer> AUTH_FAILURES = Set.of(401, 403);
 
-  private static final Set<String> OF_A_ROLLUP =
+  private static final Set<String> ROLLUP_OUTAGES =
       Set.of("sequencer-silent", "sequencer-declined", "planning-node-unavailable");
 
   /**
@@ -26,7 +26,7 @@ final class NetworkFailures implements FailureClassifier {
 
   /** Returns the error details if the request itself was at fault, and rethrows otherwise. */
   static Problem ofRequest(ApiException.Refused refusal) {
-    if (refusal.isTemporary() || NOT_LET_IN.contains(refusal.problem().status())) {
+    if (refusal.isTemporary() || AUTH_FAILURES.contains(refusal.problem().status())) {
       throw refusal;
     }
     return refusal.problem();
@@ -37,7 +37,7 @@ final class NetworkFailures implements FailureClassifier {
     if (refusal.is("overloaded")) {
       return new RelayResult.Overloaded(refusal.problem().detail());
     }
-    if (OF_A_ROLLUP.contains(refusal.problem().name())) {
+    if (ROLLUP_OUTAGES.contains(refusal.problem().name())) {
       return new RelayResult.Unavailable(refusal.problem().detail());
     }
     return refusal.is("single-chain")

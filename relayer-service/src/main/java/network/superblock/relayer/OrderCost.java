@@ -16,9 +16,9 @@ import network.superblock.ethereum.transaction.Wei;
  * more gas in a block than in its simulation.
  *
  * @param now the total over all rollups at current prices
- * @param most the cost per rollup at the fee caps, which a key's balance must cover
+ * @param maxByChain the cost per rollup at the fee caps, which a key's balance must cover
  */
-record OrderCost(Wei now, Map<ChainId, Wei> most) {
+record OrderCost(Wei now, Map<ChainId, Wei> maxByChain) {
 
   private static final BigInteger ETHER = BigInteger.TEN.pow(18);
 
@@ -43,7 +43,7 @@ record OrderCost(Wei now, Map<ChainId, Wei> most) {
     var tip = leg.transactions().get(index).maxPriorityFeePerGas();
     // The fee cap is twice the base fee plus the tip.
     var price = Wei.of((feeCap - tip) / 2 + tip);
-    var more = new TreeMap<>(most);
+    var more = new TreeMap<>(maxByChain);
     more.merge(leg.chainId(), Wei.of(feeCap).times(gas).plus(l1Fee), Wei::plus);
     return new OrderCost(now.plus(price.times(gas)).plus(l1Fee), more);
   }
@@ -59,13 +59,13 @@ record OrderCost(Wei now, Map<ChainId, Wei> most) {
   /** Returns the cost at prices that are higher by a quarter. */
   OrderCost withMargin() {
     UnaryOperator<Wei> raise = it -> it.plus(new Wei(it.amount().shiftRight(2)));
-    var more = new TreeMap<>(most);
+    var more = new TreeMap<>(maxByChain);
     more.replaceAll((_, it) -> raise.apply(it));
     return new OrderCost(raise.apply(now), more);
   }
 
-  Wei mostInAll() {
-    return most.values().stream().reduce(Wei.ZERO, Wei::plus);
+  Wei maxTotal() {
+    return maxByChain.values().stream().reduce(Wei.ZERO, Wei::plus);
   }
 
   /** Converts the current cost ({@link #now}) into a token's smallest units, rounding up. */

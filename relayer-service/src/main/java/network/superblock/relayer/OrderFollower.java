@@ -31,12 +31,12 @@ final class OrderFollower implements ServiceTask {
   /** The status polling interval. It delays only the reuse of a key, not any user. */
   private static final Duration POLL = Duration.ofMillis(500);
 
-  private static final Duration BETWEEN_BALANCES = Duration.ofSeconds(5);
+  private static final Duration BALANCE_INTERVAL = Duration.ofSeconds(5);
 
   /** How long finished orders are kept. Permit2 rejects a later replay by its used nonce. */
   private static final Duration RETENTION = Duration.ofDays(1);
 
-  private static final int AT_A_TIME = 8;
+  private static final int CONCURRENCY = 8;
 
   private final Disposable.Composite loops = Disposables.composite();
 
@@ -68,7 +68,7 @@ final class OrderFollower implements ServiceTask {
   @Override
   public void start() {
     repeat("following xTs", POLL, this::followXts);
-    repeat("relaying orders again", OrderRelay.PAUSE.dividedBy(3), this::retryOrders);
+    repeat("relaying orders again", OrderRelay.RETRY_DELAY.dividedBy(3), this::retryOrders);
     repeat("deleting old orders", Duration.ofHours(1), () -> orders.prune(ago(RETENTION)));
 
     repeat(
@@ -82,7 +82,7 @@ final class OrderFollower implements ServiceTask {
           () -> followGuests(new ChainId(chain)));
       repeat(
           "reading balances on rollup " + chain,
-          BETWEEN_BALANCES,
+          BALANCE_INTERVAL,
           () -> blocking(() -> funds.read(new ChainId(chain))));
     }
   }
@@ -96,7 +96,7 @@ final class OrderFollower implements ServiceTask {
     return Mono.fromCallable(relay::recordCommits)
         .subscribeOn(Schedulers.boundedElastic())
         .flatMapMany(Flux::fromIterable)
-        .flatMapDelayError(relay::follow, AT_A_TIME, 1)
+        .flatMapDelayError(relay::follow, CONCURRENCY, 1)
         .then();
   }
 
@@ -105,18 +105,18 @@ final class OrderFollower implements ServiceTask {
         .takeDue(chain, clock.instant())
         .collectList()
         .flatMapMany(Flux::fromIterable)
-        .flatMapDelayError(it -> blocking(() -> guestRelay.follow(it)), AT_A_TIME, 1)
+        .flatMapDelayError(it -> blocking(() -> guestRelay.follow(it)), CONCURRENCY, 1)
         .then();
   }
 
   private Mono<Void> retryOrders() {
     return orders
         .findTop1000ByStatusAndChangedAtBeforeOrderByChangedAt(
-            Status.WAITING, ago(OrderRelay.PAUSE))
+            Status.WAITING, ago(OrderRelay.RETRY_DELAY))
         .filter(row -> OrderRelay.isDue(row, clock.instant()))
         .collectList()
         .flatMapMany(Flux::fromIterable)
-        .flatMapDelayError(row -> relay.retry(row.id()), AT_A_TIME, 1)
+        .flatMapDelayError(row -> relay.retry(row.id()), CONCURRENCY, 1)
         .then();
   }
 
@@ -126,7 +126,7 @@ final class OrderFollower implements ServiceTask {
    */
   private void repeat(String what, Duration pause, Supplier<Mono<?>> work) {
     var outage = new OutageLog(log, what + " works again");
-    var afterFailure = pause.compareTo(OrderRelay.PAUSE) < 0 ? pause : OrderRelay.PAUSE;
+    var afterFailure = pause.compareTo(OrderRelay.RETRY_DELAY) < 0 ? pause : OrderRelay.RETRY_DELAY;
     loops.add(
         Mono.defer(work)
             .then(Mono.fromRunnable(outage::worked))

@@ -54,13 +54,14 @@ public final class OrderQuotes {
   /** Yields a quote, or the refusal that the signed order would get. */
   public Mono<RelayResult> quote(String caller, UnsignedOrder order) {
     return Mono.fromFuture(() ->
-            CompletableFuture.supplyAsync(() -> answer(caller, order), Thread::startVirtualThread))
+            CompletableFuture.supplyAsync(
+                () -> computeQuote(caller, order), Thread::startVirtualThread))
         .timeout(
             ApiLimits.RELAYER_TIMEOUT,
             Mono.just(new RelayResult.Busy("The relayer has no quote yet. Ask again")));
   }
 
-  private RelayResult answer(String caller, UnsignedOrder order) {
+  private RelayResult computeQuote(String caller, UnsignedOrder order) {
     var refusal = terms.refusalOf(order.chainId(), order.token());
     if (refusal.isPresent()) {
       return refusal.get();
@@ -99,16 +100,16 @@ public final class OrderQuotes {
     for (var leg : legs) {
       cost = cost.plus(leg, 0, leg.chainId().equals(order.chainId()) ? atHome : GAS_ELSEWHERE);
     }
-    var dearer = cost.withMargin();
+    var costWithMargin = cost.withMargin();
     var quote =
         new OrderQuote(
-            terms.feeFor(order.chainId(), order.token(), dearer),
+            terms.feeFor(order.chainId(), order.token(), costWithMargin),
             terms.feeFor(order.chainId(), order.token(), cost),
             legs.getFirst().results().getLast().returnData());
     return terms
-        .refusalOf(dearer)
+        .refusalOf(costWithMargin)
         .map(RelayResult.class::cast)
-        .or(() -> funds.refusalOf(dearer.most()))
+        .or(() -> funds.refusalOf(costWithMargin.maxByChain()))
         .or(() -> refusalForBalance(order, quote.fee()))
         .orElse(new RelayResult.Quoted(quote));
   }

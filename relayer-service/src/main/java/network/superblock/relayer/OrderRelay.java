@@ -66,7 +66,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class OrderRelay {
 
   /** The retry delay, which lets the state change that made the last xT fail reach a block. */
-  static final Duration PAUSE = Duration.ofSeconds(3);
+  static final Duration RETRY_DELAY = Duration.ofSeconds(3);
 
   /**
    * How long a stuck or underpriced xT holds its key before the order gets a repriced xT. Unlike a
@@ -96,7 +96,7 @@ public final class OrderRelay {
    *
    * @param ifNotTaken the order's status if the queue is overloaded
    */
-  private record Attempt(
+  private record RelayAttempt(
       Hash32 id, String caller, boolean namesUser, SigningKey key, Status ifNotTaken) {}
 
   private final Map<Hash32, CompletableFuture<RelayResult>> running = new ConcurrentHashMap<>();
@@ -137,7 +137,7 @@ public final class OrderRelay {
    */
   public Mono<RelayResult> relay(String caller, SignedOrder signed) {
     var id = signed.id();
-    return alone(id, () -> advance(id, caller, signed))
+    return singleFlight(id, () -> advance(id, caller, signed))
         .timeout(
             ApiLimits.RELAYER_TIMEOUT,
             Mono.just(new Busy("The relayer has no response yet. Ask again")));
@@ -169,12 +169,12 @@ public final class OrderRelay {
 
   /** Checks the status of an order's xT, and submits the xT if the queue does not know it. */
   Mono<RelayResult> follow(Hash32 id) {
-    return alone(id, () -> stored(id).map(this::check).orElse(WILL_TRY_AGAIN));
+    return singleFlight(id, () -> stored(id).map(this::check).orElse(WILL_TRY_AGAIN));
   }
 
   /** Tries a waiting order again, unless a user's request has dealt with it meanwhile. */
   Mono<RelayResult> retry(Hash32 id) {
-    return alone(
+    return singleFlight(
         id,
         () ->
             stored(id)
@@ -184,15 +184,15 @@ public final class OrderRelay {
   }
 
   /** Runs an order's step on a virtual thread, or shares the result of its step in flight. */
-  private Mono<RelayResult> alone(Hash32 id, Supplier<RelayResult> step) {
+  private Mono<RelayResult> singleFlight(Hash32 id, Supplier<RelayResult> step) {
     return Mono.fromFuture(() -> {
-      var answer = new CompletableFuture<RelayResult>();
-      var other = running.putIfAbsent(id, answer);
+      var response = new CompletableFuture<RelayResult>();
+      var other = running.putIfAbsent(id, response);
       if (other != null) {
         return other.thenApply(
             it -> it instanceof Relayed(var xt, _) ? new Relayed(xt, false) : it);
       }
-      return answer
+      return response
           .completeAsync(
               () -> {
                 try {
@@ -287,7 +287,7 @@ public final class OrderRelay {
   /** Returns whether a waiting order's backoff has passed: a tenth of its age, at least 3 s. */
   static boolean isDue(OrderRow row, Instant now) {
     var tenth = Duration.between(row.receivedAt(), row.changedAt()).dividedBy(10);
-    return !now.isBefore(row.changedAt().plus(Collections.max(List.of(PAUSE, tenth))));
+    return !now.isBefore(row.changedAt().plus(Collections.max(List.of(RETRY_DELAY, tenth))));
   }
 
   private RelayResult attempt(
@@ -296,7 +296,7 @@ public final class OrderRelay {
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    if (hasRival(id, sameNonce)) {
+    if (hasNonceConflict(id, sameNonce)) {
       return NONCE_TAKEN;
     }
     for (var row : sameNonce) {
@@ -318,7 +318,8 @@ public final class OrderRelay {
         break;
       }
       try {
-        var result = prepare(new Attempt(id, caller, namesUser, key.get(), ifNotTaken), signed);
+        var result =
+            prepare(new RelayAttempt(id, caller, namesUser, key.get(), ifNotTaken), signed);
         if (!(result instanceof WouldFail(var reason))
             || reason.cause() != VoteRefusal.Cause.INVALID_TRANSACTION) {
           return result;
@@ -327,7 +328,7 @@ public final class OrderRelay {
         if (!terms.serves(chain)) {
           return terms.notServed(chain);
         }
-        needs.put(chain, passOver(key.get().address(), chain));
+        needs.put(chain, skipKey(key.get().address(), chain));
       } finally {
         keys.giveBack(key.get());
       }
@@ -339,7 +340,7 @@ public final class OrderRelay {
    * Deprioritizes a key that cannot send on a rollup, and returns the minimum balance that the next
    * key needs there.
    */
-  private Wei passOver(Address key, ChainId chain) {
+  private Wei skipKey(Address key, ChainId chain) {
     keys.useLast(key);
     funds.read(chain);
     return funds.balanceOf(chain, key).orElse(Wei.ZERO).plus(ANY_ETHER);
@@ -365,12 +366,12 @@ public final class OrderRelay {
         .toList();
   }
 
-  private static boolean hasRival(Hash32 id, List<OrderRow> sameNonce) {
+  private static boolean hasNonceConflict(Hash32 id, List<OrderRow> sameNonce) {
     return sameNonce.stream()
         .anyMatch(row -> !row.id().equals(id) && row.status() != Status.REFUSED);
   }
 
-  private RelayResult prepare(Attempt attempt, SignedOrder signed) {
+  private RelayResult prepare(RelayAttempt attempt, SignedOrder signed) {
     var latest = clock.instant().plus(XT_LIFETIME).truncatedTo(ChronoUnit.SECONDS);
     var deadline = signed.deadline().isBefore(latest) ? signed.deadline() : latest;
     var calls = xts.calls(signed, attempt.key().address(), deadline);
@@ -395,7 +396,9 @@ public final class OrderRelay {
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    return keys.confirm(attempt.key().address(), cost.most()) ? send(attempt, signed, xt) : NO_KEY;
+    return keys.confirm(attempt.key().address(), cost.maxByChain())
+        ? send(attempt, signed, xt)
+        : NO_KEY;
   }
 
   private static Refused refusalOf(XtException.NotSigned refusal) {
@@ -408,7 +411,7 @@ public final class OrderRelay {
     return new Refused(Refusal.REFUSED_BY_NETWORK, "The network prepared a wrong xT");
   }
 
-  private RelayResult send(Attempt attempt, SignedOrder signed, XtRequest xt) {
+  private RelayResult send(RelayAttempt attempt, SignedOrder signed, XtRequest xt) {
     var sender = attempt.key().address();
     var body = XtSubmission.of(xt);
     Failpoints.reach("relayer.xt-signed");
@@ -428,7 +431,7 @@ public final class OrderRelay {
                 clock.instant())
             .onErrorReturn(DuplicateKeyException.class, false);
     if (!stored.blockOptional().orElse(false)) {
-      return hasRival(attempt.id(), withNonceOf(attempt.id(), signed))
+      return hasNonceConflict(attempt.id(), withNonceOf(attempt.id(), signed))
           ? NONCE_TAKEN
           : new Busy("Another request was faster. Ask again");
     }

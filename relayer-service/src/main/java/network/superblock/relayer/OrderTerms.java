@@ -28,16 +28,16 @@ record OrderTerms(RelayerProperties settings) {
 
   /** Checks the rollups and the cost that a simulation has found. */
   Optional<Refused> refusalOf(OrderCost cost) {
-    for (var chain : cost.most().keySet()) {
+    for (var chain : cost.maxByChain().keySet()) {
       if (!serves(chain)) {
         return Optional.of(notServed(chain));
       }
     }
-    if (cost.mostInAll().amount().compareTo(settings.maxCost()) > 0) {
+    if (cost.maxTotal().amount().compareTo(settings.maxCost()) > 0) {
       return refused(
           Refusal.TOO_MUCH_GAS,
           "The order may cost %s wei, and the relayer pays %s at most"
-              .formatted(cost.mostInAll(), settings.maxCost()));
+              .formatted(cost.maxTotal(), settings.maxCost()));
     }
     return Optional.empty();
   }
@@ -65,11 +65,11 @@ record OrderTerms(RelayerProperties settings) {
       return refused(
           Refusal.WRONG_RELAYER, "The order's relayer must be " + settings.feeRecipient());
     }
-    if (signed.deadline().isBefore(now.plus(ApiLimits.LEAST_ORDER_LIFETIME))) {
+    if (signed.deadline().isBefore(now.plus(ApiLimits.MIN_ORDER_LIFETIME))) {
       return refused(
           Refusal.DEADLINE_TOO_NEAR,
           "The order has expired, or will in less than %d seconds. Sign a new one"
-              .formatted(ApiLimits.LEAST_ORDER_LIFETIME.toSeconds()));
+              .formatted(ApiLimits.MIN_ORDER_LIFETIME.toSeconds()));
     }
     return Optional.empty();
   }

@@ -17,7 +17,7 @@ public class RelayerApplication {
   public static final String NAME = "relayer-service";
 
   /** The maximum response size in bytes, so the untrusted network cannot exhaust the heap. */
-  private static final int MAX_ANSWER = 4 << 20;
+  private static final int MAX_RESPONSE_BYTES = 4 << 20;
 
   public static void main(String[] args) {
     ServiceApplication.run(RelayerApplication.class, NAME, args);
@@ -34,7 +34,7 @@ public class RelayerApplication {
 
   @Bean
   SuperblockClient network(RelayerProperties settings) {
-    var client = new SuperblockClient(settings.network()).withMaxAnswer(MAX_ANSWER);
+    var client = new SuperblockClient(settings.network()).withMaxResponseBytes(MAX_RESPONSE_BYTES);
     var key = settings.apiKey();
     return key == null || key.isBlank() ? client : client.withApiKey(key.strip());
   }

@@ -54,7 +54,7 @@ final class Sponsor {
   private static final int REVERTED = 3;
 
   /** Limits concurrent quotes, so that a hung xT queue cannot block single-rollup calls. */
-  private final Semaphore quoting = new Semaphore(WalletRpc.AT_A_TIME / 2);
+  private final Semaphore quoting = new Semaphore(WalletRpc.CONCURRENCY / 2);
 
   /** A signed xT that wraps a sponsored transaction, and the key that pays for it. */
   record Wrapped(Address sender, XtRequest xt, XtBinding binding) {}
@@ -202,14 +202,14 @@ final class Sponsor {
     var message =
         "execution reverted: "
             + (reason.cause() == VoteRefusal.Cause.EXECUTION_FAILED
-                ? wordsOf(data, reason.chains().getFirst())
+                ? revertMessage(data, reason.chains().getFirst())
                 : reason.summary());
     return data.isEmpty()
         ? JsonRpcException.own(REVERTED, message)
         : new JsonRpcException("prepare", REVERTED, message, data.toString());
   }
 
-  private static String wordsOf(Bytes data, ChainId chain) {
+  private static String revertMessage(Bytes data, ChainId chain) {
     return switch (Revert.of(data)) {
       case Revert.Reason(var text) -> text;
       case Revert.Unknown _ when data.isEmpty() ->

@@ -33,7 +33,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @Component
 public final class WalletRpc {
 
-  static final int AT_A_TIME = 128;
+  static final int CONCURRENCY = 128;
   private static final int PER_CALLER = 16;
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
@@ -50,39 +50,41 @@ public final class WalletRpc {
   /** Returns the methods for one of the relayer's rollups. */
   public JsonRpcMethods on(ChainId chain) {
     // Each rollup has its own concurrency limit, so a hung rollup cannot block the others.
-    var line =
-        new FairCalls("wallets-" + chain, AT_A_TIME, PER_CALLER, ChronoUnit.FOREVER.getDuration());
-    return (caller, method, given) ->
-        line.run(
+    var limiter =
+        new FairCalls(
+            "wallets-" + chain, CONCURRENCY, PER_CALLER, ChronoUnit.FOREVER.getDuration());
+    return (caller, method, params) ->
+        limiter.run(
             caller.name().value(),
             () ->
                 ScopedValue.where(RollupNodes.WALLET, caller)
-                    .call(() -> answer(caller, chain, method, given)));
+                    .call(() -> handle(caller, chain, method, params)));
   }
 
-  private JsonNode answer(Caller caller, ChainId chain, String method, ArrayNode given) {
-    Supplier<JsonNode> node = () -> nodes.call(chain, method, given.valueStream().toArray());
+  private JsonNode handle(Caller caller, ChainId chain, String method, ArrayNode params) {
+    Supplier<JsonNode> node = () -> nodes.call(chain, method, params.valueStream().toArray());
     return switch (method) {
       case "eth_sendRawTransaction" ->
-          send(caller, chain, first(given, Bytes::fromHex)).orElseGet(node);
-      case "eth_call" -> crossing(node, () -> quote(caller, chain, given).map(WalletRpc::resultOf));
+          send(caller, chain, first(params, Bytes::fromHex)).orElseGet(node);
+      case "eth_call" ->
+          crossing(node, () -> quote(caller, chain, params).map(WalletRpc::resultOf));
       case "eth_estimateGas" ->
           crossing(
               node,
-              () -> quote(caller, chain, given).map(it -> number(GuestGas.of(it).estimate())));
+              () -> quote(caller, chain, params).map(it -> number(GuestGas.of(it).estimate())));
       case "eth_getTransactionByHash" -> {
-        var held = guests.find(chain, first(given, Hash32::fromHex));
+        var held = guests.find(chain, first(params, Hash32::fromHex));
         var found = node.get();
         yield found.isNull() && held.isPresent()
             ? TransactionJson.pending(chain, held.get())
             : found;
       }
       case "eth_getTransactionCount" ->
-          given.path(1).asString("").equals("pending")
+          params.path(1).asString("").equals("pending")
               ? number(
                   guests.pendingNonce(
                       chain,
-                      first(given, Address::fromHex),
+                      first(params, Address::fromHex),
                       () -> RollupNodes.quantity(node.get()).longValue()))
               : node.get();
       // These methods would skip sponsoring. Without them, libraries fall back to separate calls.
@@ -111,13 +113,15 @@ public final class WalletRpc {
     try {
       local = node.get();
     } catch (JsonRpcException e) {
-      if (!RollupNodes.saysClosed(e.data())) {
+      if (!RollupNodes.isMailboxClosedError(e.data())) {
         throw e;
       }
       return quote.get().orElseThrow(() -> e);
     }
     try {
-      return RollupNodes.saysClosed(local.asString("")) ? quote.get().orElse(local) : local;
+      return RollupNodes.isMailboxClosedError(local.asString(""))
+          ? quote.get().orElse(local)
+          : local;
     } catch (JsonRpcException _) {
       return local;
     }
@@ -127,14 +131,14 @@ public final class WalletRpc {
    * Simulates a call across rollups. Returns empty for a historical block or state overrides, which
    * cannot be applied to the other rollups.
    */
-  private Optional<List<PreparedLeg>> quote(Caller caller, ChainId chain, ArrayNode given) {
-    if (given.valueStream().skip(2).anyMatch(it -> !it.isEmpty())
-        || !isNewest(chain, given.path(1))) {
+  private Optional<List<PreparedLeg>> quote(Caller caller, ChainId chain, ArrayNode params) {
+    if (params.valueStream().skip(2).anyMatch(it -> !it.isEmpty())
+        || !isNewest(chain, params.path(1))) {
       return Optional.empty();
     }
-    requireRightToCross(caller);
+    requireSubmitRole(caller);
     return Optional.of(
-        sponsor.quote(caller.name().value(), chain, parsed(() -> callOf(given.path(0)))));
+        sponsor.quote(caller.name().value(), chain, parsed(() -> callOf(params.path(0)))));
   }
 
   private boolean isNewest(ChainId chain, JsonNode block) {
@@ -144,7 +148,7 @@ public final class WalletRpc {
         || block.equals(nodes.call(chain, "eth_blockNumber"));
   }
 
-  static void requireRightToCross(Caller caller) {
+  static void requireSubmitRole(Caller caller) {
     if (!caller.maySubmit()) {
       throw JsonRpcException.refused(
           "this call crosses rollups, which needs an API key with the role submit here");
@@ -175,7 +179,7 @@ public final class WalletRpc {
     return NODES.stringNode(TransactionJson.hex(value));
   }
 
-  private static <T> T first(ArrayNode given, Function<String, T> parse) {
-    return parsed(() -> parse.apply(given.path(0).asString("")));
+  private static <T> T first(ArrayNode params, Function<String, T> parse) {
+    return parsed(() -> parse.apply(params.path(0).asString("")));
   }
 }

@@ -143,7 +143,7 @@ class OrderRelayIT {
     assertThat(post(SIGNED)).isInstanceOf(RelayResult.Busy.class);
 
     queue.overloaded = "";
-    now = now.plus(OrderRelay.PAUSE);
+    now = now.plus(OrderRelay.RETRY_DELAY);
     assertThat(relay.retry(SIGNED.id()).block()).isInstanceOf(RelayResult.Relayed.class);
   }
 
@@ -216,7 +216,7 @@ class OrderRelayIT {
     assertThat(post(SIGNED)).asString().contains("waits for cheaper gas");
 
     queue.feeCap = 80;
-    now = now.plus(OrderRelay.PAUSE);
+    now = now.plus(OrderRelay.RETRY_DELAY);
     assertThat(relay.retry(SIGNED.id()).block()).isInstanceOf(RelayResult.Relayed.class);
     assertThat(queue.calls.getLast()).endsWith(USER.toString());
   }
@@ -224,7 +224,7 @@ class OrderRelayIT {
   private void end(XtId xt, StatusName status) {
     queue.statuses.put(xt, status);
     relay.recordCommits().forEach(id -> relay.follow(id).block());
-    now = now.plus(OrderRelay.PAUSE);
+    now = now.plus(OrderRelay.RETRY_DELAY);
   }
 
   private RelayResult post(SignedOrder order) {

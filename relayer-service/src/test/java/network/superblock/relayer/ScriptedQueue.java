@@ -69,7 +69,7 @@ final class ScriptedQueue implements AutoCloseable {
         String.join(
             " ", call, headers.getFirst(RelayHeaders.CALLER), headers.getFirst(RelayHeaders.USER)));
     var request = exchange.getRequestBody().readAllBytes();
-    Object answer =
+    Object response =
         call.equals(overloaded)
             ? problem("overloaded", 503)
             : switch (call) {
@@ -84,8 +84,8 @@ final class ScriptedQueue implements AutoCloseable {
     try (exchange) {
       exchange.getResponseHeaders().set("Content-Type", "application/json");
 
-      exchange.sendResponseHeaders(answer instanceof Problem it ? it.status() : 200, 0);
-      exchange.getResponseBody().write(ApiJson.MAPPER.writeValueAsBytes(answer));
+      exchange.sendResponseHeaders(response instanceof Problem it ? it.status() : 200, 0);
+      exchange.getResponseBody().write(ApiJson.MAPPER.writeValueAsBytes(response));
     }
   }
 

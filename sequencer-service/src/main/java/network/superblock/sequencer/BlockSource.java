@@ -3,10 +3,10 @@ package network.superblock.sequencer;
 import java.time.Instant;
 import java.util.function.BiConsumer;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerInput;
-import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
+import network.superblock.sequencer.domain.client.CommandResponse.HeadIs;
 
 /**
  * Tells one run of the sequencer when blocks are due and what their attributes are. The source is a
@@ -19,7 +19,7 @@ public interface BlockSource {
 
   void headMoved(BlockRef head, Instant timestamp, Instant now);
 
-  void answer(long request, PayloadAnswer answer);
+  void respond(long request, PayloadResponse respond);
 
   /** Called after each step with whether op-node may next get the client's own block. */
   default void needsClientsBlock(boolean isNeeded) {}

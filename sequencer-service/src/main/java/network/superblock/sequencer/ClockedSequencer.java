@@ -5,10 +5,10 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerInput;
-import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
+import network.superblock.sequencer.domain.client.CommandResponse.HeadIs;
 import network.superblock.sequencer.domain.standalone.BlockClock;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.lifecycle.Phases;
@@ -62,7 +62,7 @@ final class ClockedSequencer implements BlockSource, SmartLifecycle {
   }
 
   @Override
-  public void answer(long request, PayloadAnswer answer) {
+  public void respond(long request, PayloadResponse response) {
     throw new IllegalStateException("nobody has asked for a payload");
   }
 

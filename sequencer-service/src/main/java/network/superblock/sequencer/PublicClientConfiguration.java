@@ -30,7 +30,7 @@ class PublicClientConfiguration {
   private static final String SECOND_CLIENT = "superblock.sequencer.second-client.node";
 
   /** Geth keeps working after a disconnect, so a user's call holds its permit until it returns. */
-  private static final Duration UNTIL_GETH_ANSWERS = Duration.ofSeconds(40);
+  private static final Duration GETH_RESPONSE_TIMEOUT = Duration.ofSeconds(40);
 
   private final SequencerProperties settings;
   private final CallGuardFactory guards;
@@ -82,14 +82,14 @@ class PublicClientConfiguration {
   private ExecutionClient geth(String name, URI node, URI engine, Path secret) {
     var token = EngineToken.of(secret, clock);
     var timeout = settings.nodeTimeout();
-    var largest = SequencerServiceConfiguration.LARGEST_ANSWER;
+    var largest = SequencerServiceConfiguration.MAX_RESPONSE_BYTES;
     var engineRpc =
         new JsonRpcClient(engine, timeout, largest, guards.create(name + "-engine"), token)
             .withOwnConnections();
     var rpc =
         new JsonRpcClient(node, timeout, largest, guards.create(name))
             .withOwnConnections()
-            .withForwardTimeout(timeout.plus(UNTIL_GETH_ANSWERS));
+            .withForwardTimeout(timeout.plus(GETH_RESPONSE_TIMEOUT));
     // A simulation needs the OP Stack's base fee and L1 fees.
     return settings.opStack() == null
         ? new GethClient(engineRpc, rpc, chain)

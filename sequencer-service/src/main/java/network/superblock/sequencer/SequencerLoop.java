@@ -85,12 +85,12 @@ final class SequencerLoop {
         monitor.planned(next);
       }
       var now = clock.instant();
-      sequencer.on(input, now).forEach(effect -> carryOut(effect, now));
+      sequencer.on(input, now).forEach(effect -> execute(effect, now));
       outbox.flush();
     }
     var now = clock.instant();
     source.needsClientsBlock(sequencer.needsClientsBlock());
-    monitor.stands(sequencer.status(now));
+    monitor.setStatus(sequencer.status(now));
     if (isLeaving && sequencer.mayLeave()) {
       source.mayLeave();
     }
@@ -112,9 +112,9 @@ final class SequencerLoop {
         || (command instanceof ClientCommand.Adopt(var block) && !block.includedXts().isEmpty());
   }
 
-  private void carryOut(SequencerEffect effect, Instant now) {
+  private void execute(SequencerEffect effect, Instant now) {
     switch (effect) {
-      case SequencerEffect.GiveCommand(var number, var command) -> {
+      case SequencerEffect.IssueCommand(var number, var command) -> {
         client.accept(number, command);
         if (isForCommittedXts(command)) {
           Failpoints.reach("sequencer.xt-block-requested");
@@ -131,7 +131,8 @@ final class SequencerLoop {
       case SequencerEffect.Claim(var topic, var claim) -> outbox.claim(topic, claim);
       case SequencerEffect.HeadMoved(var head, var timestamp) ->
           source.headMoved(head, timestamp, now);
-      case SequencerEffect.AnswerPayload(var request, var answer) -> source.answer(request, answer);
+      case SequencerEffect.ReturnPayload(var request, var response) ->
+          source.respond(request, response);
       case SequencerEffect.WriteNote(var isOpen) -> source.writeNote(isOpen);
       case SequencerEffect.Report(SequencerAlert.Replaced alarm) -> source.replaced(alarm);
       case SequencerEffect.Report(var alarm) -> {

@@ -46,7 +46,7 @@ import org.springframework.http.HttpMethod;
 class SequencerServiceConfiguration {
 
   /** The response size limit, large enough for a full block with its call traces. */
-  static final long LARGEST_ANSWER = 64 << 20;
+  static final long MAX_RESPONSE_BYTES = 64 << 20;
 
   @Bean
   ChainId chain(Sender sender) {
@@ -60,7 +60,7 @@ class SequencerServiceConfiguration {
   @Bean
   JsonRpcClient l2Rpc(SequencerProperties sequencer, CallGuardFactory guards) {
     var guard = guards.create("l2");
-    return new JsonRpcClient(sequencer.node(), sequencer.nodeTimeout(), LARGEST_ANSWER, guard);
+    return new JsonRpcClient(sequencer.node(), sequencer.nodeTimeout(), MAX_RESPONSE_BYTES, guard);
   }
 
   @Bean
@@ -81,11 +81,12 @@ class SequencerServiceConfiguration {
     var timeout = sequencer.nodeTimeout();
     if (proxy.isEmpty()) {
       return new GethClient(
-          new JsonRpcClient(engine, timeout, LARGEST_ANSWER, guard, token), rpc, chain);
+          new JsonRpcClient(engine, timeout, MAX_RESPONSE_BYTES, guard, token), rpc, chain);
     }
-    var inTurn =
-        new JsonRpcClient(engine, timeout, LARGEST_ANSWER, guard, proxy.get().turns(), token);
-    return new OpClient(inTurn, rpc, chain);
+    var engineRpc =
+        new JsonRpcClient(
+            engine, timeout, MAX_RESPONSE_BYTES, guard, proxy.get().forkChoiceLock(), token);
+    return new OpClient(engineRpc, rpc, chain);
   }
 
   /**

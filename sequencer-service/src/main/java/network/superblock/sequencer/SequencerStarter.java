@@ -19,7 +19,7 @@ import network.superblock.sequencer.domain.Sequencer;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerInput;
 import network.superblock.sequencer.domain.api.SequencerRules;
-import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
+import network.superblock.sequencer.domain.client.CommandResponse.HeadIs;
 import network.superblock.sequencer.domain.standalone.BlockClock;
 import network.superblock.sequencer.kafka.RegisteredSignatures;
 import network.superblock.sequencer.kafka.SequencerInputReader;
@@ -153,14 +153,14 @@ public final class SequencerStarter {
                   builder,
                   trials,
                   rules.buildsAhead(),
-                  (number, answer) ->
+                  (number, response) ->
                       inbox.at(
-                          clock.instant(), new SequencerInput.ClientAnswered(number, answer))));
+                          clock.instant(), new SequencerInput.ClientResponded(number, response))));
       // The inbox closes before the writer and the client threads, which its last step still uses.
       run.opened(inbox);
       var sequencer = new Sequencer(rules, head.head(), head.timestamp(), recent.stored());
       loop.complete(
-          new SequencerLoop(sequencer, source, inbox, threads::give, outbox, clock, monitor));
+          new SequencerLoop(sequencer, source, inbox, threads::submit, outbox, clock, monitor));
       source.begin(head, inbox::at);
       run.opened(new SequencerInputReader(topics, rules, signatures, inbox, preconfirmer, clock));
     } catch (InterruptedException _) {

@@ -101,26 +101,26 @@ class BundleSimulatorIT {
 
     @Test
     void eachLegGetsItsOwnInboxAndOneThatWaitsStopsNoOther() {
-      var answers =
+      var responses =
           run(leg(List.of(), ping(ALICE, 1)), leg(List.of(pong(2)), ping(BOB, 2), payment(FEE)));
 
-      var waiting = (MissingMessage) answers.getFirst().result();
+      var waiting = (MissingMessage) responses.getFirst().result();
       assertThat(waiting.header()).isEqualTo(pong(1).header());
-      var done = (Succeeded) answers.getLast().result();
+      var done = (Succeeded) responses.getLast().result();
       assertThat(done.consumed()).containsExactly(pong(2));
       assertThat(done.written()).hasSize(1);
-      var results = answers.getLast().transactions();
+      var results = responses.getLast().transactions();
       assertThat(results).extracting(CallResult::usedMailbox).containsExactly(true, false);
       assertThat(results.getLast().gasUsed()).isEqualTo(21_000);
       assertThat(results).allMatch(it -> it.logs().isEmpty() && it.returnData().isEmpty());
-      assertThat(answers).noneMatch(SimulatedLeg::traced);
+      assertThat(responses).noneMatch(SimulatedLeg::traced);
     }
 
     @Test
     void aLegThatWaitsShowsTheWritesOfItsEarlierTransactions() {
-      var answers = run(leg(List.of(pong(1)), ping(ALICE, 1), ping(ALICE, 2)));
+      var responses = run(leg(List.of(pong(1)), ping(ALICE, 1), ping(ALICE, 2)));
 
-      assertThat(((MissingMessage) answers.getFirst().result()).written())
+      assertThat(((MissingMessage) responses.getFirst().result()).written())
           .extracting(message -> message.header().session())
           .containsExactly(session(1), session(2));
     }
@@ -145,8 +145,8 @@ class BundleSimulatorIT {
           sign(ALICE, call, Wei.ZERO));
     }
 
-    private static List<Boolean> ran(List<SimulatedLeg> answers) {
-      return answers.stream().map(it -> it.result() instanceof Succeeded).toList();
+    private static List<Boolean> ran(List<SimulatedLeg> responses) {
+      return responses.stream().map(it -> it.result() instanceof Succeeded).toList();
     }
 
     @Test
@@ -158,9 +158,9 @@ class BundleSimulatorIT {
               FEE.times(10_000_000));
       var legs = List.of(leg(List.of(pong(1)), ping(POOR, 1)));
 
-      var answers = run(block, List.of(leg(List.of(), gift)), legs).orElseThrow();
+      var responses = run(block, List.of(leg(List.of(), gift)), legs).orElseThrow();
 
-      assertThat(answers).singleElement().matches(it -> it.result() instanceof Succeeded);
+      assertThat(responses).singleElement().matches(it -> it.result() instanceof Succeeded);
       assertThat(refusalOf(run(legs.getFirst()).getFirst()).detail())
           .contains("insufficient funds");
     }
@@ -171,7 +171,7 @@ class BundleSimulatorIT {
           Transaction.call(0, LegBudget.GAS_LIMITS + 1, FEE, FEE, BOB.address(), Bytes.EMPTY);
       var untipped = Transaction.call(0, 21_000, FEE, Wei.ZERO, BOB.address(), Bytes.EMPTY);
 
-      var answers =
+      var responses =
           run(
               leg(List.of(), payment(FEE), payment(Wei.ZERO)),
               leg(List.of(), sign(ALICE, greedy, Wei.ZERO)),
@@ -179,12 +179,12 @@ class BundleSimulatorIT {
               leg(List.of(), Bytes.fromHex("02c0")),
               leg(List.of(pong(1)), ping(BOB, 1)));
 
-      assertThat(answers.subList(0, 4))
-          .extracting(answer -> refusalOf(answer).cause())
+      assertThat(responses.subList(0, 4))
+          .extracting(response -> refusalOf(response).cause())
           .containsExactly(
               Cause.TIPS_TOO_LOW, Cause.OVER_BUDGET, Cause.TIPS_TOO_LOW, Cause.INVALID_TRANSACTION);
-      assertThat(refusalOf(answers.getFirst()).transaction().orElseThrow().index()).isEqualTo(1);
-      assertThat(answers.getLast().result()).isInstanceOf(Succeeded.class);
+      assertThat(refusalOf(responses.getFirst()).transaction().orElseThrow().index()).isEqualTo(1);
+      assertThat(responses.getLast().result()).isInstanceOf(Succeeded.class);
     }
 
     @Test
@@ -205,10 +205,10 @@ class BundleSimulatorIT {
           new Transaction(
               type, 0, 500_000, FEE, FEE, Optional.empty(), Wei.ZERO, program, List.of());
 
-      var answer = run(leg(List.of(), sign(ALICE, creation, Wei.ZERO))).getFirst();
+      var response = run(leg(List.of(), sign(ALICE, creation, Wei.ZERO))).getFirst();
 
-      assertThat(((Succeeded) answer.result()).written()).hasSize(1);
-      assertThat(answer.transactions()).singleElement().matches(it -> it.logs().isEmpty());
+      assertThat(((Succeeded) response.result()).written()).hasSize(1);
+      assertThat(response.transactions()).singleElement().matches(it -> it.logs().isEmpty());
     }
 
     @Test
@@ -275,7 +275,7 @@ class BundleSimulatorIT {
     return Hash32.fromHex("%064x".formatted(number));
   }
 
-  private static VoteRefusal refusalOf(SimulatedLeg answer) {
-    return ((Failed) answer.result()).refusal();
+  private static VoteRefusal refusalOf(SimulatedLeg response) {
+    return ((Failed) response.result()).refusal();
   }
 }

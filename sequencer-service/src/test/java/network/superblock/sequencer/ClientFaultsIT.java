@@ -25,8 +25,8 @@ import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.Leg;
 import network.superblock.sequencer.domain.client.TopXt;
 import network.superblock.testkit.RecordedMetrics;
@@ -168,12 +168,12 @@ class ClientFaultsIT {
       var xt = new TopXt(Leg.of(instance, rollup.chain(), PingPongXts.next(rollup)), List.of());
       var noPool = new ClientCommand.Pool.Empty();
 
-      assertThat(builder.carryOut(new ClientCommand.Build(next, List.of(), noPool)))
-          .isInstanceOf(ClientAnswer.Built.class);
-      var objection = BlockLimits.objection(head.gasLimit()).orElseThrow();
+      assertThat(builder.run(new ClientCommand.Build(next, List.of(), noPool)))
+          .isInstanceOf(CommandResponse.Built.class);
+      var objection = BlockLimits.checkGasLimit(head.gasLimit()).orElseThrow();
       assertThat(objection).contains("gets no xTs", "160000001", "--miner.gaslimit");
-      assertThat(builder.carryOut(new ClientCommand.Build(next, List.of(xt), noPool)))
-          .isEqualTo(new ClientAnswer.Failed(objection));
+      assertThat(builder.run(new ClientCommand.Build(next, List.of(xt), noPool)))
+          .isEqualTo(new CommandResponse.Failed(objection));
     }
   }
 
@@ -202,9 +202,8 @@ class ClientFaultsIT {
           BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), rollup.mailbox());
 
       assertThat(
-              builder.carryOut(
-                  new ClientCommand.Build(next, List.of(), new ClientCommand.Pool.Empty())))
-          .isEqualTo(new ClientAnswer.Failed("it answers SYNCING"));
+              builder.run(new ClientCommand.Build(next, List.of(), new ClientCommand.Pool.Empty())))
+          .isEqualTo(new CommandResponse.Failed("it answers SYNCING"));
     }
   }
 

@@ -42,8 +42,8 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.building.TrialRunner;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.Leg;
 import network.superblock.sequencer.domain.client.TopXt;
 import org.junit.jupiter.api.AfterAll;
@@ -158,7 +158,7 @@ class DeliveryIT {
 
     assertThat(answer(runner(COORDINATOR, true), unaffordable))
         .isInstanceOfSatisfying(
-            ClientAnswer.TopRefused.class,
+            CommandResponse.TopRefused.class,
             refused -> assertThat(refused.refusal().transaction()).isPresent());
   }
 
@@ -167,7 +167,7 @@ class DeliveryIT {
     var refusal = refusalOf(trial(runner(BOB, true), reading(ALICE, inbox(1, 5), GENEROUS)));
 
     assertThat(refusal.cause()).isEqualTo(Cause.MAILBOX_FAILED);
-    assertThat(refusal.isForNow()).isTrue();
+    assertThat(refusal.isTransient()).isTrue();
     assertThat(refusal.detail()).contains("NotCoordinator");
   }
 
@@ -186,13 +186,13 @@ class DeliveryIT {
         builder, rollup.client(), account, properties::policy, InstantSource.fixed(Instant.EPOCH));
   }
 
-  private ClientAnswer.Built trial(TrialRunner runner, TopXt... top) {
-    var answer = answer(runner, top);
-    assertThat(answer).isInstanceOf(ClientAnswer.Built.class);
-    return (ClientAnswer.Built) answer;
+  private CommandResponse.Built trial(TrialRunner runner, TopXt... top) {
+    var response = answer(runner, top);
+    assertThat(response).isInstanceOf(CommandResponse.Built.class);
+    return (CommandResponse.Built) response;
   }
 
-  private ClientAnswer answer(TrialRunner runner, TopXt... top) {
+  private CommandResponse answer(TrialRunner runner, TopXt... top) {
     var head = rollup.client().head();
     var next =
         BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), COORDINATOR.address());
@@ -205,7 +205,7 @@ class DeliveryIT {
     var built = trial(runner(COORDINATOR, true), xt);
     assertThat(built.results()).singleElement().isInstanceOf(Succeeded.class);
     var block = built.block();
-    builder.carryOut(
+    builder.run(
         new ClientCommand.Adopt(
             new L2Block(
                 new Slot(1),
@@ -220,7 +220,7 @@ class DeliveryIT {
     assertThat(rollup.holds(block.ref())).isTrue();
   }
 
-  private static VoteRefusal refusalOf(ClientAnswer.Built built) {
+  private static VoteRefusal refusalOf(CommandResponse.Built built) {
     assertThat(built.results()).singleElement().isInstanceOf(SimulationResult.Failed.class);
     return ((SimulationResult.Failed) built.results().getFirst()).refusal();
   }

@@ -27,7 +27,7 @@ import network.superblock.protocol.planning.BundleRound;
 import network.superblock.protocol.planning.BundleRound.SignedLeg;
 import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.TopXt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -80,7 +80,7 @@ class HonestLogsIT {
           new BundleSimulator(rollup.chain(), rollup.mailbox())
               .run(rollup.client().simulation(round.block()), round)
               .orElseThrow();
-      var built = (ClientAnswer.Built) legs.runner.run(trial, () -> true);
+      var built = (CommandResponse.Built) legs.runner.run(trial, () -> true);
 
       assertThat(built.results()).hasOnlyElementsOfType(SimulationResult.Succeeded.class);
       assertThat(planned).map(SimulatedLeg::logs).doesNotHaveDuplicates().isEqualTo(built.logs());

@@ -43,9 +43,9 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
-import network.superblock.sequencer.domain.client.ClientAnswer;
-import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.TopRefused;
 import network.superblock.service.simulation.SimulateLegRequest.Call;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -270,8 +270,7 @@ abstract class HostileLegsContract {
     for (var isLight : List.of(false, true)) {
       var pool = new ClientCommand.Pool.Mempool(new TreeSet<>(), isLight);
       var built =
-          (ClientAnswer.Built)
-              legs.builder.carryOut(new ClientCommand.Build(next, List.of(), pool));
+          (CommandResponse.Built) legs.builder.run(new ClientCommand.Build(next, List.of(), pool));
 
       assertThat(EthereumBlock.decode(built.block().rlp()).transactions())
           .contains(honest)
@@ -335,7 +334,7 @@ abstract class HostileLegsContract {
     var trial = legs.command(List.of(legs.sign(ALICE, legs.program().write(1))), NOTHING);
     legs.delay("build", TestLegs.TIME_LEFT.dividedBy(2).plusMillis(1));
 
-    assertThat(legs.runner.run(trial, () -> true)).isEqualTo(new ClientAnswer.TooSlow());
+    assertThat(legs.runner.run(trial, () -> true)).isEqualTo(new CommandResponse.TooSlow());
     assertThat(legs.calls).contains("build").doesNotContain("execute", "trace");
   }
 
@@ -406,7 +405,7 @@ abstract class HostileLegsContract {
       assertThat(planner.objection()).isEmpty();
       assertThat(inbox).hasSize(2);
       assertThat(legs.trial(legs.sign(ALICE, program), inbox))
-          .isEqualTo(planner.lastAnswerOf(rollup.chain()).result());
+          .isEqualTo(planner.lastResultOf(rollup.chain()).result());
     }
   }
 
@@ -460,9 +459,9 @@ abstract class HostileLegsContract {
   }
 
   List<SimulationResult> resultsOf(ClientCommand.Build trial) {
-    var answer = legs.runner.run(trial, () -> true);
-    assertThat(answer).isInstanceOf(ClientAnswer.Built.class);
-    return ((ClientAnswer.Built) answer).results();
+    var response = legs.runner.run(trial, () -> true);
+    assertThat(response).isInstanceOf(CommandResponse.Built.class);
+    return ((CommandResponse.Built) response).results();
   }
 
   private void assertSimulated(VoteRefusal.Cause cause, Bytes... leg) {

@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import network.superblock.sequencer.building.ClientThreads;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.service.clock.ManualClock;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.Tag;
@@ -43,11 +43,12 @@ class HostileLegsOnAnvilIT extends HostileLegsContract {
             legs.builder,
             legs.runner,
             true,
-            (number, answer) -> built.add(answer instanceof ClientAnswer.Built ? number : -1))) {
+            (number, response) ->
+                built.add(response instanceof CommandResponse.Built ? number : -1))) {
       try {
-        threads.give(1, trial);
+        threads.submit(1, trial);
         isStuck.join();
-        threads.give(2, block);
+        threads.submit(2, block);
         assertThat(built.take()).isEqualTo(2);
         legs.calls.clear();
       } finally {

@@ -24,8 +24,8 @@ import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.building.BlockBuilder;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +46,7 @@ class HostileLegsOnOpStackIT extends HostileLegsContract {
     var trial = legs.command(List.of(slow), NOTHING);
     legs.clock.set(trial.attributes().timestamp().minusMillis(40));
 
-    assertThat(legs.runner.run(trial, () -> true)).isEqualTo(new ClientAnswer.TooSlow());
+    assertThat(legs.runner.run(trial, () -> true)).isEqualTo(new CommandResponse.TooSlow());
     assertThat(legs.calls).contains("runsWithin").doesNotContain("build");
   }
 
@@ -95,7 +95,7 @@ class HostileLegsOnOpStackIT extends HostileLegsContract {
             trial.attributes(), trial.top(), new ClientCommand.Pool.Listed(pool));
 
     var builder = new BlockBuilder(rollup.client(), rollup.coordinator());
-    var block = ((ClientAnswer.Built) builder.carryOut(command)).block();
+    var block = ((CommandResponse.Built) builder.run(command)).block();
 
     assertThat(EthereumBlock.decode(block.rlp()).transactions())
         .hasSize(6)
@@ -109,11 +109,11 @@ class HostileLegsOnOpStackIT extends HostileLegsContract {
     var attributes = node.plan(node.deposit(COORDINATOR.address(), 100_000, Bytes.EMPTY));
     var top = legs.command(List.of(legs.sign(ALICE, legs.program())), NOTHING).top();
 
-    var answer =
+    var response =
         legs.runner.run(
             new ClientCommand.Build(attributes, top, new ClientCommand.Pool.Empty()), () -> true);
 
-    assertThat(answer).isInstanceOf(ClientAnswer.Built.class);
+    assertThat(response).isInstanceOf(CommandResponse.Built.class);
   }
 
   @Test
@@ -204,15 +204,15 @@ class HostileLegsOnOpStackIT extends HostileLegsContract {
     var program = legs.program().write(1).read(2);
 
     var planner = legs.plan(program);
-    var planned = planner.lastAnswerOf(rollup.chain());
+    var planned = planner.lastResultOf(rollup.chain());
     var inbox = planner.repetitionOf(rollup.chain()).inbox();
     var top = legs.command(List.of(legs.sign(ALICE, program)), inbox).top();
-    var answer =
+    var response =
         legs.runner.run(
             new ClientCommand.Build(attributes, top, new ClientCommand.Pool.Empty()), () -> true);
 
     assertThat(planner.objection()).isEmpty();
     assertThat(planned.traced()).isFalse();
-    assertThat(((ClientAnswer.Built) answer).results()).containsExactly(planned.result());
+    assertThat(((CommandResponse.Built) response).results()).containsExactly(planned.result());
   }
 }

@@ -91,9 +91,9 @@ class JsonRpcIT {
             type, 0, 100_000, fee, fee, Optional.of(to), fee, Bytes.EMPTY, entries, authorizations);
     var raw = SignedTransaction.sign(body, key, rollup.chain()).raw();
 
-    var answer = sequencer.call("eth_sendRawTransaction", raw.toString());
+    var response = sequencer.call("eth_sendRawTransaction", raw.toString());
 
-    assertThat(answer.at("/error/message").asString()).contains("part of an xT");
+    assertThat(response.at("/error/message").asString()).contains("part of an xT");
     var wrapped = RlpString.of(raw).encoded().toString();
     assertThat(sequencer.call("eth_sendRawTransaction", wrapped).has("error")).isTrue();
     fails(-32601, sequencer.call("eth_sendRawTransactionSync", raw.toString()));
@@ -102,10 +102,10 @@ class JsonRpcIT {
 
   @Test
   void namesWhatAWalletNeedsForTheBinding() {
-    var answer = sequencer.call("superblock_getNetwork").path("result");
+    var response = sequencer.call("superblock_getNetwork").path("result");
 
-    assertThat(answer.path("networkId").asString()).isEqualTo(TestNetwork.ID.value());
-    assertThat(answer.path("mailbox").asString()).isEqualTo(rollup.mailbox().toString());
+    assertThat(response.path("networkId").asString()).isEqualTo(TestNetwork.ID.value());
+    assertThat(response.path("mailbox").asString()).isEqualTo(rollup.mailbox().toString());
   }
 
   @Test
@@ -144,9 +144,9 @@ class JsonRpcIT {
         "eth_sendRawTransaction "
       })
   void refusesWhatIsNotOnTheList(String method) {
-    var answer = sequencer.call(method);
-    fails(-32601, answer);
-    assertThat(answer.at("/error/message").asString())
+    var response = sequencer.call(method);
+    fails(-32601, response);
+    assertThat(response.at("/error/message").asString())
         .isEqualTo("the method " + method + " does not exist/is not available");
   }
 
@@ -170,12 +170,12 @@ class JsonRpcIT {
     var nobody = Address.fromHex("fe".repeat(20));
     var most = Collections.nCopies(AccountsJson.MAX_ACCOUNTS, nobody);
 
-    var answer = sequencer.call(AccountsJson.METHOD, AccountsJson.question(most)).path("result");
+    var response = sequencer.call(AccountsJson.METHOD, AccountsJson.request(most)).path("result");
 
-    var states = AccountsJson.states(new ChainId(1), most, answer);
+    var states = AccountsJson.states(new ChainId(1), most, response);
     assertThat(states.states().values()).containsExactly(new AccountStates.State(0, Wei.ZERO));
     var tooMany = Collections.nCopies(most.size() + 1, nobody);
-    fails(-32602, sequencer.call(AccountsJson.METHOD, AccountsJson.question(tooMany)));
+    fails(-32602, sequencer.call(AccountsJson.METHOD, AccountsJson.request(tooMany)));
     fails(-32602, sequencer.call(AccountsJson.METHOD, List.of(5)));
   }
 
@@ -204,7 +204,7 @@ class JsonRpcIT {
 
   @Test
   void answersABatchInOrderAndChecksEachCall() {
-    var answers =
+    var responses =
         sequencer.post(
             """
             [{"jsonrpc":"2.0","id":"a","method":"eth_chainId"},
@@ -212,13 +212,13 @@ class JsonRpcIT {
              7,
              {"jsonrpc":"2.0","id":3,"method":"eth_blockNumber","params":[]}]
             """);
-    assertThat(answers).hasSize(4);
-    assertThat(answers.get(0).path("id").asString()).isEqualTo("a");
-    assertThat(answers.get(0).path("result").asString()).isEqualTo("0x11581");
-    fails(-32601, answers.get(1));
-    fails(-32600, answers.get(2));
-    assertThat(answers.get(3).path("id").asInt()).isEqualTo(3);
-    assertThat(answers.get(3).path("result").asString()).startsWith("0x");
+    assertThat(responses).hasSize(4);
+    assertThat(responses.get(0).path("id").asString()).isEqualTo("a");
+    assertThat(responses.get(0).path("result").asString()).isEqualTo("0x11581");
+    fails(-32601, responses.get(1));
+    fails(-32600, responses.get(2));
+    assertThat(responses.get(3).path("id").asInt()).isEqualTo(3);
+    assertThat(responses.get(3).path("result").asString()).startsWith("0x");
   }
 
   @Test
@@ -239,24 +239,24 @@ class JsonRpcIT {
 
   /** Opens one more socket, and gives its first answer or the reason why it was closed. */
   private static String subscribe(List<WebSocket> sockets) {
-    var answer = new CompletableFuture<String>();
+    var response = new CompletableFuture<String>();
     var listener =
         new WebSocket.Listener() {
           @Override
           public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
-            answer.complete(text.toString());
-            return answer;
+            response.complete(text.toString());
+            return response;
           }
 
           @Override
           public CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
-            answer.complete(reason);
-            return answer;
+            response.complete(reason);
+            return response;
           }
 
           @Override
           public void onError(WebSocket socket, Throwable error) {
-            answer.complete(error.toString());
+            response.complete(error.toString());
           }
         };
     sockets.add(sequencer.service().raw().webSocket("/", listener));
@@ -264,7 +264,7 @@ class JsonRpcIT {
         sockets
             .getLast()
             .sendText("{\"id\":1,\"method\":\"eth_subscribe\",\"params\":[\"logs\"]}", true);
-    return answer.join();
+    return response.join();
   }
 
   @Test
@@ -274,15 +274,15 @@ class JsonRpcIT {
             "superblock.security.limit.per-address", 12, "superblock.security.limit.period", "1d");
     try (var other = TestRollup.onAnvil(71_049, network.clock());
         var limited = RunningSequencer.start(network, other, limit).awaitReady()) {
-      var answers =
+      var responses =
           limited.post(
               Stream.of("newBlockFilter", "chainId", "chainId", "chainId")
                   .map("{\"id\":1,\"method\":\"eth_%s\"}"::formatted)
                   .collect(Collectors.joining(",", "[", "]")));
-      assertThat(answers)
-          .map(answer -> answer.has("result"))
+      assertThat(responses)
+          .map(response -> response.has("result"))
           .containsExactly(true, true, true, false);
-      fails(-32005, answers.get(3));
+      fails(-32005, responses.get(3));
     }
   }
 
@@ -326,9 +326,9 @@ class JsonRpcIT {
     }
   }
 
-  private static void fails(int code, JsonNode answer) {
-    assertThat(answer.at("/error/code").asInt()).as("%s", answer).isEqualTo(code);
-    assertThat(answer.path("jsonrpc").asString()).isEqualTo("2.0");
-    assertThat(answer.has("id")).isTrue();
+  private static void fails(int code, JsonNode response) {
+    assertThat(response.at("/error/code").asInt()).as("%s", response).isEqualTo(code);
+    assertThat(response.path("jsonrpc").asString()).isEqualTo("2.0");
+    assertThat(response.has("id")).isTrue();
   }
 }

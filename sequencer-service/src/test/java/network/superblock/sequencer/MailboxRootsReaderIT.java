@@ -70,8 +70,8 @@ class MailboxRootsReaderIT {
   @Test
   void makesOnlyOneBlockWaitForAClientThatHangs() {
     try (var rollup = TestRollup.onAnvil(901, CLOCK)) {
-      var answer = new CountDownLatch(1);
-      var reader = reader(rollup, answer);
+      var response = new CountDownLatch(1);
+      var reader = reader(rollup, response);
       var first = adopt(rollup).header();
       var second = adopt(rollup).header();
 
@@ -79,7 +79,7 @@ class MailboxRootsReaderIT {
       assertThat(reader.after(second)).isEmpty();
       assertThat(reads).hasValue(1);
 
-      answer.countDown();
+      response.countDown();
       await().until(() -> reader.after(second), Optional.of(MailboxRoots.EMPTY.hash())::equals);
     }
   }
@@ -94,11 +94,11 @@ class MailboxRootsReaderIT {
     }
   }
 
-  private MailboxRootsReader reader(TestRollup rollup, CountDownLatch answer) {
+  private MailboxRootsReader reader(TestRollup rollup, CountDownLatch response) {
     var client =
         rollup.client((_, method, arguments) -> {
           reads.incrementAndGet();
-          answer.await();
+          response.await();
           return method.invoke(rollup.client(), arguments);
         });
     return new MailboxRootsReader(client, rollup.mailbox(), () -> List.of(PEER, OTHER, SILENT));

@@ -314,7 +314,7 @@ class OpModesIT {
         .isInstanceOfSatisfying(
             Ballot.Abort.class,
             it -> {
-              assertThat(it.refusal().isForNow()).isTrue();
+              assertThat(it.refusal().isTransient()).isTrue();
               assertThat(it.refusal().detail()).contains(words);
               assertThat(it.blamed()).isEmpty();
             });
@@ -363,10 +363,10 @@ class OpModesIT {
           try (exchange) {
             var call = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             var token = requireNonNull(exchange.getRequestHeaders().getFirst("Authorization"));
-            var answer =
+            var response =
                 new RawHttp(port.http()).with("Authorization", token).post("/", change.apply(call));
-            exchange.sendResponseHeaders(answer.status(), 0);
-            exchange.getResponseBody().write(answer.text().getBytes(UTF_8));
+            exchange.sendResponseHeaders(response.status(), 0);
+            exchange.getResponseBody().write(response.text().getBytes(UTF_8));
           }
         });
     server.start();

@@ -135,18 +135,18 @@ class PublicCallsIT {
 
   @Test
   void aWebSocketCarriesALargeAnswerInSmallFramesAndStaysOpen() {
-    var answers = overWebSocket(2, LARGE, CHAIN_ID);
+    var responses = overWebSocket(2, LARGE, CHAIN_ID);
 
-    assertThat(answers.getFirst().path("result").asString()).hasSize(5_400_002);
-    assertThat(answers.getLast().has("result")).isTrue();
+    assertThat(responses.getFirst().path("result").asString()).hasSize(5_400_002);
+    assertThat(responses.getLast().has("result")).isTrue();
   }
 
   @Test
   void notificationsGetNoAnswers() {
     for (var body : List.of(NOTIFICATION, "[" + NOTIFICATION + ",{\"method\":\"none\"}]")) {
-      var answer = sequencer.service().raw().post("/", body);
-      assertThat(answer.status()).isEqualTo(204);
-      assertThat(answer.text()).isEmpty();
+      var response = sequencer.service().raw().post("/", body);
+      assertThat(response.status()).isEqualTo(204);
+      assertThat(response.text()).isEmpty();
     }
     assertThat(sequencer.post("[" + NOTIFICATION + "," + CHAIN_ID + "]")).hasSize(1);
     assertThat(sequencer.post("{\"id\":null,\"method\":\"eth_chainId\"}").has("result")).isTrue();
@@ -179,11 +179,11 @@ class PublicCallsIT {
           eth_getLogs | [{"fromBlock":"0x0","toBlock":"0xffffff"}] | beyond current head
           """)
   void refusesWorkThatWouldEscapeTheLimits(String method, String parameters, String words) {
-    var answer =
+    var response =
         sequencer.post("{\"id\":1,\"method\":\"%s\",\"params\":%s}".formatted(method, parameters));
 
-    assertThat(answer.at("/error/code").asInt()).isEqualTo(-32602);
-    assertThat(answer.at("/error/message").asString()).contains(words);
+    assertThat(response.at("/error/code").asInt()).isEqualTo(-32602);
+    assertThat(response.at("/error/message").asString()).contains(words);
   }
 
   @Test
@@ -210,14 +210,14 @@ class PublicCallsIT {
   }
 
   /** This client refuses a frame over 1 MiB, as the console does. */
-  private static List<JsonNode> overWebSocket(int answers, String... requests) {
+  private static List<JsonNode> overWebSocket(int responses, String... requests) {
     return HttpClient.newConnection()
         .websocket(WebsocketClientSpec.builder().maxFramePayloadLength(1 << 20).build())
         .uri(sequencer.base().resolve("/").toString())
         .handle((in, out) ->
             out.sendString(Flux.just(requests))
                 .then()
-                .thenMany(in.aggregateFrames(8 << 20).receive().asString().take(answers)))
+                .thenMany(in.aggregateFrames(8 << 20).receive().asString().take(responses)))
         .map(JsonMapper.shared()::readTree)
         .collectList()
         .blockOptional()

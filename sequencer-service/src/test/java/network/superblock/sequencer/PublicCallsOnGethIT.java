@@ -31,9 +31,9 @@ class PublicCallsOnGethIT {
   /** Geth repeats the call until its list stays the same, and each run reads another slot. */
   @Test
   void refusesAnAccessListThatNeverSettles() {
-    var answer = sequencer.call("eth_createAccessList", CALL, "latest", codeAt(TARGET, "0x5a54"));
+    var response = sequencer.call("eth_createAccessList", CALL, "latest", codeAt(TARGET, "0x5a54"));
 
-    assertThat(answer.at("/error/code").asInt()).isEqualTo(-32601);
+    assertThat(response.at("/error/code").asInt()).isEqualTo(-32601);
   }
 
   /** Each simulated block calls the contract of EIP-4788, with gas that no call pays for. */
@@ -42,9 +42,9 @@ class PublicCallsOnGethIT {
     var loop = codeAt("0x000F3df6D732807Ef1319fB7B8bB8522d0Beac02", "0x5b5f56");
     var blocks = Collections.nCopies(256, Map.of("stateOverrides", loop));
 
-    var answer = sequencer.call("eth_simulateV1", Map.of("blockStateCalls", blocks));
+    var response = sequencer.call("eth_simulateV1", Map.of("blockStateCalls", blocks));
 
-    assertThat(answer.at("/error/code").asInt()).isEqualTo(-32601);
+    assertThat(response.at("/error/code").asInt()).isEqualTo(-32601);
   }
 
   @Test

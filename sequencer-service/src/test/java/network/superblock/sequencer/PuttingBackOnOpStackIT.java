@@ -29,17 +29,17 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.building.BlockBuilder;
-import network.superblock.sequencer.domain.client.ClientAnswer;
-import network.superblock.sequencer.domain.client.ClientAnswer.BlockRead;
-import network.superblock.sequencer.domain.client.ClientAnswer.Built;
-import network.superblock.sequencer.domain.client.ClientAnswer.Traced;
-import network.superblock.sequencer.domain.client.ClientAnswer.Unrepeatable;
 import network.superblock.sequencer.domain.client.ClientCommand.Around;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 import network.superblock.sequencer.domain.client.ClientCommand.Trace;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.BlockRead;
+import network.superblock.sequencer.domain.client.CommandResponse.Built;
+import network.superblock.sequencer.domain.client.CommandResponse.Traced;
+import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -90,7 +90,7 @@ class PuttingBackOnOpStackIT {
         .doesNotContain(Hash32.ZERO);
 
     seal(again.rlp());
-    assertThat(builder.carryOut(new ReadBlock(again.ref().number())))
+    assertThat(builder.run(new ReadBlock(again.ref().number())))
         .isEqualTo(new BlockRead(again, lost.includedXts()));
   }
 
@@ -107,11 +107,11 @@ class PuttingBackOnOpStackIT {
 
     var again =
         (Built)
-            builder.carryOut(
+            builder.run(
                 new Repeat(attributes, lost, lost.includedXts(), new Around.OldPools(List.of())));
 
     seal(again.block().rlp());
-    var read = (BlockRead) builder.carryOut(new ReadBlock(lost.number()));
+    var read = (BlockRead) builder.run(new ReadBlock(lost.number()));
     assertThat(read.block().ref()).isEqualTo(again.block().ref()).isNotEqualTo(lost.ref());
     assertThat(read.xts()).isEqualTo(lost.includedXts());
     assertThat(rootsOf(read.block().evidence())).isEqualTo(rootsOf(lost.evidence()));
@@ -254,7 +254,7 @@ class PuttingBackOnOpStackIT {
     var sameNonce = legs.sign(ALICE, legs.program());
     var other = legs.sign(BOB, legs.program());
 
-    var traced = ((Traced) builder.carryOut(new Trace(candidate))).transactions();
+    var traced = ((Traced) builder.run(new Trace(candidate))).transactions();
     assertThat(traced).hasSize(2).allMatch(it -> it.xt().equals(Optional.of(TestLegs.idOf(leg))));
     assertThat(traced.getLast().sender()).isEqualTo(ALICE.address());
 
@@ -269,8 +269,8 @@ class PuttingBackOnOpStackIT {
     return program.add("4363%08x035f5f3e".formatted(number));
   }
 
-  private static void assertUnrepeatable(ClientAnswer answer, L2Block first, String detail) {
-    assertThat(answer)
+  private static void assertUnrepeatable(CommandResponse response, L2Block first, String detail) {
+    assertThat(response)
         .isInstanceOfSatisfying(
             Unrepeatable.class,
             it -> {
@@ -279,14 +279,14 @@ class PuttingBackOnOpStackIT {
             });
   }
 
-  private ClientAnswer putBack(L2Block lost, List<XtId> xts) {
-    return builder.carryOut(new Repeat(legs.next(), lost, xts, new Around.OldPools(List.of())));
+  private CommandResponse putBack(L2Block lost, List<XtId> xts) {
+    return builder.run(new Repeat(legs.next(), lost, xts, new Around.OldPools(List.of())));
   }
 
-  private ClientAnswer speculate(L2Block candidate, List<List<Bytes>> draft, List<Bytes> pool) {
+  private CommandResponse speculate(L2Block candidate, List<List<Bytes>> draft, List<Bytes> pool) {
     var command = legs.command(draft, List.of());
-    var behind = new Around.Behind(build(command, pool));
-    return builder.carryOut(
+    var behind = new Around.After(build(command, pool));
+    return builder.run(
         new Repeat(command.attributes(), candidate, candidate.includedXts(), behind));
   }
 
@@ -296,8 +296,7 @@ class PuttingBackOnOpStackIT {
 
   private L2Block build(Build trial, List<Bytes> pool) {
     var built =
-        ((Built)
-                builder.carryOut(new Build(trial.attributes(), trial.top(), new Pool.Listed(pool))))
+        ((Built) builder.run(new Build(trial.attributes(), trial.top(), new Pool.Listed(pool))))
             .block();
     var xts = trial.top().stream().map(xt -> xt.leg().xt()).toList();
     return new L2Block(

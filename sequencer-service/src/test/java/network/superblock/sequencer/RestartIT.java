@@ -71,7 +71,7 @@ class RestartIT {
 
     rollup.process().kill();
     sequencer.close();
-    rollup.process().awaitAnswer();
+    rollup.process().awaitResponse();
     if (rollup.height() > kept) {
       rollup.client().read("debug_setHead", "0x%x".formatted(kept));
     }

@@ -121,9 +121,9 @@ record RunningSequencer(RunningService service, Runnable end) implements AutoClo
 
   /** Sends a transaction that must be taken. */
   SignedTransaction send(SignedTransaction transaction) {
-    var answer = call("eth_sendRawTransaction", transaction.raw().toString());
-    assertThat(answer.path("result").asString(""))
-        .as("%s", answer)
+    var response = call("eth_sendRawTransaction", transaction.raw().toString());
+    assertThat(response.path("result").asString(""))
+        .as("%s", response)
         .isEqualTo(transaction.hash().toString());
     return transaction;
   }

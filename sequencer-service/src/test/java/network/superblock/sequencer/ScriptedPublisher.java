@@ -16,11 +16,11 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import network.superblock.blockstore.domain.BlockJudge;
 import network.superblock.blockstore.domain.ChainEffect;
 import network.superblock.blockstore.domain.ChainInput;
 import network.superblock.blockstore.domain.ChainRules;
 import network.superblock.blockstore.domain.ChainState;
+import network.superblock.blockstore.domain.ChainValidator;
 import network.superblock.blockstore.domain.validation.BlockValidation;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -69,7 +69,7 @@ import org.awaitility.Awaitility;
 
 /**
  * Says what the publisher would say, when a test wants it: slot-service decides by itself. Blocks
- * are judged as block-store-service judges them, by the same {@link BlockJudge}.
+ * are judged as block-store-service judges them, by the same {@link ChainValidator}.
  */
 final class ScriptedPublisher implements AutoCloseable {
 
@@ -116,7 +116,7 @@ final class ScriptedPublisher implements AutoCloseable {
   private static final class JudgedRollup {
 
     private final ChainHead anchor;
-    private final BlockJudge judge;
+    private final ChainValidator judge;
     private final List<BlockVerdict> verdicts = new CopyOnWriteArrayList<>();
     private ChainState state;
 
@@ -126,7 +126,7 @@ final class ScriptedPublisher implements AutoCloseable {
           new ChainHead(header.number(), header.hash(), header.timestamp(), MailboxRoots.EMPTY);
       var check = new BlockValidation(rollup.mailbox(), schedule);
       this.judge =
-          new BlockJudge(
+          new ChainValidator(
               new ChainRules(check, BlockVerdict.CheckedBy.EVIDENCE, Duration.ofSeconds(10)));
       this.state = ChainState.unknown(rollup.chain());
     }

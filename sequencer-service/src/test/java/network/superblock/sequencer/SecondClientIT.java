@@ -48,9 +48,9 @@ class SecondClientIT {
         await().atMost(patience).until(() -> Hex.quantity(copy.call("eth_blockNumber")) >= height);
         rollup.awaitBlocks(2);
         var head = rollup.client().head();
-        var answer = sequencer.call("eth_call", PARENT, Hex.of(head.number().value()));
-        assertThat(answer.path("result").asString(""))
-            .as("%s", answer)
+        var response = sequencer.call("eth_call", PARENT, Hex.of(head.number().value()));
+        assertThat(response.path("result").asString(""))
+            .as("%s", response)
             .isEqualTo(head.parentHash().toString());
         var logs = sequencer.call("eth_getLogs", Map.of("fromBlock", "earliest"));
         assertThat(logs.required("result")).isNotEmpty();

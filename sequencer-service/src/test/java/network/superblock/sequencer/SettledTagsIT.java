@@ -30,7 +30,7 @@ class SettledTagsIT {
   @AutoClose private final TestNetwork network = TestNetwork.start();
   private final TestRollup rollup = network.closing(TestRollup.onAnvil(71_151, network.clock()));
   private final TestSettlement l1 = network.closing(new TestSettlement(rollup.chain()));
-  private final TcpProxy line = network.lineTo(l1.chain().url().getPort());
+  private final TcpProxy line = network.proxyTo(l1.chain().url().getPort());
   private RunningSequencer sequencer;
 
   @BeforeEach
@@ -52,7 +52,7 @@ class SettledTagsIT {
     l1.publish(rollup.chain(), own(2));
     l1.mine(2);
     l1.publish(rollup.chain(), own(4));
-    line.mend();
+    line.heal();
     awaitTags(4, 2);
 
     // This creation code returns the number of the block that it runs in.
@@ -77,7 +77,7 @@ class SettledTagsIT {
     sequencer.makeBlocks(network.clock(), 2);
     awaitTags(3, 3);
 
-    line.mend();
+    line.heal();
     awaitTags(2, 2);
     awaitUp();
     assertThat(sequencer.alarms()).isEmpty();
@@ -85,7 +85,7 @@ class SettledTagsIT {
 
   @Test
   void aForeignHeadIsNoTagAndRaisesAnAlarmEvenIfTheNextHeadIsRight() {
-    line.mend();
+    line.heal();
     l1.publish(rollup.chain(), new BlockRef(new BlockNumber(2), AbiWord.of(666)));
     awaitReason("which is not on the rollup's chain");
     assertThat(error("safe")).contains("not on this node's chain");
@@ -122,9 +122,9 @@ class SettledTagsIT {
   }
 
   private JsonNode result(String method, Object... parameters) {
-    var answer = sequencer.call(method, parameters);
-    assertThat(answer.has("result")).as("%s", answer).isTrue();
-    return answer.get("result");
+    var response = sequencer.call(method, parameters);
+    assertThat(response.has("result")).as("%s", response).isTrue();
+    return response.get("result");
   }
 
   private void awaitReason(String words) {

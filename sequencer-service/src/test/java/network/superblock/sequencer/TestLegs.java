@@ -41,8 +41,8 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.building.TrialRunner;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.Leg;
 import network.superblock.sequencer.domain.client.TopXt;
 import network.superblock.service.clock.ManualClock;
@@ -170,11 +170,11 @@ final class TestLegs {
 
   SimulationResult trial(List<Bytes> leg, List<MailboxMessage> inbox) {
     calls.clear();
-    var answer = runner.run(command(List.of(leg), inbox), () -> true);
-    return switch (answer) {
-      case ClientAnswer.Built built -> built.results().getFirst();
-      case ClientAnswer.TopRefused refused -> new SimulationResult.Failed(refused.refusal());
-      default -> throw new AssertionError(answer);
+    var response = runner.run(command(List.of(leg), inbox), () -> true);
+    return switch (response) {
+      case CommandResponse.Built built -> built.results().getFirst();
+      case CommandResponse.TopRefused refused -> new SimulationResult.Failed(refused.refusal());
+      default -> throw new AssertionError(response);
     };
   }
 
@@ -221,7 +221,7 @@ final class TestLegs {
     var planner = new Planner(List.of(rollup.chain(), PingPongXts.PEER));
     for (var next = planner.next(); next.isPresent(); next = planner.next()) {
       var round = next.get();
-      planner.answered(
+      planner.recordResult(
           round, round.chain().equals(rollup.chain()) ? simulate(round, leg) : answering(round));
     }
     return planner;

@@ -45,8 +45,8 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.sequencer.building.BlockBuilder;
 import network.superblock.sequencer.domain.client.BuiltBlock;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.Leg;
 import network.superblock.sequencer.domain.client.TopXt;
 import network.superblock.testkit.TestNetwork;
@@ -147,15 +147,15 @@ class WorstBlocksIT {
         await()
             .atMost(TestNetwork.PATIENCE)
             .until(
-                () -> ((ClientAnswer.Built) builder.carryOut(command)).block(),
+                () -> ((CommandResponse.Built) builder.run(command)).block(),
                 it -> !it.evidence().laterReceipts().isEmpty());
 
     var bundle = new Bundle(List.of(xt), List.of(PingPongXts.planOf(xt, rollup)), new TreeMap<>());
     var block = accepted(parent, built, new TreeMap<>(Map.of(instance, bundle)));
     assertThat(block.evidence().receipts()).hasSize(3);
     assertThat(block.size()).isLessThan(20_000);
-    assertThat(builder.carryOut(new ClientCommand.Adopt(block)))
-        .isInstanceOf(ClientAnswer.HeadIs.class);
+    assertThat(builder.run(new ClientCommand.Adopt(block)))
+        .isInstanceOf(CommandResponse.HeadIs.class);
   }
 
   /** The admin's reset is an ordinary transaction, and the verdict must see it all the same. */
@@ -170,8 +170,8 @@ class WorstBlocksIT {
     assertThat(rollup.client().adopt(payload)).isEqualTo(new PayloadStatus.Valid());
 
     var read =
-        (ClientAnswer.BlockRead)
-            builder.carryOut(new ClientCommand.ReadBlock(payload.header().number()));
+        (CommandResponse.BlockRead)
+            builder.run(new ClientCommand.ReadBlock(payload.header().number()));
     var block = accepted(parent, read.block(), new TreeMap<>());
 
     assertThat(block.evidence().receipts()).hasSize(1);
@@ -192,10 +192,10 @@ class WorstBlocksIT {
     assertThat(rollup.client().adopt(payload)).isEqualTo(new PayloadStatus.Valid());
     assertThat(payload.header().gasUsed()).isGreaterThan(drafts.size() > 1 ? 50_000_000 : 0);
 
-    var read = builder.carryOut(new ClientCommand.ReadBlock(payload.header().number()));
+    var read = builder.run(new ClientCommand.ReadBlock(payload.header().number()));
 
-    assertThat(read).isInstanceOf(ClientAnswer.BlockRead.class);
-    return accepted(parent, ((ClientAnswer.BlockRead) read).block(), new TreeMap<>());
+    assertThat(read).isInstanceOf(CommandResponse.BlockRead.class);
+    return accepted(parent, ((CommandResponse.BlockRead) read).block(), new TreeMap<>());
   }
 
   private L2Block accepted(ChainHead parent, BuiltBlock built, SortedMap<InstanceId, Bundle> xts) {

@@ -19,8 +19,8 @@ import network.superblock.messages.codec.MessageCodec;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,10 +92,10 @@ class WorstOpBlocksIT {
         ((BuildResult.Built) rollup.client().build(rollup.opNode().plan(), transactions)).payload();
     rollup.opNode().seal(payload);
 
-    var answer = legs.builder.carryOut(new ClientCommand.ReadBlock(payload.header().number()));
+    var response = legs.builder.run(new ClientCommand.ReadBlock(payload.header().number()));
 
-    assertThat(answer).isInstanceOf(ClientAnswer.BlockRead.class);
-    var read = ((ClientAnswer.BlockRead) answer).block();
+    assertThat(response).isInstanceOf(CommandResponse.BlockRead.class);
+    var read = ((CommandResponse.BlockRead) response).block();
     var block =
         new L2Block(
             new Slot(1),

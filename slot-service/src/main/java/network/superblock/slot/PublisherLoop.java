@@ -34,22 +34,22 @@ final class PublisherLoop {
   private final Publisher publisher;
   private final SlotLogWriter journal;
   private final KafkaPublisherInputs inputs;
-  private final InputScheduler later;
+  private final InputScheduler scheduler;
   private final InstantSource clock;
   private final List<SlotObserver> observers;
-  private Instant alarm = Instant.MAX;
+  private Instant timerDeadline = Instant.MAX;
 
   PublisherLoop(
       Publisher publisher,
       SlotLogWriter journal,
       KafkaPublisherInputs inputs,
-      InputScheduler later,
+      InputScheduler scheduler,
       InstantSource clock,
       List<SlotObserver> observers) {
     this.publisher = publisher;
     this.journal = journal;
     this.inputs = inputs;
-    this.later = later;
+    this.scheduler = scheduler;
     this.clock = clock;
     this.observers = observers;
   }
@@ -67,15 +67,15 @@ final class PublisherLoop {
         }
         case SlotInput.TimerFired(var at) -> {
           // The inbox cannot cancel timers, so ignore a timer that has been superseded.
-          if (at.equals(alarm)) {
+          if (at.equals(timerDeadline)) {
             take(new PublisherInput.TimePassed());
           }
         }
-        case SlotInput.OtherInput(var told) -> {
-          if (told instanceof PublisherInput.InputRead read) {
+        case SlotInput.OtherInput(var publisherInput) -> {
+          if (publisherInput instanceof PublisherInput.InputRead read) {
             observers.forEach(observer -> observer.received(read.message()));
           }
-          take(told);
+          take(publisherInput);
         }
       }
     }
@@ -97,15 +97,15 @@ final class PublisherLoop {
     switch (effect) {
       case PublisherEffect.Append(var term, var records) -> append(term, records);
       case PublisherEffect.SendHeartbeat(var claim) ->
-          answer(
+          appendResult(
               claim.term(),
               journal.sendHeartbeat(claim),
               () -> new SlotInput.OtherInput(new PublisherInput.Appended()));
       case PublisherEffect.ReadInputs(var term, var from) -> inputs.lead(term, from);
       case PublisherEffect.StopInputs _ -> inputs.follow();
       case PublisherEffect.WakeAt(var at) -> {
-        alarm = at;
-        later.at(at, new SlotInput.TimerFired(at));
+        timerDeadline = at;
+        scheduler.at(at, new SlotInput.TimerFired(at));
       }
     }
   }
@@ -113,7 +113,7 @@ final class PublisherLoop {
   private void append(Term term, List<SlotRecord> records) {
     var started = clock.instant();
     Failpoints.reach("slot.decided", records);
-    answer(
+    appendResult(
         term,
         journal.append(term, records),
         () -> {
@@ -123,18 +123,18 @@ final class PublisherLoop {
   }
 
   /** Reports the result of a log append to the publisher once it completes. */
-  private void answer(Term term, CompletableFuture<?> appended, Supplier<SlotInput> success) {
+  private void appendResult(Term term, CompletableFuture<?> appended, Supplier<SlotInput> success) {
     var _ =
         appended.whenComplete((_, failure) -> {
           if (failure != null) {
             log.warn(
                 "term {} ends: the log did not acknowledge: {}", term, Failures.describe(failure));
           }
-          var answer =
+          var appendResult =
               failure == null
                   ? success.get()
                   : new SlotInput.OtherInput(new PublisherInput.AppendFailed());
-          later.at(clock.instant(), answer);
+          scheduler.at(clock.instant(), appendResult);
         });
   }
 }

@@ -30,18 +30,18 @@ class OutageIT {
     try (var network = TestNetwork.startWithOwnBroker()) {
       var participants = new Participants(network);
       var l1 = startL1(network);
-      var toL1 = network.lineTo(l1.url().getPort());
+      var toL1 = network.proxyTo(l1.url().getPort());
       network.stopBroker();
       var replica = start(network, l1, toL1, 1);
       var service = replica.http;
-      service.awaitAway("kafka", "l1");
+      service.awaitDown("kafka", "l1");
       assertThat(service.isReady()).isFalse();
       assertThat(service.raw().get("/api/v1/slots/current").text())
           .doesNotContain("Exception", "java.");
       network.startBroker();
-      service.awaitThere("kafka");
-      service.awaitAway("l1");
-      toL1.mend();
+      service.awaitUp("kafka");
+      service.awaitDown("l1");
+      toL1.heal();
       service.awaitReady();
 
       participants.buildSuperblock(replica.elect());
@@ -61,7 +61,7 @@ class OutageIT {
     var records = network.raw().read(Topic.SLOT.topicName()).size();
     var before = log.getOut().length();
     var service = start(network, l1, toL1, 5).http;
-    service.awaitThere("kafka");
+    service.awaitUp("kafka");
     await()
         .atMost(PATIENCE)
         .until(() -> service.health("dependencies").reason().contains(sentence));
@@ -77,13 +77,13 @@ class OutageIT {
   /** Slots open for those who took part when L1 was last seen. */
   private static void withoutL1(Replica replica, Participants participants, TcpProxy toL1) {
     toL1.cut();
-    replica.http.awaitAway("l1");
+    replica.http.awaitDown("l1");
     replica.http.awaitReady();
     participants.buildSuperblock(replica);
     participants.buildSuperblock(replica);
     assertThat(replica.currentSlot().replica()).isEqualTo("LEADING");
-    toL1.mend();
-    replica.http.awaitThere("l1");
+    toL1.heal();
+    replica.http.awaitUp("l1");
   }
 
   /** The leader steps down when the log does not acknowledge, and claims it again afterwards. */
@@ -91,14 +91,14 @@ class OutageIT {
       Replica replica, Participants participants, TestNetwork network) {
     network.stopBroker();
     network.clock().advance(network.schedule().duration());
-    replica.http.awaitAway("kafka");
+    replica.http.awaitDown("kafka");
     // All replicas share Kafka, so its outage would otherwise take the whole API away.
     assertThat(replica.http.isReady()).as("ready without Kafka").isTrue();
     await().atMost(PATIENCE).until(() -> !replica.currentSlot().replica().equals("LEADING"));
     RecordedMetrics.assertRaises("NoLeader", replica.http.base());
     RecordedMetrics.assertRaises("SlotsStandStill", replica.http.base());
     network.startBroker();
-    replica.http.awaitThere("kafka");
+    replica.http.awaitUp("kafka");
     replica.elect();
     participants.buildSuperblock(replica);
     participants.buildSuperblock(replica);

@@ -60,7 +60,7 @@ class RestartIT {
       try (var running = new Feed(first)) {
         running.awaitCaughtUp();
         write(second, TWO, new LeaderClaim(TWO, "two"), opening(2), seal(2));
-        await().atMost(PATIENCE).until(() -> first.sharedSlotPlace("slots").read().isPresent());
+        await().atMost(PATIENCE).until(() -> first.sharedSlotPosition("slots").read().isPresent());
       }
       // A deposed leader wakes up: its claim counts for nobody, also not for who begins after it.
       write(first, ONE, new LeaderClaim(ONE, "one"), opening(3));

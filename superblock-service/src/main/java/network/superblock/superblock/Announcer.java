@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 @Scope("prototype")
 final class Announcer {
 
-  private static final int AT_A_TIME = 256;
+  private static final int BATCH_SIZE = 256;
   private static final int PATIENCE_SECONDS = 40;
 
   private final AnnouncementOutbox announcements;
@@ -42,11 +42,11 @@ final class Announcer {
   }
 
   private void drainOutbox(Lease lease) throws InterruptedException {
-    var batch = announcements.unannounced(AT_A_TIME).collectList().blockOptional().orElseThrow();
+    var batch = announcements.unannounced(BATCH_SIZE).collectList().blockOptional().orElseThrow();
     while (!batch.isEmpty()) {
       append(batch);
       announcements.announced(lease, batch.getLast().id()).block();
-      batch = announcements.unannounced(AT_A_TIME).collectList().blockOptional().orElseThrow();
+      batch = announcements.unannounced(BATCH_SIZE).collectList().blockOptional().orElseThrow();
     }
   }
 

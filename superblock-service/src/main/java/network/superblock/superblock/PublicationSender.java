@@ -16,10 +16,10 @@ import network.superblock.superblock.domain.PublishingAction;
 import network.superblock.superblock.domain.PublishingAction.Publish;
 import network.superblock.superblock.domain.PublishingAction.Resend;
 import network.superblock.superblock.domain.PublishingAction.WaitForFees;
-import network.superblock.superblock.l1.GasAnswer;
+import network.superblock.superblock.l1.GasEstimateResult;
 import network.superblock.superblock.l1.L1Receipt;
+import network.superblock.superblock.l1.L1SendResult;
 import network.superblock.superblock.l1.L1Writer;
-import network.superblock.superblock.l1.SendAnswer;
 import network.superblock.superblock.metrics.SuperblockMetrics;
 import network.superblock.superblock.metrics.SuperblockMetrics.SendOutcome;
 import network.superblock.superblock.postgres.SettlementStore;
@@ -62,7 +62,7 @@ final class PublicationSender {
   Optional<PublishingStatus> carryOut(
       Lease lease, PublishingAction action, Optional<StoredAttempt> stored, L1View view) {
     return switch (action) {
-      case Publish publish -> publish(lease, publish, fitting(publish.headers()), view);
+      case Publish publish -> publish(lease, publish, loadBatch(publish.headers()), view);
       case Resend _ -> send(lease, stored.orElseThrow(), SendOutcome.REPEATED, view);
       case WaitForFees(var next, var market) ->
           Optional.of(
@@ -75,7 +75,7 @@ final class PublicationSender {
   }
 
   /** Returns operator instructions for when another sender uses the publisher's L1 account. */
-  String keyIsShared() {
+  String sharedKeyAdvice() {
     return "Somebody else uses the key of "
         + l1.publisher()
         + ". The operator must stop that sender; if the key has leaked, the settlement"
@@ -88,7 +88,7 @@ final class PublicationSender {
   }
 
   /** Loads the first superblocks whose heads fit into one transaction, and at least one. */
-  private List<Publication> fitting(List<SuperblockHeader> headers) {
+  private List<Publication> loadBatch(List<SuperblockHeader> headers) {
     var batch = new ArrayList<Publication>();
     var heads = 0;
     for (var header : headers) {
@@ -105,7 +105,8 @@ final class PublicationSender {
   private Optional<PublishingStatus> publish(
       Lease lease, Publish publish, List<Publication> batch, L1View view) {
     var estimate = l1.estimate(batch, view.latest());
-    if (estimate instanceof GasAnswer.Estimated(var needed) && needed <= gas.maxFor(batch.size())) {
+    if (estimate instanceof GasEstimateResult.Estimated(var needed)
+        && needed <= gas.maxFor(batch.size())) {
       var gasLimit = gas.limitFor(needed, batch.size());
       var attempt =
           new StoredAttempt(
@@ -133,9 +134,9 @@ final class PublicationSender {
     metrics.sending(SendOutcome.REVERTING);
     var reason =
         switch (estimate) {
-          case GasAnswer.Estimated(var needed) ->
+          case GasEstimateResult.Estimated(var needed) ->
               "it takes %s gas, %s are allowed".formatted(needed, gas.maxFor(1));
-          case GasAnswer.Reverts(var revert) -> "the contract refuses it: " + revert.text();
+          case GasEstimateResult.Reverts(var revert) -> "the contract refuses it: " + revert.text();
         };
     return Optional.of(new Stuck(batch.getFirst().header().number(), reason));
   }
@@ -143,7 +144,7 @@ final class PublicationSender {
   private Optional<PublishingStatus> send(
       Lease lease, StoredAttempt attempt, SendOutcome kind, L1View view) {
     return switch (l1.send(attempt.transaction())) {
-      case SendAnswer.Taken _ -> {
+      case L1SendResult.Accepted _ -> {
         Failpoints.reach("superblock.publication-sent");
         store.sent(lease, attempt, view.latest().number()).block();
         metrics.sending(kind);
@@ -155,7 +156,7 @@ final class PublicationSender {
             attempt.fee());
         yield Optional.empty();
       }
-      case SendAnswer.Refused(var reason) -> {
+      case L1SendResult.Refused(var reason) -> {
         metrics.sending(SendOutcome.REFUSED);
         var next = view.head().number().next();
         yield Optional.of(new Stuck(next, refusal(attempt, reason)));
@@ -174,7 +175,7 @@ final class PublicationSender {
     var words = nodeMessage.toLowerCase(Locale.ROOT);
     // Our replacements always outbid our own transactions, so the conflicting one is not ours.
     if (words.contains("replace")) {
-      return facts + ". " + keyIsShared();
+      return facts + ". " + sharedKeyAdvice();
     }
     return words.contains("funds") ? facts + ". The operator must fund " + l1.publisher() : facts;
   }

@@ -30,5 +30,5 @@ public sealed interface PublishingStatus {
       implements PublishingStatus {}
 
   /** L1 or the database does not respond. */
-  record Away(String reason) implements PublishingStatus {}
+  record Unavailable(String reason) implements PublishingStatus {}
 }

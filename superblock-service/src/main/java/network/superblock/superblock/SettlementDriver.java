@@ -48,7 +48,7 @@ final class SettlementDriver {
   private static final Logger log = LoggerFactory.getLogger(SettlementDriver.class);
 
   // While idle, only one in this many polls fully compares L1 with the database.
-  private static final int POLLS_PER_IDLE_LOOK = 10;
+  private static final int POLLS_PER_FULL_COMPARISON = 10;
 
   private final SettlementStore store;
   private final L1Reader l1;
@@ -92,9 +92,9 @@ final class SettlementDriver {
   void poll(Lease lease) throws InterruptedException {
     retry.run(() -> {
       try {
-        look(lease);
+        pollOnce(lease);
       } catch (RuntimeException e) {
-        report(new PublishingStatus.Away(Failures.describe(e)));
+        report(new PublishingStatus.Unavailable(Failures.describe(e)));
         throw e;
       }
     });
@@ -105,14 +105,15 @@ final class SettlementDriver {
    * leading again. Call it after the last poll has ended.
    */
   void leadershipEnded() {
-    report(new PublishingStatus.Away("this replica is no longer the leader; its log says why"));
+    report(
+        new PublishingStatus.Unavailable("this replica is no longer the leader; its log says why"));
   }
 
-  private void look(Lease lease) {
+  private void pollOnce(Lease lease) {
     if (--pollsToSkip > 0 && isIdle()) {
       return;
     }
-    pollsToSkip = POLLS_PER_IDLE_LOOK;
+    pollsToSkip = POLLS_PER_FULL_COMPARISON;
     try {
       compare(lease);
     } catch (DamagedSuperblockException e) {
@@ -132,7 +133,7 @@ final class SettlementDriver {
     }
     // All superblocks are final, so only a rollback can change them. It takes minutes to finalize,
     // so poll rarely.
-    var isHeadCheckDue = pollsToSkip == POLLS_PER_IDLE_LOOK / 2;
+    var isHeadCheckDue = pollsToSkip == POLLS_PER_FULL_COMPARISON / 2;
     return !isHeadCheckDue || l1.head().equals(view.head());
   }
 
@@ -141,10 +142,10 @@ final class SettlementDriver {
     var view = view(settlement);
     if (view.latest().number() > seen) {
       metrics.balance(l1.balance(view.latest()));
-      store.saw(lease, view.latest().number()).block();
+      store.recordSeenBlock(lease, view.latest().number()).block();
       seen = view.latest().number();
     }
-    metrics.looked(settlement, view);
+    metrics.polled(settlement, view);
     switch (SettlementReview.of(settlement, view)) {
       case Agreed agreed -> agree(lease, settlement, view, agreed);
       case Ahead(var changes, var unknown) -> {
@@ -158,7 +159,7 @@ final class SettlementDriver {
   /** Reads L1, trying up to three times if a lagging node's response lacks events. */
   private L1View view(StoredSettlement settlement) {
     var known = seen < 0 ? await(store.seen()) : seen;
-    return Stream.generate(() -> l1.look(settlement, known))
+    return Stream.generate(() -> l1.readView(settlement, known))
         .limit(3)
         .filter(view -> !view.lacksEventsAfter(settlement))
         .findFirst()
@@ -172,7 +173,7 @@ final class SettlementDriver {
     var rollBacks = agreed.rollBacks();
     for (var rollBack : rollBacks) {
       var lastValid = new SuperblockRef(rollBack.lastValid(), rollBack.lastValidHash());
-      if (!await(store.knows(lastValid))) {
+      if (!await(store.hasRollBackData(lastValid))) {
         var reason =
             "L1 rolled back to superblock %s (%s), which is not stored"
                 .formatted(lastValid.number(), lastValid.hash());
@@ -213,7 +214,7 @@ final class SettlementDriver {
     previous.ifPresent(before -> reportSpent(before, view));
     previous = Optional.of(view);
     isAllFinal = settlement.candidates().isEmpty();
-    metrics.looked(settlement, view);
+    metrics.polled(settlement, view);
     var stored = attempt(view.nonce());
     var attempt = stored.map(each -> each.seenBy(l1.knows(each.transaction().hash())));
     var outcome =
@@ -247,7 +248,7 @@ final class SettlementDriver {
       log.warn("our L1 transaction with nonce {} was reverted", nonce);
       metrics.mined(receipt.get());
     } else if (receipt.isEmpty() && now.rollBacks() == before.rollBacks()) {
-      log.warn("an unknown transaction has spent nonce {}. {}", nonce, sender.keyIsShared());
+      log.warn("an unknown transaction has spent nonce {}. {}", nonce, sender.sharedKeyAdvice());
     }
   }
 
@@ -302,7 +303,7 @@ final class SettlementDriver {
         case Behind(var unknown) ->
             stuck.failed("L1 is ahead: superblock " + unknown + " is unknown");
         case Working _ -> stuck.worked();
-        case PublishingStatus.Starting _, PublishingStatus.Away _ ->
+        case PublishingStatus.Starting _, PublishingStatus.Unavailable _ ->
             log.debug("publishing: {}", now);
       }
     }

@@ -54,19 +54,19 @@ final class SlotFollower {
     position = entry.after();
 
     var slot = checker.read(entry.record(), entry.timestamp());
-    slot.ifPresent(this::keep);
+    slot.ifPresent(this::save);
     return slot.filter(SlotCheckResult.Built.class::isInstance).isPresent();
   }
 
-  private void keep(SlotCheckResult slot) {
-    var kept = store.keep(lease, slot, lastStart).blockOptional().orElseThrow();
-    report(slot, kept);
-    metrics.kept(slot, kept);
+  private void save(SlotCheckResult slot) {
+    var result = store.save(lease, slot, lastStart).blockOptional().orElseThrow();
+    report(slot, result);
+    metrics.stored(slot, result);
   }
 
-  private static void report(SlotCheckResult slot, SlotResult kept) {
+  private static void report(SlotCheckResult slot, SlotResult result) {
     var number = slot.closed().slot();
-    switch (kept) {
+    switch (result) {
       case SlotResult.Queued(var superblock) ->
           log.info("slot {}: superblock {} is valid", number, superblock);
       case SlotResult.Outdated(var superblock) ->

@@ -32,7 +32,7 @@ final class SuperblockAuditor {
 
   private static final SuperblockNumber GENESIS = new SuperblockNumber(0);
   // One audit verifies at most this many new superblocks, so that each poll of L1 stays short.
-  private static final int NEW_AT_ONCE = 16;
+  private static final int MAX_NEW_PER_POLL = 16;
 
   private final AuditStore superblocks;
   private final SettlementStore settlement;
@@ -62,7 +62,7 @@ final class SuperblockAuditor {
   }
 
   private SortedSet<SuperblockNumber> due(SuperblockNumber head) {
-    var due = new TreeSet<>(await(superblocks.unverified(NEW_AT_ONCE).collectList()));
+    var due = new TreeSet<>(await(superblocks.unverified(MAX_NEW_PER_POLL).collectList()));
     // Recheck the lowest faulty superblock, which determines the last valid one, and one other.
     superblocks.faultAbove(GENESIS).blockOptional().ifPresent(lowest -> due.add(lowest.number()));
     lastFaulty =

@@ -31,7 +31,7 @@ import reactor.core.Exceptions;
 @Scope("prototype")
 final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
 
-  private static final Duration BETWEEN_PRUNINGS = Duration.ofMinutes(1);
+  private static final Duration PRUNE_INTERVAL = Duration.ofMinutes(1);
 
   sealed interface Input {}
 
@@ -142,7 +142,7 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
         }
         case PruningDue _ -> {
           store.prune(lease, settings.retention()).block();
-          inbox().at(clock.instant().plus(BETWEEN_PRUNINGS), input);
+          inbox().at(clock.instant().plus(PRUNE_INTERVAL), input);
         }
         case WorkerFailed(var failure) -> throw Exceptions.propagate(failure);
       }

@@ -67,7 +67,7 @@ class L1FaultsIT {
       var reorgs = reorgs();
 
       balancer.lagFor(request -> request.contains("eth_getLogs"));
-      fixture.await().until(() -> balancer.staleAnswers() > 10);
+      fixture.await().until(() -> balancer.staleResponses() > 10);
       assertThat(reorgs()).as("after old logs").isEqualTo(reorgs);
 
       balancer.lagFor(_ -> true);
@@ -101,7 +101,7 @@ class L1FaultsIT {
         var otherChain = EthereumNode.start(NodeOptions.l2(5));
         var line = TcpProxy.cutOffFrom(l1.node().port().number())) {
       lagging.lagFor(_ -> true);
-      line.mend();
+      line.heal();
       l1.mine(3);
       var urls =
           "%s,%s,http://127.0.0.1:%d,%s"
@@ -120,7 +120,7 @@ class L1FaultsIT {
       fixture.mineUntil(fixture.build().number(), FINALIZED);
       awaitUsable(0, 0, 0, 1);
 
-      line.mend();
+      line.heal();
       lagging.lagFor(_ -> false);
       awaitUsable(1, 0, 1, 1);
 
@@ -190,7 +190,7 @@ class L1FaultsIT {
   @Tag("nightly")
   void logsOneWarningAndOneAllClearForAnOutage(CapturedOutput log) throws InterruptedException {
     try (var line = TcpProxy.cutOffFrom(l1.node().port().number())) {
-      line.mend();
+      line.heal();
       restart(
           Map.of(
               "superblock.l1.url",
@@ -206,7 +206,7 @@ class L1FaultsIT {
       Thread.sleep(Duration.ofSeconds(10));
       assertThat(fixture.api().settlement().status()).isEqualTo(PublishingState.AWAY);
       assertThat(fixture.metric("superblock_publishing_stuck", "")).isEqualTo(1);
-      line.mend();
+      line.heal();
       fixture.mineUntil(fixture.build().number(), FINALIZED);
       fixture.await().until(() -> fixture.metric("superblock_publishing_stuck", "") == 0);
       fixture.await().until(() -> log.getOut().substring(before).contains("l1 is back"));
@@ -231,7 +231,7 @@ class L1FaultsIT {
   @Test
   void saysThatL1IsAwayAndKeepsStoringSlots() {
     try (var line = TcpProxy.cutOffFrom(l1.node().port().number())) {
-      line.mend();
+      line.heal();
       restart(Map.of("superblock.l1.url", "http://127.0.0.1:" + line.port()));
 
       line.cut();
@@ -239,7 +239,7 @@ class L1FaultsIT {
       var number = fixture.build().number();
       fixture.awaitStatus(number, QUEUED);
 
-      line.mend();
+      line.heal();
       fixture.mineUntil(number, FINALIZED);
     }
   }
@@ -291,7 +291,7 @@ class L1FaultsIT {
   @Tag("nightly")
   void publishesWithAKeyInAnOutsideSigner(CapturedOutput log) {
     try (var signer = new TestSigner(TestL1.PUBLISHER_KEY)) {
-      signer.answerWith(_ -> "locked");
+      signer.respondWith(_ -> "locked");
       restart(
           Map.of(
               "superblock.publishing.key",
@@ -307,7 +307,7 @@ class L1FaultsIT {
           .await()
           .untilAsserted(
               () -> assertThat(log.getAll()).containsPattern("WARN.*settlement keeps failing"));
-      signer.answerWith(TestSigner.signing(TestL1.PUBLISHER_KEY));
+      signer.respondWith(TestSigner.signing(TestL1.PUBLISHER_KEY));
       fixture.mineUntil(number, FINALIZED);
     }
   }

@@ -37,8 +37,8 @@ class OutageIT {
   void waitsAtItsStartAndPublishesEverySuperblockInTheEnd() {
     try (var fixture = new PublishingFixture(TestNetwork.startWithOwnBroker())) {
       var network = fixture.network;
-      var toL1 = network.lineTo(fixture.l1.node().port().number());
-      var toPostgres = network.lineTo(network.database().port().number());
+      var toL1 = network.proxyTo(fixture.l1.node().port().number());
+      var toPostgres = network.proxyTo(network.database().port().number());
       network.stopBroker();
 
       var service =
@@ -46,15 +46,15 @@ class OutageIT {
               replica(fixture)
                   .withDatabase(toPostgres)
                   .set("superblock.l1.url", "http://127.0.0.1:" + toL1.port()));
-      service.awaitAway("kafka", "postgres", "l1");
+      service.awaitDown("kafka", "postgres", "l1");
       assertUnavailable(service.raw().get(ALL));
 
       network.startBroker();
-      service.awaitThere("kafka");
-      toPostgres.mend();
-      service.awaitThere("postgres");
-      service.awaitAway("l1");
-      toL1.mend();
+      service.awaitUp("kafka");
+      toPostgres.heal();
+      service.awaitUp("postgres");
+      service.awaitDown("l1");
+      toL1.heal();
       service.awaitReady();
 
       withoutKafka(fixture);
@@ -96,23 +96,23 @@ class OutageIT {
     fixture.awaitStatus(fixture.build().number(), SENT);
 
     fixture.network.stopBroker();
-    service.awaitAway("kafka");
+    service.awaitDown("kafka");
     assertThat(service.isReady()).as("ready without Kafka").isTrue();
     mineUntilFinal(fixture, 1);
 
     fixture.network.startBroker();
-    service.awaitThere("kafka");
+    service.awaitUp("kafka");
   }
 
   private static void withoutPostgres(PublishingFixture fixture, TcpProxy toPostgres) {
     var service = fixture.service();
     toPostgres.cut();
-    service.awaitAway("postgres");
+    service.awaitDown("postgres");
     fixture.build();
     assertUnavailable(service.raw().get(ALL));
     assertUnavailable(service.raw().get(ALL + "/1"));
 
-    toPostgres.mend();
+    toPostgres.heal();
     service.awaitReady();
     mineUntilFinal(fixture, 2);
   }
@@ -120,22 +120,22 @@ class OutageIT {
   private static void withoutL1(PublishingFixture fixture, TcpProxy toL1) {
     var service = fixture.service();
     toL1.cut();
-    service.awaitAway("l1");
+    service.awaitDown("l1");
     service.awaitReady();
     fixture.awaitStatus(fixture.build().number(), QUEUED);
 
-    toL1.mend();
-    service.awaitThere("l1");
+    toL1.heal();
+    service.awaitUp("l1");
     mineUntilFinal(fixture, 3);
   }
 
   private static void withoutWrites(PublishingFixture fixture) {
     var postgres = new PostgresAdmin(fixture.network.database());
-    postgres.takeNoWrites();
-    fixture.service().awaitAway("postgres");
+    postgres.makeReadOnly();
+    fixture.service().awaitDown("postgres");
     fixture.build();
 
-    postgres.takeWrites();
+    postgres.makeWritable();
     fixture.service().awaitReady();
     mineUntilFinal(fixture, 4);
   }

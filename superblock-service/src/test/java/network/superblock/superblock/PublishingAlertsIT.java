@@ -27,10 +27,10 @@ class PublishingAlertsIT {
 
   @Test
   void aLostEndpointThenLostL1ThenAForgedSuperblockEachRaiseTheirAlert() {
-    var first = fixture.network.lineTo(fixture.l1.node().port().number());
-    var second = fixture.network.lineTo(fixture.l1.node().port().number());
-    first.mend();
-    second.mend();
+    var first = fixture.network.proxyTo(fixture.l1.node().port().number());
+    var second = fixture.network.proxyTo(fixture.l1.node().port().number());
+    first.heal();
+    second.heal();
     var urls = "http://127.0.0.1:%d,http://127.0.0.1:%d".formatted(first.port(), second.port());
     fixture.restart(
         Map.of("superblock.l1.url", urls, "superblock.l1.chain-id", TestL1.CHAIN.value()));
@@ -47,7 +47,7 @@ class PublishingAlertsIT {
     fixture.await().until(() -> fixture.metric("superblock_publishing_stuck", "") == 1);
     RecordedMetrics.assertRaises("PublishingStuck", fixture.service().base());
 
-    second.mend();
+    second.heal();
     fixture.l1.forge(forged.built().number());
     fixture.await().until(() -> fixture.metric("superblock_publishing_halted", "") == 1);
     RecordedMetrics.assertRaises("PublishingHalted", fixture.service().base());

@@ -98,9 +98,9 @@ class SuperblockApiIT {
   void saysThatEventsAreNotKeptAnyMore() {
     fixture.mineUntil(number(fixture.build()), FINALIZED);
     fixture.schema().execute("UPDATE settlement SET events_gone = 2");
-    var answer = raw.with("Last-Event-ID", "1").get(EVENTS);
-    assertProblem(answer, 410, "events-gone");
-    assertThat(answer.as(Problem.class).detail()).contains("connect without Last-Event-ID");
+    var response = raw.with("Last-Event-ID", "1").get(EVENTS);
+    assertProblem(response, 410, "events-gone");
+    assertThat(response.as(Problem.class).detail()).contains("connect without Last-Event-ID");
     assertThat(events(2, 1)).hasSize(1);
     fixture.schema().execute("UPDATE settlement SET events_gone = 0");
   }

@@ -40,7 +40,7 @@ public final class AdmissionBatcher implements AutoCloseable {
   private static final int MAX_BYTES_PER_BATCH = 4 << 20;
 
   private record PendingAdmission(
-      BatchAdmission.Request request, int bytes, CompletableFuture<AdmissionResult> answer) {}
+      BatchAdmission.Request request, int bytes, CompletableFuture<AdmissionResult> result) {}
 
   private final XtValidator validator;
   private final AccountReader accounts;
@@ -84,7 +84,7 @@ public final class AdmissionBatcher implements AutoCloseable {
             })
         .onErrorMap(
             InboxStoppedException.class, e -> new UnavailableException("the service stops", e))
-        .doOnNext(meters::answered);
+        .doOnNext(meters::recordAdmission);
   }
 
   /** Completes the pending requests and stops accepting new ones. */
@@ -125,7 +125,7 @@ public final class AdmissionBatcher implements AutoCloseable {
             new CompletableFuture<>());
     if (freeBytes.tryAcquire(waiting.bytes())) {
       if (inbox.offer(waiting)) {
-        return waiting.answer();
+        return waiting.result();
       }
       freeBytes.release(waiting.bytes());
     }
@@ -141,20 +141,20 @@ public final class AdmissionBatcher implements AutoCloseable {
     }
     freeBytes.release(bytes);
     try {
-      var answers = store.admit(batch.stream().map(PendingAdmission::request).toList());
+      var responses = store.admit(batch.stream().map(PendingAdmission::request).toList());
       Failpoints.reach("xt-queue.admitted");
       for (var i = 0; i < batch.size(); i++) {
-        answer(batch.get(i), answers.get(i));
+        result(batch.get(i), responses.get(i));
       }
     } catch (RuntimeException e) {
-      batch.forEach(each -> each.answer().completeExceptionally(e));
+      batch.forEach(each -> each.result().completeExceptionally(e));
     }
   }
 
-  private void answer(PendingAdmission waiting, AdmissionResult admission) {
+  private void result(PendingAdmission waiting, AdmissionResult admission) {
     if (admission instanceof AdmissionResult.Queued(var xt)) {
       tracer.admitted(xt, waiting.request().xt().receivedAt());
     }
-    waiting.answer().complete(admission);
+    waiting.result().complete(admission);
   }
 }

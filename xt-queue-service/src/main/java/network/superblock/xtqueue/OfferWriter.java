@@ -77,19 +77,19 @@ final class OfferWriter {
     this.scheduler = new OfferScheduler(rules, stored, store.openSlot());
   }
 
-  void folded(List<SlotRecord> records, List<XtEventApplier.XtChange> changes, Instant now) {
+  void applied(List<SlotRecord> records, List<XtEventApplier.XtChange> changes, Instant now) {
     for (var record : records) {
       if (record instanceof SlotRecord.Decided decided) {
         meters.decided(decided.decision());
       }
     }
-    scheduler.folded(records, changes, now);
+    scheduler.applied(records, changes, now);
   }
 
   void ended(PlanningTaskRunner.Result result, Instant now) {
     switch (result) {
-      case PlanningTaskRunner.Announced(var task, var block, var answeredAt) ->
-          scheduler.announced(task.chain(), block, answeredAt, now);
+      case PlanningTaskRunner.Announced(var task, var block, var respondedAt) ->
+          scheduler.announced(task.chain(), block, respondedAt, now);
       case PlanningTaskRunner.Finished(var task) -> scheduler.finished(task, now);
       case PlanningTaskRunner.Failed(var task, var culprit) -> scheduler.failed(task, culprit, now);
     }
@@ -164,9 +164,9 @@ final class OfferWriter {
     }
 
     @Override
-    public List<WaitingXt> candidates(List<OfferScheduler.Room> rooms, Instant now) {
+    public List<WaitingXt> candidates(List<OfferScheduler.CandidateQuery> queries, Instant now) {
       return work.contains(StoredWork.CANDIDATE)
-          ? list(rows.candidates(new JsonRows(rooms), now))
+          ? list(rows.candidates(new JsonRows(queries), now))
           : List.of();
     }
 

@@ -29,8 +29,8 @@ import network.superblock.xtqueue.domain.status.XtTransition;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.StoredWork;
+import network.superblock.xtqueue.simulation.PlanningPriority;
 import network.superblock.xtqueue.simulation.PlanningTaskRunner;
-import network.superblock.xtqueue.simulation.PlansFirst;
 import network.superblock.xtqueue.simulation.PreparedPlans;
 import network.superblock.xtqueue.xt.XtReasons;
 import org.slf4j.Logger;
@@ -48,7 +48,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private static final Logger log = LoggerFactory.getLogger(QueueLeader.class);
   private static final Duration TICK = Duration.ofSeconds(1);
-  private static final Duration BETWEEN_PRUNINGS = Duration.ofMinutes(1);
+  private static final Duration PRUNE_INTERVAL = Duration.ofMinutes(1);
   private static final int MAX_UNSTORED_VERDICTS = 32;
 
   sealed interface Input {}
@@ -79,7 +79,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private final TopicClients topics;
   private final OfferWriter offers;
   private final PlanningTaskRunner tasks;
-  private final PlansFirst plansFirst;
+  private final PlanningPriority planningPriority;
   private final SharedOverload overload;
   private final HeldBackChecks heldBack;
   private final InstantSource clock;
@@ -91,7 +91,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private final XtRebuilder rebuilder;
   private boolean isBacklogRead;
   private boolean isChecking;
-  private int tasksOfTurns;
+  private int planningTasks;
   private LogPosition position;
   // Buffers execution results until their decision, so one transaction persists both.
   private RecordBatch batch = new RecordBatch();
@@ -112,7 +112,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       OfferRepository offerRows,
       TopicWriter offerTopic,
       PlanningTaskRunner tasks,
-      PlansFirst plansFirst,
+      PlanningPriority planningPriority,
       SharedOverload overload,
       PreparedPlans prepared,
       HeldBackChecks heldBack,
@@ -125,7 +125,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     this.rebuilder = rebuilder;
     this.topics = topics;
     this.tasks = tasks;
-    this.plansFirst = plansFirst;
+    this.planningPriority = planningPriority;
     this.overload = overload;
     this.heldBack = heldBack;
     this.clock = clock;
@@ -155,7 +155,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   }
 
   private void readTopics() {
-    var candidates = new CandidateWait(() -> topics.ends(Set.of(Topic.BLOCK_VERDICT)));
+    var candidates = new VerdictBarrier(() -> topics.ends(Set.of(Topic.BLOCK_VERDICT)));
     Receiver outcomes =
         records -> {
           for (var record : records) {
@@ -178,7 +178,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     onClose(slotReader::close);
     slotReader.caughtUp().thenRun(() -> inbox().at(clock.instant(), new BacklogRead()));
     onClose(checking::dispose);
-    onClose(() -> plansFirst.need(Set.of()));
+    onClose(() -> planningPriority.need(Set.of()));
   }
 
   @Override
@@ -207,7 +207,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
           if (record.message() instanceof BlockVerdict.Accepted block
               && !block.results().isEmpty()
               && !batch.isEmpty()) {
-            fold();
+            flush();
           }
           position = position.after(record);
           batch.add(record.message(), record.timestamp());
@@ -227,7 +227,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         }
         case TaskEnded(var result) -> {
           offers.ended(result, clock.instant());
-          tasksOfTurns -= result.task() instanceof PlanningTask.Screen ? 0 : 1;
+          planningTasks -= result.task() instanceof PlanningTask.Screen ? 0 : 1;
         }
         case HeldBackChecked _ -> isChecking = false;
         case Woken(var due) when due.equals(wakeAt) -> wakeAt = Instant.MAX;
@@ -236,7 +236,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     }
     if ((!batch.isEmpty() && !slotRecords.isEmpty())
         || batch.withResults.size() >= MAX_UNSTORED_VERDICTS) {
-      fold();
+      flush();
     }
     // Do not expire or plan xTs before the log is replayed: a queued xT may already have run.
     if (!isBacklogRead) {
@@ -254,8 +254,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     schedule();
     // A block's verdict arrives just as time-critical planning for the next block begins, so
     // persisting it is deferred until planning ends or the next tick.
-    if (!batch.isEmpty() && tasksOfTurns == 0) {
-      fold();
+    if (!batch.isEmpty() && planningTasks == 0) {
+      flush();
       schedule();
     }
   }
@@ -267,14 +267,14 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     }
     offers.writeDue(clock.instant());
     overload.publish(offers.overload(clock.instant()));
-    plansFirst.need(offers.neededNodes());
+    planningPriority.need(offers.neededNodes());
     startTasks();
   }
 
   /** Starts asynchronous rollup calls and the scheduler's timer. Results arrive in the inbox. */
   private void startTasks() {
     for (var task : offers.takeTasks()) {
-      tasksOfTurns += task instanceof PlanningTask.Screen ? 0 : 1;
+      planningTasks += task instanceof PlanningTask.Screen ? 0 : 1;
       tasks.start(task, result -> inbox().at(Instant.EPOCH, new TaskEnded(result)));
     }
     var wanted = offers.wakeAt().orElse(Instant.MAX);
@@ -289,10 +289,10 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     }
   }
 
-  private void fold() {
-    var fold = store.fold(lease, batch, position, clock.instant());
-    var changes = fold.changes();
-    offers.folded(slotRecords, changes, clock.instant());
+  private void flush() {
+    var flush = store.update(lease, batch, position, clock.instant());
+    var changes = flush.changes();
+    offers.applied(slotRecords, changes, clock.instant());
     batch = new RecordBatch();
     slotRecords = new ArrayList<>();
     // After a slot change, planned xTs must be marked as offered again before any notification.
@@ -300,13 +300,13 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       work.addAll(List.of(StoredWork.CANDIDATE, StoredWork.WITHDRAWN));
     }
     needsRefill = true;
-    fold.transitions().forEach(this::report);
+    flush.transitions().forEach(this::report);
   }
 
   private void tick(Instant now) {
     // Flush first: pruning persists the Kafka offsets, which must not pass an unapplied record.
     if (!batch.isEmpty() || !batch.withResults.isEmpty()) {
-      fold();
+      flush();
     }
     var hasMore = false;
     if (!work.isEmpty()) {
@@ -316,13 +316,13 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     if (work.contains(StoredWork.EXPIRED)) {
       var expired = store.expire(now);
       expired.forEach(this::report);
-      hasMore = expired.size() == QueueStore.PORTION;
+      hasMore = expired.size() == QueueStore.BATCH_SIZE;
     }
     if (!now.isBefore(pruneAt)) {
-      if (store.prune(lease, position, now) == QueueStore.PORTION) {
+      if (store.prune(lease, position, now) == QueueStore.BATCH_SIZE) {
         hasMore = true;
       } else {
-        pruneAt = now.plus(BETWEEN_PRUNINGS);
+        pruneAt = now.plus(PRUNE_INTERVAL);
       }
     }
     needsRefill = true;
@@ -338,7 +338,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   }
 
   private void report(XtTransition transition) {
-    meters.happened(transition);
+    meters.recordTransition(transition);
     // Log ordinary transitions at DEBUG: a busy queue has thousands per second.
     log.atLevel(XtReasons.of(transition).isPresent() ? Level.INFO : Level.DEBUG)
         .log("{} {} {}", transition.name(), transition.xt().id(), transition.xt().status());

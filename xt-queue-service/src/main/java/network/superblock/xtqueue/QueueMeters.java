@@ -51,9 +51,9 @@ public final class QueueMeters {
     meters.counter("superblock.queue.events", "event", "expired");
   }
 
-  void answered(AdmissionResult answer) {
+  void recordAdmission(AdmissionResult response) {
     var result =
-        switch (answer) {
+        switch (response) {
           case AdmissionResult.Queued _ -> "queued";
           case AdmissionResult.AlreadyKnown _ -> "known";
           case AdmissionResult.Refused refused -> tag(refused.reason().name());
@@ -65,7 +65,7 @@ public final class QueueMeters {
     meters.counter("superblock.queue.simulations", "result", tag(result)).increment();
   }
 
-  void happened(XtTransition transition) {
+  void recordTransition(XtTransition transition) {
     meters.counter("superblock.queue.events", "event", tag(transition.name())).increment();
   }
 
@@ -79,15 +79,15 @@ public final class QueueMeters {
   }
 
   /** Records the total time taken to plan one bundle. */
-  public void planned(Duration time, boolean wasAnswered) {
-    var result = wasAnswered ? "answered" : "unanswered";
+  public void planned(Duration time, boolean responded) {
+    var result = responded ? "answered" : "unanswered";
     meters.timer("superblock.queue.plans", "result", result).record(time);
   }
 
   /** Counts a bundle simulation that the planning node completed or rejected as a whole. */
-  public void roundRan(ChainId chain, boolean wasAnswered, Duration took) {
+  public void roundRan(ChainId chain, boolean responded, Duration took) {
     var isSlow = took.compareTo(SLOW_ROUND) > 0;
-    var result = isSlow ? "slow" : wasAnswered ? "answered" : "refused";
+    var result = isSlow ? "slow" : responded ? "answered" : "refused";
     meters
         .counter("superblock.queue.plan.rounds", "chain", chain.toString(), "result", result)
         .increment();
@@ -100,7 +100,7 @@ public final class QueueMeters {
       case Decision.Abort(Decision.AbortReason.VotedDown(var chain, var refusal), _) -> {
         if (refusal.cause() == VoteRefusal.Cause.STALE_PLAN) {
           voted(chain, "stale");
-        } else if (!refusal.isForNow()) {
+        } else if (!refusal.isTransient()) {
           voted(chain, "contradicted");
         }
       }
@@ -115,15 +115,15 @@ public final class QueueMeters {
   }
 
   /** Counts a lookup of one xT's accounts on a chain. */
-  public void accountsRead(ChainId chain, boolean wasAnswered) {
-    var result = wasAnswered ? "answered" : "unanswered";
+  public void accountsRead(ChainId chain, boolean responded) {
+    var result = responded ? "answered" : "unanswered";
     meters
         .counter("superblock.queue.account.reads", "chain", chain.toString(), "result", result)
         .increment();
   }
 
   /** Counts a call to a planning node, by result. */
-  public void planningNodeAsked(ChainId chain, String result) {
+  public void recordPlanningCall(ChainId chain, String result) {
     meters
         .counter("superblock.queue.planning.calls", "chain", chain.toString(), "result", result)
         .increment();

@@ -22,7 +22,7 @@
  *
  * <p>One replica holds an advisory lock in Postgres, and runs {@code QueueLeader}. Its {@code
  * OfferScheduler} keeps the best xTs in an {@code XtWindow}, and schedules the attempts of each
- * group of rollups. {@code TurnOrder} picks the next {@code RollupGroup}, {@code Pace} sizes the
+ * group of rollups. {@code AttemptOrder} picks the next {@code RollupGroup}, {@code Pace} sizes the
  * batch, and a {@code TokenBucket} throttles xTs that waste the rollups' time.
  *
  * <p>{@code OfferWriter} connects the scheduler to Postgres and Kafka. {@code PlanningTaskRunner}
@@ -36,7 +36,7 @@
  * XtLifecycle}. If an attempt fails through no fault of the xT, the queue retries it until its
  * deadline. The block store's verdicts carry each leg's gas and logs. The queue copies them into
  * the event {@code COMMITTED}, or into {@code CORRECTED} if they change later. {@code
- * CandidateWait} ensures that verdicts are read before their decision.
+ * VerdictBarrier} ensures that verdicts are read before their decision.
  *
  * <p>The schema {@code xt_queue_service} holds the xTs with their ranks, history, calls and
  * results, and the signers' nonces and reputation. {@code XtRebuilder} recovers xTs lost in a
@@ -48,7 +48,8 @@
  * to run next and with which messages. {@code PlanningNodes} runs that round on the rollup's
  * verifying client, or on its sequencer if it has none. {@code XtPreparer} does the same with
  * unsigned calls, and returns transactions that are ready to sign. {@code PreparedPlans} caches the
- * messages found, and {@code PlansFirst} makes users' simulations wait for a block's first bundle.
+ * messages found, and {@code PlanningPriority} makes users' simulations wait for a block's first
+ * bundle.
  *
  * <h2>Threads</h2>
  *

@@ -119,7 +119,7 @@ class BadInputIT {
         "unsupported-media-type");
   }
 
-  private RawHttp.Answer submitProtobuf(Bytes body) {
+  private RawHttp.Response submitProtobuf(Bytes body) {
     return raw.send(
         "POST",
         "/api/v1/xts",

@@ -63,11 +63,11 @@ class FullDiskIT {
   private static XtRequest untilRefused(RawHttp raw) {
     for (var wallet = 1_000; ; wallet++) {
       var xt = new Wallet(wallet).xt(A, B);
-      var answer = raw.post("/api/v1/xts", XtSubmission.of(xt));
-      if (answer.status() == 202) {
+      var response = raw.post("/api/v1/xts", XtSubmission.of(xt));
+      if (response.status() == 202) {
         continue;
       }
-      assertUnavailable(answer);
+      assertUnavailable(response);
       return xt;
     }
   }

@@ -50,8 +50,8 @@ class OutageIT {
           network.startL1(
               List.of(TestPublisher.SENDER, QUEUE, TestPublisher.STORE),
               Stream.of(A, B).map(OutageIT::rollup).toList());
-      var toL1 = network.lineTo(l1.url().getPort());
-      var toPostgres = network.lineTo(network.database().port().number());
+      var toL1 = network.proxyTo(l1.url().getPort());
+      var toPostgres = network.proxyTo(network.database().port().number());
       network.stopBroker();
       try (var queue =
           network
@@ -61,19 +61,19 @@ class OutageIT {
               .withBean(Timeouts.class, new Timeouts(PATIENCE, PATIENCE, PATIENCE))
               .start()) {
         var service = RunningService.of(queue);
-        service.awaitAway("kafka", "postgres", "l1");
+        service.awaitDown("kafka", "postgres", "l1");
         assertUnavailable(
             service.raw().post("/api/v1/xts", XtSubmission.of(new Wallet(60).xt(A, B))));
 
-        toPostgres.mend();
+        toPostgres.heal();
         network.startBroker();
-        service.awaitThere("postgres");
-        service.awaitThere("kafka");
-        service.awaitAway("l1");
+        service.awaitUp("postgres");
+        service.awaitUp("kafka");
+        service.awaitDown("l1");
         assertUnavailable(
             service.raw().post("/api/v1/xts", XtSubmission.of(new Wallet(60).xt(A, B))));
 
-        toL1.mend();
+        toL1.heal();
         service.awaitReady();
         // The queue looks at the halt switch again each second, but this test's clock stands still.
         await()
@@ -115,12 +115,12 @@ class OutageIT {
   /** What was taken meanwhile is offered when Kafka is back. */
   private static XtId withoutKafka(RunningService service, TestNetwork network) {
     network.stopBroker();
-    service.awaitAway("kafka");
+    service.awaitDown("kafka");
     assertThat(service.isReady()).as("ready without Kafka").isTrue();
     var kept = taken(service, 62);
     assertThat(service.client().xts().get(kept).status()).isEqualTo(QUEUED);
     network.startBroker();
-    service.awaitThere("kafka");
+    service.awaitUp("kafka");
     return kept;
   }
 
@@ -128,12 +128,12 @@ class OutageIT {
   private static XtId withoutPostgres(RunningService service, TcpProxy toPostgres) {
     var before = taken(service, 63);
     toPostgres.cut();
-    service.awaitAway("postgres");
+    service.awaitDown("postgres");
     var refused = new Wallet(64).xt(A, B);
     assertUnavailable(service.raw().post("/api/v1/xts", XtSubmission.of(refused)));
     assertUnavailable(service.raw().get("/api/v1/xts/" + before));
     assertUnavailable(service.raw().get("/api/v1/xts"));
-    toPostgres.mend();
+    toPostgres.heal();
     service.awaitReady();
     assertRefused(() -> service.client().xts().get(refused.id()), 404, "not-found");
     return before;
@@ -142,11 +142,11 @@ class OutageIT {
   /** Who takes part is known from before. */
   private static void withoutL1(RunningService service, TcpProxy toL1) {
     toL1.cut();
-    service.awaitAway("l1");
+    service.awaitDown("l1");
     service.awaitReady();
     taken(service, 65);
-    toL1.mend();
-    service.awaitThere("l1");
+    toL1.heal();
+    service.awaitUp("l1");
   }
 
   private static XtId taken(RunningService service, int wallet) {

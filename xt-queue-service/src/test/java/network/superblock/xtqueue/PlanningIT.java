@@ -68,21 +68,21 @@ class PlanningIT {
   @Test
   void anOfferCarriesTheMessagesInTheOrderOfTheirWrites() {
     var question = message(B, A);
-    var answer = message(A, B);
+    var response = message(A, B);
     a.simulates(leg ->
         leg.round().inbox().contains(question)
-            ? succeeded(new MailboxAccess.Consumed(question), new MailboxAccess.Written(answer))
+            ? succeeded(new MailboxAccess.Consumed(question), new MailboxAccess.Written(response))
             : new SimulationResult.MissingMessage(question.header(), List.of()));
     b.simulates(leg ->
-        leg.round().inbox().contains(answer)
-            ? succeeded(new MailboxAccess.Written(question), new MailboxAccess.Consumed(answer))
-            : new SimulationResult.MissingMessage(answer.header(), List.of(question)));
+        leg.round().inbox().contains(response)
+            ? succeeded(new MailboxAccess.Written(question), new MailboxAccess.Consumed(response))
+            : new SimulationResult.MissingMessage(response.header(), List.of(question)));
     var xt = scene.submitted(8_001);
 
     publisher.awaitStart(xt);
 
     assertThat(publisher.bundlesOf(xt).getFirst().messages())
-        .containsExactly(List.of(question, answer));
+        .containsExactly(List.of(question, response));
     assertThat(a.rounds()).as("the screening has seeded the plan").hasSize(1);
   }
 
@@ -171,10 +171,10 @@ class PlanningIT {
           8014 | "error":{"code":-32005,"message":"busy"}
           8015 | "result":{"refused":false,"legs":[]}
           """)
-  void withoutAnAnswerNothingIsOfferedOrAborted(int wallet, String answer) {
+  void withoutAnAnswerNothingIsOfferedOrAborted(int wallet, String response) {
     var xt = scene.trusted(wallet).xt(A, B);
     var before = b.rounds().size();
-    b.answers(answer);
+    b.answers(response);
     scene.submit(xt);
 
     // The plan gets no answer, and neither does the next one.

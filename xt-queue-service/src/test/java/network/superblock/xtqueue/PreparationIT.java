@@ -243,9 +243,10 @@ class PreparationIT {
           "data":"0x"        | ,"deadline":-5      | malformed-body
           """)
   void refusesBadInput(String field, String rest, String problem) {
-    var answer = prepareJson(callJson().replace("}", "," + field + "}"), rest == null ? "" : rest);
+    var response =
+        prepareJson(callJson().replace("}", "," + field + "}"), rest == null ? "" : rest);
 
-    assertThat(answer.as(Problem.class).name()).isEqualTo(problem);
+    assertThat(response.as(Problem.class).name()).isEqualTo(problem);
   }
 
   @Test
@@ -323,7 +324,7 @@ class PreparationIT {
   }
 
   /** Sends what the API's records refuse to hold. */
-  private RawHttp.Answer prepareJson(String callsOnA, String rest) {
+  private RawHttp.Response prepareJson(String callsOnA, String rest) {
     return raw.post(
         PATH,
         "{\"legs\":[{\"chainId\":%s,\"calls\":[%s]},{\"chainId\":%s,\"calls\":[%s]}]%s}"

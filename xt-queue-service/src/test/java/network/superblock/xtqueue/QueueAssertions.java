@@ -29,9 +29,9 @@ final class QueueAssertions {
 
   /** Submits an xT, and checks that it was under way or committed already. */
   static StatusResponse assertKnown(SuperblockClient client, XtRequest xt) {
-    var answer = client.xts().submit(XtSubmission.of(xt));
-    assertThat(answer.getStatusCode().value()).isEqualTo(200);
-    return requireNonNull(answer.getBody());
+    var response = client.xts().submit(XtSubmission.of(xt));
+    assertThat(response.getStatusCode().value()).isEqualTo(200);
+    return requireNonNull(response.getBody());
   }
 
   /**

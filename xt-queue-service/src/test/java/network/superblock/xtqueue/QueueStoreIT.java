@@ -132,9 +132,9 @@ class QueueStoreIT {
       query("UPDATE queue SET slot = slot + 1 RETURNING 1");
       query("INSERT INTO xt_account SELECT xt, chain, mailbox, 'USER' FROM xt_chain RETURNING 1");
       var later = now.plus(Duration.ofDays(8));
-      assertThat(store.prune(lease, lease.position(), later)).isEqualTo(QueueStore.PORTION);
+      assertThat(store.prune(lease, lease.position(), later)).isEqualTo(QueueStore.BATCH_SIZE);
       assertThat(store.prune(lease, lease.position(), later))
-          .isEqualTo(BATCH * BATCHES - QueueStore.PORTION);
+          .isEqualTo(BATCH * BATCHES - QueueStore.BATCH_SIZE);
       for (var table :
           query("SELECT tablename FROM pg_tables WHERE schemaname = current_schema()")) {
         if (!Set.of("queue", "topic_position", "flyway_schema_history").contains(table)) {
@@ -190,7 +190,7 @@ class QueueStoreIT {
             starts, decisions, blocks.toList(), List.of(closed), List.of(onL1))) {
       var batch = new RecordBatch();
       records.forEach(record -> batch.add(record, now));
-      assertThat(store.fold(lease, batch, lease.position(), now).transitions()).hasSize(BATCH);
+      assertThat(store.update(lease, batch, lease.position(), now).transitions()).hasSize(BATCH);
     }
   }
 
@@ -234,7 +234,7 @@ class QueueStoreIT {
   private static JsonRows roomsWithout(String crowding) {
     return new JsonRows(
         List.of(
-            new OfferScheduler.Room(Wallet.A, true, BATCH, List.of()),
-            new OfferScheduler.Room(Wallet.A, false, BATCH, List.of(crowding))));
+            new OfferScheduler.CandidateQuery(Wallet.A, true, BATCH, List.of()),
+            new OfferScheduler.CandidateQuery(Wallet.A, false, BATCH, List.of(crowding))));
   }
 }

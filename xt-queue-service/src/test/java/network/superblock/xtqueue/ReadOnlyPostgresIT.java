@@ -50,7 +50,7 @@ class ReadOnlyPostgresIT {
       server.close();
       Files.createFile(data.resolve("standby.signal"));
       server = EmbeddedPostgres.start(again);
-      service.awaitAway("postgres");
+      service.awaitDown("postgres");
       var refused = new Wallet(71).xt(A, B);
       assertUnavailable(service.raw().post("/api/v1/xts", XtSubmission.of(refused)));
       awaitReason(service, "a standby");
@@ -75,13 +75,13 @@ class ReadOnlyPostgresIT {
       var kept = new Wallet(72).xt(A, B);
       assertQueued(client, kept);
 
-      admin.takeNoWrites();
-      service.awaitAway("postgres");
+      admin.makeReadOnly();
+      service.awaitDown("postgres");
       awaitReason(service, "default_transaction_read_only");
       var refused = new Wallet(73).xt(A, B);
       assertUnavailable(service.raw().post("/api/v1/xts", XtSubmission.of(refused)));
 
-      admin.takeWrites();
+      admin.makeWritable();
       service.awaitReady();
       // Its sessions are replaced one by one: until then some answers are that it is unavailable.
       assertThat(onceAvailable(() -> client.xts().get(kept.id())).xtId()).isEqualTo(kept.id());

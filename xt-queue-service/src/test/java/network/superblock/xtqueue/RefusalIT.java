@@ -126,8 +126,8 @@ class RefusalIT {
   @ParameterizedTest
   @MethodSource("refused")
   void refusesWhatIsNoXt(AdmissionRefusal refusal, XtSubmission body) {
-    var answer = raw.post("/api/v1/xts", body);
-    assertProblem(answer, refusal == AdmissionRefusal.TOO_LARGE ? 413 : 422, nameOf(refusal));
+    var response = raw.post("/api/v1/xts", body);
+    assertProblem(response, refusal == AdmissionRefusal.TOO_LARGE ? 413 : 422, nameOf(refusal));
     assertThat(client.xts().withStatus(QUEUED, null, null).items()).isEmpty();
   }
 
@@ -197,8 +197,8 @@ class RefusalIT {
 
   /** Checks a refusal that may be none a little later. */
   private static void assertRefusedForNow(XtRequest xt, int status, String type) {
-    var answer = raw.post("/api/v1/xts", XtSubmission.of(xt));
-    assertProblem(answer, status, type);
-    assertThat(answer.header("Retry-After")).isPresent();
+    var response = raw.post("/api/v1/xts", XtSubmission.of(xt));
+    assertProblem(response, status, type);
+    assertThat(response.header("Retry-After")).isPresent();
   }
 }

@@ -228,7 +228,7 @@ class ResultsIT {
   }
 
   /** No field at any depth may give away results, so some tests search the whole text. */
-  private RawHttp.Answer rawReport(XtId xt) {
+  private RawHttp.Response rawReport(XtId xt) {
     return service.raw().get("/api/v1/xts/" + xt);
   }
 

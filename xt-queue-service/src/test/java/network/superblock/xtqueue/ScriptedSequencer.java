@@ -128,7 +128,7 @@ final class ScriptedSequencer implements AutoCloseable {
 
   /** Answers only the rounds of bundles. An empty answer refuses the whole round. */
   void plans(Function<BundleRound, Optional<List<SimulatedLeg>>> plan) {
-    bundles = round -> "\"result\":" + SimulationJson.writeBundleAnswer(plan.apply(round));
+    bundles = round -> "\"result\":" + SimulationJson.writeBundleResponse(plan.apply(round));
   }
 
   /** Each transaction claims to use the mailbox, or the queue would screen its xT for that. */
@@ -202,8 +202,8 @@ final class ScriptedSequencer implements AutoCloseable {
       ChainId chain, AccountStates.Prices prices, Function<Address, AccountStates.State> states) {
     reports(asked -> {
       var found = asked.stream().collect(toMap(each -> new Account(chain, each), states));
-      var answer = AccountsJson.answer(asked, new AccountStates(Map.of(chain, prices), found));
-      return "\"result\":" + answer;
+      var response = AccountsJson.response(asked, new AccountStates(Map.of(chain, prices), found));
+      return "\"result\":" + response;
     });
   }
 
@@ -220,11 +220,11 @@ final class ScriptedSequencer implements AutoCloseable {
       token = String.valueOf(exchange.getRequestHeaders().getFirst(QueueToken.HEADER));
       user = String.valueOf(exchange.getRequestHeaders().getFirst(QueueToken.USER_HEADER));
       var request = JSON.readTree(exchange.getRequestBody().readAllBytes());
-      var answer =
+      var response =
           "{\"jsonrpc\":\"2.0\",\"id\":%s,%s}".formatted(request.get("id"), answer(request));
       exchange.getResponseHeaders().set("Content-Type", "application/json");
-      exchange.sendResponseHeaders(200, answer.getBytes(UTF_8).length);
-      exchange.getResponseBody().write(answer.getBytes(UTF_8));
+      exchange.sendResponseHeaders(200, response.getBytes(UTF_8).length);
+      exchange.getResponseBody().write(response.getBytes(UTF_8));
     }
   }
 
@@ -235,7 +235,7 @@ final class ScriptedSequencer implements AutoCloseable {
       case AccountsJson.METHOD -> accounts.apply(AccountsJson.addresses(question));
       case SimulateLegRequest.METHOD -> {
         singleRounds.incrementAndGet();
-        yield script.apply(SimulationJson.question(question));
+        yield script.apply(SimulationJson.request(question));
       }
       case SimulationJson.BUNDLE_METHOD -> {
         var round = SimulationJson.bundleRound(question);

@@ -97,12 +97,12 @@ class SimulationIT {
     var xt = wallet.xt(A, B);
     var before = client.xts().list(null, null);
 
-    var answer = simulate(xt);
+    var response = simulate(xt);
 
-    assertThat(answer.wouldCommit()).isTrue();
-    assertThat(answer.reason()).isNull();
-    assertThat(answer.votes()).hasSize(2);
-    assertThat(answer.xtId()).isEqualTo(xt.id());
+    assertThat(response.wouldCommit()).isTrue();
+    assertThat(response.reason()).isNull();
+    assertThat(response.votes()).hasSize(2);
+    assertThat(response.xtId()).isEqualTo(xt.id());
     assertRefused(() -> client.xts().get(xt.id()), 404, "not-found");
     assertThat(client.xts().list(null, null)).isEqualTo(before);
   }
@@ -122,9 +122,10 @@ class SimulationIT {
     onB.simulates(_ -> succeeded());
 
     var body = BodyPublishers.ofByteArray(MessageCodec.encodeXtRequest(wallet.xt(A, B)).toArray());
-    var answer = raw.send("POST", PATH, "application/x-protobuf", body).as(SimulationReport.class);
+    var response =
+        raw.send("POST", PATH, "application/x-protobuf", body).as(SimulationReport.class);
 
-    assertThat(answer.wouldCommit()).isTrue();
+    assertThat(response.wouldCommit()).isTrue();
   }
 
   @Test
@@ -290,14 +291,14 @@ class SimulationIT {
     onA.simulates(_ -> succeeded());
     onB.simulates(question -> reading(message(A, B, 1), question));
 
-    var answer = raw.post(PATH, XtSubmission.of(wallet.xt(A, B)));
+    var response = raw.post(PATH, XtSubmission.of(wallet.xt(A, B)));
 
-    assertThat(answer.status()).isEqualTo(200);
-    var report = answer.as(SimulationReport.class);
+    assertThat(response.status()).isEqualTo(200);
+    var report = response.as(SimulationReport.class);
     assertThat(reasonOf(report).kind()).isEqualTo(XtReason.Kind.VOTED_DOWN);
     assertThat(reasonOf(report).cause()).isEqualTo(VoteRefusal.Cause.MESSAGE_MISSING);
     assertThat(requireNonNull(reasonOf(report).missingMessage()).source()).isEqualTo(A);
-    assertThat(answer.text()).doesNotContain("MailboxHeader");
+    assertThat(response.text()).doesNotContain("MailboxHeader");
   }
 
   @Test

@@ -31,15 +31,15 @@ class WriteAheadIT {
   @Test
   void anXtIsDurableBeforeItsUserHasAnAnswer() throws Exception {
     var xt = new Wallet(81).xt(A, B);
-    CompletableFuture<XtId> answer;
+    CompletableFuture<XtId> response;
     try (var held = HeldPoint.at("xt-queue.admitted")) {
-      answer = CompletableFuture.supplyAsync(() -> assertQueued(scene.client, xt));
+      response = CompletableFuture.supplyAsync(() -> assertQueued(scene.client, xt));
       assertThat(held.isReachedWithin(PATIENCE)).isTrue();
 
       assertThat(text("SELECT status FROM xt WHERE id = %s", xt.id())).isEqualTo("QUEUED");
-      assertThat(answer).isNotDone();
+      assertThat(response).isNotDone();
     }
-    assertThat(answer).succeedsWithin(PATIENCE);
+    assertThat(response).succeedsWithin(PATIENCE);
   }
 
   @Test

@@ -42,15 +42,15 @@ final class BlockWindow {
   private static boolean isOverfull(List<Sent> waiting) {
     var blocks = waiting.stream().filter(BlockSent.class::isInstance).map(Sent::block).toList();
     return blocks.size() > BlockLimits.WINDOW
-        || isTooMuch(blocks.stream().mapToLong(L2Block::size))
-        || isTooMuch(blocks.stream().mapToLong(BlockWindow::extraBytesOf));
+        || exceedsByteLimit(blocks.stream().mapToLong(L2Block::size))
+        || exceedsByteLimit(blocks.stream().mapToLong(BlockWindow::extraBytesOf));
   }
 
   /**
    * Returns true if the block sizes, excluding the largest, reach the window's byte limit. A
    * sequencer's last block may cross the limit, and resending (spec rule Q10) may reorder blocks.
    */
-  private static boolean isTooMuch(LongStream sizes) {
+  private static boolean exceedsByteLimit(LongStream sizes) {
     var all = sizes.summaryStatistics();
     return all.getCount() > 0 && all.getSum() - all.getMax() >= BlockLimits.WINDOW_BYTES;
   }

@@ -27,7 +27,7 @@ public sealed interface ChainEffect {
   record Discard(L2Block block) implements ChainEffect {}
 
   /** Persists a block's undo data atomically with the verdict that accepts the block. */
-  record Keep(Placement placement) implements ChainEffect {}
+  record StorePlacement(Placement placement) implements ChainEffect {}
 
   /** Makes the accepted block the verifying client's head. */
   record Adopt(L2Block block) implements ChainEffect {}

@@ -43,10 +43,10 @@ final class ChainLogApplier {
    * Returns true if the chain state must be reinitialized from the settlement ledger: the rollup is
    * new, has a later anchor block, or the block store has lost accepted blocks.
    */
-  static boolean startsAnew(ChainState state, SlotOpening opening) {
+  static boolean needsReset(ChainState state, SlotOpening opening) {
     return switch (state) {
       case Unknown s -> opening.ledger().rollups().containsKey(s.chain());
-      case Executing s -> startsAnew(s.known(), opening);
+      case Executing s -> needsReset(s.known(), opening);
       case Known s -> {
         var rollup = opening.ledger().rollups().get(s.chain());
         // Ignore a ledger that predates the block store's last rewind: its head was dropped.
@@ -99,7 +99,7 @@ final class ChainLogApplier {
     return rollup.head().with(mailbox);
   }
 
-  static Known fold(Known chain, SlotRecord record) {
+  static Known apply(Known chain, SlotRecord record) {
     return switch (record) {
       case Opens opens -> reached(chain, new InstanceId(opens.slot(), new SequenceNumber(0)));
       case StartSc start when start.instance().compareTo(chain.next()) < 0 -> chain;

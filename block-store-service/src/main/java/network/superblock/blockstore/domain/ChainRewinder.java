@@ -34,8 +34,8 @@ final class ChainRewinder {
     // old blocks and finalized them since. Still drop the blocks above the finalized one.
     var isTooDeep = !base.equals(common.number());
     // After a database restore, the store starts at the ledger's head and replays old reports.
-    var isHistory = chain.rewinds() > 0 && chain.head().number().equals(chain.since());
-    if (isTooDeep && !isHistory) {
+    var isReplay = chain.rewinds() > 0 && chain.head().number().equals(chain.since());
+    if (isTooDeep && !isReplay) {
       effects.add(refusal(report, BlockFault.BELOW_FINALIZED, "block " + base + " is finalized"));
     }
     if (base.compareTo(chain.head().number()) >= 0) {

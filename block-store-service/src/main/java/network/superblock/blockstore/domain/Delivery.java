@@ -58,12 +58,13 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
       var owed = each.getValue();
       var xts = owed.bundle().xts();
       var ids = owed.bundle().ids();
-      var places =
+      var positions =
           IntStream.range(0, ids.size()).filter(i -> holds.contains(ids.get(i))).boxed().toList();
-      if (!places.isEmpty()) {
-        var rest = Bundle.of(places.stream().map(xts::get).toList());
+      if (!positions.isEmpty()) {
+        var rest = Bundle.of(positions.stream().map(xts::get).toList());
         held.put(
-            each.getKey(), new BundleProgress.Lost(rest, owed.digests().at(places), block.hash()));
+            each.getKey(),
+            new BundleProgress.Lost(rest, owed.digests().at(positions), block.hash()));
       }
       var givenUp =
           ids.stream()

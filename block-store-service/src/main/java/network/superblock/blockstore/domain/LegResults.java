@@ -13,7 +13,7 @@ import network.superblock.ethereum.block.Receipt;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 import network.superblock.protocol.InstanceId;
-import network.superblock.protocol.block.ResultRoom;
+import network.superblock.protocol.block.ResultBudget;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.LegResult;
@@ -26,10 +26,10 @@ import network.superblock.protocol.message.block.LegResult.TransactionResult;
 final class LegResults {
 
   /** The byte budget for one xT's logs, split equally among its legs. */
-  private static final int BYTES_OF_AN_XT = 32 << 10;
+  private static final int MAX_LOG_BYTES_PER_XT = 32 << 10;
 
   /** The byte budget for a verdict's logs, split equally among legs. Fits one Kafka record. */
-  private static final int BYTES_OF_A_VERDICT = 1 << 20;
+  private static final int MAX_LOG_BYTES_PER_VERDICT = 1 << 20;
 
   private LegResults() {}
 
@@ -79,14 +79,16 @@ final class LegResults {
       var begin = (int) transactions.stream().takeWhile(BlockTransaction::isDeposit).count();
       var results = new ArrayList<LegResult>();
       for (var bundle : top.entrySet()) {
-        var room =
-            Math.min(BYTES_OF_AN_XT / bundle.getValue().chains().size(), BYTES_OF_A_VERDICT / legs);
+        var maxBytes =
+            Math.min(
+                MAX_LOG_BYTES_PER_XT / bundle.getValue().chains().size(),
+                MAX_LOG_BYTES_PER_VERDICT / legs);
         for (var xt : bundle.getValue().xts()) {
           var leg = xt.transactionsOn(block.chain());
           var end = begin + 1 + leg.size();
           // Skip legs without receipts: the simulator's block check accepts such blocks.
           if (wanted.contains(bundle.getKey()) && end <= receipts.size()) {
-            var own = results(leg, receipts.subList(begin, end), room);
+            var own = results(leg, receipts.subList(begin, end), maxBytes);
             results.add(new LegResult(bundle.getKey(), xt.id(), own));
           }
           begin = end;
@@ -100,13 +102,13 @@ final class LegResults {
 
   /**
    * Reads the gas and logs of a leg's transactions from their receipts, and truncates the logs to
-   * {@code room} bytes. The first receipt belongs to the leg's {@code begin} call.
+   * {@code maxBytes} bytes. The first receipt belongs to the leg's {@code begin} call.
    */
-  private static List<TransactionResult> results(List<Bytes> leg, List<Bytes> receipts, int room)
-      throws MalformedRlpException {
+  private static List<TransactionResult> results(
+      List<Bytes> leg, List<Bytes> receipts, int maxBytes) throws MalformedRlpException {
     var results = new ArrayList<TransactionResult>();
     var gasBefore = Receipt.decode(receipts.getFirst()).cumulativeGasUsed();
-    var left = new ResultRoom(room);
+    var left = new ResultBudget(maxBytes);
     for (var i = 0; i < leg.size(); i++) {
       var receipt = Receipt.decode(receipts.get(i + 1));
       var logs = left.takeFirst(receipt.logs());

@@ -34,9 +34,9 @@ import reactor.core.Disposable;
 @Component
 public final class TrustedNodes implements HealthIndicator {
   private static final Logger log = LoggerFactory.getLogger(TrustedNodes.class);
-  private static final Duration BETWEEN_QUESTIONS = Duration.ofSeconds(2);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final String ANSWERS = "responds";
+  private static final String RESPONDS = "responds";
 
   private final SortedMap<ChainId, JsonRpcClient> nodes = new TreeMap<>();
   private final Map<ChainId, String> states = new ConcurrentHashMap<>();
@@ -65,8 +65,8 @@ public final class TrustedNodes implements HealthIndicator {
         threads.execute(() -> {
           try {
             while (!threads.isShutdown()) {
-              ask(chain, node).ifPresent(finalized);
-              Thread.sleep(BETWEEN_QUESTIONS);
+              fetchFinalized(chain, node).ifPresent(finalized);
+              Thread.sleep(POLL_INTERVAL);
             }
           } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -75,10 +75,10 @@ public final class TrustedNodes implements HealthIndicator {
     return threads::shutdownNow;
   }
 
-  private Optional<FinalityReport> ask(ChainId chain, JsonRpcClient node) {
+  private Optional<FinalityReport> fetchFinalized(ChainId chain, JsonRpcClient node) {
     try {
       var block = node.call("eth_getBlockByNumber", "finalized", false);
-      states.put(chain, ANSWERS);
+      states.put(chain, RESPONDS);
       if (!block.hasNonNull("hash")) {
         return Optional.empty();
       }
@@ -87,10 +87,10 @@ public final class TrustedNodes implements HealthIndicator {
           new FinalityReport(
               chain, new BlockRef(number, Hash32.fromHex(block.path("hash").asString()))));
     } catch (RuntimeException e) {
-      var trouble = Failures.describe(e);
-      if (!trouble.equals(states.put(chain, trouble))) {
+      var failure = Failures.describe(e);
+      if (!failure.equals(states.put(chain, failure))) {
         log.warn(
-            "chain {}: cannot get the finalized block from the trusted node: {}", chain, trouble);
+            "chain {}: cannot get the finalized block from the trusted node: {}", chain, failure);
       }
       return Optional.empty();
     }

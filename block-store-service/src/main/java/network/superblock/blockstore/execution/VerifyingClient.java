@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class VerifyingClient implements AutoCloseable {
 
-  private record Question(L2Block block, Consumer<ChainInput> answer) {}
+  private record ExecutionRequest(L2Block block, Consumer<ChainInput> callback) {}
 
   private static final Logger log = LoggerFactory.getLogger(VerifyingClient.class);
 
@@ -42,11 +42,11 @@ final class VerifyingClient implements AutoCloseable {
   private final ExecutionClient client;
   private final StoredBlocks archive;
   private final ExecutorService tasks;
-  private volatile Optional<String> trouble = Optional.empty();
-  private volatile boolean hasAnswered;
+  private volatile Optional<String> failure = Optional.empty();
+  private volatile boolean hasResponded;
 
   /** The latest execution request. The validator awaits only one, and a rewind replaces it. */
-  private final AtomicReference<Question> newest = new AtomicReference<>();
+  private final AtomicReference<ExecutionRequest> newest = new AtomicReference<>();
 
   VerifyingClient(ChainId chain, ExecutionClient client, StoredBlocks archive) {
     this.chain = chain;
@@ -58,70 +58,70 @@ final class VerifyingClient implements AutoCloseable {
   }
 
   /** Returns why the execution client is failing, or empty if it works. */
-  Optional<String> trouble() {
-    return trouble;
+  Optional<String> failure() {
+    return failure;
   }
 
-  boolean hasAnswered() {
-    return hasAnswered;
+  boolean hasResponded() {
+    return hasResponded;
   }
 
   /**
    * Executes the block asynchronously. Replaces any pending request, so that a rollup cannot flood
    * the task queue.
    */
-  void execute(L2Block block, Consumer<ChainInput> answer) {
-    if (newest.getAndSet(new Question(block, answer)) == null) {
+  void execute(L2Block block, Consumer<ChainInput> callback) {
+    if (newest.getAndSet(new ExecutionRequest(block, callback)) == null) {
       tasks.execute(() -> execute(requireNonNull(newest.getAndSet(null))));
     }
   }
 
-  private void execute(Question question) {
-    var hash = question.block().hash();
-    untilAnswered(question.block(), client::execute)
+  private void execute(ExecutionRequest request) {
+    var hash = request.block().hash();
+    callWithRetry(request.block(), client::execute)
         .<ChainInput>map(status ->
             status instanceof PayloadStatus.Invalid(var reason)
                 ? new FoundInvalid(hash, reason)
                 : new FoundValid(hash))
-        .ifPresent(question.answer());
+        .ifPresent(request.callback());
   }
 
   void adopt(L2Block block) {
     tasks.execute(() -> {
-      if (untilAnswered(block, client::adopt).orElse(null) instanceof PayloadStatus.Invalid bad) {
+      if (callWithRetry(block, client::adopt).orElse(null) instanceof PayloadStatus.Invalid bad) {
         log.error("chain {}: the client refuses block {}: {}", chain, block.hash(), bad.reason());
       }
     });
   }
 
   /** Retries a call until the client responds. Returns empty if the client is closed first. */
-  private Optional<PayloadStatus> untilAnswered(
-      L2Block block, Function<Payload, PayloadStatus> question) {
+  private Optional<PayloadStatus> callWithRetry(
+      L2Block block, Function<Payload, PayloadStatus> request) {
     try {
       return Optional.of(
           BackOff.DEFAULT.retry(
               "the verifying client of chain " + chain,
               _ -> !tasks.isShutdown(),
-              () -> ask(block, question)));
+              () -> call(block, request)));
     } catch (InterruptedException | RuntimeException _) {
       // The retries end only when this client is closed.
       return Optional.empty();
     }
   }
 
-  private PayloadStatus ask(L2Block block, Function<Payload, PayloadStatus> question) {
+  private PayloadStatus call(L2Block block, Function<Payload, PayloadStatus> request) {
     try {
-      var status = question.apply(payload(block));
+      var status = request.apply(payload(block));
       if (status instanceof PayloadStatus.Syncing(var remedy)) {
-        trouble = Optional.of(remedy);
-        giveParentsOf(block);
+        failure = Optional.of(remedy);
+        backfillAncestors(block);
         throw new UnavailableException(remedy);
       }
-      trouble = Optional.empty();
-      hasAnswered = true;
+      failure = Optional.empty();
+      hasResponded = true;
       return status;
     } catch (RuntimeException e) {
-      trouble = Optional.of(Failures.describe(e));
+      failure = Optional.of(Failures.describe(e));
       throw e;
     }
   }
@@ -130,8 +130,8 @@ final class VerifyingClient implements AutoCloseable {
    * Sends the block's missing ancestors to the execution client, oldest first and one at a time.
    * The client may be new, or may have lost its latest blocks.
    */
-  private void giveParentsOf(L2Block block) {
-    giveAcceptedBelow(block.number());
+  private void backfillAncestors(L2Block block) {
+    backfillAcceptedBelow(block.number());
     // Also follow parent hashes: the client's head or this block may be on an abandoned fork.
     var missing = new ArrayDeque<Hash32>();
     var parent = archive.find(chain, block.parentHash());
@@ -150,7 +150,7 @@ final class VerifyingClient implements AutoCloseable {
    * Sends the execution client the accepted blocks between its head and {@code end}. Each block
    * advances the head, so an interruption loses no progress.
    */
-  private void giveAcceptedBelow(BlockNumber end) {
+  private void backfillAcceptedBelow(BlockNumber end) {
     var next = client.head().number().next();
     var oldest = archive.oldest(chain).orElse(end);
     if (next.compareTo(oldest) < 0) {
@@ -159,7 +159,7 @@ final class VerifyingClient implements AutoCloseable {
               .formatted(next, oldest));
     }
     for (; next.compareTo(end) < 0 && !tasks.isShutdown(); next = next.next()) {
-      trouble =
+      failure =
           Optional.of(
               "it is syncing from the block store, and is at %s of %s".formatted(next, end));
       var status = archive.accepted(chain, next).map(it -> client.adopt(payload(it)));

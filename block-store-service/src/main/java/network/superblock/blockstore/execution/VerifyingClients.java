@@ -40,7 +40,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(VerifyingClients.class);
 
-  private static final long LARGEST_ANSWER = 1 << 20;
+  private static final long MAX_RESPONSE_BYTES = 1 << 20;
   private static final String MISSING =
       "the registry demands a verifying client, so no block is accepted: add one to"
           + " block-store.verifying-clients, or waive it with rollup admit --unverified;"
@@ -65,13 +65,14 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
           var guard = guards.create("verifying-" + chain);
           var token = EngineToken.of(client.jwtSecretFile(), clock);
           var engine =
-              new JsonRpcClient(client.engine(), client.timeout(), LARGEST_ANSWER, guard, token);
+              new JsonRpcClient(
+                  client.engine(), client.timeout(), MAX_RESPONSE_BYTES, guard, token);
           clients.put(
               chain, new VerifyingClient(chain, new GethClient(engine, engine, chain), archive));
         });
     this.registry = registry;
     this.meters = meters;
-    clients.forEach((chain, client) -> measure(chain, () -> client.trouble().isPresent() ? 1 : 0));
+    clients.forEach((chain, client) -> measure(chain, () -> client.failure().isPresent() ? 1 : 0));
     log.info(
         "verifying clients of {}: for other rollups, the sequencer's state roots are trusted",
         clients.keySet());
@@ -86,10 +87,10 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
    * Executes a block and invokes the callback on another thread. Retries while the client is down
    * or syncing. Never invokes the callback if a required client is not configured.
    */
-  public void execute(L2Block block, Consumer<ChainInput> answer) {
+  public void execute(L2Block block, Consumer<ChainInput> callback) {
     var client = clients.get(block.chain());
     if (client != null) {
-      client.execute(block, answer);
+      client.execute(block, callback);
     } else if (missing.add(block.chain())) {
       log.error("chain {}: {}", block.chain(), MISSING);
       measure(block.chain(), () -> 1);
@@ -133,11 +134,11 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
     }
     var remedy = ". No block is accepted until the client works: read its log";
     return client
-        .trouble()
-        .map(trouble -> new VerifyingClientReport(required, State.FAILING, trouble + remedy))
+        .failure()
+        .map(failure -> new VerifyingClientReport(required, State.FAILING, failure + remedy))
         .orElseGet(() ->
             new VerifyingClientReport(
-                required, client.hasAnswered() ? State.WORKING : State.UNASKED, ""));
+                required, client.hasResponded() ? State.WORKING : State.UNASKED, ""));
   }
 
   private Optional<RegistryView> registered() {
@@ -148,8 +149,8 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
     }
   }
 
-  private void measure(ChainId chain, Supplier<Number> silent) {
-    Gauge.builder("superblock.verifying.client.silent", silent)
+  private void measure(ChainId chain, Supplier<Number> unresponsive) {
+    Gauge.builder("superblock.verifying.client.silent", unresponsive)
         .description("1 while the client gives no verdict, so that no block is accepted")
         .tag("chain", chain.toString())
         .register(meters);

@@ -37,12 +37,12 @@ import reactor.core.publisher.Mono;
 class BlockController {
 
   private final BlockQueries blocks;
-  private final NewEventSignal news;
+  private final NewEventSignal newEvents;
   private final EventStreams streams;
 
-  BlockController(BlockQueries blocks, NewEventSignal news, EventStreams streams) {
+  BlockController(BlockQueries blocks, NewEventSignal newEvents, EventStreams streams) {
     this.blocks = blocks;
-    this.news = news;
+    this.newEvents = newEvents;
     this.streams = streams;
   }
 
@@ -125,7 +125,7 @@ class BlockController {
     return blocks
         .lastEventId()
         .map(last -> EventStreams.lastEventId(lastEventId, last))
-        .flatMapMany(from -> streams.after(from, kept, news));
+        .flatMapMany(from -> streams.after(from, kept, newEvents));
   }
 
   private Mono<BlockReport> find(long chainId, String block) {

@@ -23,7 +23,7 @@ public final class ChainChanges {
   final List<InstanceRow> instances = new ArrayList<>();
   final List<InstanceKey> endedInstances = new ArrayList<>();
   final List<WaitingBlockRow> waiting = new ArrayList<>();
-  final List<WaitingBlockRow.Key> judged = new ArrayList<>();
+  final List<WaitingBlockRow.Key> validated = new ArrayList<>();
 
   public ChainChanges(Map<ChainId, ChainState> stored, Collection<ChainState> current) {
     for (var state : current) {
@@ -64,7 +64,7 @@ public final class ChainChanges {
     }
     for (var key : before.keySet()) {
       if (!after.containsKey(key)) {
-        judged.add(key);
+        validated.add(key);
       }
     }
   }

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import network.superblock.api.block.BlockEvent;
 import network.superblock.blockstore.BlockWithVerdict;
-import network.superblock.blockstore.Judgements;
 import network.superblock.blockstore.SettlementChange;
+import network.superblock.blockstore.ValidationResults;
 import network.superblock.blockstore.domain.ChainState;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
@@ -97,12 +97,12 @@ public final class ChainStore {
       Lease lease,
       LogPosition position,
       ChainChanges changes,
-      Judgements judgements,
+      ValidationResults results,
       List<SettlementChange> settlements,
       Instant now) {
     var accepted = new ArrayList<BlockRow>();
     var events = new ArrayList<BlockEvent>();
-    for (var each : judgements.blocks()) {
+    for (var each : results.blocks()) {
       if (each.verdict() instanceof Accepted verdict) {
         accepted.add(BlockRow.of(each.block(), verdict, now));
       }
@@ -111,9 +111,9 @@ public final class ChainStore {
         events.add(event(each, now));
       }
     }
-    var verdicts = Flux.fromIterable(judgements.verdicts());
+    var verdicts = Flux.fromIterable(results.verdicts());
     var placements =
-        judgements.placements().stream().flatMap(each -> PlacementRow.of(each).stream()).toList();
+        results.placements().stream().flatMap(each -> PlacementRow.of(each).stream()).toList();
     var work =
         Flux.concat(
             positions.save(lease, position),
@@ -123,8 +123,8 @@ public final class ChainStore {
             rows.save(
                 new JsonRows(changes.chains),
                 new JsonRows(changes.endedInstances),
-                new JsonRows(changes.judged),
-                new JsonRows(judgements.verdicts().stream().limit(VERDICTS_PER_STATEMENT).toList()),
+                new JsonRows(changes.validated),
+                new JsonRows(results.verdicts().stream().limit(VERDICTS_PER_STATEMENT).toList()),
                 new JsonRows(events)),
             verdicts
                 .skip(VERDICTS_PER_STATEMENT)
@@ -162,9 +162,9 @@ public final class ChainStore {
     };
   }
 
-  private static BlockEvent event(BlockWithVerdict judgement, Instant now) {
-    var block = judgement.block();
-    var rejected = judgement.verdict() instanceof Rejected verdict ? verdict : null;
+  private static BlockEvent event(BlockWithVerdict validated, Instant now) {
+    var block = validated.block();
+    var rejected = validated.verdict() instanceof Rejected verdict ? verdict : null;
     return new BlockEvent(
         0,
         rejected == null ? BlockEvent.Kind.ACCEPTED : BlockEvent.Kind.REJECTED,

@@ -64,7 +64,7 @@ final class ChainStory {
 
   private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
-  private final BlockJudge judge;
+  private final ChainValidator judge;
   ChainState state = ChainState.unknown(CHAIN);
   Term term = new Term(1);
 
@@ -77,7 +77,7 @@ final class ChainStory {
 
   ChainStory(CheckedBy checkedBy, RollupKind kind) {
     judge =
-        new BlockJudge(
+        new ChainValidator(
             new ChainRules(new BlockValidation(MAILBOX, SCHEDULE), checkedBy, TOLERANCE, kind));
   }
 

@@ -124,7 +124,7 @@ class OpJudgeTest {
     rewind(ANCHOR);
     var givenUp = List.of(new BrokenXt(X.id(), "it reverts"));
 
-    story.sends(story.next().holding(Y, OF_Y).ended().seal().givingUp(givenUp));
+    story.sends(story.next().holding(Y, OF_Y).ended().seal().withBroken(givenUp));
 
     assertThat(verdicts())
         .hasSize(2)
@@ -338,7 +338,7 @@ class OpJudgeTest {
                 SyntheticBlock.transaction("resets"),
                 Receipts.success(logs.toArray(ContractLog[]::new))));
 
-    assertThat(only(Accepted.class).pairs().reset()).hasSize(XtMessages.MAX_STRANGERS);
+    assertThat(only(Accepted.class).pairs().reset()).hasSize(XtMessages.MAX_UNKNOWN_PEERS);
     assertThat(story.known().head().mailbox().pairs()).isEmpty();
   }
 
@@ -384,7 +384,7 @@ class OpJudgeTest {
   private L2Block send(SyntheticBlock block) {
     story.sends(block.seal());
     for (var effect : story.effects) {
-      if (effect instanceof ChainEffect.Keep(var placement)) {
+      if (effect instanceof ChainEffect.StorePlacement(var placement)) {
         placements.add(placement);
       }
     }

@@ -52,10 +52,10 @@ class WeekOfBlocksIT {
 
   public static void main(String[] arguments) {
     var head = new AtomicLong(1);
-    var answer = new CompletableFuture<ChainInput>();
+    var response = new CompletableFuture<ChainInput>();
     new VerifyingClient(SyntheticBlock.CHAIN, clientAt(head), new EndlessChain())
-        .execute(block(WEEK + 1), answer::complete);
-    ForkedJvm.reportReady(answer.join().getClass().getSimpleName() + " on " + head);
+        .execute(block(WEEK + 1), response::complete);
+    ForkedJvm.reportReady(response.join().getClass().getSimpleName() + " on " + head);
   }
 
   private static ExecutionClient clientAt(AtomicLong head) {

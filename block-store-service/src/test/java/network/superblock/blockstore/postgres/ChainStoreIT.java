@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import network.superblock.blockstore.Judgements;
+import network.superblock.blockstore.ValidationResults;
 import network.superblock.blockstore.domain.BundleProgress;
 import network.superblock.blockstore.domain.ChainInput.BlockSent;
 import network.superblock.blockstore.domain.ChainInput.CandidateSent;
@@ -107,7 +107,7 @@ class ChainStoreIT {
         lease,
         LogPosition.START,
         new ChainChanges(Map.of(CHAIN, before), List.of(after)),
-        new Judgements(List.of(), List.of(), List.of()),
+        new ValidationResults(List.of(), List.of(), List.of()),
         List.of(),
         AT);
   }

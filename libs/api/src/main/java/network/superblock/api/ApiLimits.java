@@ -39,19 +39,19 @@ public final class ApiLimits {
    * The minimum remaining validity of an order that the relayer accepts. An order that expires
    * during execution would cost its user the reputation staked on it.
    */
-  public static final Duration LEAST_ORDER_LIFETIME = Duration.ofSeconds(15);
+  public static final Duration MIN_ORDER_LIFETIME = Duration.ofSeconds(15);
 
   /** The default interval between keep-alive comments on an idle event stream. */
   public static final int KEEP_ALIVE_SECONDS = 10;
 
   /** Clients' idle timeout for event streams. The TypeScript SDK has a copy. */
-  public static final Duration STREAM_SILENCE =
-      streamSilence(Duration.ofSeconds(KEEP_ALIVE_SECONDS));
+  public static final Duration STREAM_IDLE_TIMEOUT =
+      streamIdleTimeout(Duration.ofSeconds(KEEP_ALIVE_SECONDS));
 
   private ApiLimits() {}
 
   /** Returns a stream's idle timeout, which tolerates one lost keep-alive and a late one. */
-  public static Duration streamSilence(Duration keepAlive) {
+  public static Duration streamIdleTimeout(Duration keepAlive) {
     return keepAlive.multipliedBy(5).dividedBy(2);
   }
 }

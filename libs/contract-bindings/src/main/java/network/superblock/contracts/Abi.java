@@ -49,7 +49,7 @@ final class Abi {
   }
 
   /** Returns the address of the contract that an account creates with a nonce. */
-  static Address created(Address creator, long nonce) {
+  static Address createAddress(Address creator, long nonce) {
     return Address.fromHex(
         ContractUtils.generateContractAddress(creator.toString(), BigInteger.valueOf(nonce)));
   }

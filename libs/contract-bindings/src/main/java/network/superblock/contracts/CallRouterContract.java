@@ -18,7 +18,7 @@ import network.superblock.ethereum.abi.AbiWord;
 public final class CallRouterContract {
 
   /** The maximum number of remote view requests per xT. */
-  public static final int MAX_QUESTIONS = 8;
+  public static final int MAX_VIEW_REQUESTS = 8;
 
   /** Caches router addresses: each xT needs one, and deriving it hashes the router's code. */
   private static final Map<Address, Address> BY_MAILBOX = new ConcurrentHashMap<>();
@@ -29,8 +29,8 @@ public final class CallRouterContract {
    * @param chain the rollup that runs the view
    * @param encoded that rollup's ID (8 bytes), the caller, the target and the call data
    */
-  public record Question(ChainId chain, Bytes encoded) {
-    private static final int LEAST_SIZE = 48;
+  public record ViewRequest(ChainId chain, Bytes encoded) {
+    private static final int MIN_SIZE = 48;
     private static final int MAX_SIZE = 896;
   }
 
@@ -61,13 +61,13 @@ public final class CallRouterContract {
   }
 
   /** Encodes a call that runs the requested views and sends their results to {@code home}. */
-  public static Bytes answer(ChainId home, List<Question> questions) {
-    return CALL_ROUTER.call("answer", home, questions.stream().map(Question::encoded).toList());
+  public static Bytes runViews(ChainId home, List<ViewRequest> requests) {
+    return CALL_ROUTER.call("answer", home, requests.stream().map(ViewRequest::encoded).toList());
   }
 
   /** Encodes a call that reads and caches remote view results for the following transactions. */
-  public static Bytes take(List<Question> questions) {
-    return CALL_ROUTER.call("take", questions.stream().map(Question::encoded).toList());
+  public static Bytes readViewResults(List<ViewRequest> requests) {
+    return CALL_ROUTER.call("take", requests.stream().map(ViewRequest::encoded).toList());
   }
 
   /** Returns true if the input is a router call that runs remote views or reads their results. */
@@ -76,7 +76,7 @@ public final class CallRouterContract {
   }
 
   /** Returns the gas headroom that a router call needs, as each view is given a fixed amount. */
-  public static long spareGasOf(Bytes input) {
+  public static long gasHeadroomOf(Bytes input) {
     return CALL_ROUTER.isCallOf("answer", input) ? 310_000 : 0;
   }
 
@@ -84,24 +84,26 @@ public final class CallRouterContract {
    * Finds each {@code ViewMissing} error in return or revert data. Scans every offset, because a
    * contract such as Multicall3 embeds failures in its own result.
    */
-  public static List<Question> missesIn(Bytes data) {
+  public static List<ViewRequest> missingViewsIn(Bytes data) {
     var head = Abi.selector("ViewMissing(bytes)").concat(Abi.encode((long) AbiWord.SIZE));
-    var found = new ArrayList<Question>();
+    var found = new ArrayList<ViewRequest>();
     for (var at = 0; at + head.size() <= data.size(); at++) {
       if (data.get(at) == head.get(0) && data.slice(at, at + head.size()).equals(head)) {
-        var end = Math.min(data.size(), at + head.size() + AbiWord.SIZE + Question.MAX_SIZE);
-        questionIn(data.slice(at + Abi.SELECTOR_SIZE, end)).ifPresent(found::add);
+        var end = Math.min(data.size(), at + head.size() + AbiWord.SIZE + ViewRequest.MAX_SIZE);
+        viewRequestIn(data.slice(at + Abi.SELECTOR_SIZE, end)).ifPresent(found::add);
       }
     }
     return found;
   }
 
-  private static Optional<Question> questionIn(Bytes arguments) {
+  private static Optional<ViewRequest> viewRequestIn(Bytes arguments) {
     try {
       var encoded = new AbiValues(arguments).bytes();
       var chain =
-          encoded.size() < Question.LEAST_SIZE ? 0 : ByteBuffer.wrap(encoded.toArray()).getLong();
-      return chain > 0 ? Optional.of(new Question(new ChainId(chain), encoded)) : Optional.empty();
+          encoded.size() < ViewRequest.MIN_SIZE ? 0 : ByteBuffer.wrap(encoded.toArray()).getLong();
+      return chain > 0
+          ? Optional.of(new ViewRequest(new ChainId(chain), encoded))
+          : Optional.empty();
     } catch (AbiMismatchException _) {
       return Optional.empty();
     }

@@ -15,12 +15,12 @@ public record L1Deployment(Address registry, Address settlement) {
    * @param deployer an account that has sent no transaction on L1 yet
    */
   public static L1Deployment by(Address deployer) {
-    return new L1Deployment(Abi.created(deployer, 0), Abi.created(deployer, 1));
+    return new L1Deployment(Abi.createAddress(deployer, 0), Abi.createAddress(deployer, 1));
   }
 
   /** Returns the address of the contract that a deployer creates with this nonce. */
   public static Address createdBy(Address deployer, long nonce) {
-    return Abi.created(deployer, nonce);
+    return Abi.createAddress(deployer, nonce);
   }
 
   /**

@@ -38,13 +38,13 @@ public final class RegistryContract {
     return REGISTRY.creation(owner, mailboxCode);
   }
 
-  /** Reads up to {@code most} registry changes from offset {@code skipped}, finalized or not. */
-  public static ContractCall<ChangePage> changes(long skipped, long most) {
+  /** Reads up to {@code limit} registry changes from offset {@code offset}, finalized or not. */
+  public static ContractCall<ChangePage> changes(long offset, long limit) {
     return REGISTRY.query(
         v -> new ChangePage(v.number(), v.list(each -> change(each.nested()))),
         "changes",
-        skipped,
-        most);
+        offset,
+        limit);
   }
 
   private static Change change(AbiValues fields) {

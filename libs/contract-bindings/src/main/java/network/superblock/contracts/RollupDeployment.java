@@ -29,9 +29,9 @@ public record RollupDeployment(
     return new RollupDeployment(
         owner,
         MailboxContract.address(owner),
-        Abi.created(owner, 1),
-        Abi.created(owner, 2),
-        Abi.created(owner, 3));
+        Abi.createAddress(owner, 1),
+        Abi.createAddress(owner, 2),
+        Abi.createAddress(owner, 3));
   }
 
   /**

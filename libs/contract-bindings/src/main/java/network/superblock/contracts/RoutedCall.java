@@ -48,7 +48,7 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
       var call = new RoutedCall(target, app, selectorAt(BRIDGE_HEAD, input));
       return Optional.of(
           app.equals(RouteContract.ADDRESS)
-              ? call.behindRoute(input.slice(BRIDGE_HEAD, input.size()))
+              ? call.unwrapRoute(input.slice(BRIDGE_HEAD, input.size()))
               : call);
     }
     if (target.equals(adapter)
@@ -69,7 +69,7 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
   }
 
   /** Returns the call that Route makes for this input, or this call if the input is malformed. */
-  private RoutedCall behindRoute(Bytes input) {
+  private RoutedCall unwrapRoute(Bytes input) {
     if (!ContractArtifact.ROUTE.isCallOf("run", input)) {
       return this;
     }

@@ -51,7 +51,7 @@ public record SharedContract(String name, Hash32 salt, Bytes initCode, long gas,
     var own = address();
     return Stream.concat(
             Stream.of(own),
-            IntStream.rangeClosed(1, children).mapToObj(nonce -> Abi.created(own, nonce)))
+            IntStream.rangeClosed(1, children).mapToObj(nonce -> Abi.createAddress(own, nonce)))
         .toList();
   }
 

@@ -20,7 +20,7 @@ import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxEvent.Begun;
 import network.superblock.protocol.mailbox.MailboxEvent.Ended;
-import network.superblock.protocol.mailbox.MailboxFold;
+import network.superblock.protocol.mailbox.MailboxHashChain;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxKey;
 import network.superblock.protocol.mailbox.MailboxMessage;
@@ -89,7 +89,7 @@ class MailboxIT {
             new Consumed(incoming("PONG")),
             new Written(outgoing("PING")),
             new Ended());
-    assertThat(inboxRoot()).isEqualTo(MailboxFold.fold(Hash32.ZERO, incoming("PONG")));
+    assertThat(inboxRoot()).isEqualTo(MailboxHashChain.append(Hash32.ZERO, incoming("PONG")));
     assertThat(outboxRoot()).isEqualTo(FOLDED_ONCE);
   }
 
@@ -104,7 +104,7 @@ class MailboxIT {
     assertThat(event(own, log)).isEqualTo(new Begun(XT, partners));
     assertThat(log).isEqualTo(new Begun(XT, partners).toLog(mailbox));
     assertThat(inboxRoot())
-        .isEqualTo(MailboxFold.fold(Hash32.ZERO, XT))
+        .isEqualTo(MailboxHashChain.append(Hash32.ZERO, XT))
         .isEqualTo(outboxRoot())
         .isEqualTo(chain.read(mailbox, MailboxContract.inboxRoot(third)));
   }
@@ -115,7 +115,7 @@ class MailboxIT {
 
     var again = "MessageAlreadyRead(key: " + MailboxKey.of(header("PONG")) + ")";
     assertThat(refusals(block)).containsExactly("", "", again, "");
-    assertThat(inboxRoot()).isEqualTo(MailboxFold.fold(Hash32.ZERO, incoming("PONG")));
+    assertThat(inboxRoot()).isEqualTo(MailboxHashChain.append(Hash32.ZERO, incoming("PONG")));
   }
 
   @Test
@@ -333,7 +333,7 @@ class MailboxIT {
   private static Hash32 folded(MailboxMessage... messages) {
     var root = Hash32.ZERO;
     for (var message : messages) {
-      root = MailboxFold.fold(root, message);
+      root = MailboxHashChain.append(root, message);
     }
     return root;
   }

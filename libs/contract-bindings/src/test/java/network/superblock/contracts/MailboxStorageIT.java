@@ -12,7 +12,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.trie.ProofResult;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.mailbox.MailboxFold;
+import network.superblock.protocol.mailbox.MailboxHashChain;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.MailboxMessage;
@@ -43,14 +43,14 @@ class MailboxStorageIT {
               .map(input -> new TestChain.Sending(app, mailbox, input))
               .toList());
 
-      var begun = MailboxFold.fold(Hash32.ZERO, xt);
+      var begun = MailboxHashChain.append(Hash32.ZERO, xt);
       assertThat(MailboxLayout.provenSlots(List.of(PEER)))
           .extracting(slot -> chain.prove(mailbox, slot))
           .containsExactlyInAnyOrder(
-              new ProofResult.Present<>(MailboxFold.fold(begun, sent)),
-              new ProofResult.Present<>(MailboxFold.fold(begun, received)));
+              new ProofResult.Present<>(MailboxHashChain.append(begun, sent)),
+              new ProofResult.Present<>(MailboxHashChain.append(begun, received)));
       assertThat(chain.prove(mailbox, MailboxLayout.outboxRoot(PEER)))
-          .isEqualTo(new ProofResult.Present<>(MailboxFold.fold(begun, sent)));
+          .isEqualTo(new ProofResult.Present<>(MailboxHashChain.append(begun, sent)));
       assertThat(chain.prove(mailbox, MailboxLayout.inboxRoot(chain.id())))
           .isEqualTo(new ProofResult.Absent<>());
     }

@@ -75,14 +75,14 @@ class NodeClientIT {
         "'result':{}",
         "'error':{'message':'\\u001b[2J','data':'0xzz'}"
       })
-  void aHostileAnswerGivesAnErrorThatIsSafeToShow(String answer) throws IOException {
+  void aHostileAnswerGivesAnErrorThatIsSafeToShow(String response) throws IOException {
     var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
         exchange -> {
           exchange.sendResponseHeaders(200, 0);
           try (var out = exchange.getResponseBody()) {
-            out.write(("{'id':1," + answer + "}").replace('\'', '"').getBytes(UTF_8));
+            out.write(("{'id':1," + response + "}").replace('\'', '"').getBytes(UTF_8));
           }
         });
     server.start();

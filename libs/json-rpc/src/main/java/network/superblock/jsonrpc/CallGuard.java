@@ -21,7 +21,7 @@ public interface CallGuard {
 
   enum Kind {
     /** The call is read-only or idempotent, so it may be retried. */
-    REPEATABLE,
+    IDEMPOTENT,
     /** The call must not be repeated. If no response comes, it may still have run. */
     ONCE,
     /** A user chose the method and its parameters, so a failure says little about the node. */

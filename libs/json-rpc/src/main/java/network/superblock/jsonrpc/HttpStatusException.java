@@ -16,19 +16,19 @@ public final class HttpStatusException extends IOException {
   private static final int SHOWN = 120;
 
   public HttpStatusException(Response response, byte[] body) {
-    super(describe(response.code(), wordsOf(body, response.request().url())));
+    super(describe(response.code(), excerptOf(body, response.request().url())));
   }
 
-  private static String describe(int status, String words) {
-    var message = "HTTP status " + status + (words.isEmpty() ? "" : ": " + words);
-    return status == 403 && words.contains("invalid host")
+  private static String describe(int status, String excerpt) {
+    var message = "HTTP status " + status + (excerpt.isEmpty() ? "" : ": " + excerpt);
+    return status == 403 && excerpt.contains("invalid host")
         ? message
             + "; geth serves only the host names in --http.vhosts and --authrpc.vhosts: add"
             + " the one of its address"
         : message;
   }
 
-  private static String wordsOf(byte[] body, HttpUrl url) {
+  private static String excerptOf(byte[] body, HttpUrl url) {
     var text =
         UrlSecrets.removedFrom(new String(body, 0, Math.min(body.length, BYTES_READ), UTF_8), url);
     var line = text.replaceAll("[\\s\\p{Cc}]+", " ").strip();

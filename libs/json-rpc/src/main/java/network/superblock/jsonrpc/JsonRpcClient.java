@@ -61,7 +61,7 @@ public final class JsonRpcClient {
       new OkHttpClient.Builder()
           .connectionPool(newPool())
           .addNetworkInterceptor(JsonRpcClient::withoutDelay)
-          .addNetworkInterceptor(UrlSecrets::logIn)
+          .addNetworkInterceptor(UrlSecrets::addBasicAuth)
           // Use HTTP/1.1, where a timeout closes the connection. HTTP/2 would reuse a dead one.
           .protocols(List.of(Protocol.HTTP_1_1))
           .followRedirects(false)
@@ -176,7 +176,7 @@ public final class JsonRpcClient {
    * @return the result; JSON's null as a null node
    */
   public JsonNode call(String method, Object... params) {
-    return guard.call(Kind.REPEATABLE, method, () -> exchange(http, method, params));
+    return guard.call(Kind.IDEMPOTENT, method, () -> exchange(http, method, params));
   }
 
   /** Calls a method at most once. The call may have run even if no response arrives. */
@@ -241,7 +241,7 @@ public final class JsonRpcClient {
   public List<JsonNode> callAll(List<Call> calls) {
     var requests = calls.stream().map(this::request).toList();
     return guard.call(
-        Kind.REPEATABLE, "batch", () -> results(requests, post(http, "a batch", requests)));
+        Kind.IDEMPOTENT, "batch", () -> results(requests, post(http, "a batch", requests)));
   }
 
   private JsonNode exchange(OkHttpClient client, String method, Object... params)
@@ -294,8 +294,8 @@ public final class JsonRpcClient {
     if (body.isMissingNode()) {
       throw malformed(what, "no JSON");
     }
-    for (var answer : body.isArray() ? body : List.of(body)) {
-      if (answer.path("error") instanceof ObjectNode error && error.path("message").isString()) {
+    for (var element : body.isArray() ? body : List.of(body)) {
+      if (element.path("error") instanceof ObjectNode error && error.path("message").isString()) {
         error.put(
             "message",
             UrlSecrets.removedFrom(error.path("message").asString(), response.request().url()));

@@ -21,7 +21,7 @@ final class UrlSecrets {
   private UrlSecrets() {}
 
   /** Sends {@code user:password@} as basic authentication (RFC 7617), which OkHttp does not. */
-  static Response logIn(Interceptor.Chain chain) throws IOException {
+  static Response addBasicAuth(Interceptor.Chain chain) throws IOException {
     var request = chain.request();
     var url = request.url();
     if ((url.username() + url.password()).isEmpty() || request.header("Authorization") != null) {
@@ -38,7 +38,7 @@ final class UrlSecrets {
    * Hides the parts of the URL that may be secret in a text. Health is public, and a provider's
    * error may repeat any part of its URL, encoded or not.
    */
-  static String removedFrom(String words, HttpUrl url) {
+  static String removedFrom(String message, HttpUrl url) {
     var keys = new ArrayList<>(url.pathSegments());
     keys.addAll(url.encodedPathSegments());
     Stream.of(url.query(), url.encodedQuery())
@@ -47,7 +47,7 @@ final class UrlSecrets {
     Collections.addAll(keys, url.username(), url.encodedUsername());
     keys.removeIf(key -> key.length() < SHORTEST_KEY);
     Collections.addAll(keys, url.password(), url.encodedPassword());
-    var text = words;
+    var text = message;
     for (var key : keys) {
       text = key.isEmpty() ? text : text.replace(key, "...");
     }

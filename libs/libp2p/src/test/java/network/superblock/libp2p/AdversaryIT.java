@@ -124,8 +124,8 @@ class AdversaryIT {
       connection.open(List.of(echo.name()), silent);
       eventually("opened", silent.opened()::isDone);
     }
-    var answer = honest.request(host.peerId(), echo, ByteString.copyFromUtf8("hello"));
-    assertThat(answer.toCompletableFuture().join())
+    var response = honest.request(host.peerId(), echo, ByteString.copyFromUtf8("hello"));
+    assertThat(response.toCompletableFuture().join())
         .isEqualTo(new RequestResult.Received(ByteString.copyFromUtf8("hello")));
   }
 

@@ -54,11 +54,11 @@ class HostTest {
           IntStream.range(50 * round, 50 * (round + 1))
               .mapToObj(i -> ByteString.copyFromUtf8("request " + i))
               .toList();
-      var answers =
+      var responses =
           requests.stream()
               .map(each -> client.request(server.peerId(), ECHO, each).toCompletableFuture())
               .toList();
-      assertThat(answers.stream().map(CompletableFuture::join))
+      assertThat(responses.stream().map(CompletableFuture::join))
           .containsExactlyElementsOf(requests.stream().map(RequestResult.Received::new).toList());
     }
   }
@@ -85,7 +85,7 @@ class HostTest {
     server.serve(ECHO, (_, _) -> Optional.of(ByteString.copyFrom(new byte[100_000])));
     var narrow = TestHosts.protocol("/echo/1", 1024, 1000, 8);
     assertThat(ask(client, server, narrow, ByteString.EMPTY))
-        .matches(answer -> isFailure(answer, RequestResult.RequestFailure.INVALID));
+        .matches(response -> isFailure(response, RequestResult.RequestFailure.INVALID));
   }
 
   @Test
@@ -95,7 +95,7 @@ class HostTest {
     server.serve(ECHO, (_, request) -> Optional.of(request));
     var wide = TestHosts.protocol("/echo/1", 1 << 20, 1 << 20, 8);
     assertThat(ask(client, server, wide, ByteString.copyFrom(new byte[2000])))
-        .matches(answer -> isFailure(answer, RequestResult.RequestFailure.DROPPED));
+        .matches(response -> isFailure(response, RequestResult.RequestFailure.DROPPED));
     assertThatThrownBy(() -> ask(client, server, ECHO, ByteString.copyFrom(new byte[2000])))
         .isInstanceOf(IllegalArgumentException.class);
   }
@@ -114,7 +114,7 @@ class HostTest {
     var impatient =
         new RequestProtocol(ECHO.name(), 1024, 1024, Duration.ofMillis(50), 8, ECHO.window());
     assertThat(ask(client, server, impatient, ByteString.EMPTY))
-        .matches(answer -> isFailure(answer, RequestResult.RequestFailure.TIMEOUT));
+        .matches(response -> isFailure(response, RequestResult.RequestFailure.TIMEOUT));
     release.countDown();
   }
 
@@ -131,10 +131,10 @@ class HostTest {
           awaitUninterruptibly(never);
           return Optional.of(request);
         });
-    var answer = client.request(server.peerId(), ECHO, ByteString.EMPTY).toCompletableFuture();
+    var response = client.request(server.peerId(), ECHO, ByteString.EMPTY).toCompletableFuture();
     awaitUninterruptibly(asked);
     server.close();
-    assertThat(answer.join()).matches(a -> isFailure(a, RequestResult.RequestFailure.DROPPED));
+    assertThat(response.join()).matches(a -> isFailure(a, RequestResult.RequestFailure.DROPPED));
     assertThat(ask(client, server, ECHO, ByteString.EMPTY))
         .isInstanceOf(RequestResult.Failed.class);
     never.countDown();
@@ -298,8 +298,8 @@ class HostTest {
     return client.request(server.peerId(), protocol, request).toCompletableFuture().join();
   }
 
-  private static boolean isFailure(RequestResult answer, RequestResult.RequestFailure reason) {
-    return answer instanceof RequestResult.Failed failed && failed.reason() == reason;
+  private static boolean isFailure(RequestResult response, RequestResult.RequestFailure reason) {
+    return response instanceof RequestResult.Failed failed && failed.reason() == reason;
   }
 
   private static boolean isConnected(Libp2pHost host, PeerId peer) {

@@ -79,16 +79,16 @@ public enum Topic {
   }
 
   public Set<Role> writers() {
-    return WriteRights.writersOf(this);
+    return WritePermissions.writersOf(this);
   }
 
   public Set<Role> readers() {
-    return ReadRights.readersOf(this);
+    return ReadPermissions.readersOf(this);
   }
 
   /** Returns whether {@code role} may write messages of {@code type} to this topic. */
   public boolean admits(Role role, MessageType type) {
-    return WriteRights.of(this, role).contains(type);
+    return WritePermissions.of(this, role).contains(type);
   }
 
   public static Optional<Topic> named(String topicName) {

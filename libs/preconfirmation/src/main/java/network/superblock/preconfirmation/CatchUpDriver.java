@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class CatchUpDriver {
 
   private static final Logger log = LoggerFactory.getLogger(CatchUpDriver.class);
-  private static final int BACK_OFFS_A_LOOK = 8;
+  private static final int BACK_OFFS_PER_PARENT_CHECK = 8;
 
   private final SdkConfig config;
   private final PreconfirmationStorage storage;
@@ -39,10 +39,10 @@ final class CatchUpDriver {
   private final Runnable afterPage;
   private final CatchUp rules;
   private final ScheduledExecutorService thread;
-  private long nextLook = System.nanoTime();
+  private long nextParentCheck = System.nanoTime();
   private volatile List<PeerId> present = List.of();
   private Optional<UInt256> gapEnd = Optional.empty();
-  private final AtomicBoolean headIsNews = new AtomicBoolean();
+  private final AtomicBoolean isHeadEventQueued = new AtomicBoolean();
   private volatile HeadSyncStatus status = new HeadSyncStatus.Idle();
 
   /** Runs on {@code thread}. Calls {@code afterPage} after importing each page of commitments. */
@@ -83,20 +83,20 @@ final class CatchUpDriver {
    */
   synchronized void parentMissing() {
     var now = System.nanoTime();
-    if (now - nextLook < 0) {
+    if (now - nextParentCheck < 0) {
       return;
     }
-    nextLook = now + config.timeouts().firstBackOff().toNanos() * BACK_OFFS_A_LOOK;
+    nextParentCheck = now + config.timeouts().firstBackOff().toNanos() * BACK_OFFS_PER_PARENT_CHECK;
     post(CatchUpEvent.ParentMissing::new);
   }
 
   /** Notifies catch-up of a new local head. Calls are coalesced into one queued event. */
   void headMoved() {
-    if (!headIsNews.compareAndSet(false, true)) {
+    if (!isHeadEventQueued.compareAndSet(false, true)) {
       return;
     }
     post(() -> {
-      headIsNews.set(false);
+      isHeadEventQueued.set(false);
       return new CatchUpEvent.LocalAdvanced(local());
     });
   }
@@ -105,7 +105,7 @@ final class CatchUpDriver {
     return present;
   }
 
-  void look(List<ConnectedPeer> connected) {
+  void updatePeers(List<ConnectedPeer> connected) {
     var name = config.protocols().head().name();
     var now = new ArrayList<PeerId>();
     for (var peer : connected) {
@@ -142,7 +142,7 @@ final class CatchUpDriver {
 
   private void step(Supplier<CatchUpEvent> event) {
     try {
-      rules.on(event.get()).forEach(this::carryOut);
+      rules.on(event.get()).forEach(this::applyEffect);
     } catch (SdkException.Storage e) {
       log.debug("catch-up waits for the storage", e);
       post(config.timeouts().firstBackOff(), event);
@@ -151,13 +151,14 @@ final class CatchUpDriver {
     }
   }
 
-  private void carryOut(CatchUpEffect effect) {
+  private void applyEffect(CatchUpEffect effect) {
     switch (effect) {
-      case CatchUpEffect.AskHead(var peer) -> Thread.startVirtualThread(() -> post(askHead(peer)));
-      case CatchUpEffect.AskPage(var peer, var start) ->
-          Thread.startVirtualThread(() -> post(askPage(peer, start)));
+      case CatchUpEffect.RequestHead(var peer) ->
+          Thread.startVirtualThread(() -> post(requestHead(peer)));
+      case CatchUpEffect.RequestPage(var peer, var start) ->
+          Thread.startVirtualThread(() -> post(requestPage(peer, start)));
       case CatchUpEffect.StartTimer timer -> startTimer(timer);
-      case CatchUpEffect.Announce(var news) -> announce(news);
+      case CatchUpEffect.Announce(var newStatus) -> announce(newStatus);
       case CatchUpEffect.ReportGap(var local, var remote) -> {
         if (gapEnd.isEmpty()) {
           log.warn("peers claim block {}, but none serves block {}", remote, local.next());
@@ -168,17 +169,17 @@ final class CatchUpDriver {
     }
   }
 
-  private void announce(HeadSyncStatus news) {
-    if (news.equals(status)) {
+  private void announce(HeadSyncStatus newStatus) {
+    if (newStatus.equals(status)) {
       return;
     }
-    status = news;
-    if (news instanceof HeadSyncStatus.Live(var head)
+    status = newStatus;
+    if (newStatus instanceof HeadSyncStatus.Live(var head)
         && gapEnd.filter(end -> !end.isAfter(head)).isPresent()) {
       log.info("the missing blocks have arrived");
       gapEnd = Optional.empty();
     }
-    events.publish(new SdkEvent.SyncChanged(news));
+    events.publish(new SdkEvent.SyncChanged(newStatus));
   }
 
   private void startTimer(CatchUpEffect.StartTimer timer) {
@@ -187,27 +188,27 @@ final class CatchUpDriver {
     post(timer.delay().plusNanos(jitter), () -> new CatchUpEvent.TimerFired(timer.timer()));
   }
 
-  private Supplier<CatchUpEvent> askHead(PeerId peer) {
+  private Supplier<CatchUpEvent> requestHead(PeerId peer) {
     try {
       var head = requests.head(peer).join().blockNumber();
-      return () -> new CatchUpEvent.HeadAnswered(peer, head);
+      return () -> new CatchUpEvent.HeadReceived(peer, head);
     } catch (CompletionException _) {
       return () -> new CatchUpEvent.HeadFailed(peer);
     }
   }
 
-  private Supplier<CatchUpEvent> askPage(PeerId peer, UInt256 start) {
+  private Supplier<CatchUpEvent> requestPage(PeerId peer, UInt256 start) {
     try {
       var size = config.maxCommitmentsPerPage();
       // Start high enough that the page reaches above our head, or it would bring no new block.
       var first = start.max(storage.confirmedNumber().next()).max(local().next().minus(size - 1));
       var page = requests.commitments(peer, new CommitmentsRequest(first, size)).join();
-      var isNews = validator.importPage(peer, page);
+      var hasNewBlocks = validator.importPage(peer, page);
       afterPage.run();
-      return () -> new CatchUpEvent.PageJudged(peer, local(), isNews);
+      return () -> new CatchUpEvent.PageValidated(peer, local(), hasNewBlocks);
     } catch (RuntimeException e) {
       if (e instanceof SdkException.Storage || e.getCause() instanceof SdkException.Storage) {
-        return () -> new CatchUpEvent.PageNotJudged(peer, local());
+        return () -> new CatchUpEvent.PageNotValidated(peer, local());
       }
       return () -> new CatchUpEvent.PageFailed(peer, local());
     }

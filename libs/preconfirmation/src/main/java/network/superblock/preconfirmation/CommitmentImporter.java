@@ -1,6 +1,6 @@
 package network.superblock.preconfirmation;
 
-import static network.superblock.preconfirmation.validation.ValidationOutcome.carriedOn;
+import static network.superblock.preconfirmation.validation.ValidationOutcome.forwardOnly;
 import static network.superblock.preconfirmation.validation.ValidationOutcome.ignored;
 
 import java.time.Duration;
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 final class CommitmentImporter {
 
   private static final Logger log = LoggerFactory.getLogger(CommitmentImporter.class);
-  private static final int REPLAYED_AT_ONCE = 256;
+  private static final int RETRY_BATCH_SIZE = 256;
   private static final Duration SEEN_PRUNING = Duration.ofMinutes(1);
 
   private final CommitmentRules rules;
@@ -47,7 +47,7 @@ final class CommitmentImporter {
   private PreconfHead announced = PreconfHead.NONE;
   private Instant seenPruned = Instant.EPOCH;
   private boolean isPruned;
-  private boolean isStorageAway;
+  private boolean isStorageDown;
   private int skipped;
 
   CommitmentImporter(
@@ -71,19 +71,19 @@ final class CommitmentImporter {
     if (stored.isPresent() && stored.get().signer().equals(known.signer())) {
       return known(recovered, known);
     }
-    var outcome = judge(known);
+    var outcome = validate(known);
     switch (outcome.status()) {
       case VALID -> {
-        outcome = keep(known, Optional.empty(), origin, outcome);
+        outcome = store(known, Optional.empty(), origin, outcome);
         if (outcome.isValid()) {
-          release(known.hash());
+          importDescendants(known.hash());
         }
       }
-      case PENDING -> waitWith(known, outcome.reason(), from);
+      case PENDING -> addPending(known, outcome.reason(), from);
       case IGNORED, INVALID -> {}
     }
     return recovered.malleated() && outcome.isValid()
-        ? ValidationOutcome.validHere(ValidationReason.MALLEATED)
+        ? ValidationOutcome.validLocally(ValidationReason.MALLEATED)
         : outcome;
   }
 
@@ -92,8 +92,8 @@ final class CommitmentImporter {
    * copy may have had a malleated signature.
    */
   private ValidationOutcome known(SignerRecovery.Signed recovered, KnownCommitment known) {
-    var maySend = !recovered.malleated() && judge(known).equals(ValidationOutcome.valid());
-    return maySend ? carriedOn(ValidationReason.DUPLICATE) : ignored(ValidationReason.DUPLICATE);
+    var maySend = !recovered.malleated() && validate(known).equals(ValidationOutcome.valid());
+    return maySend ? forwardOnly(ValidationReason.DUPLICATE) : ignored(ValidationReason.DUPLICATE);
   }
 
   /**
@@ -105,42 +105,44 @@ final class CommitmentImporter {
       return ignored(ValidationReason.MALLEATED);
     }
     var known = KnownCommitment.of(recovered.signer(), recovered.canonical());
-    var outcome = judge(known);
+    var outcome = validate(known);
     // The slot is over, so the sender will not retry. Keep the commitment pending for its children.
-    if (outcome.status() == Status.PENDING && isOver(known.preconfirmation())) {
+    if (outcome.status() == Status.PENDING && isSlotOver(known.preconfirmation())) {
       list.ifPresent(it -> txList(it, Origin.LOCAL));
-      waitWith(known, outcome.reason(), Optional.empty());
+      addPending(known, outcome.reason(), Optional.empty());
     }
     if (!outcome.equals(ValidationOutcome.valid())) {
       return outcome.isValid() ? ignored(outcome.reason()) : outcome;
     }
-    var kept = keep(known, list, Origin.LOCAL, outcome);
+    var kept = store(known, list, Origin.LOCAL, outcome);
     if (kept.isValid()) {
-      release(known.hash());
+      importDescendants(known.hash());
     }
-    var isToldOf = kept.isValid() || kept.reason() == ValidationReason.DUPLICATE;
-    return isToldOf && isOver(known.preconfirmation()) ? ignored(ValidationReason.TOO_LATE) : kept;
+    var isStored = kept.isValid() || kept.reason() == ValidationReason.DUPLICATE;
+    return isStored && isSlotOver(known.preconfirmation())
+        ? ignored(ValidationReason.TOO_LATE)
+        : kept;
   }
 
-  boolean isOver(Preconfirmation promised) {
+  boolean isSlotOver(Preconfirmation promised) {
     var now = UInt256.of(Math.max(clock.instant().getEpochSecond(), 0));
     return !promised.submissionWindowEnd().isAfter(now);
   }
 
-  private ValidationOutcome judge(KnownCommitment known) {
+  private ValidationOutcome validate(KnownCommitment known) {
     var parent = storage.commitment(known.parent());
-    return rules.judge(known, parent, storage.confirmedTip());
+    return rules.validate(known, parent, storage.confirmedTip());
   }
 
   /** Stores a transaction list that passed {@link TxListRules}. */
   ValidationOutcome txList(RawTxList list, Origin origin) {
     return switch (storage.storeTxList(list, clock.instant())) {
-      case KEPT -> {
-        tellOf(list, origin);
+      case STORED -> {
+        publishTxListAccepted(list, origin);
         yield ValidationOutcome.valid();
       }
-      case KEPT_BEFORE -> ignored(ValidationReason.DUPLICATE);
-      case NO_ROOM -> ignored(ValidationReason.BACKPRESSURE);
+      case ALREADY_STORED -> ignored(ValidationReason.DUPLICATE);
+      case STORAGE_FULL -> ignored(ValidationReason.BACKPRESSURE);
     };
   }
 
@@ -171,17 +173,17 @@ final class CommitmentImporter {
       storage.prunePending(
           storage.confirmedTip().map(ConfirmedTip::blockNumber), clock.instant().minus(pendingTtl));
       retrySchedule();
-      storage.pendingReady(REPLAYED_AT_ONCE).forEach(this::retry);
+      storage.pendingReady(RETRY_BATCH_SIZE).forEach(this::retry);
       announce(storage.head());
-      if (isStorageAway) {
+      if (isStorageDown) {
         log.info("the storage is back");
       }
-      isStorageAway = false;
+      isStorageDown = false;
     } catch (SdkException.Storage e) {
-      if (!isStorageAway) {
+      if (!isStorageDown) {
         log.warn("the node waits for its storage: {}", e.describe());
       }
-      isStorageAway = true;
+      isStorageDown = true;
     }
   }
 
@@ -203,32 +205,32 @@ final class CommitmentImporter {
    * commitments whose signer is still unknown from starving the others.
    */
   private void retrySchedule() {
-    var some = storage.pendingSchedule(skipped, REPLAYED_AT_ONCE);
+    var some = storage.pendingSchedule(skipped, RETRY_BATCH_SIZE);
     var staying = 0;
     for (var pending : some) {
-      if (rules.judgeTurn(pending.commitment()).status() == Status.PENDING) {
+      if (rules.validateSchedule(pending.commitment()).status() == Status.PENDING) {
         staying++;
       } else {
         retry(pending);
       }
     }
-    skipped = some.size() < REPLAYED_AT_ONCE ? 0 : skipped + staying;
+    skipped = some.size() < RETRY_BATCH_SIZE ? 0 : skipped + staying;
   }
 
-  private ValidationOutcome keep(
+  private ValidationOutcome store(
       KnownCommitment known, Optional<RawTxList> list, Origin origin, ValidationOutcome outcome) {
     return switch (storage.storeCommitment(known, list)) {
-      case CommitmentWrite.Kept(var head, var withNewList) -> {
+      case CommitmentWrite.Stored(var head, var withNewList) -> {
         if (withNewList) {
-          list.ifPresent(sent -> tellOf(sent, origin));
+          list.ifPresent(sent -> publishTxListAccepted(sent, origin));
         }
         events.publish(new SdkEvent.CommitmentAccepted(known, origin));
         announce(head);
         yield outcome;
       }
-      case CommitmentWrite.KeptBefore(var withNewList) -> {
+      case CommitmentWrite.AlreadyStored(var withNewList) -> {
         if (withNewList) {
-          list.ifPresent(sent -> tellOf(sent, origin));
+          list.ifPresent(sent -> publishTxListAccepted(sent, origin));
         }
         yield ignored(ValidationReason.DUPLICATE);
       }
@@ -238,11 +240,11 @@ final class CommitmentImporter {
         events.publish(new SdkEvent.EquivocationFound(proof));
         yield ignored(ValidationReason.EQUIVOCATION);
       }
-      case CommitmentWrite.NoRoom _ -> ignored(ValidationReason.BACKPRESSURE);
+      case CommitmentWrite.StorageFull _ -> ignored(ValidationReason.BACKPRESSURE);
     };
   }
 
-  private void tellOf(RawTxList list, Origin origin) {
+  private void publishTxListAccepted(RawTxList list, Origin origin) {
     events.publish(new SdkEvent.TxListAccepted(list.hash(), list.txList().size(), origin));
   }
 
@@ -254,7 +256,7 @@ final class CommitmentImporter {
     events.publish(new SdkEvent.HeadChanged(head));
   }
 
-  private void waitWith(KnownCommitment known, ValidationReason reason, Optional<PeerId> from) {
+  private void addPending(KnownCommitment known, ValidationReason reason, Optional<PeerId> from) {
     var peer = from.map(PeerId::toString).orElse("");
     var missing = Reverification.missing(reason);
     storage.addPending(new PendingCommitment(known, missing, peer, clock.instant()));
@@ -262,13 +264,13 @@ final class CommitmentImporter {
   }
 
   /** Imports a commitment's pending descendants. Housekeeping resumes after a storage failure. */
-  private void release(Hash32 parent) {
+  private void importDescendants(Hash32 parent) {
     var parents = new ArrayDeque<Hash32>();
     parents.add(parent);
     try {
       while (!parents.isEmpty()) {
         for (var child : storage.pendingChildren(parents.removeFirst())) {
-          if (isKeptNow(child)) {
+          if (tryImport(child)) {
             parents.add(child.commitment().hash());
           }
         }
@@ -279,8 +281,8 @@ final class CommitmentImporter {
   }
 
   private void retry(PendingCommitment pending) {
-    if (isKeptNow(pending)) {
-      release(pending.commitment().hash());
+    if (tryImport(pending)) {
+      importDescendants(pending.commitment().hash());
     }
   }
 
@@ -288,9 +290,9 @@ final class CommitmentImporter {
    * Revalidates a pending commitment, and returns whether it is now stored as valid. A storage
    * failure leaves the commitment pending.
    */
-  private boolean isKeptNow(PendingCommitment pending) {
+  private boolean tryImport(PendingCommitment pending) {
     var known = pending.commitment();
-    var outcome = judge(known);
+    var outcome = validate(known);
     if (outcome.status() == Status.PENDING) {
       var missing = Reverification.missing(outcome.reason());
       if (missing != pending.missing()) {
@@ -299,7 +301,7 @@ final class CommitmentImporter {
       return false;
     }
     var isKept =
-        outcome.isValid() && keep(known, Optional.empty(), Origin.GOSSIP, outcome).isValid();
+        outcome.isValid() && store(known, Optional.empty(), Origin.GOSSIP, outcome).isValid();
     if (!isKept) {
       storage.removePending(known);
     }

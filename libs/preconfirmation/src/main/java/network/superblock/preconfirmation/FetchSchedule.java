@@ -18,7 +18,7 @@ import network.superblock.preconfirmation.api.SdkConfig;
 final class FetchSchedule {
 
   /** The maximum number of missing transaction lists tracked at a time. */
-  static final int MOST = 4096;
+  static final int MAX_TRACKED = 4096;
 
   /** Orders by fewest attempts, so that unavailable transaction lists do not starve the others. */
   private static final Comparator<FetchAttempt> BY_TRIES =
@@ -54,7 +54,7 @@ final class FetchSchedule {
    *
    * @param patience the delay before the first request, during which gossip may deliver the list
    */
-  synchronized void miss(Collection<Hash32> missing, Instant now, Duration patience) {
+  synchronized void setMissing(Collection<Hash32> missing, Instant now, Duration patience) {
     var current = new HashSet<>(missing);
     List.copyOf(attempts.keySet()).stream()
         .filter(hash -> !current.contains(hash))
@@ -66,18 +66,19 @@ final class FetchSchedule {
         put(new FetchAttempt(hash, numbered++, 0, next, false));
       }
     }
-    wasFull = missing.size() >= MOST;
+    wasFull = missing.size() >= MAX_TRACKED;
   }
 
   /**
-   * Returns the transaction lists to request now, keeping up to {@code most} requests in flight.
+   * Returns the transaction lists to request now, keeping up to {@code maxInFlight} requests in
+   * flight.
    */
-  synchronized List<DueList> due(Instant now, int most) {
+  synchronized List<DueList> due(Instant now, int maxInFlight) {
     while (!waiting.isEmpty() && !now.isBefore(waiting.first().next())) {
       ready.add(waiting.removeFirst());
     }
     var due = new ArrayList<DueList>();
-    while (running < most && !ready.isEmpty()) {
+    while (running < maxInFlight && !ready.isEmpty()) {
       var attempt = ready.removeFirst();
       due.add(new DueList(attempt.hash(), attempt.count()));
       put(

@@ -62,7 +62,7 @@ final class GossipPublisher {
 
   private CompletableFuture<ValidationOutcome> store(
       Optional<SignedCommitment> signed, Optional<RawTxList> list) {
-    var outcome = list.map(TxListRules::judge).orElse(ValidationOutcome.valid());
+    var outcome = list.map(TxListRules::validate).orElse(ValidationOutcome.valid());
     var named = signed.map(it -> it.preconfirmation().rawTxListHash());
     if (named.isPresent() && list.isPresent() && !named.get().equals(list.get().hash())) {
       outcome = ValidationOutcome.invalid(ValidationReason.TXLIST_HASH_MISMATCH);
@@ -133,7 +133,7 @@ final class GossipPublisher {
   private CompletionStage<PublishResult> sendOnce(
       TopicPayload message, Optional<SignedCommitment> signed) {
     var topic = message.topic();
-    if (signed.isPresent() && importer.isOver(signed.get().preconfirmation())) {
+    if (signed.isPresent() && importer.isSlotOver(signed.get().preconfirmation())) {
       throw new SdkException.Timeout("the slot ended before a peer got " + topic);
     }
     return gossip

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 final class GossipValidator {
 
   private static final Logger log = LoggerFactory.getLogger(GossipValidator.class);
-  private static final Retry UNTIL_ROOM =
+  private static final Retry RETRY_WHILE_FULL =
       Retry.of(
           "writer-queue",
           RetryConfig.custom()
@@ -99,7 +99,7 @@ final class GossipValidator {
    */
   Supplier<CompletableFuture<ValidationOutcome>> prepare(
       SignedCommitment signed, Function<SignerRecovery.Signed, ValidationOutcome> rest) {
-    var form = rules.judgeForm(signed);
+    var form = rules.validateFormat(signed);
     if (!form.isValid()) {
       return () -> completedFuture(form);
     }
@@ -117,16 +117,16 @@ final class GossipValidator {
         page.commitments().parallelStream()
             .map(signed -> prepare(signed, it -> importer.commitment(it, from, Origin.REQUEST)))
             .toList();
-    var isNews = false;
-    for (var queued : prepared.stream().map(GossipValidator::awaitRoom).toList()) {
+    var hasNewBlocks = false;
+    for (var queued : prepared.stream().map(GossipValidator::awaitCapacity).toList()) {
       score(peer, queued.join());
-      isNews |= queued.join().isValid();
+      hasNewBlocks |= queued.join().isValid();
     }
-    return isNews;
+    return hasNewBlocks;
   }
 
-  private static <T> CompletableFuture<T> awaitRoom(Supplier<CompletableFuture<T>> submit) {
-    return UNTIL_ROOM.executeSupplier(() -> {
+  private static <T> CompletableFuture<T> awaitCapacity(Supplier<CompletableFuture<T>> submit) {
+    return RETRY_WHILE_FULL.executeSupplier(() -> {
       var result = submit.get();
       if (result.isCompletedExceptionally()
           && result.exceptionNow() instanceof SdkException.Backpressure full) {
@@ -203,7 +203,7 @@ final class GossipValidator {
       return completedFuture(invalid(ValidationReason.TXLIST_TOO_LARGE));
     }
     var list = RawTxList.decode(data);
-    var outcome = TxListRules.judge(list);
+    var outcome = TxListRules.validate(list);
     if (!outcome.isValid()) {
       return completedFuture(outcome);
     }

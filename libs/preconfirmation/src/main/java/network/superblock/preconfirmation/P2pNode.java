@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class P2pNode implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(P2pNode.class);
-  private static final Duration LOOK = Duration.ofMillis(500);
+  private static final Duration REFRESH_INTERVAL = Duration.ofMillis(500);
 
   private final Libp2pHost host;
   private final PeerReputation conduct = new PeerReputation();
@@ -65,7 +65,8 @@ public final class P2pNode implements AutoCloseable {
       // The counter starts at zero, so that the first ban shows as an increase.
       metrics.meters().counter(SdkMetrics.BANS);
       var _ =
-          node.timer.scheduleWithFixedDelay(node::look, 0, LOOK.toMillis(), TimeUnit.MILLISECONDS);
+          node.timer.scheduleWithFixedDelay(
+              node::refreshPeers, 0, REFRESH_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
       return node;
     } catch (CompletionException e) {
       throw new SdkException.Network("cannot listen", e.getCause());
@@ -109,14 +110,14 @@ public final class P2pNode implements AutoCloseable {
     host.close();
   }
 
-  private void look() {
+  private void refreshPeers() {
     try {
       var before = connected;
       connected = host.peers();
       if (!connected.equals(before)) {
         scoreGauge.register(connected.stream().map(this::scoreRow).toList());
       }
-      chains.forEach(chain -> chain.look(connected));
+      chains.forEach(chain -> chain.updatePeers(connected));
       for (var peer : connected) {
         host.gossip().score(peer.id(), conduct.scoreOf(peer.id(), clock.instant()));
       }

@@ -42,22 +42,22 @@ final class PeerRequests {
   }
 
   CompletableFuture<PreconfHead> head(PeerId peer) {
-    return ask(peer, protocols.head(), new HeadRequest().encode(), PreconfHead::decode);
+    return send(peer, protocols.head(), new HeadRequest().encode(), PreconfHead::decode);
   }
 
   CompletableFuture<CommitmentsPage> commitments(PeerId peer, CommitmentsRequest request) {
     var body = request.encode();
-    return ask(peer, protocols.commitments(), body, page -> checked(request, page));
+    return send(peer, protocols.commitments(), body, page -> checked(request, page));
   }
 
   /** Asks a peer for a transaction list. Fails with MissingData when the peer does not have it. */
   CompletableFuture<RawTxList> txList(PeerId peer, Hash32 hash) {
     var body = new TxListRequest(hash).encode();
-    return ask(peer, protocols.txList(), body, list -> checked(hash, list));
+    return send(peer, protocols.txList(), body, list -> checked(hash, list));
   }
 
-  private static CommitmentsPage checked(CommitmentsRequest request, ByteString answer) {
-    var page = CommitmentsPage.decode(answer);
+  private static CommitmentsPage checked(CommitmentsRequest request, ByteString response) {
+    var page = CommitmentsPage.decode(response);
     if (page.commitments().size() > request.maxCount()) {
       throw new MalformedSszException("more commitments than asked for");
     }
@@ -72,8 +72,8 @@ final class PeerRequests {
     return page;
   }
 
-  private static RawTxList checked(Hash32 hash, ByteString answer) {
-    var list = RawTxList.decode(answer);
+  private static RawTxList checked(Hash32 hash, ByteString response) {
+    var list = RawTxList.decode(response);
     if (!list.hash().equals(hash)) {
       throw new MalformedSszException("the response has another list's hash");
     }
@@ -86,9 +86,9 @@ final class PeerRequests {
     return list;
   }
 
-  private <T> CompletableFuture<T> ask(
+  private <T> CompletableFuture<T> send(
       PeerId peer, RequestProtocol protocol, ByteString request, Function<ByteString, T> read) {
-    var wait = pacer.book(peer, protocol.name(), System.nanoTime()).toNanos();
+    var wait = pacer.reserve(peer, protocol.name(), System.nanoTime()).toNanos();
     var paced =
         CompletableFuture.delayedExecutor(wait, TimeUnit.NANOSECONDS, Thread::startVirtualThread);
     return CompletableFuture.supplyAsync(() -> exchange(peer, protocol, request, read), paced);
@@ -98,13 +98,13 @@ final class PeerRequests {
       PeerId peer, RequestProtocol protocol, ByteString request, Function<ByteString, T> read) {
     var name = label(protocol.name());
     var latency = Timer.start();
-    var answer = node.host().request(peer, protocol, request).toCompletableFuture().join();
+    var response = node.host().request(peer, protocol, request).toCompletableFuture().join();
     latency.stop(metrics.meters().timer(SdkMetrics.REQUEST_LATENCY, "protocol", name));
     var outcome =
-        answer instanceof RequestResult.Failed failed ? label(failed.reason()) : "received";
+        response instanceof RequestResult.Failed failed ? label(failed.reason()) : "received";
     metrics.count(SdkMetrics.REQUESTS, "protocol", name, "outcome", outcome);
     try {
-      return switch (answer) {
+      return switch (response) {
         case RequestResult.Received(var body) -> read.apply(body);
         case RequestResult.Failed(var reason, var detail) -> throw failure(peer, reason, detail);
       };

@@ -89,7 +89,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
   private final CommitmentImporter importer;
   private final WriterThread writer;
   private final PeerRequests requests;
-  private final RequestResponder answers;
+  private final RequestResponder responder;
   private final GossipPublisher publisher;
   private final CatchUpDriver catchUp;
   private final TxListFetcher txLists;
@@ -121,7 +121,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     this.writer =
         new WriterThread("preconfirmation-" + config.chain(), config.channels().commands());
     this.requests = new PeerRequests(node, config, metrics);
-    this.answers = new RequestResponder(config, node, storage, events, metrics);
+    this.responder = new RequestResponder(config, node, storage, events, metrics);
     var validator =
         new GossipValidator(config, node, rules, storage, importer, writer, events, clock, metrics);
     this.publisher = new GossipPublisher(config, gossip, validator, importer, writer, metrics);
@@ -134,7 +134,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     events.listen(this::follow);
     gossip.subscribe(config.protocols().commitmentTopic(), validator::commitment);
     gossip.subscribe(config.protocols().txListTopic(), validator::txList);
-    answers.serve();
+    responder.serve();
     node.chains.add(catchUp);
     var chain = config.chain().toString();
     metrics.watch(SdkMetrics.PENDING, () -> storage.size().pending(), "chain", chain);
@@ -297,7 +297,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     var protocols = config.protocols();
     gossip.unsubscribe(protocols.commitmentTopic());
     gossip.unsubscribe(protocols.txListTopic());
-    answers.close();
+    responder.close();
     node.chains.remove(catchUp);
     ticker.shutdownNow();
 
@@ -306,9 +306,9 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   private <R> CompletableFuture<R> from(
-      Optional<PeerId> peer, Function<PeerId, CompletableFuture<R>> question) {
+      Optional<PeerId> peer, Function<PeerId, CompletableFuture<R>> request) {
     return peer.or(() -> sources().stream().findFirst())
-        .map(question)
+        .map(request)
         .orElseGet(() ->
             CompletableFuture.failedFuture(new SdkException.MissingPeer("no peer is available")));
   }

@@ -11,16 +11,16 @@ import network.superblock.preconfirmation.api.SdkConfig;
 /** Delays outbound requests to stay within each peer's rate limit. */
 final class RequestPacer {
 
-  private static final int MOST = 4096;
+  private static final int MAX_TRACKED = 4096;
 
   /**
    * Extends each rate-limit window by a tenth. Otherwise network delay could make requests from two
    * windows arrive within one window at the peer.
    */
-  private static final int LATER = 10;
+  private static final int WINDOW_MARGIN_DIVISOR = 10;
 
   private final SdkConfig.RequestRate pace;
-  private final Map<PeerProtocol, Deque<Long>> starts = new LruMap<>(MOST);
+  private final Map<PeerProtocol, Deque<Long>> starts = new LruMap<>(MAX_TRACKED);
 
   private record PeerProtocol(PeerId peer, String protocol) {}
 
@@ -29,12 +29,12 @@ final class RequestPacer {
   }
 
   /** Reserves the earliest send time within the rate limit, and returns the delay until then. */
-  synchronized Duration book(PeerId peer, String protocol, long nowNanos) {
+  synchronized Duration reserve(PeerId peer, String protocol, long nowNanos) {
     var booked = starts.computeIfAbsent(new PeerProtocol(peer, protocol), _ -> new ArrayDeque<>());
     var start = nowNanos;
     if (booked.size() >= pace.asked()) {
       var window = pace.window().toNanos();
-      var free = booked.removeFirst() + window + window / LATER;
+      var free = booked.removeFirst() + window + window / WINDOW_MARGIN_DIVISOR;
       if (free - nowNanos > 0) {
         start = free;
       }

@@ -55,9 +55,9 @@ final class RequestResponder {
     serve(protocols.txList(), this::txList);
   }
 
-  private void serve(RequestProtocol protocol, Function<ByteString, ByteString> answer) {
+  private void serve(RequestProtocol protocol, Function<ByteString, ByteString> handler) {
     var name = label(protocol.name());
-    node.host().serve(protocol, (peer, request) -> respond(peer, request, name, answer));
+    node.host().serve(protocol, (peer, request) -> respond(peer, request, name, handler));
   }
 
   void close() {
@@ -88,12 +88,12 @@ final class RequestResponder {
   }
 
   private Optional<ByteString> respond(
-      PeerId peer, ByteString request, String name, Function<ByteString, ByteString> answer) {
+      PeerId peer, ByteString request, String name, Function<ByteString, ByteString> handler) {
     var span = metrics.begin("p2p.request");
     var response = Optional.<ByteString>empty();
     var outcome = RequestOutcome.FAILED;
     try {
-      response = Optional.of(answer.apply(request));
+      response = Optional.of(handler.apply(request));
       outcome = RequestOutcome.SERVED;
     } catch (MalformedSszException _) {
       node.failed(peer);

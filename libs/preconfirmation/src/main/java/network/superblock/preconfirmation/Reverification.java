@@ -40,12 +40,12 @@ final class Reverification {
         tip.map(decided -> decided.blockNumber().next())
             .filter(next -> next.isAfter(first))
             .orElse(first);
-    storage.allFrom(lowest).forEach(this::judge);
+    storage.allFrom(lowest).forEach(this::revalidate);
     return new ReorgChanges(gone, waiting, now, headBelow(lowest));
   }
 
-  private void judge(KnownCommitment known) {
-    var outcome = rules.judge(known, parentOf(known), tip);
+  private void revalidate(KnownCommitment known) {
+    var outcome = rules.validate(known, parentOf(known), tip);
     switch (outcome.status()) {
       case VALID -> stillValid.put(known.hash(), known);
       case PENDING -> waiting.put(known.hash(), missing(outcome.reason()));

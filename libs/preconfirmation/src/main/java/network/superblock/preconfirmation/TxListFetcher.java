@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** Fetches the transaction lists that gossip did not deliver, trying one peer after another. */
 final class TxListFetcher {
 
-  private static final int LEAST_AT_ONCE = 16;
-  private static final int MOST_AT_ONCE = 32;
+  private static final int MIN_CONCURRENCY = 16;
+  private static final int MAX_CONCURRENCY = 32;
 
   private final SdkConfig config;
   private final FetchSchedule schedule;
@@ -54,21 +54,21 @@ final class TxListFetcher {
       return;
     }
     var delay = isOld ? Duration.ZERO : config.timeouts().firstBackOff();
-    schedule.miss(storage.missingTxLists(FetchSchedule.MOST), clock.instant(), delay);
-    askForDue();
+    schedule.setMissing(storage.missingTxLists(FetchSchedule.MAX_TRACKED), clock.instant(), delay);
+    requestDue();
   }
 
   boolean isIdle() {
     return schedule.isEmpty();
   }
 
-  private void askForDue() {
+  private void requestDue() {
     var present = peers.get();
     if (present.isEmpty()) {
       return;
     }
-    var atOnce = Math.clamp(config.pace().asked(), LEAST_AT_ONCE, MOST_AT_ONCE);
-    for (var due : schedule.due(clock.instant(), atOnce)) {
+    var concurrency = Math.clamp(config.pace().asked(), MIN_CONCURRENCY, MAX_CONCURRENCY);
+    for (var due : schedule.due(clock.instant(), concurrency)) {
       var peer = present.get(Math.floorMod(due.hash().hashCode() + due.attempt(), present.size()));
       var stored = requests.txList(peer, due.hash()).thenCompose(store);
       var _ = stored.whenComplete((outcome, _) -> finish(due.hash(), outcome));
@@ -81,6 +81,6 @@ final class TxListFetcher {
     } else {
       schedule.failed(hash, clock.instant());
     }
-    askForDue();
+    requestDue();
   }
 }

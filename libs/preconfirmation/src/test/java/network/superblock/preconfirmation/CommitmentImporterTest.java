@@ -22,7 +22,7 @@ import network.superblock.preconfirmation.api.SdkEvent.Origin;
 import network.superblock.preconfirmation.api.SdkException;
 import network.superblock.preconfirmation.lookahead.Lookahead;
 import network.superblock.preconfirmation.lookahead.NoopLookahead;
-import network.superblock.preconfirmation.lookahead.Turn;
+import network.superblock.preconfirmation.lookahead.SlotAssignment;
 import network.superblock.preconfirmation.signature.SignerRecovery;
 import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
@@ -96,7 +96,7 @@ class CommitmentImporterTest {
 
   @Test
   void whatAForgerSignedDoesNotKeepTheGenuineOneOut() {
-    lookahead = (_, _) -> new Turn.Unknown();
+    lookahead = (_, _) -> new SlotAssignment.Unknown();
     var importer = importer(real);
     confirmZero(importer);
     var genuine = chain(1).getFirst();
@@ -146,7 +146,7 @@ class CommitmentImporterTest {
     for (var block : blocks) {
       gossip(importer, block);
     }
-    lookahead = (_, _) -> new Turn.Unknown();
+    lookahead = (_, _) -> new SlotAssignment.Unknown();
     importer.reorganise(UInt256.of(3));
     assertThat(kept()).containsExactlyElementsOf(blocks.subList(0, 2));
     assertThat(real.head().blockNumber()).isEqualTo(UInt256.of(2));
@@ -166,7 +166,8 @@ class CommitmentImporterTest {
     }
     var fourth = UInt256.of(1_000_004);
     lookahead =
-        (time, end) -> time.equals(fourth) ? new Turn.Impossible() : ANYTIME.turnOf(time, end);
+        (time, end) ->
+            time.equals(fourth) ? new SlotAssignment.Impossible() : ANYTIME.assignmentOf(time, end);
     importer.reorganise(UInt256.of(2));
     assertThat(kept()).containsExactlyElementsOf(blocks.subList(0, 3));
     assertThat(acceptances()).containsExactlyElementsOf(blocks);
@@ -180,7 +181,7 @@ class CommitmentImporterTest {
     var importer = importer(real);
     confirmZero(importer);
     gossip(importer, first);
-    lookahead = (_, _) -> new Turn.Impossible();
+    lookahead = (_, _) -> new SlotAssignment.Impossible();
     importer.reorganise(UInt256.of(1));
     lookahead = ANYTIME;
     assertThat(kept()).isEmpty();
@@ -193,7 +194,7 @@ class CommitmentImporterTest {
 
   @Test
   void manyThatNeverGetAScheduleDoNotHideTheOneThatDoes() {
-    lookahead = (_, _) -> new Turn.Unknown();
+    lookahead = (_, _) -> new SlotAssignment.Unknown();
     var importer = importer(real);
     confirmZero(importer);
     var genuine = chain(1).getFirst();
@@ -201,15 +202,15 @@ class CommitmentImporterTest {
       gossip(importer, signed(preconfirmation(1, hash(i)), OTHER_KEY));
     }
     gossip(importer, signed(preconfirmation(1, Samples.GENESIS), KEY));
-    lookahead = (time, end) -> new Turn.Unknown();
+    lookahead = (time, end) -> new SlotAssignment.Unknown();
     var end = genuine.preconfirmation().submissionWindowEnd();
     var late = signed(preconfirmation(2, genuine.preconfirmation().hash()), KEY);
     gossip(importer, late);
     lookahead =
         (time, _) ->
             time.equals(late.preconfirmation().timestamp())
-                ? new Turn.Known(KEY.address(), end)
-                : new Turn.Unknown();
+                ? new SlotAssignment.Known(KEY.address(), end)
+                : new SlotAssignment.Unknown();
     real.storeCommitment(known(genuine));
     for (var i = 0; i < 3; i++) {
       importer.housekeep();
@@ -231,7 +232,7 @@ class CommitmentImporterTest {
   @Test
   void aCommitmentThatCameASecondWayIsToldOnce() {
     var block = chain(1).getFirst();
-    lookahead = (_, _) -> new Turn.Unknown();
+    lookahead = (_, _) -> new SlotAssignment.Unknown();
     var importer = importer(real);
     confirmZero(importer);
     gossip(importer, block);
@@ -269,7 +270,7 @@ class CommitmentImporterTest {
   }
 
   private CommitmentImporter importer(PreconfirmationStorage storage) {
-    Lookahead current = (time, end) -> lookahead.turnOf(time, end);
+    Lookahead current = (time, end) -> lookahead.assignmentOf(time, end);
     var rules = new CommitmentRules(CONFIG, current, LinkRule.DEFAULT, () -> now);
     return new CommitmentImporter(rules, storage, bus, () -> now, CONFIG.caches().pendingTtl());
   }

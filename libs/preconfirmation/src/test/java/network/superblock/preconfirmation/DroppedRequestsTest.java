@@ -88,7 +88,7 @@ class DroppedRequestsTest {
   private void serve(
       RequestProtocol protocol,
       Function<String, Boolean> isStrict,
-      Function<ByteString, ByteString> answer) {
+      Function<ByteString, ByteString> response) {
     var requests = new AtomicInteger();
     peer.serve(
         protocol,
@@ -98,7 +98,7 @@ class DroppedRequestsTest {
             return Optional.empty();
           }
           var isServed = requests.getAndIncrement() % WINDOW < SERVED;
-          return isServed ? Optional.of(answer.apply(request)) : Optional.empty();
+          return isServed ? Optional.of(response.apply(request)) : Optional.empty();
         });
   }
 

@@ -55,7 +55,7 @@ class FetchScheduleTest {
 
   @Test
   void asksAtOnceForWhatGossipWillNotBring() {
-    schedule.miss(hashes(1, 20), now, Duration.ZERO);
+    schedule.setMissing(hashes(1, 20), now, Duration.ZERO);
     assertThat(schedule.due(now, 8)).hasSize(8);
     schedule.found(hashes(1, 1).getFirst());
     assertThat(schedule.due(now, 8)).as("the next one").hasSize(1);
@@ -64,15 +64,15 @@ class FetchScheduleTest {
 
   @Test
   void asksAtOnceForWhatAFullLookLeftOut() {
-    schedule.miss(hashes(1, FetchSchedule.MOST), now, Duration.ZERO);
-    var asked = schedule.due(now, FetchSchedule.MOST);
+    schedule.setMissing(hashes(1, FetchSchedule.MAX_TRACKED), now, Duration.ZERO);
+    var asked = schedule.due(now, FetchSchedule.MAX_TRACKED);
     schedule.found(asked.getFirst().hash());
-    schedule.miss(hashes(2, FetchSchedule.MOST + 1), now, FIRST);
-    assertThat(schedule.due(now, FetchSchedule.MOST)).hasSize(1);
+    schedule.setMissing(hashes(2, FetchSchedule.MAX_TRACKED + 1), now, FIRST);
+    assertThat(schedule.due(now, FetchSchedule.MAX_TRACKED)).hasSize(1);
   }
 
   private List<FetchSchedule.DueList> due(List<Hash32> missing) {
-    schedule.miss(missing, now, FIRST);
+    schedule.setMissing(missing, now, FIRST);
     return schedule.due(now, 8);
   }
 

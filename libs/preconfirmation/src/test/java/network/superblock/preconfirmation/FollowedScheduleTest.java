@@ -17,7 +17,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.preconfirmation.api.SdkEvent;
 import network.superblock.preconfirmation.lookahead.FollowedLookahead;
 import network.superblock.preconfirmation.lookahead.ScheduleSource;
-import network.superblock.preconfirmation.lookahead.Turn;
+import network.superblock.preconfirmation.lookahead.SlotAssignment;
 import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.preconfirmation.storage.MemoryStorage;
 import network.superblock.preconfirmation.validation.ValidationReason;
@@ -59,8 +59,8 @@ class FollowedScheduleTest {
     try (var lookahead = follow(server)) {
       eventually("the schedule", () -> lookahead.end() == 30);
       assertThat(at(lookahead, 10)).isEqualTo(known(FIRST, 20));
-      assertThat(at(lookahead, 25)).isEqualTo(new Turn.Impossible());
-      assertThat(at(lookahead, 30)).isEqualTo(new Turn.Unknown());
+      assertThat(at(lookahead, 25)).isEqualTo(new SlotAssignment.Impossible());
+      assertThat(at(lookahead, 30)).isEqualTo(new SlotAssignment.Unknown());
       eventually("its events", () -> server.followedFrom().contains("7"));
       server.send(event(turn(10, 20, SECOND)));
       eventually("a later word", () -> at(lookahead, 10).equals(known(SECOND, 20)));
@@ -70,7 +70,9 @@ class FollowedScheduleTest {
         eventually("what came since", () -> at(lookahead, 45).equals(known(FIRST, 50)));
         eventually("its events", () -> again.followedFrom().contains("9"));
         assertThat(at(lookahead, 19)).isEqualTo(known(SECOND, 20));
-        assertThat(at(lookahead, 35)).as("told to nobody here").isEqualTo(new Turn.Unknown());
+        assertThat(at(lookahead, 35))
+            .as("told to nobody here")
+            .isEqualTo(new SlotAssignment.Unknown());
       }
     } finally {
       server.close();
@@ -90,8 +92,8 @@ class FollowedScheduleTest {
         "{\"lastEventId\": \"a\\nb\", \"turns\": []}",
         "huge"
       })
-  void aWrongAnswerTeachesNothingAndIsAskedForAgain(String answer) {
-    var wrong = answer.equals("huge") ? " ".repeat(2 << 20) : answer;
+  void aWrongAnswerTeachesNothingAndIsAskedForAgain(String response) {
+    var wrong = response.equals("huge") ? " ".repeat(2 << 20) : response;
     try (var server = new ScheduleServer(0, wrong);
         var lookahead = follow(server)) {
       eventually("another try", () -> server.readings() > 1);
@@ -184,12 +186,12 @@ class FollowedScheduleTest {
             Duration.ofMillis(50)));
   }
 
-  private static Turn at(FollowedLookahead lookahead, long time) {
-    return lookahead.turnOf(UInt256.of(time), UInt256.ZERO);
+  private static SlotAssignment at(FollowedLookahead lookahead, long time) {
+    return lookahead.assignmentOf(UInt256.of(time), UInt256.ZERO);
   }
 
-  private static Turn known(Address signer, long end) {
-    return new Turn.Known(signer, UInt256.of(end));
+  private static SlotAssignment known(Address signer, long end) {
+    return new SlotAssignment.Known(signer, UInt256.of(end));
   }
 
   private static String schedule(String lastEventId, String... turns) {

@@ -25,7 +25,7 @@ import network.superblock.preconfirmation.api.SdkConfig;
 import network.superblock.preconfirmation.api.SdkEvent;
 import network.superblock.preconfirmation.api.SdkEvent.Origin;
 import network.superblock.preconfirmation.api.SdkException;
-import network.superblock.preconfirmation.lookahead.Turn;
+import network.superblock.preconfirmation.lookahead.SlotAssignment;
 import network.superblock.preconfirmation.signature.SignerRecovery;
 import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.preconfirmation.ssz.Preconfirmation;
@@ -245,14 +245,14 @@ public final class History {
     return new CommitmentImporter(rules, failing, events, () -> NOW, Duration.ofMinutes(10));
   }
 
-  private Turn turnOf(UInt256 time, UInt256 end) {
+  private SlotAssignment turnOf(UInt256 time, UInt256 end) {
     if (time.compareTo(lowestUnknown) >= 0) {
-      return new Turn.Unknown();
+      return new SlotAssignment.Unknown();
     }
     if (time.equals(IMPOSSIBLE) && isSixImpossible) {
-      return new Turn.Impossible();
+      return new SlotAssignment.Impossible();
     }
-    return new Turn.Known(KEY.address(), end);
+    return new SlotAssignment.Known(KEY.address(), end);
   }
 
   private Contents contents() {

@@ -21,7 +21,7 @@ import network.superblock.preconfirmation.api.SdkConfig;
 import network.superblock.preconfirmation.api.SdkException;
 import network.superblock.preconfirmation.lookahead.Lookahead;
 import network.superblock.preconfirmation.lookahead.NoopLookahead;
-import network.superblock.preconfirmation.lookahead.Turn;
+import network.superblock.preconfirmation.lookahead.SlotAssignment;
 import network.superblock.preconfirmation.ssz.PreconfHead;
 import network.superblock.preconfirmation.ssz.Preconfirmation;
 import network.superblock.preconfirmation.ssz.RawTxList;
@@ -52,7 +52,7 @@ class PublishingTest {
 
   @Test
   void aSlotsEndThatOthersMayNotAccept() {
-    lookahead = (_, end) -> new Turn.Known(KEY.address(), end.next());
+    lookahead = (_, end) -> new SlotAssignment.Known(KEY.address(), end.next());
     var sdk = start(storage);
     assertThat(failure(sdk.publish(block, txList(1)))).hasMessageContaining("slot_grace");
     leftNothing(sdk);
@@ -138,7 +138,7 @@ class PublishingTest {
   private static final Instant END = Instant.ofEpochSecond(Samples.WINDOW_END);
 
   private PreconfirmationSdk start(PreconfirmationStorage on) {
-    Lookahead asked = (time, end) -> lookahead.turnOf(time, end);
+    Lookahead asked = (time, end) -> lookahead.assignmentOf(time, end);
     var started = TestNode.start(CONFIG, on, asked, TestNode.CLOCK);
     node = Optional.of(started);
     return started.sdk();

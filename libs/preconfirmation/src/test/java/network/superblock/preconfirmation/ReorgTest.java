@@ -10,7 +10,7 @@ import network.superblock.preconfirmation.api.SdkCommand;
 import network.superblock.preconfirmation.api.SdkEvent;
 import network.superblock.preconfirmation.lookahead.Lookahead;
 import network.superblock.preconfirmation.lookahead.NoopLookahead;
-import network.superblock.preconfirmation.lookahead.Turn;
+import network.superblock.preconfirmation.lookahead.SlotAssignment;
 import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.preconfirmation.storage.MemoryStorage;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class ReorgTest {
 
   @Test
   void everybodyIsToldAndWhatFellIsFetchedAgain() {
-    Lookahead now = (time, end) -> schedule.turnOf(time, end);
+    Lookahead now = (time, end) -> schedule.assignmentOf(time, end);
     var config = TestNode.config();
     try (var a = TestNode.start();
         var b = TestNode.start(config, new MemoryStorage(config.caches()), now, TestNode.CLOCK)) {
@@ -39,7 +39,9 @@ class ReorgTest {
       var fourth = blocks.get(3).preconfirmation().timestamp();
       schedule =
           (time, end) ->
-              time.compareTo(fourth) < 0 ? BEFORE.turnOf(time, end) : new Turn.Impossible();
+              time.compareTo(fourth) < 0
+                  ? BEFORE.assignmentOf(time, end)
+                  : new SlotAssignment.Impossible();
       b.sdk().execute(new SdkCommand.NoticeReorg(UInt256.of(2))).join();
       eventually("the fall", () -> b.events(SdkEvent.HeadChanged.class).size() > 5);
       eventually("the notice", () -> !b.events(SdkEvent.ReorgNoticed.class).isEmpty());

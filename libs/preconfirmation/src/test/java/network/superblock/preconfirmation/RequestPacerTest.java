@@ -25,7 +25,7 @@ class RequestPacerTest {
     var arrivals = new ArrayList<Long>();
     for (var i = 0; i < 600; i++) {
       var onItsWay = random.nextLong(Duration.ofMillis(900).toNanos());
-      arrivals.add(pacer.book(peer, "p", 0).toNanos() + onItsWay);
+      arrivals.add(pacer.reserve(peer, "p", 0).toNanos() + onItsWay);
     }
     arrivals.sort(null);
     for (var i = ALLOWED; i < arrivals.size(); i++) {
@@ -39,10 +39,10 @@ class RequestPacerTest {
   void eachPeerAndProtocolHasItsOwnWindow() {
     var peer = Identity.generate().peerId();
     for (var i = 0; i < 6; i++) {
-      assertThat(pacer.book(peer, "p", 0)).isZero();
+      assertThat(pacer.reserve(peer, "p", 0)).isZero();
     }
-    assertThat(pacer.book(peer, "p", 0)).isGreaterThan(WINDOW);
-    assertThat(pacer.book(peer, "q", 0)).isZero();
-    assertThat(pacer.book(Identity.generate().peerId(), "p", 0)).isZero();
+    assertThat(pacer.reserve(peer, "p", 0)).isGreaterThan(WINDOW);
+    assertThat(pacer.reserve(peer, "q", 0)).isZero();
+    assertThat(pacer.reserve(Identity.generate().peerId(), "p", 0)).isZero();
   }
 }

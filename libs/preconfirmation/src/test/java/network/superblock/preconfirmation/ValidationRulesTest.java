@@ -21,7 +21,7 @@ import network.superblock.preconfirmation.lookahead.FixedLookahead;
 import network.superblock.preconfirmation.lookahead.Lookahead;
 import network.superblock.preconfirmation.lookahead.NoopLookahead;
 import network.superblock.preconfirmation.lookahead.ScheduledLookahead;
-import network.superblock.preconfirmation.lookahead.Turn;
+import network.superblock.preconfirmation.lookahead.SlotAssignment;
 import network.superblock.preconfirmation.ssz.PreconfCommitment;
 import network.superblock.preconfirmation.ssz.Preconfirmation;
 import network.superblock.preconfirmation.ssz.RawTxList;
@@ -50,14 +50,18 @@ class ValidationRulesTest {
   void form() {
     var empty = changed(preconfirmation(1, GENESIS), 1, 1_000_001, 100, Hash32.ZERO, GENESIS);
     var rules = rules(CONFIG, ANYTIME);
-    is(rules.judgeForm(signed(empty, KEY)), ValidationReason.PRECONF_BASIC, Verdict.REJECT, true);
+    is(
+        rules.validateFormat(signed(empty, KEY)),
+        ValidationReason.PRECONF_BASIC,
+        Verdict.REJECT,
+        true);
     var other = new PreconfCommitment(preconfirmation(1, GENESIS), address(1));
     is(
-        rules.judgeForm(Samples.SIGNATURES.sign(other, KEY)),
+        rules.validateFormat(Samples.SIGNATURES.sign(other, KEY)),
         ValidationReason.SLASHER_MISMATCH,
         Verdict.REJECT,
         true);
-    assertThat(rules.judgeForm(signed(preconfirmation(1, GENESIS), KEY)).isValid()).isTrue();
+    assertThat(rules.validateFormat(signed(preconfirmation(1, GENESIS), KEY)).isValid()).isTrue();
   }
 
   @Test
@@ -68,12 +72,12 @@ class ValidationRulesTest {
     var wrong = new NoopLookahead(OTHER_KEY.address());
     is(judge(wrong, child), ValidationReason.WRONG_SLOT_SIGNER, Verdict.REJECT, true);
     is(
-        judge((_, _) -> new Turn.Impossible(), child),
+        judge((_, _) -> new SlotAssignment.Impossible(), child),
         ValidationReason.WRONG_SLOT_SIGNER,
         Verdict.REJECT,
         true);
     is(
-        judge((_, _) -> new Turn.Unknown(), child),
+        judge((_, _) -> new SlotAssignment.Unknown(), child),
         ValidationReason.MISSING_SCHEDULE,
         Verdict.IGNORE,
         false);
@@ -84,7 +88,7 @@ class ValidationRulesTest {
     assertThat(time).isNotNull();
     var soft =
         TestNode.config(it -> it.rules = new SdkConfig.Rules(true, Duration.ofSeconds(1), false));
-    var outcome = rules(soft, wrong).judge(child, Optional.empty(), TIP);
+    var outcome = rules(soft, wrong).validate(child, Optional.empty(), TIP);
     assertThat(outcome.status()).isEqualTo(ValidationOutcome.Status.PENDING);
     assertThat(outcome.penalize()).isFalse();
   }
@@ -109,11 +113,11 @@ class ValidationRulesTest {
     var zero = changed(child, 2, 1_000_002, 100, hash(1), Hash32.ZERO);
     is(link(zero, Optional.empty()), ValidationReason.ZERO_PARENT, Verdict.IGNORE, false);
     var genesis = changed(child, 0, 1_000_000, 100, hash(1), Hash32.ZERO);
-    assertThat(rules(CONFIG, ANYTIME).judge(known(genesis), Optional.empty(), Optional.empty()))
+    assertThat(rules(CONFIG, ANYTIME).validate(known(genesis), Optional.empty(), Optional.empty()))
         .isEqualTo(ValidationOutcome.valid());
     var beforeGenesis = changed(child, 0, 1_000_000, 100, hash(1), hash(5));
     is(
-        rules(CONFIG, ANYTIME).judge(known(beforeGenesis), Optional.empty(), Optional.empty()),
+        rules(CONFIG, ANYTIME).validate(known(beforeGenesis), Optional.empty(), Optional.empty()),
         ValidationReason.MISSING_PARENT,
         Verdict.IGNORE,
         false);
@@ -132,14 +136,22 @@ class ValidationRulesTest {
     var rules = rules(CONFIG, ANYTIME);
     var child = known(preconfirmation(2, PARENT.hash()));
     var above = Optional.of(ConfirmedTip.at(2));
-    is(rules.judge(child, Optional.empty(), above), ValidationReason.STALE, Verdict.IGNORE, false);
+    is(
+        rules.validate(child, Optional.empty(), above),
+        ValidationReason.STALE,
+        Verdict.IGNORE,
+        false);
     var at = Optional.of(ConfirmedTip.at(1));
-    is(rules.judge(child, Optional.empty(), at), ValidationReason.NONE, Verdict.ACCEPT, false);
+    is(rules.validate(child, Optional.empty(), at), ValidationReason.NONE, Verdict.ACCEPT, false);
     var named = Optional.of(new ConfirmedTip(UInt256.of(1), Optional.of(PARENT.hash())));
-    is(rules.judge(child, Optional.empty(), named), ValidationReason.NONE, Verdict.ACCEPT, false);
+    is(
+        rules.validate(child, Optional.empty(), named),
+        ValidationReason.NONE,
+        Verdict.ACCEPT,
+        false);
     var other = Optional.of(new ConfirmedTip(UInt256.of(1), Optional.of(hash(5))));
     is(
-        rules.judge(child, Optional.empty(), other),
+        rules.validate(child, Optional.empty(), other),
         ValidationReason.PARENT_HASH_MISMATCH,
         Verdict.REJECT,
         true);
@@ -153,11 +165,11 @@ class ValidationRulesTest {
             changed(preconfirmation(3, PARENT.hash()), 3, 1_000_003, 100, hash(1), PARENT.hash()));
     var later = Optional.of(ConfirmedTip.at(2));
     is(
-        rules.judge(skipping, Optional.empty(), later),
+        rules.validate(skipping, Optional.empty(), later),
         ValidationReason.NONE,
         Verdict.ACCEPT,
         false);
-    var behind = rules.judge(skipping, Optional.of(PARENT), TIP);
+    var behind = rules.validate(skipping, Optional.of(PARENT), TIP);
     is(behind, ValidationReason.BLOCK_NUMBER, Verdict.IGNORE, false);
   }
 
@@ -179,12 +191,12 @@ class ValidationRulesTest {
                 p.proverAuth(),
                 p.proposalId()));
     var child = known(changed(p, 1, 1_000_005, 100, hash(1), end.hash()));
-    var off = rules(CONFIG, ANYTIME).judge(child, Optional.of(end), TIP);
+    var off = rules(CONFIG, ANYTIME).validate(child, Optional.of(end), TIP);
     is(off, ValidationReason.BLOCK_NUMBER, Verdict.REJECT, true);
     var on =
         TestNode.config(it -> it.rules = new SdkConfig.Rules(false, Duration.ofSeconds(1), true));
     is(
-        rules(on, ANYTIME).judge(child, Optional.of(end), TIP),
+        rules(on, ANYTIME).validate(child, Optional.of(end), TIP),
         ValidationReason.NONE,
         Verdict.ACCEPT,
         false);
@@ -192,64 +204,65 @@ class ValidationRulesTest {
 
   @Test
   void transactionLists() {
-    is(TxListRules.judge(Samples.txList(1)), ValidationReason.NONE, Verdict.ACCEPT, false);
+    is(TxListRules.validate(Samples.txList(1)), ValidationReason.NONE, Verdict.ACCEPT, false);
     is(
-        TxListRules.judge(RawTxList.notFound(hash(1))),
+        TxListRules.validate(RawTxList.notFound(hash(1))),
         ValidationReason.EMPTY_TXLIST,
         Verdict.REJECT,
         true);
     var body = ByteString.copyFromUtf8("body");
     is(
-        TxListRules.judge(new RawTxList(Hash32.ZERO, body)),
+        TxListRules.validate(new RawTxList(Hash32.ZERO, body)),
         ValidationReason.ZERO_HASH_TXLIST,
         Verdict.REJECT,
         true);
     is(
-        TxListRules.judge(new RawTxList(hash(1), body)),
+        TxListRules.validate(new RawTxList(hash(1), body)),
         ValidationReason.TXLIST_HASH_MISMATCH,
         Verdict.REJECT,
         true);
     var huge = RawTxList.of(ByteString.copyFrom(new byte[RawTxList.MAX_TXLIST + 1]));
-    is(TxListRules.judge(huge), ValidationReason.TXLIST_TOO_LARGE, Verdict.REJECT, true);
+    is(TxListRules.validate(huge), ValidationReason.TXLIST_TOO_LARGE, Verdict.REJECT, true);
   }
 
   @Test
   void schedulesTellKnownUnknownAndImpossibleApart() {
     var fixed = new FixedLookahead(1000, 12, List.of(address(1), address(2)));
     var end = UInt256.of(1012);
-    assertThat(fixed.turnOf(UInt256.of(999), end)).isEqualTo(new Turn.Impossible());
-    assertThat(fixed.turnOf(UInt256.of(1000), end)).isEqualTo(new Turn.Known(address(1), end));
-    assertThat(fixed.turnOf(UInt256.of(1012), end))
-        .isEqualTo(new Turn.Known(address(2), UInt256.of(1024)));
+    assertThat(fixed.assignmentOf(UInt256.of(999), end)).isEqualTo(new SlotAssignment.Impossible());
+    assertThat(fixed.assignmentOf(UInt256.of(1000), end))
+        .isEqualTo(new SlotAssignment.Known(address(1), end));
+    assertThat(fixed.assignmentOf(UInt256.of(1012), end))
+        .isEqualTo(new SlotAssignment.Known(address(2), UInt256.of(1024)));
     for (var time : List.of(Long.MAX_VALUE - 1, Long.MAX_VALUE)) {
-      assertThat(fixed.turnOf(UInt256.of(time), end))
+      assertThat(fixed.assignmentOf(UInt256.of(time), end))
           .as("a slot whose end is no time")
-          .isEqualTo(new Turn.Impossible());
+          .isEqualTo(new SlotAssignment.Impossible());
     }
     var told = new ScheduledLookahead(10);
-    assertThat(told.turnOf(UInt256.of(5), end)).isEqualTo(new Turn.Unknown());
+    assertThat(told.assignmentOf(UInt256.of(5), end)).isEqualTo(new SlotAssignment.Unknown());
     told.learn(10, 20, address(1));
     told.learn(30, 40, address(2));
-    assertThat(told.turnOf(UInt256.of(15), end))
-        .isEqualTo(new Turn.Known(address(1), UInt256.of(20)));
-    assertThat(told.turnOf(UInt256.of(25), end))
+    assertThat(told.assignmentOf(UInt256.of(15), end))
+        .isEqualTo(new SlotAssignment.Known(address(1), UInt256.of(20)));
+    assertThat(told.assignmentOf(UInt256.of(25), end))
         .as("its turn may still be told")
-        .isEqualTo(new Turn.Unknown());
+        .isEqualTo(new SlotAssignment.Unknown());
     told.learnVacant(20, 30);
-    assertThat(told.turnOf(UInt256.of(25), end)).isEqualTo(new Turn.Impossible());
-    assertThat(told.turnOf(UInt256.of(45), end)).isEqualTo(new Turn.Unknown());
+    assertThat(told.assignmentOf(UInt256.of(25), end)).isEqualTo(new SlotAssignment.Impossible());
+    assertThat(told.assignmentOf(UInt256.of(45), end)).isEqualTo(new SlotAssignment.Unknown());
   }
 
   private static Lookahead ending(UInt256 end) {
-    return (_, _) -> new Turn.Known(KEY.address(), end);
+    return (_, _) -> new SlotAssignment.Known(KEY.address(), end);
   }
 
   private static ValidationOutcome judge(Lookahead lookahead, KnownCommitment child) {
-    return rules(CONFIG, lookahead).judge(child, Optional.empty(), TIP);
+    return rules(CONFIG, lookahead).validate(child, Optional.empty(), TIP);
   }
 
   private static ValidationOutcome link(Preconfirmation child, Optional<KnownCommitment> parent) {
-    return rules(CONFIG, ANYTIME).judge(known(child), parent, TIP);
+    return rules(CONFIG, ANYTIME).validate(known(child), parent, TIP);
   }
 
   private static CommitmentRules rules(SdkConfig config, Lookahead lookahead) {

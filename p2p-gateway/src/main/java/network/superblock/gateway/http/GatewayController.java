@@ -68,7 +68,7 @@ class GatewayController implements DeclaresProblems {
   @GetMapping("/peers")
   @Operation(summary = "Connected peers and their scores")
   Mono<List<PeerView>> peers() {
-    return asking(() ->
+    return runBlocking(() ->
         gateway.node().map(node -> node.peers()).orElse(List.of()).stream()
             .map(peer ->
                 new PeerView(
@@ -83,7 +83,7 @@ class GatewayController implements DeclaresProblems {
   @GetMapping("/chains/{chainId}/head")
   @Operation(summary = "The highest block known, and whether the chain is caught up")
   Mono<HeadView> head(@PathVariable long chainId) {
-    return asking(() -> {
+    return runBlocking(() -> {
       var sdk = chain(chainId);
       var head = sdk.head();
       return new HeadView(
@@ -110,7 +110,7 @@ class GatewayController implements DeclaresProblems {
             .after()
             .map(after -> UInt256.of(after.asLong()).next())
             .orElse(UInt256.of(from == null ? 0 : from));
-    return asking(() -> {
+    return runBlocking(() -> {
       var known = chain(chainId).storage().commitments(start, request.fetch());
       var views = known.stream().map(CommitmentViews::of).toList();
       return request.page(views, view -> new Cursor(view.blockNumber().toString()));
@@ -120,7 +120,7 @@ class GatewayController implements DeclaresProblems {
   @GetMapping("/chains/{chainId}/commitments/{hash}")
   @Operation(summary = "A commitment by the hash of its preconfirmation")
   Mono<CommitmentView> commitment(@PathVariable long chainId, @PathVariable String hash) {
-    return asking(() ->
+    return runBlocking(() ->
         chain(chainId)
             .storage()
             .commitment(Hash32.fromHex(hash))
@@ -133,7 +133,7 @@ class GatewayController implements DeclaresProblems {
       produces = MediaType.APPLICATION_OCTET_STREAM_VALUE)
   @Operation(summary = "A transaction list by its hash, as it is gossiped")
   Mono<byte[]> txList(@PathVariable long chainId, @PathVariable String hash) {
-    return asking(() ->
+    return runBlocking(() ->
         chain(chainId)
             .storage()
             .txList(Hash32.fromHex(hash))
@@ -171,7 +171,7 @@ class GatewayController implements DeclaresProblems {
   Flux<ServerSentEvent<GatewayEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     var from = EventStreams.lastEventId(lastEventId, events.recent().lastId());
-    return streams.after(from, events.recent(), events.news());
+    return streams.after(from, events.recent(), events.signal());
   }
 
   private PreconfirmationSdk chain(long chainId) {
@@ -186,8 +186,8 @@ class GatewayController implements DeclaresProblems {
   }
 
   /** Runs a blocking query off the event loop, and maps failures to HTTP problem responses. */
-  private static <T> Mono<T> asking(Callable<T> question) {
-    return Mono.fromCallable(question)
+  private static <T> Mono<T> runBlocking(Callable<T> query) {
+    return Mono.fromCallable(query)
         .subscribeOn(Schedulers.boundedElastic())
         .onErrorMap(SdkProblems::of)
         .onErrorMap(

@@ -20,7 +20,7 @@ final class GatewayEvents {
   private static final int KEPT = 4_096;
 
   private final RecentEvents<GatewayEvent> recent = new RecentEvents<>(KEPT);
-  private final NewEventSignal news = new NewEventSignal();
+  private final NewEventSignal signal = new NewEventSignal();
   private final AtomicLong last;
 
   // Seeds event ids from the clock, since a client may reconnect with an id from before a restart.
@@ -33,8 +33,8 @@ final class GatewayEvents {
     return recent;
   }
 
-  NewEventSignal news() {
-    return news;
+  NewEventSignal signal() {
+    return signal;
   }
 
   private synchronized void add(ChainId chain, SdkEvent event) {
@@ -43,9 +43,9 @@ final class GatewayEvents {
       return;
     }
     var type = event.getClass().getSimpleName();
-    var told = new GatewayEvent(chain, commitmentOf(event), text(event));
-    recent.add(new StreamEvent<>(last.incrementAndGet(), type, told));
-    news.tell();
+    var payload = new GatewayEvent(chain, commitmentOf(event), text(event));
+    recent.add(new StreamEvent<>(last.incrementAndGet(), type, payload));
+    signal.signal();
   }
 
   private static String text(SdkEvent event) {

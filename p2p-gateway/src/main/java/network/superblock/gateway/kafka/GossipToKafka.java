@@ -37,7 +37,7 @@ import network.superblock.service.lifecycle.ServiceStop;
  */
 final class GossipToKafka {
 
-  private static final int AT_ONCE = 256;
+  private static final int BATCH_SIZE = 256;
   private static final int MAX_AWAITED = 4096;
   private static final int MAX_BATCH_BYTES = 4 << 20;
 
@@ -97,18 +97,18 @@ final class GossipToKafka {
       if (next.get() instanceof SdkEvent.TxListAccepted e && awaitedLists.remove(e.hash())) {
         lists.add(e.hash());
       }
-      next = commitments.size() < AT_ONCE ? events.nextEvent(Duration.ZERO) : Optional.empty();
+      next = commitments.size() < BATCH_SIZE ? events.nextEvent(Duration.ZERO) : Optional.empty();
     }
     write(commitments, lists);
   }
 
   private void writeStored() throws InterruptedException {
     var storage = sdk.storage();
-    var page = retry(() -> storage.commitments(storage.confirmedNumber().next(), AT_ONCE));
+    var page = retry(() -> storage.commitments(storage.confirmedNumber().next(), BATCH_SIZE));
     while (!page.isEmpty()) {
       write(page, List.of());
       var next = page.getLast().blockNumber().next();
-      page = retry(() -> storage.commitments(next, AT_ONCE));
+      page = retry(() -> storage.commitments(next, BATCH_SIZE));
     }
   }
 

@@ -96,8 +96,8 @@ public final class PostgresStorage implements PreconfirmationStorage {
   public synchronized CommitmentWrite storeCommitment(
       KnownCommitment known, Optional<RawTxList> list) {
     var newList = list.filter(it -> !hasList(it.hash()));
-    if (newList.isPresent() && !makeRoom(newList.get())) {
-      return new CommitmentWrite.NoRoom();
+    if (newList.isPresent() && !ensureCapacity(newList.get())) {
+      return new CommitmentWrite.StorageFull();
     }
     var state = cache();
     var promised = known.preconfirmation();
@@ -119,7 +119,7 @@ public final class PostgresStorage implements PreconfirmationStorage {
       // An earlier attempt may have committed after the cache was loaded.
       cache = null;
       newList.ifPresent(it -> storeTxList(it, Instant.EPOCH));
-      return new CommitmentWrite.KeptBefore(newList.isPresent());
+      return new CommitmentWrite.AlreadyStored(newList.isPresent());
     }
     if (row.raised()) {
       state.head = PreconfHead.of(promised);
@@ -130,7 +130,7 @@ public final class PostgresStorage implements PreconfirmationStorage {
     if (++state.count > limits.commitments()) {
       deleteLowestBlock();
     }
-    return new CommitmentWrite.Kept(state.head, newList.isPresent());
+    return new CommitmentWrite.Stored(state.head, newList.isPresent());
   }
 
   private void deleteLowestBlock() {
@@ -149,17 +149,17 @@ public final class PostgresStorage implements PreconfirmationStorage {
   }
 
   @Override
-  public List<KnownCommitment> commitments(UInt256 from, int most) {
+  public List<KnownCommitment> commitments(UInt256 from, int limit) {
     var head = head().blockNumber();
     if (latestBelow(head.next()).filter(it -> it.blockNumber().equals(head)).isEmpty()) {
-      return all(commitments.latestOfEach(chain, from, most));
+      return all(commitments.latestOfEach(chain, from, limit));
     }
     // Walking down from the head is slow, and only a fork needs it.
-    var page = all(commitments.from(chain, from, most + 1));
+    var page = all(commitments.from(chain, from, limit + 1));
     if (page.stream().map(KnownCommitment::blockNumber).distinct().count() < page.size()) {
-      return all(commitments.ancestorsOfHead(chain, from, most));
+      return all(commitments.ancestorsOfHead(chain, from, limit));
     }
-    return page.stream().filter(it -> !it.blockNumber().isAfter(head)).limit(most).toList();
+    return page.stream().filter(it -> !it.blockNumber().isAfter(head)).limit(limit).toList();
   }
 
   @Override
@@ -186,14 +186,14 @@ public final class PostgresStorage implements PreconfirmationStorage {
   @Override
   public synchronized TxListWrite storeTxList(RawTxList list, Instant now) {
     if (hasList(list.hash())) {
-      return TxListWrite.KEPT_BEFORE;
+      return TxListWrite.ALREADY_STORED;
     }
-    if (!makeRoom(list)) {
-      return TxListWrite.NO_ROOM;
+    if (!ensureCapacity(list)) {
+      return TxListWrite.STORAGE_FULL;
     }
     cache().listBytes += charge(list);
     run(lists.insert(chain, list.hash(), body(list), now));
-    return TxListWrite.KEPT;
+    return TxListWrite.STORED;
   }
 
   /**
@@ -209,16 +209,16 @@ public final class PostgresStorage implements PreconfirmationStorage {
   }
 
   /** Evicts unreferenced transaction lists, but only if the new list then fits. */
-  private boolean makeRoom(RawTxList list) {
-    var most = limits.txListBytes() - charge(list);
-    if (cache().listBytes <= most) {
+  private boolean ensureCapacity(RawTxList list) {
+    var limit = limits.txListBytes() - charge(list);
+    if (cache().listBytes <= limit) {
       return true;
     }
-    if (cache().listBytes - one(lists.unnamed(chain)).charge() > most) {
+    if (cache().listBytes - one(lists.unreferenced(chain)).charge() > limit) {
       return false;
     }
-    while (cache().listBytes > most) {
-      if (!deleteLists(lists.evictOldestUnnamed(chain))) {
+    while (cache().listBytes > limit) {
+      if (!deleteLists(lists.evictOldestUnreferenced(chain))) {
         return false;
       }
     }
@@ -241,11 +241,11 @@ public final class PostgresStorage implements PreconfirmationStorage {
   }
 
   @Override
-  public synchronized List<Hash32> missingTxLists(int most) {
+  public synchronized List<Hash32> missingTxLists(int limit) {
     if (!cache().mayLackLists) {
       return List.of();
     }
-    var missing = all(lists.missing(chain, most).map(TxListRow::hash));
+    var missing = all(lists.missing(chain, limit).map(TxListRow::hash));
     cache().mayLackLists = !missing.isEmpty();
     return missing;
   }
@@ -323,13 +323,13 @@ public final class PostgresStorage implements PreconfirmationStorage {
   }
 
   @Override
-  public List<PendingCommitment> pendingReady(int most) {
-    return waiting(() -> pending.ready(chain, most));
+  public List<PendingCommitment> pendingReady(int limit) {
+    return waiting(() -> pending.ready(chain, limit));
   }
 
   @Override
-  public List<PendingCommitment> pendingSchedule(int skipped, int most) {
-    return waiting(() -> pending.withoutSchedule(chain, skipped, most));
+  public List<PendingCommitment> pendingSchedule(int skipped, int limit) {
+    return waiting(() -> pending.withoutSchedule(chain, skipped, limit));
   }
 
   private synchronized List<PendingCommitment> waiting(Supplier<Flux<PendingRow>> query) {
@@ -370,8 +370,8 @@ public final class PostgresStorage implements PreconfirmationStorage {
   }
 
   @Override
-  public List<Equivocation> evidence(int most) {
-    var rows = commitments.evidence(chain, most);
+  public List<Equivocation> evidence(int limit) {
+    var rows = commitments.evidence(chain, limit);
     return all(rows.map(row -> new Equivocation(row.promise(), row.first(), row.second())));
   }
 

@@ -50,7 +50,7 @@ interface TxListRepository extends Repository<TxListRepository.TxListRow, Hash32
   Mono<ListTotals> totals(ChainId chain);
 
   @Query(TOTALS + "txlist WHERE chain_id = :chain AND refs = 0")
-  Mono<ListTotals> unnamed(ChainId chain);
+  Mono<ListTotals> unreferenced(ChainId chain);
 
   /** Deletes transaction lists whose commitments were pruned, and expired unreferenced lists. */
   @Query(
@@ -70,5 +70,5 @@ interface TxListRepository extends Repository<TxListRepository.TxListRow, Hash32
           ORDER BY stored_at LIMIT 32) RETURNING size)
       SELECT count(*) AS lists, coalesce(sum(size), 0) AS bytes FROM gone
       """)
-  Mono<ListTotals> evictOldestUnnamed(ChainId chain);
+  Mono<ListTotals> evictOldestUnreferenced(ChainId chain);
 }

@@ -29,9 +29,9 @@ final class FinalBlocks {
     /**
      * A superblock became final.
      *
-     * @param place the Kafka position from which to resume after a restart
+     * @param position the Kafka position from which to resume after a restart
      */
-    record Advanced(SortedMap<ChainId, BlockNumber> heads, LogPosition place)
+    record Advanced(SortedMap<ChainId, BlockNumber> heads, LogPosition position)
         implements FinalityChange {}
 
     /** Superblocks were rolled back, so the blocks after these heads are not final. */
@@ -92,12 +92,12 @@ final class FinalBlocks {
     // Keep the latest finalized superblock, because its record is redelivered after a failure.
     waiting.headMap(last.number(), false).clear();
     waiting.put(last.number(), new Closed(last.hash(), heads, closed.after()));
-    var place =
+    var position =
         new LogPosition(
             closed.after(),
             new InputOffsets(
                 new TreeMap<>(Map.of(Topic.SUPERBLOCK.topicName() + "-0", last.offset()))));
-    return Optional.of(new FinalityChange.Advanced(heads, place));
+    return Optional.of(new FinalityChange.Advanced(heads, position));
   }
 
   private static SortedMap<ChainId, BlockNumber> heads(SortedMap<ChainId, ChainHead> settled) {

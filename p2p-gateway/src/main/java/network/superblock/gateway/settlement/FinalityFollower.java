@@ -84,14 +84,14 @@ final class FinalityFollower implements ServiceTask {
 
   private synchronized void onSlots(List<SlotEntry> entries, ReaderPosition stored) {
     for (var entry : entries) {
-      blocks.read(entry).ifPresent(decided -> tellAll(decided, stored));
+      blocks.read(entry).ifPresent(decided -> applyToAll(decided, stored));
     }
   }
 
   private synchronized void onStatuses(List<ReceivedRecord> records, ReaderPosition stored) {
     for (var record : records) {
       if (record.message() instanceof SuperblockStatus.Finalized superblock) {
-        blocks.read(superblock, record.offset()).ifPresent(decided -> tellAll(decided, stored));
+        blocks.read(superblock, record.offset()).ifPresent(decided -> applyToAll(decided, stored));
       }
       if (record.message() instanceof SuperblockStatus.Reorged) {
         for (var node : gateway.chains().values()) {
@@ -101,12 +101,12 @@ final class FinalityFollower implements ServiceTask {
     }
   }
 
-  private void tellAll(FinalityChange decided, ReaderPosition stored) {
+  private void applyToAll(FinalityChange decided, ReaderPosition stored) {
     for (var node : gateway.chains().values()) {
-      tell(node, decided);
+      apply(node, decided);
     }
     if (decided instanceof FinalityChange.Advanced advanced) {
-      stored.saver().accept(advanced.place());
+      stored.saver().accept(advanced.position());
     }
   }
 
@@ -114,7 +114,7 @@ final class FinalityFollower implements ServiceTask {
    * Advances the node's confirmed block, or moves it back after a rollback. A failed call may be
    * partly applied, so the Kafka consumer retries it.
    */
-  static void tell(PreconfirmationSdk node, FinalityChange decided) {
+  static void apply(PreconfirmationSdk node, FinalityChange decided) {
     var head = decided.heads().get(node.config().chain());
     if (head == null) {
       return;

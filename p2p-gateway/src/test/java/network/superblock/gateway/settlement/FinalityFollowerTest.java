@@ -48,11 +48,11 @@ class FinalityFollowerTest {
         var node = node(host);
         var events = node.subscribe()) {
       node.updateHead(ConfirmedTip.at(9)).join();
-      assertThatThrownBy(() -> FinalityFollower.tell(node, rolledBack))
+      assertThatThrownBy(() -> FinalityFollower.apply(node, rolledBack))
           .isInstanceOf(UnavailableException.class);
       assertThat(node.storage().confirmedTip()).contains(ConfirmedTip.at(7));
 
-      FinalityFollower.tell(node, rolledBack);
+      FinalityFollower.apply(node, rolledBack);
       var next = events.nextEvent(Duration.ZERO);
       while (!next.equals(Optional.of(new SdkEvent.ReorgNoticed(UInt256.of(8))))) {
         next = Optional.of(events.nextEvent(Duration.ZERO).orElseThrow());

@@ -118,10 +118,10 @@ class OrderController implements DeclaresProblems {
   @ApiResponse(responseCode = "200", description = "Its xT is under way or committed already")
   Mono<ResponseEntity<RelayedOrder>> relay(
       @RequestBody SignedOrder order, ServerWebExchange exchange) {
-    return relay.relay(Caller.of(exchange).name().value(), order).map(this::answer);
+    return relay.relay(Caller.of(exchange).name().value(), order).map(this::outcome);
   }
 
-  private ResponseEntity<RelayedOrder> answer(RelayResult result) {
+  private ResponseEntity<RelayedOrder> outcome(RelayResult result) {
     if (!(result instanceof RelayResult.Relayed(var xt, var isNew))) {
       throw problemOf(result, this::refuse);
     }
@@ -153,8 +153,8 @@ class OrderController implements DeclaresProblems {
     return type.exception(detail);
   }
 
-  private void count(String answer) {
-    meters.counter("superblock.relayer.orders", "answer", answer).increment();
+  private void count(String outcome) {
+    meters.counter("superblock.relayer.orders", "answer", outcome).increment();
   }
 
   private static ProblemType typeOf(Refusal refusal) {

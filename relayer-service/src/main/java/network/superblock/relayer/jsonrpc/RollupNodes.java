@@ -55,7 +55,7 @@ public final class RollupNodes {
               + "|stack (underflow|limit)|write protection|out of bounds");
 
   /** The outcome of executing a transaction outside an xT. */
-  public enum Alone {
+  public enum LocalOutcome {
     SUCCEEDS,
     CROSSES,
     FAILS
@@ -73,11 +73,11 @@ public final class RollupNodes {
               TIMEOUT,
               JsonRpcClient.LARGEST_FORWARDED,
               CallGuard.NONE,
-              RollupNodes::namingTheWallet));
+              RollupNodes::addForwardedFor));
     }
   }
 
-  private static okhttp3.Response namingTheWallet(Interceptor.Chain call) throws IOException {
+  private static okhttp3.Response addForwardedFor(Interceptor.Chain call) throws IOException {
     var request = call.request().newBuilder();
     if (WALLET.isBound()) {
       WALLET
@@ -90,7 +90,7 @@ public final class RollupNodes {
   }
 
   /** Returns whether hex data contains the mailbox-closed revert reason, possibly wrapped. */
-  public static boolean saysClosed(@Nullable String hex) {
+  public static boolean isMailboxClosedError(@Nullable String hex) {
     return hex != null && hex.contains(CLOSED);
   }
 
@@ -124,7 +124,7 @@ public final class RollupNodes {
         > time.getEpochSecond();
   }
 
-  public void giveToMempool(ChainId chain, SignedTransaction signed) {
+  public void sendToMempool(ChainId chain, SignedTransaction signed) {
     call(chain, "eth_sendRawTransaction", signed.raw().toString());
   }
 
@@ -132,20 +132,20 @@ public final class RollupNodes {
    * Simulates a transaction on the latest block, unless it is a simple transfer with no gas for
    * code. Throws if the node gives no definite result.
    */
-  public Alone run(ChainId chain, SignedTransaction signed) {
+  public LocalOutcome run(ChainId chain, SignedTransaction signed) {
     var body = signed.body();
     if (body.data().isEmpty() && body.gasLimit() <= body.minimumGas()) {
-      return Alone.SUCCEEDS;
+      return LocalOutcome.SUCCEEDS;
     }
     var request = TransactionJson.callOf(signed);
     try {
       call(chain, "eth_call", request, "latest");
-      return Alone.SUCCEEDS;
+      return LocalOutcome.SUCCEEDS;
     } catch (JsonRpcException e) {
       if (!FAILED.matcher(e.nodeMessage()).find()) {
         throw e;
       }
-      return saysClosed(e.data()) ? Alone.CROSSES : Alone.FAILS;
+      return isMailboxClosedError(e.data()) ? LocalOutcome.CROSSES : LocalOutcome.FAILS;
     }
   }
 

@@ -76,7 +76,7 @@ public interface GuestRepository extends Repository<GuestRepository.GuestRow, Ha
       SELECT 16 * count(*) FILTER (WHERE caller = :caller) < :places - count(*)
       FROM wallet_transaction WHERE status <> 'ENDED'
       """)
-  Mono<Boolean> hasRoomFor(String caller, int places);
+  Mono<Boolean> hasCapacityFor(String caller, int places);
 
   @Query(
       """

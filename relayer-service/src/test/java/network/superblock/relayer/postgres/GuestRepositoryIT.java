@@ -53,12 +53,12 @@ class GuestRepositoryIT {
 
   @Test
   void processesThatSpendTogetherStayWithinIt() {
-    var answers =
+    var responses =
         Flux.range(0, 8)
             .flatMap(
                 _ -> spend(0, new Cost(3, 60)).onErrorReturn(DuplicateKeyException.class, false));
 
-    assertThat(answers.collectList().block()).containsOnlyOnce(true);
+    assertThat(responses.collectList().block()).containsOnlyOnce(true);
   }
 
   @Test
@@ -73,8 +73,8 @@ class GuestRepositoryIT {
     assertThat(start.repeat(1).collectList().block()).containsExactly(true, false);
     assertThat(orders.openXts().collectList().block())
         .containsExactly(new OrderRepository.OpenXt(hash, "a", Address.ZERO, new XtId(hash), true));
-    assertThat(guests.hasRoomFor("a", 16).block()).isFalse();
-    assertThat(guests.hasRoomFor("b", 16).block()).isTrue();
+    assertThat(guests.hasCapacityFor("a", 16).block()).isFalse();
+    assertThat(guests.hasCapacityFor("b", 16).block()).isTrue();
 
     guests
         .failed(hash, 1, "why", hash.bytes(), NOW)
@@ -92,7 +92,7 @@ class GuestRepositoryIT {
                 .blockFirst())
         .isFalse();
     assertThat(orders.openXts().count().block()).isZero();
-    assertThat(guests.hasRoomFor("a", 16).block()).isTrue();
+    assertThat(guests.hasCapacityFor("a", 16).block()).isTrue();
   }
 
   private Mono<Boolean> spend(long minute, Cost... costs) {

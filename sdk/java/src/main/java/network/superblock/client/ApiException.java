@@ -65,9 +65,9 @@ public abstract sealed class ApiException extends RuntimeException {
   }
 
   /** The response is too large, or does not match the API's schema. */
-  public static final class BadAnswer extends ApiException {
+  public static final class BadResponse extends ApiException {
 
-    BadAnswer(String message, @Nullable Throwable cause) {
+    BadResponse(String message, @Nullable Throwable cause) {
       super(message, cause);
     }
 

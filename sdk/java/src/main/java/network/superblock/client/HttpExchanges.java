@@ -71,12 +71,12 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
   }
 
   static HttpServiceProxyFactory proxies(
-      URI url, @Nullable String apiKey, Duration timeout, int maxAnswer) {
+      URI url, @Nullable String apiKey, Duration timeout, int maxResponseBytes) {
     var web =
         WebClient.builder()
             .baseUrl(url.toString())
             .clientConnector(new ReactorClientHttpConnector(routeTo(url)))
-            .codecs(codecs -> configure(codecs.defaultCodecs(), maxAnswer))
+            .codecs(codecs -> configure(codecs.defaultCodecs(), maxResponseBytes))
             .defaultHeader(HttpHeaders.ACCEPT, MediaType.APPLICATION_JSON_VALUE)
             .defaultStatusHandler(status -> !status.is2xxSuccessful(), HttpExchanges::refusal);
     if (apiKey != null) {
@@ -103,35 +103,41 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
         .proxy(to -> to.type(type).host(address.getHostString()).port(address.getPort()));
   }
 
-  private static void configure(ClientCodecConfigurer.ClientDefaultCodecs codecs, int maxAnswer) {
+  private static void configure(
+      ClientCodecConfigurer.ClientDefaultCodecs codecs, int maxResponseBytes) {
     codecs.jacksonJsonEncoder(new JacksonJsonEncoder(ApiJson.MAPPER));
     codecs.jacksonJsonDecoder(new JacksonJsonDecoder(ApiJson.MAPPER));
-    codecs.maxInMemorySize(maxAnswer);
+    codecs.maxInMemorySize(maxResponseBytes);
   }
 
   @Override
   public <T> Mono<T> exchangeForBodyMono(
       HttpRequestValues request, ParameterizedTypeReference<T> type) {
-    return whole(super.exchangeForBodyMono(request, type));
+    return requireBodyInTime(super.exchangeForBodyMono(request, type));
   }
 
   @Override
   public <T> Mono<ResponseEntity<T>> exchangeForEntityMono(
       HttpRequestValues request, ParameterizedTypeReference<T> type) {
-    return whole(super.exchangeForEntityMono(request, type).filter(ResponseEntity::hasBody));
+    return requireBodyInTime(
+        super.exchangeForEntityMono(request, type).filter(ResponseEntity::hasBody));
   }
 
   /** Applies an idle timeout between a stream's items, rather than a total timeout. */
   @Override
   public <T> Flux<T> exchangeForBodyFlux(
       HttpRequestValues request, ParameterizedTypeReference<T> type) {
-    var silence =
-        timeout.compareTo(ApiLimits.STREAM_SILENCE) > 0 ? timeout : ApiLimits.STREAM_SILENCE;
-    return super.exchangeForBodyFlux(request, type).timeout(silence).onErrorMap(this::explained);
+    var idleTimeout =
+        timeout.compareTo(ApiLimits.STREAM_IDLE_TIMEOUT) > 0
+            ? timeout
+            : ApiLimits.STREAM_IDLE_TIMEOUT;
+    return super.exchangeForBodyFlux(request, type)
+        .timeout(idleTimeout)
+        .onErrorMap(this::explained);
   }
 
-  private <T> Mono<T> whole(Mono<T> answer) {
-    return answer
+  private <T> Mono<T> requireBodyInTime(Mono<T> response) {
+    return response
         .switchIfEmpty(Mono.error(() -> unreadable("it is empty", null)))
         .timeout(timeout)
         .onErrorMap(this::explained);
@@ -153,7 +159,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
   }
 
   private ApiException unreadable(@Nullable String why, @Nullable Throwable cause) {
-    return new ApiException.BadAnswer(
+    return new ApiException.BadResponse(
         "the response of " + server + " cannot be read: " + why, cause);
   }
 

@@ -42,7 +42,7 @@ import reactor.core.publisher.Flux;
  */
 public final class SuperblockClient {
 
-  private static final int MAX_ANSWER = 32 << 20;
+  private static final int MAX_RESPONSE_BYTES = 32 << 20;
 
   interface ConsoleApi {
     @GetExchange("/api/v1/network")
@@ -52,7 +52,7 @@ public final class SuperblockClient {
   private final URI url;
   private final @Nullable String apiKey;
   private final Duration timeout;
-  private final int maxAnswer;
+  private final int maxResponseBytes;
   private final Supplier<HttpServiceProxyFactory> proxies;
   private final Map<Class<?>, Object> apis = new ConcurrentHashMap<>();
 
@@ -63,10 +63,11 @@ public final class SuperblockClient {
    * @throws IllegalArgumentException if the URL is not http or https
    */
   public SuperblockClient(URI url) {
-    this(url, null, ApiLimits.CALL_TIMEOUT, MAX_ANSWER);
+    this(url, null, ApiLimits.CALL_TIMEOUT, MAX_RESPONSE_BYTES);
   }
 
-  private SuperblockClient(URI url, @Nullable String apiKey, Duration timeout, int maxAnswer) {
+  private SuperblockClient(
+      URI url, @Nullable String apiKey, Duration timeout, int maxResponseBytes) {
     if (url.getHost() == null || !String.valueOf(url.getScheme()).matches("(?i)https?")) {
       throw new IllegalArgumentException(
           "the address must begin with http:// or https:// and a host");
@@ -74,26 +75,27 @@ public final class SuperblockClient {
     this.url = url;
     this.apiKey = apiKey;
     this.timeout = timeout;
-    this.maxAnswer = maxAnswer;
+    this.maxResponseBytes = maxResponseBytes;
     this.proxies =
-        SingletonSupplier.of(() -> HttpExchanges.proxies(url, apiKey, timeout, maxAnswer))::obtain;
+        SingletonSupplier.of(() -> HttpExchanges.proxies(url, apiKey, timeout, maxResponseBytes))
+            ::obtain;
   }
 
   /** Returns a client that sends this API key with each call. */
   public SuperblockClient withApiKey(String key) {
-    return new SuperblockClient(url, key, timeout, maxAnswer);
+    return new SuperblockClient(url, key, timeout, maxResponseBytes);
   }
 
   /**
    * Returns a client with this response timeout instead of 30 s. An event stream's idle timeout is
-   * never below {@link ApiLimits#STREAM_SILENCE}.
+   * never below {@link ApiLimits#STREAM_IDLE_TIMEOUT}.
    */
   public SuperblockClient withTimeout(Duration limit) {
-    return new SuperblockClient(url, apiKey, limit, maxAnswer);
+    return new SuperblockClient(url, apiKey, limit, maxResponseBytes);
   }
 
   /** Returns a client with this maximum response size in bytes, instead of 32 MiB. */
-  public SuperblockClient withMaxAnswer(int bytes) {
+  public SuperblockClient withMaxResponseBytes(int bytes) {
     return new SuperblockClient(url, apiKey, timeout, bytes);
   }
 
@@ -103,7 +105,7 @@ public final class SuperblockClient {
    * @param name as {@link #network} lists it, such as {@code sequencer-77777}
    */
   public SuperblockClient service(String name) {
-    return new SuperblockClient(below("services", name), apiKey, timeout, maxAnswer);
+    return new SuperblockClient(below("services", name), apiKey, timeout, maxResponseBytes);
   }
 
   /** Returns this client's base URL. */
@@ -135,7 +137,7 @@ public final class SuperblockClient {
           return call.proceed(request.build());
         };
     return new NodeClient(
-        new JsonRpcClient(rpcUrl(rollup), timeout, maxAnswer, CallGuard.NONE, withKey));
+        new JsonRpcClient(rpcUrl(rollup), timeout, maxResponseBytes, CallGuard.NONE, withKey));
   }
 
   /** Asks the network for its name, its services and its rollups. */

@@ -86,9 +86,9 @@ public abstract sealed class XtException extends RuntimeException {
   /** The wait timed out. The xT is unaffected, and may still commit. */
   public static final class TimedOut extends XtException {
 
-    TimedOut(XtId xt, Duration timeout, String lastNews) {
+    TimedOut(XtId xt, Duration timeout, String lastState) {
       super(
-          "gave up waiting for xT %s after %d s: %s".formatted(xt, timeout.toSeconds(), lastNews));
+          "gave up waiting for xT %s after %d s: %s".formatted(xt, timeout.toSeconds(), lastState));
     }
   }
 

@@ -42,7 +42,7 @@ final class XtFollower {
   private final Calls calls;
   private final XtId xt;
   private volatile @Nullable Long lastEvent;
-  private volatile String lastNews = "the network has sent no event";
+  private volatile String lastState = "the network has sent no event";
   private volatile @Nullable String outage;
 
   XtFollower(Calls calls, XtId xt) {
@@ -60,7 +60,7 @@ final class XtFollower {
           var event = frame.data();
           if (event != null) {
             lastEvent = event.id();
-            lastNews = "it is " + XtException.inWords(event.status(), event.reason());
+            lastState = "it is " + XtException.inWords(event.status(), event.reason());
             sink.next(event);
           }
         });
@@ -81,12 +81,12 @@ final class XtFollower {
         .next()
         .timeout(timeout, Mono.empty())
         .blockOptional()
-        .orElseThrow(() -> new XtException.TimedOut(xt, timeout, news()));
+        .orElseThrow(() -> new XtException.TimedOut(xt, timeout, describeState()));
   }
 
   /** Describes the current outage, or else the xT's last known status. */
-  String news() {
-    return requireNonNullElse(outage, lastNews);
+  String describeState() {
+    return requireNonNullElse(outage, lastState);
   }
 
   private Retry whileTemporary() {

@@ -112,16 +112,16 @@ public final class XtSigner {
     if (!prepared.wouldCommit()) {
       throw new XtException.WouldFail(present(prepared.reason(), "reason"));
     }
-    var answers = present(prepared.legs(), "legs");
+    var responses = present(prepared.legs(), "legs");
     var binding = present(prepared.binding(), "binding");
-    var legs = withAddedLegs(calls, answers);
+    var legs = withAddedLegs(calls, responses);
     var xt = builder(binding.networkId(), requireNonNullElse(calls.deadline(), binding.deadline()));
     var fee = BigInteger.ZERO;
     var unsafeAlone = new ArrayList<>(present(prepared.unsafeAlone(), "unsafeAlone"));
     for (var i = 0; i < legs.size(); i++) {
       var leg = legs.get(i);
-      var transactions = answers.get(i).transactions();
-      if (!leg.chainId().equals(answers.get(i).chainId())
+      var transactions = responses.get(i).transactions();
+      if (!leg.chainId().equals(responses.get(i).chainId())
           || leg.calls().size() != transactions.size()) {
         throw wrong("its leg for rollup " + leg.chainId() + " has other transactions");
       }
@@ -149,18 +149,18 @@ public final class XtSigner {
   }
 
   /** Returns the caller's legs, and then those that the network adds for the called rollups. */
-  private List<UnsignedLeg> withAddedLegs(UnsignedXt calls, List<PreparedLeg> answers) {
-    var chains = answers.stream().map(PreparedLeg::chainId).distinct().count();
-    if (chains != answers.size() || chains < Math.max(2, calls.legs().size())) {
+  private List<UnsignedLeg> withAddedLegs(UnsignedXt calls, List<PreparedLeg> responses) {
+    var chains = responses.stream().map(PreparedLeg::chainId).distinct().count();
+    if (chains != responses.size() || chains < Math.max(2, calls.legs().size())) {
       throw wrong("it lacks a leg, or has two for one rollup");
     }
     var legs = new ArrayList<UnsignedLeg>();
-    for (var answer : answers) {
+    for (var response : responses) {
       var own =
           legs.size() < calls.legs().size()
               ? calls.legs().get(legs.size())
-              : new UnsignedLeg(answer.chainId(), List.of());
-      legs.add(withAddedCalls(own, answer.transactions(), calls.serveFrom()));
+              : new UnsignedLeg(response.chainId(), List.of());
+      legs.add(withAddedCalls(own, response.transactions(), calls.serveFrom()));
     }
     return legs;
   }
@@ -216,22 +216,22 @@ public final class XtSigner {
   }
 
   /** Builds a call's transaction. The caller's nonce and gas override the network's. */
-  private static Transaction body(UnsignedCall call, PreparedTransaction answer) {
+  private static Transaction body(UnsignedCall call, PreparedTransaction response) {
     return new Transaction(
         Transaction.Type.DYNAMIC_FEE,
-        notNegative(requireNonNullElse(call.nonce(), answer.nonce()), "nonce"),
-        notNegative(requireNonNullElse(call.gas(), present(answer.gas(), "gas")), "gas"),
-        Wei.of(notNegative(answer.maxFeePerGas(), "maxFeePerGas")),
-        Wei.of(notNegative(answer.maxPriorityFeePerGas(), "maxPriorityFeePerGas")),
+        notNegative(requireNonNullElse(call.nonce(), response.nonce()), "nonce"),
+        notNegative(requireNonNullElse(call.gas(), present(response.gas(), "gas")), "gas"),
+        Wei.of(notNegative(response.maxFeePerGas(), "maxFeePerGas")),
+        Wei.of(notNegative(response.maxPriorityFeePerGas(), "maxPriorityFeePerGas")),
         Optional.ofNullable(call.to()),
         call.wei(),
         call.input(),
         List.of());
   }
 
-  private void checkMailbox(PreparedTransaction answer) {
+  private void checkMailbox(PreparedTransaction response) {
     var own = contracts.mailbox().toString();
-    for (var entry : answer.accessList()) {
+    for (var entry : response.accessList()) {
       if (!own.equalsIgnoreCase(entry.address())) {
         throw new NotSigned(
             Objection.OTHER_MAILBOX,

@@ -49,7 +49,7 @@ class SuperblockClientTest {
   private static final String JSON = "application/json";
   private static final String EVENTS = "text/event-stream";
 
-  private final Queue<HttpHandler> answers = new ConcurrentLinkedQueue<>();
+  private final Queue<HttpHandler> responses = new ConcurrentLinkedQueue<>();
   private final Queue<HttpHandler> streams = new ConcurrentLinkedQueue<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final List<String> resumedAfter = new CopyOnWriteArrayList<>();
@@ -70,7 +70,7 @@ class SuperblockClientTest {
           } else {
             requests.add(exchange.getRequestURI() + " " + headers.getFirst("Authorization"));
           }
-          (isStream ? streams : answers).remove().handle(exchange);
+          (isStream ? streams : responses).remove().handle(exchange);
         });
     server.start();
     client =
@@ -84,7 +84,7 @@ class SuperblockClientTest {
 
   @Test
   void anUnknownFieldIsSkipped() {
-    answers.add(whole(200, JSON, "{'paused': true, 'traffic': 'OPEN', 'new': 1}"));
+    responses.add(whole(200, JSON, "{'paused': true, 'traffic': 'OPEN', 'new': 1}"));
 
     assertThat(client.xts().admission()).isEqualTo(new AdmissionReport(true, null, XtTraffic.OPEN));
   }
@@ -94,7 +94,7 @@ class SuperblockClientTest {
     var reason = "'reason': {'kind': 'VOTED_DOWN', 'summary': 'No.', 'cause': 'NEW'}, 'final'";
     var putOff = event(1, QUEUED).replace("'final'", reason);
     streams.add(begun(200, EVENTS, putOff + event(2, COMMITTED)));
-    answers.add(report(COMMITTED));
+    responses.add(report(COMMITTED));
 
     assertThat(client.waitFor(XT, COMMITTED, LONG).status()).isEqualTo(COMMITTED);
   }
@@ -110,22 +110,22 @@ class SuperblockClientTest {
         ""
       })
   void aMissingFieldNeverReadsAsADefault(String body) {
-    answers.add(whole(200, JSON, body));
+    responses.add(whole(200, JSON, body));
 
-    assertThatThrownBy(client.xts()::admission).isInstanceOf(ApiException.BadAnswer.class);
+    assertThatThrownBy(client.xts()::admission).isInstanceOf(ApiException.BadResponse.class);
   }
 
   @Test
   void aListHoldsNoNull() {
-    answers.add(whole(200, JSON, "{'items': [null]}"));
+    responses.add(whole(200, JSON, "{'items': [null]}"));
 
     assertThatThrownBy(() -> client.xts().list(null, null))
-        .isInstanceOf(ApiException.BadAnswer.class);
+        .isInstanceOf(ApiException.BadResponse.class);
   }
 
   @Test
   void aRefusalHasItsProblemAndCannotControlATerminal() {
-    answers.add(problem(409, "nonce-taken", "Wait\\u001b[2J"));
+    responses.add(problem(409, "nonce-taken", "Wait\\u001b[2J"));
 
     assertThatExceptionOfType(ApiException.Refused.class)
         .isThrownBy(() -> client.withApiKey("secret").xts().get(XT))
@@ -136,7 +136,7 @@ class SuperblockClientTest {
 
   @Test
   void aBackOffWaitsAsAskedAndReportsTheLastRefusal() {
-    answers.addAll(List.of(overloaded("1"), overloaded("3600")));
+    responses.addAll(List.of(overloaded("1"), overloaded("3600")));
     var start = System.nanoTime();
 
     assertThatExceptionOfType(ApiException.Refused.class)
@@ -147,7 +147,7 @@ class SuperblockClientTest {
 
   @Test
   void aBackOffRepeatsNothingThatMayHaveHadItsEffect() {
-    answers.addAll(List.of(overloaded("soon"), problem(503, "unavailable", "Try again")));
+    responses.addAll(List.of(overloaded("soon"), problem(503, "unavailable", "Try again")));
 
     assertThatExceptionOfType(ApiException.Refused.class)
         .isThrownBy(() -> client.withBackOff(client::network))
@@ -156,7 +156,7 @@ class SuperblockClientTest {
 
   @Test
   void aCallOfARollupCarriesTheApiKeyToo() {
-    answers.add(whole(200, JSON, "{'id': 1, 'result': '0x7'}"));
+    responses.add(whole(200, JSON, "{'id': 1, 'result': '0x7'}"));
 
     assertThat(client.withApiKey("secret").rollup(new ChainId(5)).height()).isEqualTo(7);
     assertThat(requests).containsExactly("/rpc/5 Bearer secret");
@@ -165,7 +165,7 @@ class SuperblockClientTest {
   @ParameterizedTest
   @ValueSource(ints = {408, 429, 502})
   void aProxysOwnErrorPageIsATemporaryRefusal(int status) {
-    answers.add(whole(status, "text/html", "<h1>Not now</h1>"));
+    responses.add(whole(status, "text/html", "<h1>Not now</h1>"));
 
     assertThatExceptionOfType(ApiException.Refused.class)
         .isThrownBy(client::network)
@@ -174,7 +174,7 @@ class SuperblockClientTest {
 
   @Test
   void aProblemCannotContradictTheStatusOfItsAnswer() {
-    answers.add(whole(400, JSON, "{'type': 'x', 'title': 'No', 'status': 503, 'detail': 'No'}"));
+    responses.add(whole(400, JSON, "{'type': 'x', 'title': 'No', 'status': 503, 'detail': 'No'}"));
 
     assertThatExceptionOfType(ApiException.Refused.class)
         .isThrownBy(client::network)
@@ -183,7 +183,7 @@ class SuperblockClientTest {
 
   @Test
   void aFailingHealthCheckIsAResult() {
-    answers.add(
+    responses.add(
         whole(
             503,
             JSON,
@@ -198,16 +198,16 @@ class SuperblockClientTest {
   @ParameterizedTest
   @CsvSource({"200, application/json", "200, text/html", "500, application/json", "500, text/html"})
   void anEndlessAnswerIsCutOff(int status, String type) throws InterruptedException {
-    answers.add(endless(status, type, "[", "1,"));
+    responses.add(endless(status, type, "[", "1,"));
 
-    assertThatThrownBy(client.withMaxAnswer(1 << 16)::network)
-        .isInstanceOf(status == 200 ? ApiException.BadAnswer.class : ApiException.Refused.class);
+    assertThatThrownBy(client.withMaxResponseBytes(1 << 16)::network)
+        .isInstanceOf(status == 200 ? ApiException.BadResponse.class : ApiException.Refused.class);
     hungUp.await();
   }
 
   @Test
   void theTimeoutCoversTheBody() {
-    answers.add(begun(200, JSON, "{"));
+    responses.add(begun(200, JSON, "{"));
 
     assertThatThrownBy(client.withTimeout(Duration.ofSeconds(1))::network)
         .isInstanceOf(ApiException.Unreachable.class);
@@ -249,8 +249,8 @@ class SuperblockClientTest {
     streams.add(whole(200, EVENTS, ":connected\n\n" + event(1, QUEUED)));
     streams.add(problem(503, "unavailable", "Try again"));
     streams.add(begun(200, EVENTS, event(2, COMMITTED) + event(3, INCLUDED)));
-    answers.add(problem(429, "rate-limited", "Slow down"));
-    answers.add(report(SETTLED));
+    responses.add(problem(429, "rate-limited", "Slow down"));
+    responses.add(report(SETTLED));
     var told = new CopyOnWriteArrayList<StatusName>();
 
     var report = client.waitFor(XT, INCLUDED, LONG, event -> told.add(event.status()));
@@ -267,7 +267,7 @@ class SuperblockClientTest {
       throw new IOException("the server drops the connection");
     });
     streams.add(begun(200, EVENTS, event(1, COMMITTED)));
-    answers.add(report(COMMITTED));
+    responses.add(report(COMMITTED));
 
     assertThat(client.waitFor(XT, COMMITTED, LONG).status()).isEqualTo(COMMITTED);
   }
@@ -275,7 +275,7 @@ class SuperblockClientTest {
   @Test
   void aWaitDoesNotTakeAStatusThatARollbackHasUndone() {
     streams.add(begun(200, EVENTS, event(1, FINALIZED) + event(2, INCLUDED) + event(3, FINALIZED)));
-    answers.addAll(List.of(report(INCLUDED), report(FINALIZED)));
+    responses.addAll(List.of(report(INCLUDED), report(FINALIZED)));
 
     assertThat(client.waitFor(XT, FINALIZED, LONG).status()).isEqualTo(FINALIZED);
   }
@@ -284,7 +284,7 @@ class SuperblockClientTest {
   @EnumSource(names = {"ABORTED", "EXPIRED", "WITHDRAWN", "REPLACED", "BROKEN"})
   void aWaitThrowsWithTheReasonOfAnotherEnd(StatusName end) {
     streams.add(begun(200, EVENTS, event(1, end)));
-    answers.add(report(end));
+    responses.add(report(end));
 
     assertThatExceptionOfType(XtException.Ended.class)
         .isThrownBy(() -> client.waitFor(XT, COMMITTED, LONG))
@@ -294,7 +294,7 @@ class SuperblockClientTest {
   @Test
   void aWaitClosesItsStream() throws InterruptedException {
     streams.add(endless(200, EVENTS, event(1, COMMITTED), ":keep-alive\n\n"));
-    answers.add(report(COMMITTED));
+    responses.add(report(COMMITTED));
 
     client.waitFor(XT, COMMITTED, LONG);
 
@@ -321,7 +321,9 @@ class SuperblockClientTest {
 
     var stream = follower.events().subscribe();
     try {
-      await().atMost(LONG).until(() -> streams.isEmpty() && follower.news().contains("QUEUED"));
+      await()
+          .atMost(LONG)
+          .until(() -> streams.isEmpty() && follower.describeState().contains("QUEUED"));
     } finally {
       stream.dispose();
     }

@@ -140,23 +140,23 @@ class XtSignerTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void anotherMailboxIsRefused(int leg) {
-    var answer = answer(OWN, ADDED);
-    answer
+    var response = answer(OWN, ADDED);
+    response
         .withObject("/legs/" + leg + "/transactions/0/accessList/0")
         .put("address", THIEF.toString());
 
-    assertRefused(answer, Objection.OTHER_MAILBOX, THIEF.toString());
+    assertRefused(response, Objection.OTHER_MAILBOX, THIEF.toString());
   }
 
   @Test
   void aTransactionThatIsUnsafeAloneNeedsTheCallersConsent() {
     var honest = sign(answer(OWN, ADDED));
-    var answer = answer(OWN, ADDED);
-    answer.withArray("/unsafeAlone").addObject().put("chainId", A.value()).put("index", 0);
+    var response = answer(OWN, ADDED);
+    response.withArray("/unsafeAlone").addObject().put("chainId", A.value()).put("index", 0);
 
-    assertRefused(answer, Objection.UNSAFE_ALONE, "transaction 0 on rollup 901");
+    assertRefused(response, Objection.UNSAFE_ALONE, "transaction 0 on rollup 901");
     signer = signer.allowingUnsafeAlone();
-    assertThat(sign(answer)).isEqualTo(honest);
+    assertThat(sign(response)).isEqualTo(honest);
   }
 
   @Test
@@ -207,15 +207,15 @@ class XtSignerTest {
   @ParameterizedTest
   @ValueSource(strings = {"nonce", "gas", "maxFeePerGas", "maxPriorityFeePerGas"})
   void aNumberMustBePresentAndInRange(String field) {
-    var answer = answer(OWN, ADDED);
-    var serve = answer.withObject("/legs/1/transactions/0");
+    var response = answer(OWN, ADDED);
+    var serve = response.withObject("/legs/1/transactions/0");
 
     serve.put(field, -1);
-    assertWrong(answer, field);
+    assertWrong(response, field);
     serve.put(field, BigInteger.TWO.pow(64).add(BigInteger.ONE));
-    assertThatThrownBy(() -> sign(answer)).isInstanceOf(JacksonException.class);
+    assertThatThrownBy(() -> sign(response)).isInstanceOf(JacksonException.class);
     serve.remove(field);
-    assertThatThrownBy(() -> sign(answer)).hasMessageContaining(field);
+    assertThatThrownBy(() -> sign(response)).hasMessageContaining(field);
   }
 
   @ParameterizedTest
@@ -226,11 +226,11 @@ class XtSignerTest {
 
   @Test
   void callsThatWouldNotCommitFailWithTheReason() {
-    var answer = ApiJson.MAPPER.createObjectNode().put("wouldCommit", false);
-    answer.putObject("reason").put("kind", "VOTED_DOWN").put("summary", "Too little out.");
+    var response = ApiJson.MAPPER.createObjectNode().put("wouldCommit", false);
+    response.putObject("reason").put("kind", "VOTED_DOWN").put("summary", "Too little out.");
 
     assertThatExceptionOfType(XtException.WouldFail.class)
-        .isThrownBy(() -> sign(answer))
+        .isThrownBy(() -> sign(response))
         .withMessageContaining("Too little out.");
   }
 
@@ -243,20 +243,20 @@ class XtSignerTest {
         .withMessageContaining("no key of " + THIEF);
   }
 
-  private void assertWrong(JsonNode answer, String words) {
-    assertRefused(answer, Objection.WRONG_ANSWER, words);
+  private void assertWrong(JsonNode response, String words) {
+    assertRefused(response, Objection.WRONG_ANSWER, words);
   }
 
-  private void assertRefused(JsonNode answer, Objection objection, String words) {
+  private void assertRefused(JsonNode response, Objection objection, String words) {
     assertThatExceptionOfType(NotSigned.class)
-        .isThrownBy(() -> sign(answer))
+        .isThrownBy(() -> sign(response))
         .withMessageContaining(words)
         .extracting(NotSigned::objection)
         .isEqualTo(objection);
   }
 
-  private XtRequest sign(JsonNode answer) {
-    return signer.sign(calls, ApiJson.MAPPER.readValue(answer.toString(), PreparedXt.class));
+  private XtRequest sign(JsonNode response) {
+    return signer.sign(calls, ApiJson.MAPPER.readValue(response.toString(), PreparedXt.class));
   }
 
   private ObjectNode answer(XtBinding.Unsigned... transactions) {

@@ -37,15 +37,15 @@ import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.domain.client.BuiltBlock;
-import network.superblock.sequencer.domain.client.ClientAnswer;
-import network.superblock.sequencer.domain.client.ClientAnswer.Built;
-import network.superblock.sequencer.domain.client.ClientAnswer.Failed;
-import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
-import network.superblock.sequencer.domain.client.ClientAnswer.NoBlock;
-import network.superblock.sequencer.domain.client.ClientAnswer.ParentMissing;
-import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.Built;
+import network.superblock.sequencer.domain.client.CommandResponse.Failed;
+import network.superblock.sequencer.domain.client.CommandResponse.HeadIs;
+import network.superblock.sequencer.domain.client.CommandResponse.NoBlock;
+import network.superblock.sequencer.domain.client.CommandResponse.ParentMissing;
+import network.superblock.sequencer.domain.client.CommandResponse.TopRefused;
 import network.superblock.sequencer.domain.client.Leg;
 import network.superblock.sequencer.domain.client.TopXt;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -81,7 +81,7 @@ public final class BlockBuilder {
    * Executes any command except a trial build. Failures are returned rather than thrown, so that
    * block production continues.
    */
-  public ClientAnswer carryOut(ClientCommand command) {
+  public CommandResponse run(ClientCommand command) {
     try {
       return switch (command) {
         case ClientCommand.Build build ->
@@ -138,8 +138,8 @@ public final class BlockBuilder {
    *
    * @param top the command's {@link #signedTop}
    */
-  ClientAnswer build(
-      ClientCommand.Build command, List<Bytes> top, Function<Payload, ClientAnswer> next) {
+  CommandResponse build(
+      ClientCommand.Build command, List<Bytes> top, Function<Payload, CommandResponse> next) {
     var attributes = command.attributes();
     var built =
         switch (command.pool()) {
@@ -148,13 +148,13 @@ public final class BlockBuilder {
           case Pool.Mempool pool -> client.build(attributes, top, admittedTo(pool, attributes));
         };
     return switch (built) {
-      case BuildResult.OtherHead _ -> head();
-      case BuildResult.TooSlow _ -> new ClientAnswer.TooSlow();
+      case BuildResult.StaleParent _ -> head();
+      case BuildResult.TooSlow _ -> new CommandResponse.TooSlow();
       case BuildResult.Refused refused -> refused(command.top(), refused);
       case BuildResult.Built(var payload) ->
-          BlockLimits.objection(payload.header().gasLimit())
+          BlockLimits.checkGasLimit(payload.header().gasLimit())
               .filter(_ -> command.isTrial())
-              .<ClientAnswer>map(Failed::new)
+              .<CommandResponse>map(Failed::new)
               .orElseGet(() -> next.apply(payload));
     };
   }
@@ -165,7 +165,7 @@ public final class BlockBuilder {
             !pool.withheld().contains(each.raw())
                 && (attributes.op().isPresent() || !isBound(each.raw()))
                 && !coordinator.hasSigned(each.raw());
-    return pool.isLight() ? OpClient.lightly(admitted) : admitted;
+    return pool.isLowGas() ? OpClient.lowGasOnly(admitted) : admitted;
   }
 
   /** Returns a top's transactions, with the coordinator's calls signed for this block. */
@@ -201,7 +201,7 @@ public final class BlockBuilder {
         .isPresent();
   }
 
-  private ClientAnswer execute(ClientCommand.Build command, Payload payload) {
+  private CommandResponse execute(ClientCommand.Build command, Payload payload) {
     requireValid(client.execute(payload));
     if (command.top().isEmpty()) {
       return new Built(block(payload), List.of());
@@ -228,7 +228,7 @@ public final class BlockBuilder {
   }
 
   /** Returns an executed block whose top succeeded, with the receipts and proofs that show it. */
-  ClientAnswer proven(
+  CommandResponse proven(
       ClientCommand.Build command,
       Payload payload,
       List<Bytes> receipts,
@@ -257,7 +257,7 @@ public final class BlockBuilder {
   }
 
   /** Returns a trial block without receipts or proofs, because no vote will use it. */
-  static ClientAnswer unproven(
+  static CommandResponse unproven(
       Payload payload, List<SimulationResult> results, List<LogsDigest> logs) {
     return new Built(block(payload, BlockEvidence.NONE), results, logs);
   }
@@ -291,7 +291,7 @@ public final class BlockBuilder {
   }
 
   /** Maps the client's rejection of a transaction to the xT that contains it. */
-  private ClientAnswer refused(List<TopXt> top, BuildResult.Refused refused) {
+  private CommandResponse refused(List<TopXt> top, BuildResult.Refused refused) {
     if (refused.cause() == BuildResult.Cause.BLOCK_FULL && !top.isEmpty()) {
       return full(top, refused.reason());
     }
@@ -345,11 +345,11 @@ public final class BlockBuilder {
         .anyMatch(raw -> TransactionSender.of(raw).filter(sender::equals).isPresent());
   }
 
-  private ClientAnswer adopt(L2Block block) {
+  private CommandResponse adopt(L2Block block) {
     return adopt(payload(block));
   }
 
-  private ClientAnswer adopt(Payload payload) {
+  private CommandResponse adopt(Payload payload) {
     return switch (client.adopt(payload)) {
       case PayloadStatus.Valid _ -> headIs(payload.header());
       case PayloadStatus.Syncing _ -> {
@@ -361,7 +361,7 @@ public final class BlockBuilder {
     };
   }
 
-  private ClientAnswer read(BlockNumber number) {
+  private CommandResponse read(BlockNumber number) {
     var adopted = client.payload(number);
     if (adopted.isEmpty()) {
       return new NoBlock();

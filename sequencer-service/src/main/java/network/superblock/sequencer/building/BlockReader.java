@@ -13,8 +13,8 @@ import network.superblock.protocol.mailbox.MailboxEvent;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BlockEvidence;
-import network.superblock.sequencer.domain.client.ClientAnswer;
-import network.superblock.sequencer.domain.client.ClientAnswer.BlockRead;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.BlockRead;
 import network.superblock.sequencer.domain.opstack.ExecutedTop;
 
 /** Finds the xTs in a block that this process did not build. All calls block on the client. */
@@ -31,7 +31,7 @@ final class BlockReader {
   }
 
   /** Returns an adopted block with its xTs and their evidence. */
-  ClientAnswer read(Payload block) {
+  CommandResponse read(Payload block) {
     if (!block.header().mayHaveLog(coordinator.mailbox(), MailboxEvent.BEGUN)) {
       return new BlockRead(BlockBuilder.block(block, evidence.withoutTop(block)));
     }

@@ -4,8 +4,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
 
 /**
  * Runs commands on the execution client. Trial builds have two dedicated threads, so a slow trial
@@ -15,13 +15,13 @@ public final class ClientThreads implements AutoCloseable {
 
   private final BlockBuilder builder;
   private final TrialRunner runner;
-  private final BiConsumer<Long, ClientAnswer> answered;
+  private final BiConsumer<Long, CommandResponse> onResponse;
   private final ThreadPoolExecutor blocks = threads(1, "execution-client");
   private final ThreadPoolExecutor trials;
   private volatile long newest;
 
   /**
-   * Creates the threads, which pass each command's number and response to {@code answered}.
+   * Creates the threads, which pass each command's number and response to {@code onResponse}.
    *
    * @param isConcurrent false for a client that holds only one block at a time, such as anvil
    */
@@ -29,27 +29,27 @@ public final class ClientThreads implements AutoCloseable {
       BlockBuilder builder,
       TrialRunner runner,
       boolean isConcurrent,
-      BiConsumer<Long, ClientAnswer> answered) {
+      BiConsumer<Long, CommandResponse> onResponse) {
     this.builder = builder;
     this.runner = runner;
-    this.answered = answered;
+    this.onResponse = onResponse;
     this.trials = isConcurrent ? threads(2, "execution-client-trials") : blocks;
   }
 
   /** Submits a command that supersedes all earlier commands. Call from one thread only. */
-  public void give(long number, ClientCommand command) {
+  public void submit(long number, ClientCommand command) {
     newest = number;
     if (command instanceof ClientCommand.Build trial && trial.isTrial()) {
       trials.execute(() -> {
-        var answer = runner.run(trial, () -> newest == number);
+        var response = runner.run(trial, () -> newest == number);
         if (newest == number) {
-          answered.accept(number, answer);
+          onResponse.accept(number, response);
         }
         builder.followUp(command);
       });
     } else {
       blocks.execute(() -> {
-        answered.accept(number, builder.carryOut(command));
+        onResponse.accept(number, builder.run(command));
         builder.followUp(command);
       });
     }

@@ -43,7 +43,7 @@ import org.springframework.stereotype.Component;
 public final class CoordinatorAccount {
 
   // Larger calls are not cached: users choose the size of messages, and could fill the heap.
-  private static final int LARGEST_KEPT = 4096;
+  private static final int MAX_CACHED_BYTES = 4096;
 
   private final Signer key;
   private final ChainId chain;
@@ -149,7 +149,7 @@ public final class CoordinatorAccount {
    *
    * @param first the transactions of the original block
    */
-  List<Bytes> again(
+  List<Bytes> repeatedTop(
       BlockAttributes block,
       List<Bytes> first,
       List<ExecutedTop.Run> runs,
@@ -191,6 +191,6 @@ public final class CoordinatorAccount {
     var tip = new Wei(price.amount().subtract(baseFee.amount()));
     var call = Transaction.call(nonce, gas, price, tip, mailbox, input);
     Function<Transaction, Bytes> sign = it -> SignedTransaction.sign(it, key, chain).raw();
-    return input.size() > LARGEST_KEPT ? sign.apply(call) : signed.computeIfAbsent(call, sign);
+    return input.size() > MAX_CACHED_BYTES ? sign.apply(call) : signed.computeIfAbsent(call, sign);
   }
 }

@@ -122,13 +122,13 @@ public final class MailboxRootsReader {
       slots.append(MailboxLayout.inboxRoot(peer).bytes().toHex());
       slots.append(MailboxLayout.outboxRoot(peer).bytes().toHex());
     }
-    var answer =
+    var response =
         client.read(
             "eth_call",
             Map.of("to", mailbox.toString(), "data", slots.toString()),
             Map.of("blockHash", block.toString()),
             Map.of(mailbox.toString(), Map.of("code", READ_SLOTS)));
-    var words = Bytes.fromHex(answer.asString());
+    var words = Bytes.fromHex(response.asString());
     var pairs = new TreeMap<ChainId, PairRoots>();
     for (var i = 0; i < chains.size(); i++) {
       pairs.put(chains.get(i), new PairRoots(word(words, 2 * i), word(words, 2 * i + 1)));

@@ -17,13 +17,13 @@ import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.protocol.block.Footprint;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.planning.LegPolicy;
-import network.superblock.sequencer.domain.client.ClientAnswer;
-import network.superblock.sequencer.domain.client.ClientAnswer.Built;
-import network.superblock.sequencer.domain.client.ClientAnswer.Failed;
-import network.superblock.sequencer.domain.client.ClientAnswer.Traced;
-import network.superblock.sequencer.domain.client.ClientAnswer.Unrepeatable;
 import network.superblock.sequencer.domain.client.ClientCommand.Around;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.Built;
+import network.superblock.sequencer.domain.client.CommandResponse.Failed;
+import network.superblock.sequencer.domain.client.CommandResponse.Traced;
+import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
 import network.superblock.sequencer.domain.opstack.ExecutedTop;
 
 /** Executes the commands that are specific to OP rollups. All calls block on the client. */
@@ -43,7 +43,7 @@ final class OpCommands {
     this.blocks = new BlockReader(client, coordinator);
   }
 
-  ClientAnswer trace(L2Block block) {
+  CommandResponse trace(L2Block block) {
     var payload = BlockBuilder.payload(block);
     var top = blocks.topOf(block);
     var deposits = Deposit.countIn(payload.block().transactions());
@@ -66,7 +66,7 @@ final class OpCommands {
     return new Traced(named);
   }
 
-  ClientAnswer repeat(Repeat command) {
+  CommandResponse repeat(Repeat command) {
     var first =
         blocks.topOf(command.first()).stream()
             .flatMap(top -> top.runs().stream())
@@ -80,12 +80,12 @@ final class OpCommands {
       }
     }
     return switch (command.around()) {
-      case Around.Behind(var block) -> speculate(command, first, block);
+      case Around.After(var block) -> speculate(command, first, block);
       case Around.OldPools(var later) -> putBack(command, first, oldPools(command.first(), later));
     };
   }
 
-  private ClientAnswer putBack(Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool) {
+  private CommandResponse putBack(Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool) {
     var top = signedAgain(command, first, 0);
     // No timeout at the original height, because later legs may need the old mempool section.
     var built =
@@ -93,7 +93,7 @@ final class OpCommands {
             ? client.build(command.attributes(), top, pool)
             : client.buildInTime(command.attributes(), top, pool);
     if (built instanceof BuildResult.TooSlow) {
-      return putBack(command, first, PoolPart.of(pool, top, OpClient.lightly(_ -> true)).raw());
+      return putBack(command, first, PoolPart.of(pool, top, OpClient.lowGasOnly(_ -> true)).raw());
     }
     // Retry later: user deposits can fill one block, but the next block has capacity again.
     if (isFull(built) && command.attributes().depositCount() > 1) {
@@ -116,13 +116,13 @@ final class OpCommands {
         });
   }
 
-  private ClientAnswer speculate(Repeat command, List<ExecutedTop.Run> first, L2Block behind) {
-    var before = BlockBuilder.payload(behind);
+  private CommandResponse speculate(Repeat command, List<ExecutedTop.Run> first, L2Block base) {
+    var before = BlockBuilder.payload(base);
     var transactions = before.block().transactions();
     var forced =
         new ArrayList<>(
             transactions.subList(command.attributes().depositCount(), transactions.size()));
-    var drafted = behind.includedXts().size();
+    var drafted = base.includedXts().size();
     forced.addAll(signedAgain(command, first, drafted == 0 ? 0 : drafted + 1));
     var built = client.build(command.attributes(), forced);
     // A full block is not a failure of the xTs, since they would get a block of their own.
@@ -144,12 +144,12 @@ final class OpCommands {
   /**
    * Executes the block, and continues only if its top at {@code start} has its original results.
    */
-  private ClientAnswer compared(
+  private CommandResponse compared(
       Repeat command,
       List<ExecutedTop.Run> first,
       BuildResult built,
       int start,
-      BiFunction<Payload, List<Bytes>, ClientAnswer> next) {
+      BiFunction<Payload, List<Bytes>, CommandResponse> next) {
     if (built instanceof BuildResult.Refused refused) {
       return blame(first, refused);
     }
@@ -181,13 +181,13 @@ final class OpCommands {
    * Returns the xT for which the client has refused the block, or else reports a failure. If the
    * coordinator cannot pay, an operator can still save the xTs, so none is blamed.
    */
-  private ClientAnswer blame(List<ExecutedTop.Run> first, BuildResult.Refused refused) {
+  private CommandResponse blame(List<ExecutedTop.Run> first, BuildResult.Refused refused) {
     return first.stream()
         .filter(run -> run.leg().stream().anyMatch(raw -> isNamed(raw, refused)))
         .findFirst()
         .or(() ->
             isFull(refused) && !first.isEmpty() ? Optional.of(first.getLast()) : Optional.empty())
-        .<ClientAnswer>map(run -> new Unrepeatable(run.xt(), refused.reason()))
+        .<CommandResponse>map(run -> new Unrepeatable(run.xt(), refused.reason()))
         .orElseGet(() -> new Failed(refused.reason()));
   }
 
@@ -204,7 +204,7 @@ final class OpCommands {
       return List.of();
     }
     var attributes = command.attributes();
-    return coordinator.again(
+    return coordinator.repeatedTop(
         attributes,
         BlockBuilder.payload(command.first()).block().transactions(),
         runs,

@@ -25,9 +25,9 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.sequencer.domain.client.ClientAnswer;
-import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.TopRefused;
 import network.superblock.sequencer.domain.client.TopXt;
 import org.springframework.stereotype.Component;
 
@@ -50,7 +50,7 @@ public final class TrialRunner {
   private final InstantSource clock;
 
   /** A leg of the running bundle, whose {@code begin} has this index in the block. */
-  private record Placed(TopXt xt, int begin) {
+  private record IndexedLeg(TopXt xt, int begin) {
     int end() {
       return begin + 1 + xt.leg().transactions().size();
     }
@@ -74,10 +74,10 @@ public final class TrialRunner {
    * Runs a trial build. Client failures are returned, not thrown.
    *
    * @param isWanted whether the sequencer is still waiting for the result
-   * @return {@link ClientAnswer.TooSlow} if the trial was abandoned, because it was superseded or
-   *     would end after the block is due
+   * @return {@link CommandResponse.TooSlow} if the trial was abandoned, because it was superseded
+   *     or would end after the block is due
    */
-  public ClientAnswer run(Build trial, BooleanSupplier isWanted) {
+  public CommandResponse run(Build trial, BooleanSupplier isWanted) {
     var bundle = bundleOf(trial.top(), trial.attributes().depositCount());
     var refused = refuse(bundle, it -> refusalBeforeRunning(it.xt().leg().transactions()));
     try {
@@ -92,14 +92,15 @@ public final class TrialRunner {
   }
 
   private Optional<VoteRefusal> refusalBeforeRunning(List<Bytes> leg) {
-    return LegBudget.toGasLimits(LegBudget.gasLimitOf(leg)).or(() -> coordinator.checkSigners(leg));
+    return LegBudget.checkGasLimits(LegBudget.gasLimitOf(leg))
+        .or(() -> coordinator.checkSigners(leg));
   }
 
   /**
    * Checks the bundle, but not the draft, against the rollup's leg policy. No xT is blamed, because
    * the policy may have changed since planning.
    */
-  private Optional<ClientAnswer> refuseByPolicy(Build trial, List<Placed> bundle) {
+  private Optional<CommandResponse> refuseByPolicy(Build trial, List<IndexedLeg> bundle) {
     var rules = policy.get();
     var baseFee = builder.start(trial.attributes()).baseFee();
     var gasLimit = builder.gasLimitOf(trial.attributes());
@@ -121,10 +122,10 @@ public final class TrialRunner {
         .or(() -> refuse(bundle, _ -> rules.objectionToBytes(bytes)));
   }
 
-  private ClientAnswer build(Build trial, List<Placed> bundle, BooleanSupplier isWanted) {
+  private CommandResponse build(Build trial, List<IndexedLeg> bundle, BooleanSupplier isWanted) {
     var top = builder.signedTop(trial.attributes(), trial.top());
     if (!isWanted.getAsBoolean() || !isSafeToBuild(trial, top) || !isWanted.getAsBoolean()) {
-      return new ClientAnswer.TooSlow();
+      return new CommandResponse.TooSlow();
     }
     var start = clock.instant();
     return builder.build(
@@ -140,7 +141,7 @@ public final class TrialRunner {
               .orElseGet(() ->
                   hasTime.getAsBoolean()
                       ? examine(trial, bundle, payload, hasTime)
-                      : new ClientAnswer.TooSlow());
+                      : new CommandResponse.TooSlow());
         });
   }
 
@@ -160,7 +161,8 @@ public final class TrialRunner {
   }
 
   /** Refuses a trial whose header alone shows that it has used too much gas. */
-  private Optional<ClientAnswer> refuseForGas(Build trial, List<Placed> bundle, Payload block) {
+  private Optional<CommandResponse> refuseForGas(
+      Build trial, List<IndexedLeg> bundle, Payload block) {
     var header = block.header();
     var gasUsed = gasOfTop(trial, block);
     if (trial.top().size() > 1) {
@@ -186,14 +188,14 @@ public final class TrialRunner {
     return block.header().gasUsed() - builder.start(trial.attributes()).gasUsed();
   }
 
-  private ClientAnswer examine(
-      Build trial, List<Placed> bundle, Payload payload, BooleanSupplier hasTime) {
+  private CommandResponse examine(
+      Build trial, List<IndexedLeg> bundle, Payload payload, BooleanSupplier hasTime) {
     var block = TrialBlock.imported(client, payload, hasTime);
     // Check only the draft's transactions: deposits are allowed to fail.
     if (block
         .firstFailed(trial.attributes().depositCount(), bundle.getFirst().begin())
         .isPresent()) {
-      return new ClientAnswer.Failed("a committed xT fails in block " + payload.header().ref());
+      return new CommandResponse.Failed("a committed xT fails in block " + payload.header().ref());
     }
     var prices = builder.start(trial.attributes());
     var results = bundle.stream().map(it -> result(it, block, prices)).toList();
@@ -204,7 +206,7 @@ public final class TrialRunner {
         : BlockBuilder.unproven(payload, results, logs);
   }
 
-  private SimulationResult result(Placed leg, TrialBlock block, BlockStart prices) {
+  private SimulationResult result(IndexedLeg leg, TrialBlock block, BlockStart prices) {
     for (var call : List.of(leg.begin(), block.size() - 1)) {
       if (block.firstFailed(call, call + 1).isPresent()) {
         return new SimulationResult.Failed(block.refusal(MAILBOX_FAILED, call));
@@ -235,21 +237,22 @@ public final class TrialRunner {
   }
 
   /** Describes a leg whose first failed transaction has this index in the block. */
-  private SimulationResult failure(Placed leg, TrialBlock block, int failed) {
+  private SimulationResult failure(IndexedLeg leg, TrialBlock block, int failed) {
     var first = leg.begin() + 1;
     var refusal = block.refusal(EXECUTION_FAILED, failed);
-    var miss = block.revertData(failed).flatMap(mailbox::missingReadIn);
-    if (miss.isEmpty()) {
+    var missingMessage = block.revertData(failed).flatMap(mailbox::missingReadIn);
+    if (missingMessage.isEmpty()) {
       var raw = leg.xt().leg().transactions().get(failed - first);
       return new SimulationResult.Failed(refusal.withTransaction(failed - first, raw));
     }
     var before = new SimulationResult.Succeeded(mailbox.accessesOf(block.logs(first, failed)));
-    var written = Stream.concat(before.written().stream(), miss.get().writesBefore().stream());
-    return new SimulationResult.MissingMessage(miss.get().header(), written.toList());
+    var written =
+        Stream.concat(before.written().stream(), missingMessage.get().writesBefore().stream());
+    return new SimulationResult.MissingMessage(missingMessage.get().header(), written.toList());
   }
 
   private static Optional<VoteRefusal> toGasUsed(long gas) {
-    return LegBudget.toWork(gas, 0, 0);
+    return LegBudget.checkWork(gas, 0, 0);
   }
 
   private static long sum(List<Long> gas) {
@@ -260,13 +263,13 @@ public final class TrialRunner {
    * Rejects the bundle at the first leg that fails the check, and blames that leg if the cause is
    * permanent.
    */
-  private static Optional<ClientAnswer> refuse(
-      List<Placed> bundle, Function<Placed, Optional<VoteRefusal>> check) {
-    for (var placed : bundle) {
-      var refusal = check.apply(placed);
+  private static Optional<CommandResponse> refuse(
+      List<IndexedLeg> bundle, Function<IndexedLeg, Optional<VoteRefusal>> check) {
+    for (var indexed : bundle) {
+      var refusal = check.apply(indexed);
       if (refusal.isPresent()) {
-        var leg = placed.xt().leg();
-        var blamed = refusal.get().isForNow() ? List.<XtId>of() : List.of(leg.xt());
+        var leg = indexed.xt().leg();
+        var blamed = refusal.get().isTransient() ? List.<XtId>of() : List.of(leg.xt());
         return Optional.of(new TopRefused(leg.instance(), refusal.get(), blamed));
       }
     }
@@ -274,15 +277,15 @@ public final class TrialRunner {
   }
 
   /** Finds the running bundle's xTs, which follow the draft, and their indexes in the block. */
-  private static List<Placed> bundleOf(List<TopXt> top, int deposits) {
-    var bundle = new ArrayList<Placed>();
+  private static List<IndexedLeg> bundleOf(List<TopXt> top, int deposits) {
+    var bundle = new ArrayList<IndexedLeg>();
     var begin = deposits;
     for (var xt : top) {
-      var placed = new Placed(xt, begin);
+      var indexed = new IndexedLeg(xt, begin);
       if (xt.leg().instance().equals(top.getLast().leg().instance())) {
-        bundle.add(placed);
+        bundle.add(indexed);
       }
-      begin = placed.end();
+      begin = indexed.end();
     }
     return bundle;
   }

@@ -90,7 +90,7 @@ final class LogSearch {
     try {
       return client.read("eth_getLogs", piece);
     } catch (JsonRpcException e) {
-      throw e.code() == LargeAnswers.LIMIT_EXCEEDED && reached > from ? halved(from, reached) : e;
+      throw e.code() == LargeResponses.LIMIT_EXCEEDED && reached > from ? halved(from, reached) : e;
     }
   }
 

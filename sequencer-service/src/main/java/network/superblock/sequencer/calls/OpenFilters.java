@@ -19,7 +19,7 @@ final class OpenFilters {
   private static final int ALL = 2_048;
 
   /** Geth drops a filter five to ten minutes after the last call for its changes. */
-  private static final Duration FORGOTTEN = Duration.ofMinutes(10);
+  private static final Duration EXPIRY = Duration.ofMinutes(10);
 
   private record Filter(String caller, JsonNode criteria, Instant polled) {}
 
@@ -31,8 +31,8 @@ final class OpenFilters {
   }
 
   /** Throws a {@link JsonRpcException} unless the caller may open one more filter. */
-  synchronized void requireRoom(String caller) {
-    var oldest = clock.instant().minus(FORGOTTEN);
+  synchronized void requireCapacity(String caller) {
+    var oldest = clock.instant().minus(EXPIRY);
     filters.values().removeIf(filter -> filter.polled().isBefore(oldest));
     var own = filters.values().stream().filter(filter -> filter.caller().equals(caller)).count();
     if (own >= PER_CALLER || filters.size() >= ALL) {

@@ -33,7 +33,7 @@ public final class PublicCalls {
   private final FairCalls lookups = new FairCalls("public-lookup", 3, 2, SLOW);
   private final FairCalls largeReads = FairCalls.paced("public-large-read", 2, Duration.ZERO);
   private final FairCalls filterChanges = FairCalls.paced("public-filter", 2, SLOW);
-  private final LargeAnswers large = new LargeAnswers();
+  private final LargeResponses large = new LargeResponses();
   private final Duration patience;
   private final FairCalls executions;
   private final FairCalls offerSimulations;
@@ -133,7 +133,7 @@ public final class PublicCalls {
               executions,
               clients::forExecution,
               caller,
-              LargeAnswers.key(method, parameters),
+              LargeResponses.key(method, parameters),
               call);
       case "eth_uninstallFilter" -> read(caller, call).doOnNext(_ -> filters.closed(first));
       case "eth_call",
@@ -162,7 +162,7 @@ public final class PublicCalls {
           namesPending(parameters)
               ? executeOnFirst(caller, call)
               : bySize(
-                  lookups, clients::forReads, caller, LargeAnswers.key(method, parameters), call);
+                  lookups, clients::forReads, caller, LargeResponses.key(method, parameters), call);
       case "eth_getBalance", "eth_getCode", "eth_getStorageAt", "eth_getHeaderByNumber" ->
           namesPending(parameters) ? executeOnFirst(caller, call) : read(caller, call);
       case "eth_baseFee",
@@ -201,12 +201,12 @@ public final class PublicCalls {
       Function<ExecutionClient, JsonNode> call) {
     Function<ExecutionClient, JsonNode> measured =
         client -> large.measure(key, () -> call.apply(client));
-    Callable<Mono<JsonNode>> turn =
+    Callable<Mono<JsonNode>> task =
         () ->
             large.contains(key)
                 ? run(largeReads, caller, () -> measured.apply(clients.forExecution()))
                 : Mono.just(measured.apply(usual.get()));
-    return run(queue, caller, turn).flatMap(answer -> answer);
+    return run(queue, caller, task).flatMap(response -> response);
   }
 
   /**
@@ -254,7 +254,7 @@ public final class PublicCalls {
     return read(
         caller,
         client -> {
-          filters.requireRoom(caller.name().value());
+          filters.requireCapacity(caller.name().value());
           var id = call.apply(client);
           filters.opened(caller.name().value(), id, criteria);
           return id;

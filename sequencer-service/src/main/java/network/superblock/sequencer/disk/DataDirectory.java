@@ -20,7 +20,7 @@ public record DataDirectory(Path path) {
   private static final int LONGEST = 64 << 10;
 
   /** A unique suffix for temporary files: two standalone processes may share the directory. */
-  private static final String DRAFT = ".draft-" + UUID.randomUUID();
+  private static final String TEMP_SUFFIX = ".draft-" + UUID.randomUUID();
 
   /** Reads the first 64 KiB of a file; empty if there is no such file. */
   public Optional<String> read(String name) throws IOException {
@@ -47,12 +47,12 @@ public record DataDirectory(Path path) {
 
   /** Replaces a file with binary content, atomically and durably. */
   public void write(String name, byte[] content) throws IOException {
-    var draft = draftOf(name);
-    try (var out = new FileOutputStream(draft.toFile())) {
+    var temp = tempFileOf(name);
+    try (var out = new FileOutputStream(temp.toFile())) {
       out.write(content);
       out.getFD().sync();
     }
-    Files.move(draft, path.resolve(name), ATOMIC_MOVE);
+    Files.move(temp, path.resolve(name), ATOMIC_MOVE);
     syncFolder();
   }
 
@@ -69,11 +69,11 @@ public record DataDirectory(Path path) {
   }
 
   /** Replaces a file atomically, without fsync. A power loss may revert or empty the file. */
-  public void writeWithoutWaiting(String name, String text) throws IOException {
-    Files.move(Files.writeString(draftOf(name), text), path.resolve(name), ATOMIC_MOVE);
+  public void writeWithoutSync(String name, String text) throws IOException {
+    Files.move(Files.writeString(tempFileOf(name), text), path.resolve(name), ATOMIC_MOVE);
   }
 
-  private Path draftOf(String name) throws IOException {
-    return Files.createDirectories(path).resolve(name + DRAFT);
+  private Path tempFileOf(String name) throws IOException {
+    return Files.createDirectories(path).resolve(name + TEMP_SUFFIX);
   }
 }

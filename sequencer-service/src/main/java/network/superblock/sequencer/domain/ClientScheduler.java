@@ -16,17 +16,17 @@ import network.superblock.sequencer.domain.api.SequencerEvent.TrialExecuted;
 import network.superblock.sequencer.domain.api.SequencerEvent.TrialFailed;
 import network.superblock.sequencer.domain.api.SequencerEvent.TrialRefused;
 import network.superblock.sequencer.domain.api.SequencerEvent.TrialTimedOut;
-import network.superblock.sequencer.domain.api.SequencerInput.ClientAnswered;
+import network.superblock.sequencer.domain.api.SequencerInput.ClientResponded;
 import network.superblock.sequencer.domain.api.SequencerState;
 import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
 import network.superblock.sequencer.domain.chain.RollupBlocks;
-import network.superblock.sequencer.domain.client.ClientAnswer;
-import network.superblock.sequencer.domain.client.ClientAnswer.Built;
-import network.superblock.sequencer.domain.client.ClientAnswer.Failed;
-import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
-import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.Built;
+import network.superblock.sequencer.domain.client.CommandResponse.Failed;
+import network.superblock.sequencer.domain.client.CommandResponse.HeadIs;
+import network.superblock.sequencer.domain.client.CommandResponse.TopRefused;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Unvoted;
 
 /**
@@ -53,7 +53,7 @@ final class ClientScheduler {
   void advance(SequencerState state, Instant now) {
     blocks.advance(state, now);
     var wanted = blocks.command(state, now).or(() -> trial(state, now));
-    current.give(wanted, now).ifPresent(effects);
+    current.issue(wanted, now).ifPresent(effects);
   }
 
   /** Abandons a trial build that is still running when the voting time ends. */
@@ -66,30 +66,30 @@ final class ClientScheduler {
   /** Returns the timeout event for the running trial build, if there is one. */
   private Optional<TrialTimedOut> timeout() {
     return current.command().orElse(null) instanceof Build build && build.isTrial()
-        ? blocks.next().votingTime().map(time -> new TrialTimedOut(build, current.givenAt(), time))
+        ? blocks.next().votingTime().map(time -> new TrialTimedOut(build, current.issuedAt(), time))
         : Optional.empty();
   }
 
   /** Handles the client's response, and returns the event for the state machine, if any. */
-  Optional<SequencerEvent> answered(ClientAnswered answered, Instant now) {
-    var answer = answered.answer();
+  Optional<SequencerEvent> responded(ClientResponded responded, Instant now) {
+    var response = responded.response();
     return current
-        .answered(answered)
+        .completed(responded)
         .flatMap(command ->
             command instanceof Build build
                     && !blocks.isBuilding(build)
-                    && !(answer instanceof HeadIs)
-                ? Optional.of(trialAnswered(build, answer))
-                : blockAnswered(command, answer, now));
+                    && !(response instanceof HeadIs)
+                ? Optional.of(onTrialResponse(build, response))
+                : onBlockResponse(command, response, now));
   }
 
   /**
    * Returns the times at which {@link #advance} may have something new to do. Some may have passed.
    */
-  Stream<Instant> alarms() {
+  Stream<Instant> wakeTimes() {
     var endOfTrial = timeout().map(it -> it.time().end());
-    return Stream.of(blocks.alarms(), Stream.of(current.pausedUntil()), endOfTrial.stream())
-        .flatMap(alarms -> alarms);
+    return Stream.of(blocks.wakeTimes(), Stream.of(current.pausedUntil()), endOfTrial.stream())
+        .flatMap(wakeTimes -> wakeTimes);
   }
 
   /** Q2: returns the trial build for the running bundle, if it fits before the next block. */
@@ -105,20 +105,20 @@ final class ClientScheduler {
         .filter(trial -> current.has(trial) || blocks.next().hasTimeFor(trial, now));
   }
 
-  private SequencerEvent trialAnswered(Build trial, ClientAnswer answer) {
-    if (answer instanceof Built built && built.mailboxFailure().isPresent()) {
+  private SequencerEvent onTrialResponse(Build trial, CommandResponse response) {
+    if (response instanceof Built built && built.mailboxFailure().isPresent()) {
       return mailboxFailed(trial, built.mailboxFailure().get());
     }
     // Alert, since blocks may continue while every xT fails, e.g. if the coordinator has no funds.
-    if (answer instanceof Failed(var why) && !hasTrialFailed) {
+    if (response instanceof Failed(var why) && !hasTrialFailed) {
       effects.accept(new Report(new SequencerAlert.ClientFailed(why)));
     }
-    hasTrialFailed = answer instanceof Failed;
-    return switch (answer) {
+    hasTrialFailed = response instanceof Failed;
+    return switch (response) {
       case Built built -> new TrialExecuted(trial, built);
       case TopRefused refused -> new TrialRefused(trial, refused);
-      case ClientAnswer.TooSlow _ ->
-          new TrialTimedOut(trial, current.givenAt(), blocks.next().votingTime().orElseThrow());
+      case CommandResponse.TooSlow _ ->
+          new TrialTimedOut(trial, current.issuedAt(), blocks.next().votingTime().orElseThrow());
       case Failed(var why) -> new TrialFailed(why);
       default -> new TrialFailed("its head is not the parent of the trial block");
     };
@@ -137,16 +137,16 @@ final class ClientScheduler {
         trial, new TopRefused(trial.top().getLast().leg().instance(), why, List.of()));
   }
 
-  private Optional<SequencerEvent> blockAnswered(
-      ClientCommand command, ClientAnswer answer, Instant now) {
+  private Optional<SequencerEvent> onBlockResponse(
+      ClientCommand command, CommandResponse response, Instant now) {
     var before = blocks.head();
-    var trouble = blocks.answered(command, answer, now);
-    if (trouble.isEmpty()) {
+    var failure = blocks.onResponse(command, response, now);
+    if (failure.isEmpty()) {
       current.succeed();
     } else if (current.fail(now)) {
-      effects.accept(new Report(new SequencerAlert.ClientFailed(trouble.get())));
+      effects.accept(new Report(new SequencerAlert.ClientFailed(failure.get())));
     }
-    if (!blocks.next().takeMove()) {
+    if (!blocks.next().pollHeadMoved()) {
       return Optional.empty();
     }
     var head = blocks.head();

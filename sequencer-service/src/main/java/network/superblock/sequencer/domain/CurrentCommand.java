@@ -3,8 +3,8 @@ package network.superblock.sequencer.domain;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import network.superblock.sequencer.domain.api.SequencerEffect.GiveCommand;
-import network.superblock.sequencer.domain.api.SequencerInput.ClientAnswered;
+import network.superblock.sequencer.domain.api.SequencerEffect.IssueCommand;
+import network.superblock.sequencer.domain.api.SequencerInput.ClientResponded;
 import network.superblock.sequencer.domain.client.ClientCommand;
 
 /** Tracks the execution client's single pending command, and backs off after a failure. */
@@ -16,29 +16,29 @@ final class CurrentCommand {
   private Optional<ClientCommand> command = Optional.empty();
   private Instant pausedUntil = Instant.MIN;
   private boolean isFailing;
-  private Instant givenAt = Instant.MIN;
+  private Instant issuedAt = Instant.MIN;
 
   /**
    * Replaces the pending command with {@code wanted}. A command that moves the head is never
    * replaced, because the head could then move after the next command.
    */
-  Optional<GiveCommand> give(Optional<ClientCommand> wanted, Instant now) {
+  Optional<IssueCommand> issue(Optional<ClientCommand> wanted, Instant now) {
     if (wanted.equals(command) || command.filter(ClientCommand::movesHead).isPresent()) {
       return Optional.empty();
     }
     command = now.isBefore(pausedUntil) ? Optional.empty() : wanted;
-    givenAt = now;
-    return command.map(given -> new GiveCommand(++number, given));
+    issuedAt = now;
+    return command.map(given -> new IssueCommand(++number, given));
   }
 
   /** Returns the command that the response belongs to; empty if it was superseded. */
-  Optional<ClientCommand> answered(ClientAnswered answer) {
-    if (answer.command() != number) {
+  Optional<ClientCommand> completed(ClientResponded response) {
+    if (response.command() != number) {
       return Optional.empty();
     }
-    var answered = command;
+    var completed = command;
     command = Optional.empty();
-    return answered;
+    return completed;
   }
 
   Optional<ClientCommand> command() {
@@ -50,8 +50,8 @@ final class CurrentCommand {
     command = Optional.empty();
   }
 
-  Instant givenAt() {
-    return givenAt;
+  Instant issuedAt() {
+    return issuedAt;
   }
 
   boolean has(ClientCommand wanted) {
@@ -60,10 +60,10 @@ final class CurrentCommand {
 
   /** Records a failed command. Returns true for the first of consecutive failures. */
   boolean fail(Instant now) {
-    var isNews = !isFailing;
+    var isFirstFailure = !isFailing;
     isFailing = true;
     pausedUntil = now.plus(PAUSE);
-    return isNews;
+    return isFirstFailure;
   }
 
   void succeed() {

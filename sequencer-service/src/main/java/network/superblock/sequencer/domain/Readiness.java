@@ -47,11 +47,11 @@ final class Readiness {
   }
 
   /** Returns a reason to refuse xTs that also aborts a running bundle not yet voted on. */
-  Optional<WaitReason> objection(Instant now) {
+  Optional<WaitReason> waitReason(Instant now) {
     return isLeaving
         ? Optional.of(WaitReason.LEAVING)
         : blocks
-            .objection(now)
+            .waitReason(now)
             .or(() -> Optional.of(WaitReason.FORK_AHEAD).filter(_ -> isForkAhead));
   }
 
@@ -70,7 +70,7 @@ final class Readiness {
     if (blocks.outbox().rejection().isPresent()) {
       return new Waiting(WaitReason.REJECTED);
     }
-    return objection(now)
+    return waitReason(now)
         .<SequencerState>map(Waiting::new)
         .orElseGet(() -> outstanding.areOverdue() ? new Submission() : new BuildingFree());
   }

@@ -20,7 +20,7 @@ import network.superblock.sequencer.domain.api.SequencerInput;
 import network.superblock.sequencer.domain.api.SequencerInput.BlockDue;
 import network.superblock.sequencer.domain.api.SequencerInput.BlockFetched;
 import network.superblock.sequencer.domain.api.SequencerInput.ClaimRead;
-import network.superblock.sequencer.domain.api.SequencerInput.ClientAnswered;
+import network.superblock.sequencer.domain.api.SequencerInput.ClientResponded;
 import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
 import network.superblock.sequencer.domain.api.SequencerInput.HistoryRead;
 import network.superblock.sequencer.domain.api.SequencerInput.LeavingChanged;
@@ -40,8 +40,8 @@ import network.superblock.sequencer.domain.chain.OutstandingXts;
 import network.superblock.sequencer.domain.chain.RollupBlocks;
 import network.superblock.sequencer.domain.opstack.OpBlocks;
 import network.superblock.sequencer.domain.standalone.ClockBlocks;
+import network.superblock.sequencer.domain.voting.BundleParticipation.PendingWithdrawal;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Taken;
-import network.superblock.sequencer.domain.voting.BundleParticipation.Unanswered;
 
 /**
  * One rollup's sequencer. It processes inputs one at a time and returns effects; it has no clock
@@ -55,7 +55,7 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Unanswered
 public final class Sequencer {
 
   /** Grace period beyond one slot without a record before the publisher is unresponsive. */
-  private static final Duration LATENESS = Duration.ofSeconds(3);
+  private static final Duration PUBLISHER_GRACE = Duration.ofSeconds(3);
 
   private final SequencerRules rules;
   private final RollupBlocks blocks;
@@ -67,7 +67,7 @@ public final class Sequencer {
   private final List<SequencerEffect> effects = new ArrayList<>();
   private boolean hasReadHistory;
 
-  private Instant heardAt = Instant.MIN;
+  private Instant lastRecordAt = Instant.MIN;
   private Optional<Instant> wakeAt = Optional.empty();
 
   /**
@@ -88,7 +88,7 @@ public final class Sequencer {
       this.blocks = new ClockBlocks(rules, head, timestamp, outstanding, this::send, this::report);
       this.opNode = Optional.empty();
     }
-    blocks.outbox().history().recall(sent);
+    blocks.outbox().history().load(sent);
     this.recovery = new SequencerRecovery(rules, blocks, outstanding, effects::add);
     this.table = new SequencerTable(rules, blocks, outstanding, this::send, this::report);
     this.client = new ClientScheduler(blocks, effects::add);
@@ -122,7 +122,7 @@ public final class Sequencer {
       return hasReadHistory && !(recovery.awaitsClaim() && recovery.mayOweXts()) && isAtRest();
     }
     return !(table.state() instanceof BuildingLocked(Taken _))
-        && !(table.state() instanceof BuildingLocked(Unanswered _))
+        && !(table.state() instanceof BuildingLocked(PendingWithdrawal _))
         && outstanding.ids().isEmpty()
         && isAtRest();
   }
@@ -150,14 +150,14 @@ public final class Sequencer {
         rules.op().flatMap(OpRules::maxBlockDelay),
         outstanding.ids(),
         isFollowing ? 0 : blocks.outbox().countUnsent(blocks.head()),
-        blocks.outbox().countUnjudged(),
+        blocks.outbox().countAwaitingVerdict(),
         blocks.outbox().rejection(),
         opNode.map(OpNodeBlocks::waiting).orElse(List.of()));
   }
 
   private void dispatch(SequencerInput input, Instant now) {
     if (input instanceof SlotRecordRead) {
-      heardAt = now;
+      lastRecordAt = now;
     }
     if (input instanceof SlotRecordRead(SlotRecord.Opens opens)) {
       recovery.open(opens.opening());
@@ -180,8 +180,8 @@ public final class Sequencer {
       case NextBlockPlanned(var attributes) ->
           opNode.ifPresentOrElse(
               op -> op.plan(attributes, now), () -> blocks.next().plan(attributes));
-      case BlockFetched(var block) -> blocks.know(block);
-      case ClientAnswered e -> client.answered(e, now).ifPresent(event -> table.on(event, now));
+      case BlockFetched(var block) -> blocks.onBlockFetched(block);
+      case ClientResponded e -> client.responded(e, now).ifPresent(event -> table.on(event, now));
       case SequencerInput.ForkAhead e -> table.on(e, now);
       case LeavingChanged e -> table.on(e, now);
       case SequencerInput.Stopping _ -> {
@@ -192,7 +192,7 @@ public final class Sequencer {
         if (requireOpNode().isMadeByAnother(e)) {
           recovery.doubtClaim();
         }
-        requireOpNode().choose(e);
+        requireOpNode().onForkChoice(e);
       }
       case PayloadRequested e -> requireOpNode().request(e, now);
       case Ticked _ -> {}
@@ -208,14 +208,14 @@ public final class Sequencer {
     }
     opNode.ifPresent(op -> op.raiseEvents(event -> table.on(event, now), now));
     if (hasReadHistory && !recovery.awaitsClaim()) {
-      opNode.ifPresent(op -> op.learn(table.state(), now));
+      opNode.ifPresent(op -> op.finishRecovery(table.state(), now));
     }
     table.on(new Ticked(), now);
     client.advance(table.state(), now);
     // Persist the restart note first, before any vote of this step is sent.
     opNode.flatMap(op -> op.noteToWrite(table.state())).ifPresent(effects::addFirst);
-    return Stream.concat(table.alarms(), client.alarms())
-        .filter(alarm -> alarm.isAfter(now))
+    return Stream.concat(table.wakeTimes(), client.wakeTimes())
+        .filter(time -> time.isAfter(now))
         .min(Instant::compareTo);
   }
 
@@ -236,8 +236,8 @@ public final class Sequencer {
     if (shownState() instanceof Waiting(var reason)) {
       return Optional.of(reason.text());
     }
-    return heardAt.isBefore(now.minus(rules.schedule().duration()).minus(LATENESS))
-        ? Optional.of("the publisher has been unresponsive since " + heardAt)
+    return lastRecordAt.isBefore(now.minus(rules.schedule().duration()).minus(PUBLISHER_GRACE))
+        ? Optional.of("the publisher has been unresponsive since " + lastRecordAt)
         : Optional.empty();
   }
 

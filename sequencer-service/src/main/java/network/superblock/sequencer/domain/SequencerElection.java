@@ -68,7 +68,7 @@ final class SequencerElection {
   }
 
   /** Tracks the highest term seen while replaying the rollup's records. */
-  void note(Term writer) {
+  void observeTerm(Term writer) {
     if (phase == Phase.READING && writer.compareTo(term) > 0) {
       term = writer;
     }

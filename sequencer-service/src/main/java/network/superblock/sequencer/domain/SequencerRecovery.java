@@ -123,7 +123,7 @@ final class SequencerRecovery {
     if (!isReading()) {
       return;
     }
-    election.note(own.term());
+    election.observeTerm(own.term());
     switch (own.message()) {
       case Vote vote -> {
         votes.start(vote.instance(), vote.xt());

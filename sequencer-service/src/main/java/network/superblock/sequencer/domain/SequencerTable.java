@@ -58,8 +58,8 @@ import network.superblock.sequencer.domain.chain.VerdictApplier;
 import network.superblock.sequencer.domain.voting.BundleLegs;
 import network.superblock.sequencer.domain.voting.BundleParticipation;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Inherited;
+import network.superblock.sequencer.domain.voting.BundleParticipation.PendingWithdrawal;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Taken;
-import network.superblock.sequencer.domain.voting.BundleParticipation.Unanswered;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Unvoted;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Voted;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
@@ -115,7 +115,7 @@ final class SequencerTable {
   }
 
   /** Returns the times at which the state needs a {@link Ticked}. Some may have passed. */
-  Stream<Instant> alarms() {
+  Stream<Instant> wakeTimes() {
     return switch (state) {
       case BuildingLocked(Withdrawn p) -> Stream.of(p.until());
       case BuildingLocked _, Ready _, Waiting _ -> Stream.empty();
@@ -130,7 +130,7 @@ final class SequencerTable {
     return switch (new When(state, event)) {
       // After a restart
       case When(_, Recovered e) -> resume(e, now);
-      case When(BuildingLocked(Inherited p), SlotRecordRead(VoteReleased r)) when answers(p, r) ->
+      case When(BuildingLocked(Inherited p), SlotRecordRead(VoteReleased r)) when releases(p, r) ->
           refuseInherited(p);
       case When(BuildingLocked(Inherited p), SlotRecordRead(Opens r)) when precedes(r, p) ->
           openBeforeInherited(r.opening(), now);
@@ -145,7 +145,7 @@ final class SequencerTable {
           refuseAtOnce(s, r);
 
       // Q3: vote to commit, or Q4: vote to abort if a leg deviated from the plan
-      case When(BuildingLocked(Unvoted p), TrialExecuted e) -> takeResults(p, e, now);
+      case When(BuildingLocked(Unvoted p), TrialExecuted e) -> onTrialExecuted(p, e, now);
 
       // Q4: the bundle cannot run in the next block
       case When(BuildingLocked(Unvoted p), TrialRefused e) when mayFitNextBlock(p, e) ->
@@ -160,7 +160,7 @@ final class SequencerTable {
           new BuildingLocked(voting.timedOut(p, e.trial(), e.begunAt(), e.time()));
       case When(BuildingLocked(Unvoted p), TrialTimedOut _) -> awaitNextBlock(p);
       case When(BuildingLocked(Unvoted p), TrialFailed(var why)) -> blameClient(p, why);
-      case When(BuildingLocked(Unvoted p), Ticked _) when readiness.objection(now).isPresent() ->
+      case When(BuildingLocked(Unvoted p), Ticked _) when readiness.waitReason(now).isPresent() ->
           refuseForNow(p, now);
       case When(BuildingLocked(Unvoted p), Ticked _) when !barred(p, now).isEmpty() ->
           blameBarred(p, now);
@@ -170,19 +170,19 @@ final class SequencerTable {
 
       // Q5: the publisher's decision arrives
       case When(BuildingLocked(var p), SlotRecordRead(Decided r))
-          when isOf(p, r.instance()) && restsOnAnotherVote(p, r) ->
+          when isOf(p, r.instance()) && countsAnotherVote(p, r) ->
           refuseCommit(r, now);
       case When(BuildingLocked(Voted p), SlotRecordRead(Decided r))
           when isOf(p, r.instance()) && r.decision().isCommit() ->
           addToDraft(p, r, now);
       case When(BuildingLocked(Withdrawn p), SlotRecordRead(Decided r))
-          when isOf(p, r.instance()) && blocks.takesLate(r) ->
+          when isOf(p, r.instance()) && blocks.acceptsLateCommit(r) ->
           addToDraft(p, r, now);
       case When(BuildingLocked(var p), SlotRecordRead(Decided r)) when isOf(p, r.instance()) ->
           end(r, now);
       case When(_, SlotRecordRead(Decided r)) when outstanding.commitsHere(r) && isPassed(r) ->
           refuseLateCommit(r);
-      case When(_, SlotRecordRead(Decided r)) when outstanding.commitsHere(r) -> owe(r);
+      case When(_, SlotRecordRead(Decided r)) when outstanding.commitsHere(r) -> addOutstanding(r);
 
       // Q7: a block is due while a vote awaits its decision
       case When(BuildingLocked(Voted p), BlockDue(var block)) when blocks.next().awaits(block) ->
@@ -194,7 +194,7 @@ final class SequencerTable {
       case When(BuildingLocked(Voted p), NewHead _) -> new BuildingLocked(voting.withdraw(p, now));
 
       // Q7, Q8: the publisher confirms the vote withdrawal. Until then, blocks are withheld.
-      case When(BuildingLocked(Withdrawn p), SlotRecordRead(VoteReleased r)) when answers(p, r) ->
+      case When(BuildingLocked(Withdrawn p), SlotRecordRead(VoteReleased r)) when releases(p, r) ->
           executeAgain(p);
 
       // Submission: the publisher seals the slot
@@ -243,7 +243,7 @@ final class SequencerTable {
     return readiness.isLater(opens.slot()) && !opens.slot().isAfter(inherited.instance().slot());
   }
 
-  private boolean answers(Unanswered withdrawal, VoteReleased release) {
+  private boolean releases(PendingWithdrawal withdrawal, VoteReleased release) {
     return release.equals(
         new VoteReleased(withdrawal.instance(), rules.chain(), withdrawal.number()));
   }
@@ -253,7 +253,7 @@ final class SequencerTable {
    * vote may commit: after any other, the rollup may have sent its next block. The candidate hash
    * is compared as well as the vote number, because the publisher can start an instance twice.
    */
-  private boolean restsOnAnotherVote(BundleParticipation participation, Decided decided) {
+  private boolean countsAnotherVote(BundleParticipation participation, Decided decided) {
     if (!(decided.decision() instanceof Decision.Commit(var votes))) {
       return false;
     }
@@ -282,7 +282,7 @@ final class SequencerTable {
    * block is due early enough for a retry.
    */
   private boolean mayFitNextBlock(Unvoted unvoted, TrialRefused refused) {
-    return refused.answer().refusal().cause() == BLOCK_FULL
+    return refused.response().refusal().cause() == BLOCK_FULL
         && refused.trial().top().size() > unvoted.legs().top().size()
         && !blocks.next().isDueAfter(unvoted.legs().deadline());
   }
@@ -323,7 +323,7 @@ final class SequencerTable {
     var accepted = slot.headOf(rules.chain());
     if (accepted.isPresent() && blocks.isJoined()) {
       var rollup = slot.ledger().rollups().get(rules.chain());
-      blocks.hold(accepted.get(), rollup == null ? 0 : rollup.rewinds().count());
+      blocks.reconcile(accepted.get(), rollup == null ? 0 : rollup.rewinds().count());
     } else if (accepted.isPresent()) {
       outstanding.read(slot);
       blocks.join(accepted.get());
@@ -346,7 +346,7 @@ final class SequencerTable {
     return waiting;
   }
 
-  private SequencerState takeResults(Unvoted unvoted, TrialExecuted executed, Instant now) {
+  private SequencerState onTrialExecuted(Unvoted unvoted, TrialExecuted executed, Instant now) {
     lastTrial = Optional.of(executed);
     var next = voting.executed(unvoted, executed.trial(), executed.built());
     return next instanceof Unvoted confirmed
@@ -361,7 +361,7 @@ final class SequencerTable {
   private SequencerState voteIfDone(Unvoted unvoted, Instant now) {
     // A new head resets the legs' results, so the last trial build is still valid here.
     var executed = lastTrial.orElseThrow();
-    if (!blocks.canVote() || !blocks.next().takesVotes(now)) {
+    if (!blocks.canVote() || !blocks.next().acceptsVotes(now)) {
       return new BuildingLocked(unvoted);
     }
     var candidate = rules.block(executed.built().block(), executed.trial().top());
@@ -381,7 +381,7 @@ final class SequencerTable {
   }
 
   private SequencerState refuseForNow(Unvoted unvoted, Instant now) {
-    var why = new VoteRefusal(RECOVERING, readiness.objection(now).orElseThrow().text());
+    var why = new VoteRefusal(RECOVERING, readiness.waitReason(now).orElseThrow().text());
     return new BuildingLocked(voting.refuse(unvoted, why, List.of()));
   }
 
@@ -427,7 +427,7 @@ final class SequencerTable {
     return readiness.idle(now);
   }
 
-  private SequencerState owe(Decided commit) {
+  private SequencerState addOutstanding(Decided commit) {
     outstanding.read(commit);
     return state;
   }

@@ -97,13 +97,13 @@ final class RpcMethods {
     };
   }
 
-  private Mono<JsonNode> simulate(Caller caller, JsonNode question) {
+  private Mono<JsonNode> simulate(Caller caller, JsonNode request) {
     if (!caller.maySubmit()) {
       throw JsonRpcException.refused(
           "a simulation needs an API key with the role submit; use POST /api/v1/xts/simulate");
     }
     return calls.execute(
-        caller, () -> simulations.answer(parsed(() -> SimulationJson.question(question))));
+        caller, () -> simulations.response(parsed(() -> SimulationJson.request(request))));
   }
 
   /**
@@ -115,7 +115,7 @@ final class RpcMethods {
       throw JsonRpcException.refused("only the queue plans bundles; use POST /api/v1/xts/simulate");
     }
     return calls.plan(
-        caller, () -> simulations.answer(parsed(() -> SimulationJson.bundleRound(round))));
+        caller, () -> simulations.response(parsed(() -> SimulationJson.bundleRound(round))));
   }
 
   private Mono<JsonNode> forward(Caller caller, String method, ArrayNode given) {
@@ -217,9 +217,9 @@ final class RpcMethods {
             (nonce, balance) -> NODES.objectNode().set("nonce", nonce).set("balance", balance));
   }
 
-  private JsonNode accounts(ExecutionClient client, JsonNode question) {
-    var accounts = parsed(() -> AccountsJson.addresses(question));
-    return AccountsJson.answer(
+  private JsonNode accounts(ExecutionClient client, JsonNode request) {
+    var accounts = parsed(() -> AccountsJson.addresses(request));
+    return AccountsJson.response(
         accounts,
         client
             .accounts(accounts)

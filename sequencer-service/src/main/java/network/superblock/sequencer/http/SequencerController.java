@@ -38,6 +38,6 @@ class SequencerController {
   Flux<ServerSentEvent<SequencerStreamEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     var from = EventStreams.lastEventId(lastEventId, monitor.events().lastId());
-    return streams.after(from, monitor.events(), monitor.news());
+    return streams.after(from, monitor.events(), monitor.eventSignal());
   }
 }

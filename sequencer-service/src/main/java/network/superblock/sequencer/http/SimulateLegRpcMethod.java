@@ -45,9 +45,9 @@ final class SimulateLegRpcMethod {
   /**
    * The poll interval for op-node's attributes, which follow a new head by tens of milliseconds.
    */
-  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(10);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
-  private static final int LOOKS = 10;
+  private static final int MAX_POLLS = 10;
 
   /** The coordinator's minimum balance, in empty legs: a margin for messages and gas limits. */
   private static final int LEGS_TO_AFFORD = 20;
@@ -117,7 +117,7 @@ final class SimulateLegRpcMethod {
   /** Returns the {@link AnnouncedBlock} that follows the client's head. */
   JsonNode nextBlock(ExecutionClient client) {
     var head = client.head();
-    var objection = BlockLimits.objection(head.gasLimit());
+    var objection = BlockLimits.checkGasLimit(head.gasLimit());
     if (objection.isPresent()) {
       throw JsonRpcException.refused(objection.get());
     }
@@ -145,8 +145,8 @@ final class SimulateLegRpcMethod {
    * with its L1 origin. Omits op-node's deposits: with them, querying the fees would build a block.
    */
   private Optional<BlockAttributes> plannedAfter(BlockHeader head) {
-    for (var looks = 0; looks < LOOKS && awaitsOpNode(head); looks++) {
-      pause.accept(BETWEEN_LOOKS);
+    for (var polls = 0; polls < MAX_POLLS && awaitsOpNode(head); polls++) {
+      pause.accept(POLL_INTERVAL);
     }
     return planned
         .get()
@@ -169,13 +169,13 @@ final class SimulateLegRpcMethod {
    * @throws JsonRpcException if the request names another chain or an unknown parent
    * @throws network.superblock.service.lifecycle.UnavailableException if the client cannot simulate
    */
-  JsonNode answer(SimulateLegRequest question) {
+  JsonNode response(SimulateLegRequest request) {
     var client = clients.forExecution();
     var head = client.head();
-    requireOwnParent(client, head, question.round().chain(), question.block());
-    letBlockPass(head, LegSimulator.mostGasOf(question));
-    var block = client.simulation(question.block());
-    return SimulationJson.write(new LegSimulator(block, coordinator.mailbox(), question).run());
+    requireOwnParent(client, head, request.round().chain(), request.block());
+    letBlockPass(head, LegSimulator.maxGasOf(request));
+    var block = client.simulation(request.block());
+    return SimulationJson.write(new LegSimulator(block, coordinator.mailbox(), request).run());
   }
 
   /**
@@ -185,11 +185,11 @@ final class SimulateLegRpcMethod {
    * @throws JsonRpcException if the request names another chain or an unknown parent
    * @throws network.superblock.service.lifecycle.UnavailableException if the client cannot simulate
    */
-  JsonNode answer(BundleRound round) {
+  JsonNode response(BundleRound round) {
     var client = clients.forExecution();
     var head = client.head();
     requireOwnParent(client, head, round.chain(), round.block());
-    var refusal = SimulationJson.writeBundleAnswer(Optional.empty());
+    var refusal = SimulationJson.writeBundleResponse(Optional.empty());
     var ofLegs = BundleSimulator.gasLimitOf(round.legs());
     var ofDraft = BundleSimulator.gasLimitOf(round.draft());
     if (ofLegs > head.gasLimit() || ofDraft / BLOCKS_OF_A_DRAFT > head.gasLimit()) {
@@ -198,9 +198,9 @@ final class SimulateLegRpcMethod {
     if (coordinator.votesFor(after(head).timestamp(), clock.instant()).isZero()) {
       letBlockPass(head, ofDraft + ofLegs);
     }
-    var answer =
-        SimulationJson.writeBundleAnswer(bundles.run(client.simulation(round.block()), round));
-    return SimulationJson.fits(answer) ? answer : refusal;
+    var response =
+        SimulationJson.writeBundleResponse(bundles.run(client.simulation(round.block()), round));
+    return SimulationJson.fits(response) ? response : refusal;
   }
 
   /** Waits for the next block if this much gas could delay it. */

@@ -53,7 +53,7 @@ public final class RegisteredSignatures implements SequencerSignatures {
    * @param l1Block the finalized L1 block that the slot names
    * @throws UnavailableException if L1 does not respond, or has not finalized that block yet
    */
-  void learnVoters(InstanceId instance, List<XtId> xts, CommitProof proof, long l1Block) {
+  void refreshVoterKeys(InstanceId instance, List<XtId> xts, CommitProof proof, long l1Block) {
     var bundle = Bundle.hashOf(proof.votes().keySet(), xts);
     if (proof.votes().entrySet().stream()
         .allMatch(vote ->

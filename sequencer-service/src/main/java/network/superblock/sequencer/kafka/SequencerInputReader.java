@@ -109,8 +109,8 @@ public final class SequencerInputReader implements AutoCloseable {
 
   private void read() throws InterruptedException, ExecutionException {
     preconfirmer.catchingUp();
-    var place = clients.sharedSlotPlace("slots");
-    try (var slots = slots(place)) {
+    var position = clients.sharedSlotPosition("slots");
+    try (var slots = slots(position)) {
       slots.caughtUp().toCompletableFuture().get();
       var since = ReadFrom.since(historyStart.minus(MARGIN));
       var oldest = acceptedUpTo.minus(MARGIN);
@@ -123,38 +123,38 @@ public final class SequencerInputReader implements AutoCloseable {
     }
   }
 
-  private TopicReader slots(SharedSlotLogPosition place) {
-    var from = place.read().orElseGet(() -> clients.beforeLastSlotRecords(RECENT_RECORDS));
+  private TopicReader slots(SharedSlotLogPosition position) {
+    var from = position.read().orElseGet(() -> clients.beforeLastSlotRecords(RECENT_RECORDS));
     try {
-      return clients.readSlots("slots", from, new Slots(place, from));
+      return clients.readSlots("slots", from, new Slots(position, from));
     } catch (IllegalArgumentException e) {
       log.warn("reading the slot topic's last records: {}", e.getMessage());
       var recent = clients.beforeLastSlotRecords(RECENT_RECORDS);
-      return clients.readSlots("slots", recent, new Slots(place, recent));
+      return clients.readSlots("slots", recent, new Slots(position, recent));
     }
   }
 
   private final class Slots implements SlotReceiver {
 
     private final SharedSlotLogPosition shared;
-    private SlotLogPosition place;
+    private SlotLogPosition position;
     private boolean isCaughtUp;
 
     Slots(SharedSlotLogPosition shared, SlotLogPosition from) {
       this.shared = shared;
-      this.place = from;
+      this.position = from;
     }
 
     @Override
     public void receive(List<SlotEntry> entries) throws InterruptedException {
       // Refresh keys before delivering any record, because a failure retries the whole batch.
-      entries.forEach(SequencerInputReader.this::learnVoters);
+      entries.forEach(SequencerInputReader.this::refreshVoterKeys);
       for (var entry : entries) {
         if (entry.record() instanceof SlotRecord.Opens opens) {
           acceptedUpTo = opens.opening().acceptedUpTo(chain).orElse(Instant.EPOCH);
           historyStart = opens.opening().acceptedUpTo(chain).orElse(entry.timestamp());
-          if (place.leader().isPresent()) {
-            shared.keep(place, entry.after().next());
+          if (position.leader().isPresent()) {
+            shared.store(position, entry.after().next());
           }
         }
         // Precompute the bindings here, off the block-building thread. Replayed bundles never run.
@@ -166,7 +166,7 @@ public final class SequencerInputReader implements AutoCloseable {
           }
         }
         inbox.put(new SequencerInput.SlotRecordRead(entry.record()));
-        place = entry.after();
+        position = entry.after();
       }
     }
 
@@ -176,11 +176,11 @@ public final class SequencerInputReader implements AutoCloseable {
     }
   }
 
-  private void learnVoters(SlotEntry entry) {
+  private void refreshVoterKeys(SlotEntry entry) {
     var l1Block = entry.after().l1Block();
     if (entry.record() instanceof SlotRecord.Decided(var instance, var xts, Decision.Commit commit)
         && commit.votes().containsKey(chain)) {
-      signatures.learnVoters(instance, xts, CommitProof.of(commit), l1Block);
+      signatures.refreshVoterKeys(instance, xts, CommitProof.of(commit), l1Block);
     }
     if (entry.record() instanceof SlotRecord.Opens opens) {
       var ledger = opens.opening().ledger();
@@ -189,7 +189,7 @@ public final class SequencerInputReader implements AutoCloseable {
           .forEach((instance, proof) -> {
             var bundle = ledger.unsettled().get(instance);
             if (bundle != null && bundle.broken().isEmpty() && proof.votes().containsKey(chain)) {
-              signatures.learnVoters(instance, bundle.ids(), proof, l1Block);
+              signatures.refreshVoterKeys(instance, bundle.ids(), proof, l1Block);
             }
           });
     }

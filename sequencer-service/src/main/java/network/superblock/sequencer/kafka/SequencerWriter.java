@@ -88,7 +88,7 @@ public final class SequencerWriter implements AutoCloseable {
             "sending a " + kind,
             () -> {
               var begun = begin(batch);
-              if (!begun.isCompletedExceptionally() || isHopeless(begun.exceptionNow())) {
+              if (!begun.isCompletedExceptionally() || isPermanent(begun.exceptionNow())) {
                 return begun;
               }
               throw new UnavailableException("the producer refuses it", begun.exceptionNow());
@@ -125,7 +125,7 @@ public final class SequencerWriter implements AutoCloseable {
   }
 
   /** Returns whether readers would refuse the message, so that retrying is useless. */
-  private static boolean isHopeless(Throwable failure) {
+  private static boolean isPermanent(Throwable failure) {
     return failure instanceof IllegalArgumentException
         || failure.getCause() instanceof RecordTooLargeException;
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.clients.l1.L1Client;
-import network.superblock.clients.l1.L1Client.PlacedLog;
+import network.superblock.clients.l1.L1Client.MinedLog;
 import network.superblock.clients.l1.L1Properties;
 import network.superblock.contracts.HeadSettled;
 import network.superblock.contracts.SettlementContract;
@@ -63,7 +63,7 @@ final class SettledHeadReader {
   private final Address contract;
   private final ChainId chain;
   private @Nullable L1BlockRef seen;
-  private List<PlacedLog> notFinal = List.of();
+  private List<MinedLog> notFinal = List.of();
   private Search last;
   private Heads heads = Heads.NONE;
 
@@ -158,8 +158,8 @@ final class SettledHeadReader {
     return Optional.empty();
   }
 
-  private List<PlacedLog> events(long first, long end) {
-    var events = new ArrayList<PlacedLog>();
+  private List<MinedLog> events(long first, long end) {
+    var events = new ArrayList<MinedLog>();
     for (var from = first; from <= end; from += settings.logRange()) {
       var to = Math.min(end, from + settings.logRange() - 1);
       events.addAll(l1.logsMatching(contract, HeadSettled.filtersOf(chain), from, to));
@@ -168,7 +168,7 @@ final class SettledHeadReader {
   }
 
   /** Finds the last settled head that no rollback in or after these events has voided. */
-  private static Optional<HeadSettled> newest(List<PlacedLog> events, long lastValidSince) {
+  private static Optional<HeadSettled> newest(List<MinedLog> events, long lastValidSince) {
     var lastValid = lastValidSince;
     for (var event : events.reversed()) {
       var head = HeadSettled.of(event.log());
@@ -180,19 +180,19 @@ final class SettledHeadReader {
     return Optional.empty();
   }
 
-  private static long lastValid(List<PlacedLog> events, long lastValidSince) {
+  private static long lastValid(List<MinedLog> events, long lastValidSince) {
     return events.stream()
         .mapToLong(SettledHeadReader::lastValid)
         .reduce(lastValidSince, Math::min);
   }
 
-  private static long lastValid(PlacedLog event) {
+  private static long lastValid(MinedLog event) {
     return SettlementContract.event(event.log()).orElse(null) instanceof RolledBack rollback
         ? rollback.lastValid().value()
         : NO_ROLLBACK;
   }
 
-  private static List<BlockRef> blocksOf(List<PlacedLog> events) {
+  private static List<BlockRef> blocksOf(List<MinedLog> events) {
     return events.stream()
         .flatMap(event -> HeadSettled.of(event.log()).stream())
         .map(HeadSettled::block)

@@ -2,8 +2,8 @@ package network.superblock.sequencer.proxy;
 
 import java.util.Optional;
 import network.superblock.protocol.planning.LegPolicy;
-import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.sequencer.proxy.engine.EngineCall;
+import network.superblock.sequencer.proxy.engine.EngineResponse;
 import tools.jackson.databind.node.BooleanNode;
 
 /**
@@ -24,17 +24,17 @@ final class BatcherThrottle {
   }
 
   /** Handles a {@code miner_setMaxDASize} call; returns empty for any other method. */
-  Optional<EngineAnswer> take(EngineCall call) {
+  Optional<EngineResponse> handle(EngineCall call) {
     if (!call.method().equals("miner_setMaxDASize")) {
       return Optional.empty();
     }
     var sizes =
         call.json().path("params").valueStream().map(it -> it.stringValueOpt().orElse("")).toList();
     if (sizes.size() != 2 || !sizes.stream().allMatch(it -> it.matches("0x\\p{XDigit}{1,16}"))) {
-      return Optional.of(EngineAnswer.error(call, INVALID_PARAMS, "expected two numbers in hex"));
+      return Optional.of(EngineResponse.error(call, INVALID_PARAMS, "expected two numbers in hex"));
     }
     current = new LegPolicy.Throttle(limitOf(sizes.getFirst()), limitOf(sizes.getLast()));
-    return Optional.of(EngineAnswer.result(call, BooleanNode.TRUE));
+    return Optional.of(EngineResponse.result(call, BooleanNode.TRUE));
   }
 
   /** The batcher sends 0 for no limit. */

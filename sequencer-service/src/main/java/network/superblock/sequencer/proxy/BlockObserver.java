@@ -15,8 +15,8 @@ import network.superblock.api.sequencer.ModeReport;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.opstack.OpJson;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
-import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.sequencer.proxy.engine.EngineCall;
+import network.superblock.sequencer.proxy.engine.EngineResponse;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
 import org.slf4j.Logger;
@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
  * <p>A trial has no mempool section, because fetching it from op-node's build job would end the job
  * early and so change the block.
  */
-final class BlockObserver implements OpNodeFollower, AutoCloseable {
+final class BlockObserver implements OpNodeHandler, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(BlockObserver.class);
   private static final int DIFFERENCES_KEPT = 20;
@@ -96,14 +96,14 @@ final class BlockObserver implements OpNodeFollower, AutoCloseable {
   }
 
   @Override
-  public EngineAnswer getPayload(
-      EngineCall call, Optional<Job> job, Supplier<EngineAnswer> forward) {
-    var answer = forward.get();
+  public EngineResponse getPayload(
+      EngineCall call, Optional<Job> job, Supplier<EngineResponse> forward) {
+    var response = forward.get();
     synchronized (this) {
       seen++;
     }
-    job.ifPresent(it -> thread.run(() -> compare(it, answer.parseResult())));
-    return answer;
+    job.ifPresent(it -> thread.run(() -> compare(it, response.parseResult())));
+    return response;
   }
 
   synchronized ModeReport.Observed report() {

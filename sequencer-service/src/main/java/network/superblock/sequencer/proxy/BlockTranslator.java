@@ -29,7 +29,7 @@ import network.superblock.sequencer.domain.api.ClientsBlock;
 import network.superblock.sequencer.domain.api.RestartNote;
 import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
-import network.superblock.sequencer.proxy.engine.EngineAnswer;
+import network.superblock.sequencer.proxy.engine.EngineResponse;
 import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 
@@ -75,9 +75,9 @@ final class BlockTranslator {
   }
 
   /** Parses the client's response to getPayload; empty if it is an error. */
-  Optional<ClientsBlock> clientsBlock(EngineAnswer answer) {
-    return PayloadHeader.in(answer.body())
-        .map(_ -> clientsBlock(answer.parseResult(), coordinator.address()));
+  Optional<ClientsBlock> clientsBlock(EngineResponse response) {
+    return PayloadHeader.in(response.body())
+        .map(_ -> clientsBlock(response.parseResult(), coordinator.address()));
   }
 
   /**

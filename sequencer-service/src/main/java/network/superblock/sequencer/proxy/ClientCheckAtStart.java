@@ -26,7 +26,7 @@ final class ClientCheckAtStart implements AutoCloseable {
     try {
       for (var result :
           BackOff.DEFAULT.retry(
-              "checking the execution client", () -> new ClientCheck(node).reading())) {
+              "checking the execution client", () -> new ClientCheck(node).checkReads())) {
         result
             .failure()
             .ifPresent(why ->

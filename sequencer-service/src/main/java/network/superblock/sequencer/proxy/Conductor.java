@@ -14,7 +14,7 @@ record Conductor(URI url) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** Transfers leadership if this node leads. Failures are only logged, so shutdown continues. */
-  void giveUpLead() {
+  void transferLeadership() {
     try {
       var rpc = JsonRpcClient.of(url, TIMEOUT);
       if (rpc.call("conductor_leader").asBoolean()) {

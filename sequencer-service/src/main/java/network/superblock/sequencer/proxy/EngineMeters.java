@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.superblock.api.sequencer.ModeReport;
-import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.sequencer.proxy.engine.EngineCall;
 import network.superblock.sequencer.proxy.engine.EngineForwarder;
+import network.superblock.sequencer.proxy.engine.EngineResponse;
 import network.superblock.sequencer.status.SequencerMonitor;
 
 /** Measures op-node's calls in every mode. Thread-safe. */
@@ -25,7 +25,7 @@ final class EngineMeters {
   private static final Duration FOR_EVER = Duration.ofDays(3650);
 
   private final Map<EngineCall.Kind, Timer> exported = new EnumMap<>(EngineCall.Kind.class);
-  private final Counter unanswered;
+  private final Counter noResponse;
   private final SequencerMonitor monitor;
   private final InstantSource clock;
   private volatile Map<EngineCall.Kind, Timer> reported = newReport();
@@ -33,7 +33,7 @@ final class EngineMeters {
   EngineMeters(MeterRegistry meters, SequencerMonitor monitor, InstantSource clock) {
     this.monitor = monitor;
     this.clock = clock;
-    this.unanswered = meters.counter("superblock.sequencer.engine.unanswered");
+    this.noResponse = meters.counter("superblock.sequencer.engine.unanswered");
     for (var kind : EngineCall.Kind.values()) {
       exported.put(
           kind,
@@ -46,12 +46,12 @@ final class EngineMeters {
     }
   }
 
-  void answered(EngineCall call, EngineAnswer answer) {
-    if (answer.status() == EngineForwarder.BAD_GATEWAY) {
-      unanswered.increment();
+  void recordResponse(EngineCall call, EngineResponse response) {
+    if (response.status() == EngineForwarder.BAD_GATEWAY) {
+      noResponse.increment();
       return;
     }
-    var added = call.age().minus(answer.clientTime());
+    var added = call.age().minus(response.clientTime());
     Objects.requireNonNull(exported.get(call.kind())).record(added);
     Objects.requireNonNull(reported.get(call.kind())).record(added);
   }

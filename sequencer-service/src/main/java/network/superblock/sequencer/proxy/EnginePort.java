@@ -13,8 +13,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import network.superblock.clients.execution.geth.EngineToken;
-import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.sequencer.proxy.engine.EngineCall;
+import network.superblock.sequencer.proxy.engine.EngineResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -41,7 +41,7 @@ final class EnginePort implements AutoCloseable {
 
   private final EngineToken token;
   private final BatcherThrottle throttle;
-  private final Function<EngineCall, EngineAnswer> proxy;
+  private final Function<EngineCall, EngineResponse> proxy;
   private final LoopResources loop = LoopResources.create("engine-port", 1, /* daemon= */ true);
   private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final ExecutorService calls =
@@ -52,7 +52,7 @@ final class EnginePort implements AutoCloseable {
   EnginePort(
       InetSocketAddress address,
       EngineToken token,
-      Function<EngineCall, EngineAnswer> proxy,
+      Function<EngineCall, EngineResponse> proxy,
       BatcherThrottle throttle) {
     this.token = token;
     this.throttle = throttle;
@@ -70,32 +70,32 @@ final class EnginePort implements AutoCloseable {
   private Mono<Void> serve(HttpServerRequest request, HttpServerResponse response) {
     var refusal = token.refusal(request.requestHeaders().get(HttpHeaderNames.AUTHORIZATION, ""));
     if (refusal.isPresent()) {
-      return takeThrottle(request)
+      return handleThrottle(request)
           .singleOptional()
-          .flatMap(answer ->
+          .flatMap(reply ->
               send(
-                  response.keepAlive(answer.isPresent()),
-                  answer.orElseGet(() -> EngineAnswer.text(401, refusal.get()))));
+                  response.keepAlive(reply.isPresent()),
+                  reply.orElseGet(() -> EngineResponse.text(401, refusal.get()))));
     }
     if (!request.method().equals(HttpMethod.POST)) {
-      return send(response.keepAlive(false), EngineAnswer.text(405, "use POST over HTTP"));
+      return send(response.keepAlive(false), EngineResponse.text(405, "use POST over HTTP"));
     }
     return request
         .receive()
         .asByteArray()
         .collect(ByteArrayOutputStream::new, EnginePort::append)
         .flatMap(body ->
-            Mono.fromFuture(CompletableFuture.supplyAsync(() -> answer(body.toByteArray()), calls)))
+            Mono.fromFuture(CompletableFuture.supplyAsync(() -> reply(body.toByteArray()), calls)))
         .onErrorResume(
             TooLargeException.class,
             _ -> {
               response.keepAlive(false);
-              return Mono.just(EngineAnswer.text(413, "the request is too large"));
+              return Mono.just(EngineResponse.text(413, "the request is too large"));
             })
-        .flatMap(answer -> send(response, answer));
+        .flatMap(reply -> send(response, reply));
   }
 
-  private Mono<EngineAnswer> takeThrottle(HttpServerRequest request) {
+  private Mono<EngineResponse> handleThrottle(HttpServerRequest request) {
     var headers = request.requestHeaders();
     if (headers.contains(HttpHeaderNames.TRANSFER_ENCODING)
         || headers.getInt(HttpHeaderNames.CONTENT_LENGTH, Integer.MAX_VALUE)
@@ -106,16 +106,16 @@ final class EnginePort implements AutoCloseable {
         .receive()
         .aggregate()
         .asByteArray()
-        .timeout(EngineProxy.ABANDONED, Mono.empty())
-        .flatMap(body -> Mono.justOrEmpty(throttle.take(new EngineCall(body))));
+        .timeout(EngineProxy.OP_NODE_TIMEOUT, Mono.empty())
+        .flatMap(body -> Mono.justOrEmpty(throttle.handle(new EngineCall(body))));
   }
 
-  private EngineAnswer answer(byte[] body) {
+  private EngineResponse reply(byte[] body) {
     try {
       return proxy.apply(new EngineCall(body));
     } catch (RuntimeException e) {
       log.error("a call of op-node failed", e);
-      return EngineAnswer.text(500, "an internal error; see the sequencer's log");
+      return EngineResponse.text(500, "an internal error; see the sequencer's log");
     }
   }
 
@@ -126,11 +126,11 @@ final class EnginePort implements AutoCloseable {
     body.writeBytes(more);
   }
 
-  private static Mono<Void> send(HttpServerResponse response, EngineAnswer answer) {
+  private static Mono<Void> send(HttpServerResponse response, EngineResponse reply) {
     return response
-        .status(answer.status())
-        .header(HttpHeaderNames.CONTENT_TYPE, answer.contentType())
-        .sendByteArray(Mono.just(answer.body()))
+        .status(reply.status())
+        .header(HttpHeaderNames.CONTENT_TYPE, reply.contentType())
+        .sendByteArray(Mono.just(reply.body()))
         .then();
   }
 

@@ -14,11 +14,11 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.disk.ModeFile;
-import network.superblock.sequencer.disk.NoteFile;
+import network.superblock.sequencer.disk.RestartNoteFile;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
-import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.sequencer.proxy.engine.EngineCall;
 import network.superblock.sequencer.proxy.engine.EngineForwarder;
+import network.superblock.sequencer.proxy.engine.EngineResponse;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -32,18 +32,18 @@ import okhttp3.Interceptor;
 public final class EngineProxy implements AutoCloseable {
 
   /** op-node's timeout for getPayload, after which it restarts its build job. */
-  static final Duration ABANDONED = Duration.ofSeconds(10);
+  static final Duration OP_NODE_TIMEOUT = Duration.ofSeconds(10);
 
   private final UnknownForkDetector forks;
-  private final ForkChoiceTurns turns;
+  private final ForkChoiceLock forkChoiceLock;
   private final BatcherThrottle throttle = new BatcherThrottle();
   private final EngineForwarder client;
   private final Optional<Mode> firstMode;
-  private final NoteFile note;
+  private final RestartNoteFile note;
   private final Address coordinator;
   private final PayloadJournal journal;
   private final EnginePort port;
-  private volatile OpNodeFollower follower;
+  private volatile OpNodeHandler handler;
   private volatile Optional<EngineMeters> meters = Optional.empty();
 
   /**
@@ -61,22 +61,22 @@ public final class EngineProxy implements AutoCloseable {
       Address coordinator,
       Duration forkLead) {
     this.forks = new UnknownForkDetector(data, forkLead);
-    this.turns = new ForkChoiceTurns(forks);
+    this.forkChoiceLock = new ForkChoiceLock(forks);
     this.coordinator = coordinator;
     this.firstMode = new ModeFile(data).read();
-    this.note = new NoteFile(data);
-    this.follower =
+    this.note = new RestartNoteFile(data);
+    this.handler =
         firstMode.orElse(Mode.ON) == Mode.ON
             ? new StartingSequencer(note, this::mayPass)
-            : OpNodeFollower.FORWARDING;
+            : OpNodeHandler.FORWARDING;
     this.client = new EngineForwarder(engine, token);
     this.journal = new PayloadJournal(data, client);
     this.port = new EnginePort(address, token, this::measured, throttle);
   }
 
   /** Returns the interceptor through which all of our own calls to the Engine API must go. */
-  public Interceptor turns() {
-    return turns;
+  public Interceptor forkChoiceLock() {
+    return forkChoiceLock;
   }
 
   /** Returns the mode that the file held at the start; empty if there was no file. */
@@ -93,12 +93,12 @@ public final class EngineProxy implements AutoCloseable {
     return forks;
   }
 
-  NoteFile note() {
+  RestartNoteFile note() {
     return note;
   }
 
   /** Returns whether the client's payload may go to op-node without the sequencer's approval. */
-  boolean mayPass(EngineAnswer clients) {
+  boolean mayPass(EngineResponse clients) {
     return PayloadHeader.in(clients.body())
             .filter(it -> note.note().allows(it.parentHash()))
             .isPresent()
@@ -106,9 +106,9 @@ public final class EngineProxy implements AutoCloseable {
   }
 
   /** Routes op-node's calls to this handler, including calls that are waiting for startup. */
-  void leadWith(OpNodeFollower next) {
-    var previous = follower;
-    follower = next;
+  void setHandler(OpNodeHandler next) {
+    var previous = handler;
+    handler = next;
     if (previous instanceof StartingSequencer starting) {
       starting.handOverTo(next);
     }
@@ -121,26 +121,26 @@ public final class EngineProxy implements AutoCloseable {
 
   /** Returns the head that op-node has chosen last; empty before its first fork choice. */
   public Optional<Hash32> head() {
-    return turns.latest().map(ForkChoice::head);
+    return forkChoiceLock.latest().map(ForkChoice::head);
   }
 
   Optional<ForkChoice> forkChoice() {
-    return turns.latest();
+    return forkChoiceLock.latest();
   }
 
   /** Discards op-node's build jobs, and holds getPayload until a new sequencer has started. */
   void awaitNewSequencer() {
-    turns.forgetJobs();
-    leadWith(new StartingSequencer(note, this::mayPass));
+    forkChoiceLock.forgetJobs();
+    setHandler(new StartingSequencer(note, this::mayPass));
   }
 
-  private EngineAnswer measured(EngineCall call) {
-    var answer = answer(call);
-    meters.ifPresent(it -> it.answered(call, answer));
-    return answer;
+  private EngineResponse measured(EngineCall call) {
+    var response = response(call);
+    meters.ifPresent(it -> it.recordResponse(call, response));
+    return response;
   }
 
-  private EngineAnswer answer(EngineCall call) {
+  private EngineResponse response(EngineCall call) {
     forks.noteVersion(call);
     return switch (call.kind()) {
       case FORK_CHOICE -> chooseFork(call);
@@ -154,34 +154,34 @@ public final class EngineProxy implements AutoCloseable {
    * Forwards newPayload. In the mode {@code on} it also writes the block to the journal, while the
    * client executes it.
    */
-  private EngineAnswer newPayload(EngineCall call) {
+  private EngineResponse newPayload(EngineCall call) {
     Failpoints.reach("sequencer.engine.payload-sent");
-    if (!follower.guardsXts()) {
+    if (!handler.guardsXts()) {
       return client.forward(call);
     }
     var stored = CompletableFuture.runAsync(() -> journal.add(call), Thread::startVirtualThread);
-    var answer = forwardRestoring(call);
-    if (answer.payloadStatus().equals("VALID")) {
+    var response = forwardRestoring(call);
+    if (response.payloadStatus().equals("VALID")) {
       forks.noteBlock(call);
     }
     stored.join();
-    return answer;
+    return response;
   }
 
   /**
    * Forwards a call. If the client may have lost blocks, restores them and retries. op-node must
    * not see that a block is missing, because it would abandon that block.
    */
-  private EngineAnswer forwardRestoring(EngineCall call) {
-    var answer = client.forward(call);
-    if (!follower.guardsXts() || !mayShowLoss(call, answer)) {
-      return answer;
+  private EngineResponse forwardRestoring(EngineCall call) {
+    var response = client.forward(call);
+    if (!handler.guardsXts() || !mayShowLoss(call, response)) {
+      return response;
     }
     try {
-      turns.alone(journal::restore);
+      forkChoiceLock.runLocked(journal::restore);
       return client.forward(call);
     } catch (UnavailableException e) {
-      return EngineAnswer.text(EngineForwarder.BAD_GATEWAY, Failures.describe(e));
+      return EngineResponse.text(EngineForwarder.BAD_GATEWAY, Failures.describe(e));
     }
   }
 
@@ -189,29 +189,29 @@ public final class EngineProxy implements AutoCloseable {
    * Returns whether this response could reveal to op-node that the client has lost blocks. op-node
    * requests the latest block at startup and after a reset, and continues from it.
    */
-  private static boolean mayShowLoss(EngineCall call, EngineAnswer answer) {
+  private static boolean mayShowLoss(EngineCall call, EngineResponse response) {
     if (call.kind() != EngineCall.Kind.OTHER) {
-      return Set.of("SYNCING", "ACCEPTED").contains(answer.payloadStatus());
+      return Set.of("SYNCING", "ACCEPTED").contains(response.payloadStatus());
     }
     return call.method().startsWith("eth_getBlockBy")
-        && (answer.isNull() || call.json().at("/params/0").asString("").equals("latest"));
+        && (response.isNull() || call.json().at("/params/0").asString("").equals("latest"));
   }
 
-  private EngineAnswer chooseFork(EngineCall call) {
-    var job = turns.latest().flatMap(ForkChoice::job);
-    var answer =
-        turns.inTurn(
+  private EngineResponse chooseFork(EngineCall call) {
+    var job = forkChoiceLock.latest().flatMap(ForkChoice::job);
+    var response =
+        forkChoiceLock.forwardLocked(
             call,
             () -> {
               ForkChoice.headIn(call).ifPresent(journal::follow);
               return forwardRestoring(call);
             });
-    note.change(it -> head().map(it::choosing).orElse(it));
-    follower.forkChosen();
+    note.change(it -> head().map(it::withHead).orElse(it));
+    handler.forkChosen();
     job.filter(it -> !head().equals(Optional.of(it.parent())))
         .map(Job::timestamp)
         .ifPresent(this::blockMade);
-    var started = turns.latest().flatMap(ForkChoice::job);
+    var started = forkChoiceLock.latest().flatMap(ForkChoice::job);
     if (started.isPresent() && !started.equals(job)) {
       meters.ifPresent(it -> it.jobStarted(started.get()));
     }
@@ -219,7 +219,7 @@ public final class EngineProxy implements AutoCloseable {
     if (call.json().at("/params/1").isObject()) {
       Failpoints.reach("sequencer.engine.job-started");
     }
-    return answer;
+    return response;
   }
 
   private void blockMade(Instant due) {
@@ -227,17 +227,17 @@ public final class EngineProxy implements AutoCloseable {
     meters.ifPresent(it -> it.blockMade(due));
   }
 
-  private EngineAnswer getPayload(EngineCall call) {
+  private EngineResponse getPayload(EngineCall call) {
     Failpoints.reach("sequencer.engine.payload-requested");
-    var job = turns.job(call.json().at("/params/0").asString(""));
+    var job = forkChoiceLock.job(call.json().at("/params/0").asString(""));
     try {
-      var answer = follower.getPayload(call, job, () -> client.forward(call));
-      PayloadHeader.in(answer.body())
-          .ifPresent(block -> note.change(it -> it.handingOut(block.parentHash(), block.hash())));
-      return answer;
+      var response = handler.getPayload(call, job, () -> client.forward(call));
+      PayloadHeader.in(response.body())
+          .ifPresent(block -> note.change(it -> it.withPayload(block.parentHash(), block.hash())));
+      return response;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return EngineAnswer.error(call, EngineAnswer.SERVER_ERROR, "the sequencer stops");
+      return EngineResponse.error(call, EngineResponse.SERVER_ERROR, "the sequencer stops");
     }
   }
 

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.util.Optional;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Hash32;
-import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.sequencer.proxy.engine.EngineCall;
+import network.superblock.sequencer.proxy.engine.EngineResponse;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -41,8 +41,9 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
   }
 
   /** Parses op-node's call and the client's response. Empty unless the status is VALID. */
-  static Optional<ForkChoice> of(EngineCall call, EngineAnswer answer, UnknownForkDetector forks) {
-    var result = answer.parseResult();
+  static Optional<ForkChoice> of(
+      EngineCall call, EngineResponse response, UnknownForkDetector forks) {
+    var result = response.parseResult();
     if (!result.at("/payloadStatus/status").asString("").equals("VALID")) {
       return Optional.empty();
     }

@@ -69,7 +69,7 @@ public final class ModeSwitch implements SmartLifecycle {
     record Observing(BlockObserver observer) implements State {}
 
     /** The sequencer is running. It is draining if {@code wanted} is not {@code on}. */
-    record TakingPart(OpNodeSequencer sequencer, SequencerStarter.Run run, Mode wanted)
+    record Sequencing(OpNodeSequencer sequencer, SequencerStarter.Run run, Mode wanted)
         implements State {}
   }
 
@@ -106,7 +106,7 @@ public final class ModeSwitch implements SmartLifecycle {
   public ModeReport report() {
     var now = state;
     var switchingTo =
-        now instanceof State.TakingPart(_, _, var wanted) && wanted != Mode.ON
+        now instanceof State.Sequencing(_, _, var wanted) && wanted != Mode.ON
             ? Optional.of(wanted)
             : Optional.<Mode>empty();
     var observed =
@@ -133,16 +133,16 @@ public final class ModeSwitch implements SmartLifecycle {
   public CompletableFuture<ModeReport> request(Mode wanted, boolean isForced) {
     return CompletableFuture.supplyAsync(
         () -> {
-          if (state instanceof State.TakingPart(var sequencer, var run, _)
+          if (state instanceof State.Sequencing(var sequencer, var run, _)
               && (wanted == Mode.ON || !isForced)) {
             // Write the mode file now, so that a disk error reaches the caller rather than the
             // later switch.
-            keep(Mode.ON);
-            state = new State.TakingPart(sequencer, run, wanted);
+            persist(Mode.ON);
+            state = new State.Sequencing(sequencer, run, wanted);
             sequencer.setLeaving(wanted != Mode.ON);
           } else if (state.equals(new State.Idle(Mode.ON)) && wanted != Mode.ON && !isForced) {
             // The sequencer has just failed, so start a new one to find and drain outstanding xTs.
-            takePart(wanted);
+            startSequencer(wanted);
           } else {
             switchTo(wanted);
           }
@@ -152,7 +152,7 @@ public final class ModeSwitch implements SmartLifecycle {
   }
 
   private void switchTo(Mode wanted) {
-    keep(wanted);
+    persist(wanted);
     if (!hasMode) {
       enter(wanted);
     } else if (wanted != modeOf(state)) {
@@ -168,7 +168,7 @@ public final class ModeSwitch implements SmartLifecycle {
     }
   }
 
-  private void keep(Mode mode) {
+  private void persist(Mode mode) {
     try {
       file.write(mode);
     } catch (IOException e) {
@@ -182,7 +182,7 @@ public final class ModeSwitch implements SmartLifecycle {
    */
   private void enter(Mode mode) {
     if (mode != Mode.ON) {
-      proxy.leadWith(OpNodeFollower.FORWARDING);
+      proxy.setHandler(OpNodeHandler.FORWARDING);
     }
     end(mode);
     hasMode = true;
@@ -192,22 +192,22 @@ public final class ModeSwitch implements SmartLifecycle {
       proxy.note().change(it -> it.withOpen(true));
     }
     switch (mode) {
-      case OFF -> monitor.rests("the mode is off");
+      case OFF -> monitor.disabled("the mode is off");
       case OBSERVE -> {
-        monitor.rests("the mode is observe");
+        monitor.disabled("the mode is observe");
         var observer = new BlockObserver(proxy, blocks, meters, clock);
         state = new State.Observing(observer);
-        proxy.leadWith(observer);
+        proxy.setHandler(observer);
       }
-      case ON -> takePart(Mode.ON);
+      case ON -> startSequencer(Mode.ON);
     }
   }
 
-  private void takePart(Mode wanted) {
+  private void startSequencer(Mode wanted) {
     monitor.waiting("starting");
-    var sequencer = new OpNodeSequencer(proxy, blocks, clock, this::happened);
+    var sequencer = new OpNodeSequencer(proxy, blocks, clock, this::onEvent);
     sequencer.setLeaving(wanted != Mode.ON);
-    state = new State.TakingPart(sequencer, starter.start(sequencer), wanted);
+    state = new State.Sequencing(sequencer, starter.start(sequencer), wanted);
   }
 
   /** Stops the running sequencer or observer, and becomes idle in {@code mode}. */
@@ -216,7 +216,7 @@ public final class ModeSwitch implements SmartLifecycle {
     switch (old) {
       case State.Idle _ -> {}
       case State.Observing(var observer) -> observer.close();
-      case State.TakingPart(var sequencer, var run, _) -> {
+      case State.Sequencing(var sequencer, var run, _) -> {
         sequencer.close();
         run.close();
       }
@@ -224,11 +224,11 @@ public final class ModeSwitch implements SmartLifecycle {
     state = new State.Idle(mode);
   }
 
-  private void happened(OpNodeSequencer from, OpNodeSequencer.Event event) {
+  private void onEvent(OpNodeSequencer from, OpNodeSequencer.Event event) {
     later(
         Duration.ZERO,
         () -> {
-          if (state instanceof State.TakingPart(var current, _, var wanted) && current == from) {
+          if (state instanceof State.Sequencing(var current, _, var wanted) && current == from) {
             react(current, wanted, event);
           }
         });
@@ -236,12 +236,12 @@ public final class ModeSwitch implements SmartLifecycle {
 
   private void react(OpNodeSequencer sequencer, Mode wanted, OpNodeSequencer.Event event) {
     switch (event) {
-      case BEGUN -> proxy.leadWith(sequencer);
+      case BEGUN -> proxy.setHandler(sequencer);
       case MAY_LEAVE -> switchTo(wanted);
       case REPLACED -> {
         proxy.awaitNewSequencer();
         end(Mode.ON);
-        takePart(wanted);
+        startSequencer(wanted);
       }
       // Restart the sequencer in-process: exiting would close the proxy and halt the rollup.
       case FAILED -> {
@@ -254,7 +254,7 @@ public final class ModeSwitch implements SmartLifecycle {
             AFTER_FAILURE,
             () -> {
               if (isRunning && state.equals(new State.Idle(Mode.ON))) {
-                takePart(wanted);
+                startSequencer(wanted);
               }
             });
       }
@@ -281,7 +281,7 @@ public final class ModeSwitch implements SmartLifecycle {
     return switch (state) {
       case State.Idle(var mode) -> mode;
       case State.Observing _ -> Mode.OBSERVE;
-      case State.TakingPart _ -> Mode.ON;
+      case State.Sequencing _ -> Mode.ON;
     };
   }
 
@@ -324,10 +324,10 @@ public final class ModeSwitch implements SmartLifecycle {
   @Override
   public void stop() {
     isRunning = false;
-    if (state instanceof State.TakingPart(_, var run, _)) {
+    if (state instanceof State.Sequencing(_, var run, _)) {
       run.drain();
     }
-    conductor.ifPresent(Conductor::giveUpLead);
+    conductor.ifPresent(Conductor::transferLeadership);
     CompletableFuture.runAsync(() -> end(modeOf(state)), thread).join();
     thread.shutdownNow();
   }

@@ -18,13 +18,13 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.sequencer.BlockSource;
 import network.superblock.sequencer.domain.api.ClientsBlock;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerInput;
-import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
+import network.superblock.sequencer.domain.client.CommandResponse.HeadIs;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
-import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.sequencer.proxy.engine.EngineCall;
+import network.superblock.sequencer.proxy.engine.EngineResponse;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * Connects op-node to one run of the sequencer, in the mode {@code on}. It turns op-node's calls
  * into inputs, and the sequencer's decisions into responses. Thread-safe.
  */
-final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseable {
+final class OpNodeSequencer implements BlockSource, OpNodeHandler, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(OpNodeSequencer.class);
 
@@ -51,7 +51,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
   private final BlockTranslator blocks;
   private final InstantSource clock;
   private final BiConsumer<OpNodeSequencer, Event> events;
-  private final Map<Long, CompletableFuture<PayloadAnswer>> requests = new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<PayloadResponse>> requests = new ConcurrentHashMap<>();
   private final AtomicLong lastRequest = new AtomicLong();
   private final NewestTask feeder = new NewestTask("op-node-events");
   private final OutageLog outage = new OutageLog(log, "the sequencer follows op-node again");
@@ -102,43 +102,45 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
   }
 
   @Override
-  public EngineAnswer getPayload(EngineCall call, Optional<Job> job, Supplier<EngineAnswer> forward)
+  public EngineResponse getPayload(
+      EngineCall call, Optional<Job> job, Supplier<EngineResponse> forward)
       throws InterruptedException {
     if (job.isEmpty()) {
       var clients = forward.get();
-      return proxy.mayPass(clients) ? clients : EngineAnswer.unknownPayload(call);
+      return proxy.mayPass(clients) ? clients : EngineResponse.unknownPayload(call);
     }
     try {
       feedForkChoice();
       // Fetch the client's own block only if needed: a transaction may be slow only in a block
       // without the top, and must not delay a committed xT.
-      var clients = needsClientsBlock ? Optional.of(forward.get()) : Optional.<EngineAnswer>empty();
+      var clients =
+          needsClientsBlock ? Optional.of(forward.get()) : Optional.<EngineResponse>empty();
       return switch (decide(blocks.attributes(job.get()), clients.flatMap(blocks::clientsBlock))) {
-        case PayloadAnswer.ClientsOwn _ -> clients.orElseGet(forward);
-        case PayloadAnswer.Block(var block) ->
-            EngineAnswer.result(call, BlockTranslator.envelope(block));
-        case PayloadAnswer.UnknownPayload _ -> EngineAnswer.unknownPayload(call);
+        case PayloadResponse.ClientsOwn _ -> clients.orElseGet(forward);
+        case PayloadResponse.Block(var block) ->
+            EngineResponse.result(call, BlockTranslator.envelope(block));
+        case PayloadResponse.UnknownPayload _ -> EngineResponse.unknownPayload(call);
       };
     } catch (UnavailableException | JsonRpcException e) {
       var why = "the sequencer cannot serve getPayload: " + Failures.describe(e);
       outage.failed(why);
-      return EngineAnswer.error(call, EngineAnswer.SERVER_ERROR, why);
+      return EngineResponse.error(call, EngineResponse.SERVER_ERROR, why);
     }
   }
 
-  private PayloadAnswer decide(BlockAttributes job, Optional<ClientsBlock> clients)
+  private PayloadResponse decide(BlockAttributes job, Optional<ClientsBlock> clients)
       throws InterruptedException {
     var number = lastRequest.incrementAndGet();
-    var answer = new CompletableFuture<PayloadAnswer>();
-    requests.put(number, answer);
+    var response = new CompletableFuture<PayloadResponse>();
+    requests.put(number, response);
     try {
       if (isEnded) {
-        return new PayloadAnswer.UnknownPayload();
+        return new PayloadResponse.UnknownPayload();
       }
       feed(new SequencerInput.PayloadRequested(number, job, clients));
-      return answer.get(EngineProxy.ABANDONED.toMillis(), TimeUnit.MILLISECONDS);
+      return response.get(EngineProxy.OP_NODE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException _) {
-      return new PayloadAnswer.UnknownPayload();
+      return new PayloadResponse.UnknownPayload();
     } finally {
       requests.remove(number);
     }
@@ -182,8 +184,8 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
   public void headMoved(BlockRef head, Instant timestamp, Instant now) {}
 
   @Override
-  public void answer(long request, PayloadAnswer answer) {
-    Optional.ofNullable(requests.get(request)).ifPresent(open -> open.complete(answer));
+  public void respond(long request, PayloadResponse response) {
+    Optional.ofNullable(requests.get(request)).ifPresent(open -> open.complete(response));
   }
 
   @Override
@@ -226,7 +228,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeFollower, AutoCloseabl
   @Override
   public void close() {
     isEnded = true;
-    requests.values().forEach(open -> open.complete(new PayloadAnswer.UnknownPayload()));
+    requests.values().forEach(open -> open.complete(new PayloadResponse.UnknownPayload()));
     feeder.close();
   }
 }

@@ -12,9 +12,9 @@ import network.superblock.clients.execution.engine.ForkchoiceStateV1;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Hash32;
 import network.superblock.sequencer.disk.DataDirectory;
-import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.sequencer.proxy.engine.EngineCall;
 import network.superblock.sequencer.proxy.engine.EngineForwarder;
+import network.superblock.sequencer.proxy.engine.EngineResponse;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -135,12 +135,12 @@ final class PayloadJournal {
                 .filter(hash -> isValid(call) && isValid(forkChoice(hash))));
   }
 
-  private EngineAnswer ask(EngineCall call) {
-    var answer = client.forward(call);
-    if (answer.status() != 200) {
+  private EngineResponse ask(EngineCall call) {
+    var response = client.forward(call);
+    if (response.status() != 200) {
       throw new UnavailableException("the execution client does not respond " + call.method());
     }
-    return answer;
+    return response;
   }
 
   private boolean isValid(EngineCall call) {

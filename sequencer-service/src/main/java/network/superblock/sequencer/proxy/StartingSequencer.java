@@ -7,10 +7,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import network.superblock.sequencer.disk.NoteFile;
+import network.superblock.sequencer.disk.RestartNoteFile;
 import network.superblock.sequencer.proxy.ForkChoice.Job;
-import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.sequencer.proxy.engine.EngineCall;
+import network.superblock.sequencer.proxy.engine.EngineResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,20 +19,20 @@ import org.slf4j.LoggerFactory;
  * failure. op-node gets the client's block if {@link EngineProxy#mayPass} allows it, and else waits
  * for the sequencer, however long that takes. See docs/spec/op-stack.md, "Restarts".
  */
-final class StartingSequencer implements OpNodeFollower {
+final class StartingSequencer implements OpNodeHandler {
 
   private static final Logger log = LoggerFactory.getLogger(StartingSequencer.class);
 
-  private final NoteFile note;
-  private final Predicate<EngineAnswer> mayPass;
-  private final CompletableFuture<OpNodeFollower> successor = new CompletableFuture<>();
+  private final RestartNoteFile note;
+  private final Predicate<EngineResponse> mayPass;
+  private final CompletableFuture<OpNodeHandler> successor = new CompletableFuture<>();
 
-  StartingSequencer(NoteFile note, Predicate<EngineAnswer> mayPass) {
+  StartingSequencer(RestartNoteFile note, Predicate<EngineResponse> mayPass) {
     this.note = note;
     this.mayPass = mayPass;
   }
 
-  void handOverTo(OpNodeFollower follower) {
+  void handOverTo(OpNodeHandler follower) {
     successor.complete(follower);
   }
 
@@ -42,7 +42,8 @@ final class StartingSequencer implements OpNodeFollower {
   }
 
   @Override
-  public EngineAnswer getPayload(EngineCall call, Optional<Job> job, Supplier<EngineAnswer> forward)
+  public EngineResponse getPayload(
+      EngineCall call, Optional<Job> job, Supplier<EngineResponse> forward)
       throws InterruptedException {
     var clients = forward.get();
     if (job.filter(Job::isClosed).isPresent()) {
@@ -55,17 +56,17 @@ final class StartingSequencer implements OpNodeFollower {
     }
     // The build job is unknown and may derive a block from L1, so make op-node restart it.
     if (job.isEmpty()) {
-      return EngineAnswer.unknownPayload(call);
+      return EngineResponse.unknownPayload(call);
     }
     log.info(
         "op-node waits for a block, because an xT may be outstanding, or the client's block"
             + " uses the coordinator's key");
     try {
       return successor
-          .get(EngineProxy.ABANDONED.toMillis(), TimeUnit.MILLISECONDS)
+          .get(EngineProxy.OP_NODE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
           .getPayload(call, job, forward);
     } catch (ExecutionException | TimeoutException _) {
-      return EngineAnswer.error(call, EngineAnswer.SERVER_ERROR, "the sequencer is starting");
+      return EngineResponse.error(call, EngineResponse.SERVER_ERROR, "the sequencer is starting");
     }
   }
 }

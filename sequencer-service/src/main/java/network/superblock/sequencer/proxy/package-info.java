@@ -16,9 +16,9 @@
  * stop with the process.
  *
  * <p>Two files make restarts safe, and the proxy uses both without a {@code Sequencer}. {@code
- * NoteFile} keeps the {@code RestartNote}, by which {@code StartingSequencer} passes the client's
- * blocks on or makes op-node wait. {@code PayloadJournal} gives a client that was killed its last
- * blocks back.
+ * RestartNoteFile} keeps the {@code RestartNote}, by which {@code StartingSequencer} passes the
+ * client's blocks on or makes op-node wait. {@code PayloadJournal} gives a client that was killed
+ * its last blocks back.
  *
  * <p>The proxy's port opens before Spring creates any bean ({@code EngineProxyInitializer}). It has
  * an event loop of its own and a thread for each open call, so wallets cannot make op-node wait.

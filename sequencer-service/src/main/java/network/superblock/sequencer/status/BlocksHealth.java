@@ -42,7 +42,7 @@ final class BlocksHealth implements HealthIndicator {
     report.maxBlockDelayMs().ifPresent(it -> health.withDetail("maxBlockDelayMs", it));
     monitor.forkWarning().ifPresent(it -> health.withDetail("forkWarning", it));
     var trouble = standstill(report, age);
-    if (monitor.isResting()) {
+    if (monitor.isDisabled()) {
       report.outOfStep().ifPresent(why -> health.withDetail("resting", why));
     } else {
       trouble =

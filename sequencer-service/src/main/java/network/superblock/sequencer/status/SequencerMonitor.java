@@ -55,13 +55,13 @@ public final class SequencerMonitor {
   private final Registration registration;
   private final MeterRegistry meters;
   private final RecentEvents<SequencerStreamEvent> events = new RecentEvents<>(EVENTS_KEPT);
-  private final NewEventSignal news = new NewEventSignal();
+  private final NewEventSignal eventSignal = new NewEventSignal();
   private final Deque<AlarmReport> alarms = new ArrayDeque<>();
-  private final AtomicLong lastNews;
+  private final AtomicLong lastEventId;
   private final Timer delay;
   private volatile Optional<SequencerStatus> status = Optional.empty();
   private volatile String waiting = "starting";
-  private volatile boolean isResting;
+  private volatile boolean isDisabled;
   private volatile Optional<String> unknownFork = Optional.empty();
   private volatile Optional<String> forkWarning = Optional.empty();
   private volatile Instant nextForkAlarm = Instant.MIN;
@@ -79,7 +79,7 @@ public final class SequencerMonitor {
     this.registration = registration;
     this.meters = meters;
     // Ids keep growing after a restart, because a client may reconnect with an old one.
-    this.lastNews = new AtomicLong(clock.millis() * 1000);
+    this.lastEventId = new AtomicLong(clock.millis() * 1000);
     this.delay =
         Timer.builder("superblock.sequencer.block.delay")
             .description("How long after it was due the execution client adopted a block")
@@ -98,17 +98,17 @@ public final class SequencerMonitor {
   public void waiting(String reason) {
     waiting = reason;
     status = Optional.empty();
-    isResting = false;
+    isDisabled = false;
   }
 
   /** Records that the operator has disabled the sequencer. */
-  public void rests(String reason) {
+  public void disabled(String reason) {
     waiting(reason);
-    isResting = true;
+    isDisabled = true;
   }
 
-  boolean isResting() {
-    return isResting;
+  boolean isDisabled() {
+    return isDisabled;
   }
 
   /** Returns whether the next block is waiting for Kafka or the publisher. */
@@ -169,7 +169,7 @@ public final class SequencerMonitor {
 
   /** Returns why the rollup gets no xTs, if the gas limit of its client's head is too high. */
   Optional<String> gasLimitObjection() {
-    return clientsHead.flatMap(head -> BlockLimits.objection(head.gasLimit()));
+    return clientsHead.flatMap(head -> BlockLimits.checkGasLimit(head.gasLimit()));
   }
 
   /** Returns why the rollup takes no xT, if an unknown fork is or may be near. */
@@ -177,7 +177,7 @@ public final class SequencerMonitor {
     return unknownFork;
   }
 
-  public void stands(SequencerStatus now) {
+  public void setStatus(SequencerStatus now) {
     status = Optional.of(now);
   }
 
@@ -195,15 +195,15 @@ public final class SequencerMonitor {
               case Ballot.Abort(var refusal, _) -> refusal.cause().name().toLowerCase(Locale.ROOT);
             };
         meters.counter("superblock.sequencer.votes", "ballot", ballot).increment();
-        tell("vote", List.of(vote.xt()), "votes " + ballot, now);
+        publish("vote", List.of(vote.xt()), "votes " + ballot, now);
       }
       case VoteWithdrawn withdrawn -> {
         meters.counter("superblock.sequencer.votes.withdrawn").increment();
-        tell("withdrawal", List.of(), "withdraws its vote on " + withdrawn.instance(), now);
+        publish("withdrawal", List.of(), "withdraws its vote on " + withdrawn.instance(), now);
       }
       case L2Block block -> {
         meters.counter("superblock.sequencer.blocks").increment();
-        tell("block", block.includedXts(), "block " + block.number() + " " + block.hash(), now);
+        publish("block", block.includedXts(), "block " + block.number() + " " + block.hash(), now);
       }
       default -> {}
     }
@@ -218,7 +218,7 @@ public final class SequencerMonitor {
         alarms.removeLast();
       }
     }
-    tell("alarm", List.of(), alarm.text(), now);
+    publish("alarm", List.of(), alarm.text(), now);
   }
 
   public SequencerReport report() {
@@ -232,7 +232,7 @@ public final class SequencerMonitor {
             SequencerReports.waiting(
                 chain,
                 blockTime,
-                clientsHead.filter(_ -> isResting),
+                clientsHead.filter(_ -> isDisabled),
                 unknownFork.orElse(waiting),
                 last));
   }
@@ -249,17 +249,17 @@ public final class SequencerMonitor {
     return events;
   }
 
-  public NewEventSignal news() {
-    return news;
+  public NewEventSignal eventSignal() {
+    return eventSignal;
   }
 
-  private void tell(String kind, List<XtId> xts, String detail, Instant now) {
+  private void publish(String kind, List<XtId> xts, String detail, Instant now) {
     var event = new SequencerStreamEvent(now, xts, detail);
     // Lock so that events are added in id order, since alarms also come from other threads.
     synchronized (events) {
-      events.add(new StreamEvent<>(lastNews.incrementAndGet(), kind, event));
+      events.add(new StreamEvent<>(lastEventId.incrementAndGet(), kind, event));
     }
-    news.tell();
+    eventSignal.signal();
   }
 
   private void gauge(String name, ToDoubleFunction<SequencerStatus> value) {

@@ -32,7 +32,7 @@ final class SequencerReports {
         outOfStep,
         status.outstanding(),
         status.keptBack(),
-        status.unjudged(),
+        status.awaitingVerdict(),
         status
             .rejection()
             .map(

@@ -81,7 +81,7 @@ class CallQueuesTest {
       release.countDown();
     }
 
-    assertThat(executions).noneMatch(answer -> answer.join().get("wasHeld").asBoolean());
+    assertThat(executions).noneMatch(response -> response.join().get("wasHeld").asBoolean());
   }
 
   @Test
@@ -93,10 +93,10 @@ class CallQueuesTest {
       await().until(() -> largeReads.get() > 2);
       var honest = IntStream.range(0, 200).mapToObj(i -> receipt("wallet", "0x" + i)).toList();
 
-      assertThat(honest).allMatch(answer -> answer.join().get("wasHeld").asBoolean());
+      assertThat(honest).allMatch(response -> response.join().get("wasHeld").asBoolean());
       assertThat(largeReads).hasValue(3);
     } finally {
-      large.forEach(answer -> answer.cancel(true));
+      large.forEach(response -> response.cancel(true));
       release.countDown();
     }
   }

@@ -25,7 +25,7 @@ import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
 import network.superblock.sequencer.domain.api.SequencerState.Submission;
 import network.superblock.sequencer.domain.api.SequencerState.WaitReason;
 import network.superblock.sequencer.domain.api.SequencerState.Waiting;
-import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import org.junit.jupiter.api.Test;
 
 /** Each row of the sequencer's table, Q1 to Q10. */
@@ -200,7 +200,7 @@ class SequencerTest {
     rollup.startBundle("y", "z");
 
     assertThat(rollup.lastSent(Vote.class).ballot()).isEqualTo(new Ballot.Abort(why, List.of()));
-    assertThat(why.isForNow()).isTrue();
+    assertThat(why.isTransient()).isTrue();
     assertThat(rollup.alarms).containsExactly(new SequencerAlert.MailboxFailed("out of gas"));
   }
 
@@ -209,7 +209,7 @@ class SequencerTest {
     var rollup = TestRollup.inStep();
     rollup.holdClient();
     rollup.start("x");
-    rollup.answerHeld(new ClientAnswer.Failed("away"));
+    rollup.answerHeld(new CommandResponse.Failed("away"));
     assertThat(refusal(rollup)).isEqualTo(new VoteRefusal(Cause.NODE_UNAVAILABLE, "away"));
     assertThat(rollup.alarms).containsExactly(new SequencerAlert.ClientFailed("away"));
   }
@@ -365,10 +365,10 @@ class SequencerTest {
     var rollup = TestRollup.inStep();
     rollup.start("x");
     rollup.blocksDue(1);
-    var answer = new VoteReleased(rollup.instanceOf("x"), US, new VoteNumber(1));
-    rollup.read(answer);
+    var response = new VoteReleased(rollup.instanceOf("x"), US, new VoteNumber(1));
+    rollup.read(response);
     rollup.blocksDue(1);
-    rollup.read(answer);
+    rollup.read(response);
     assertThat(rollup.status().keptBack()).isEqualTo(1);
   }
 
@@ -419,9 +419,9 @@ class SequencerTest {
     var rollup = TestRollup.inStep();
     rollup.holdClient();
     rollup.blockDue();
-    rollup.answerHeld(new ClientAnswer.Failed("syncing"));
+    rollup.answerHeld(new CommandResponse.Failed("syncing"));
     rollup.advance(Duration.ofMillis(100));
-    rollup.answerHeld(new ClientAnswer.Failed("syncing"));
+    rollup.answerHeld(new CommandResponse.Failed("syncing"));
     rollup.advance(Duration.ofMillis(100));
     rollup.releaseClient();
     assertThat(rollup.alarms).containsExactly(new SequencerAlert.ClientFailed("syncing"));

@@ -33,9 +33,9 @@ import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.domain.client.BuiltBlock;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.TopXt;
 
 /**
@@ -108,13 +108,13 @@ public final class TestClient {
     lose(Math.toIntExact(head.ref().number().value()));
   }
 
-  public ClientAnswer answer(ClientCommand command) {
+  public CommandResponse answer(ClientCommand command) {
     return switch (command) {
       case ClientCommand.Build build when !build.attributes().parent().equals(head.ref()) ->
           headIs();
       case ClientCommand.Build build -> build(build);
       case ClientCommand.Adopt(var block) when !blocks.containsKey(block.parentHash()) ->
-          new ClientAnswer.ParentMissing(head.ref(), head.timestamp());
+          new CommandResponse.ParentMissing(head.ref(), head.timestamp());
       case ClientCommand.Adopt(var block) -> adopt(block);
       case ClientCommand.ReadBlock(var number) -> read(number);
       case ClientCommand.Repeat repeat -> repeat(repeat);
@@ -122,11 +122,11 @@ public final class TestClient {
     };
   }
 
-  private ClientAnswer headIs() {
-    return new ClientAnswer.HeadIs(head.ref(), head.timestamp());
+  private CommandResponse headIs() {
+    return new CommandResponse.HeadIs(head.ref(), head.timestamp());
   }
 
-  private ClientAnswer build(ClientCommand.Build build) {
+  private CommandResponse build(ClientCommand.Build build) {
     var parts = new ArrayList<String>();
     for (var xt : build.top()) {
       parts.add(nameOf(xt.leg().transactions().getFirst()));
@@ -143,7 +143,7 @@ public final class TestClient {
       }
     }
     var block = block(build.attributes(), String.join(" ", parts));
-    return new ClientAnswer.Built(
+    return new CommandResponse.Built(
         build.top().isEmpty() ? block : withRoots(block, build.top()),
         build.top().stream().map(execution).toList(),
         build.top().stream().map(_ -> LOGS).toList());
@@ -171,17 +171,17 @@ public final class TestClient {
         evidence);
   }
 
-  private ClientAnswer repeat(ClientCommand.Repeat command) {
+  private CommandResponse repeat(ClientCommand.Repeat command) {
     var attributes = command.attributes();
     var parts = new ArrayList<String>();
-    if (command.around() instanceof ClientCommand.Around.Behind(var block)) {
+    if (command.around() instanceof ClientCommand.Around.After(var block)) {
       parts.addAll(partsOf(block.block()));
     }
     for (var leg : partsOf(command.first().block())) {
       var xt = legs.get(leg);
       if (xt != null && command.xts().contains(xt)) {
         if (unrepeatable.contains(leg) || !repeats.test(attributes.number(), parts)) {
-          return new ClientAnswer.Unrepeatable(xt, leg + " fails");
+          return new CommandResponse.Unrepeatable(xt, leg + " fails");
         }
         parts.add(leg);
       }
@@ -194,10 +194,10 @@ public final class TestClient {
     }
     var block = block(attributes, String.join(" ", parts));
     var onlyReceipts = new BlockEvidence(List.of(Bytes.EMPTY), List.of(), List.of());
-    return new ClientAnswer.Built(provesRepeats ? block : with(block, onlyReceipts), List.of());
+    return new CommandResponse.Built(provesRepeats ? block : with(block, onlyReceipts), List.of());
   }
 
-  private ClientAnswer trace(L2Block block) {
+  private CommandResponse trace(L2Block block) {
     var footprints = new ArrayList<Footprint>();
     for (var part : partsOf(block.block())) {
       var state =
@@ -207,7 +207,7 @@ public final class TestClient {
           new Footprint(
               bytes(part), addressOf(part), Optional.ofNullable(legs.get(part)), state, state));
     }
-    return new ClientAnswer.Traced(footprints);
+    return new CommandResponse.Traced(footprints);
   }
 
   public static Address addressOf(String name) {
@@ -255,7 +255,7 @@ public final class TestClient {
     return false;
   }
 
-  private ClientAnswer adopt(L2Block sent) {
+  private CommandResponse adopt(L2Block sent) {
     var ref = new BlockRef(sent.number(), sent.hash());
     var time = Instant.parse(nameOf(sent.requests().getFirst()));
     head =
@@ -265,15 +265,15 @@ public final class TestClient {
     return headIs();
   }
 
-  private ClientAnswer read(BlockNumber number) {
+  private CommandResponse read(BlockNumber number) {
     if (number.compareTo(head.ref().number()) > 0) {
-      return new ClientAnswer.NoBlock();
+      return new CommandResponse.NoBlock();
     }
     var block = head;
     while (!block.ref().number().equals(number)) {
       block = parentOf(block);
     }
-    return new ClientAnswer.BlockRead(
+    return new CommandResponse.BlockRead(
         block.evidence().lacksProofs() ? with(block, BlockEvidence.NONE) : block,
         partsOf(block.rlp()).stream().filter(legs::containsKey).map(legs::get).toList());
   }

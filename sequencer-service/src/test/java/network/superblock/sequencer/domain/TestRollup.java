@@ -65,7 +65,7 @@ import network.superblock.protocol.message.vote.CommitProof;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.sequencer.domain.api.OpRules;
 import network.superblock.sequencer.domain.api.OwnTopic;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.RecentHeads;
 import network.superblock.sequencer.domain.api.RestartNote;
 import network.superblock.sequencer.domain.api.SequencerAlert;
@@ -75,8 +75,8 @@ import network.superblock.sequencer.domain.api.SequencerInput.ClaimRead;
 import network.superblock.sequencer.domain.api.SequencerInput.OwnRecordRead;
 import network.superblock.sequencer.domain.api.SequencerRules;
 import network.superblock.sequencer.domain.api.SequencerStatus;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.standalone.BlockClock;
 
 /**
@@ -135,11 +135,11 @@ public final class TestRollup {
   private boolean isStoreAway;
 
   private boolean isClientHeld;
-  private Optional<SequencerEffect.GiveCommand> command = Optional.empty();
+  private Optional<SequencerEffect.IssueCommand> command = Optional.empty();
   public Instant now = GENESIS;
 
   /** The answers to op-node's getPayload, by request. */
-  public final Map<Long, PayloadAnswer> payloads = new HashMap<>();
+  public final Map<Long, PayloadResponse> payloads = new HashMap<>();
 
   private final Optional<OpRules> op;
 
@@ -236,10 +236,10 @@ public final class TestRollup {
   }
 
   /** Answers the command that the client has; it stays held. */
-  public void answerHeld(ClientAnswer answer) {
+  public void answerHeld(CommandResponse response) {
     var answered = command.orElseThrow().number();
     command = Optional.empty();
-    on(new SequencerInput.ClientAnswered(answered, answer));
+    on(new SequencerInput.ClientResponded(answered, response));
   }
 
   public boolean hasHeldCommand() {
@@ -629,7 +629,7 @@ public final class TestRollup {
       byParent.put(block.parentHash(), block);
     }
     for (long n = 1; n <= number; n++) {
-      var block = ((ClientAnswer.BlockRead) client.answer(readOf(n))).block();
+      var block = ((CommandResponse.BlockRead) client.answer(readOf(n))).block();
       assertThat(requireNonNull(byParent.get(block.parentHash())).hash())
           .as("block " + n)
           .isEqualTo(block.ref().hash());
@@ -657,18 +657,18 @@ public final class TestRollup {
 
   private void carryOut(SequencerEffect effect) {
     switch (effect) {
-      case SequencerEffect.GiveCommand given when isClientHeld -> command = Optional.of(given);
-      case SequencerEffect.GiveCommand(var number, var wanted) -> {
+      case SequencerEffect.IssueCommand given when isClientHeld -> command = Optional.of(given);
+      case SequencerEffect.IssueCommand(var number, var wanted) -> {
         command = Optional.empty();
-        on(new SequencerInput.ClientAnswered(number, client.answer(wanted)));
+        on(new SequencerInput.ClientResponded(number, client.answer(wanted)));
       }
       case SequencerEffect.WriteNote(var isOpen) -> note = note.withOpen(isOpen);
       case SequencerEffect.Claim _ when losesClaims -> {}
       case SequencerEffect.Claim(var topic, var claim) -> own(new ClaimRead(topic, claim));
       case SequencerEffect.Send(var term, var message) -> send(term, message);
       case SequencerEffect.HeadMoved _ -> plan();
-      case SequencerEffect.AnswerPayload(var request, var answer) ->
-          assertThat(payloads.put(request, answer)).isNull();
+      case SequencerEffect.ReturnPayload(var request, var response) ->
+          assertThat(payloads.put(request, response)).isNull();
       case SequencerEffect.Report(var alarm) -> alarms.add(alarm);
     }
   }

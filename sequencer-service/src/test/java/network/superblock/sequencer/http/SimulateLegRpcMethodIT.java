@@ -94,16 +94,16 @@ class SimulateLegRpcMethodIT {
     var method = methodOn(rollup.client());
     var leg = payment();
     var question = question(nextBlock(), leg);
-    var first = SimulationJson.answer(method.answer(question));
+    var first = SimulationJson.response(method.response(question));
     var head = rollup.client().head();
     var next = blocks.after(head.ref(), head.timestamp(), clock.instant());
     var built = (BuildResult.Built) rollup.client().build(next, leg);
     rollup.client().adopt(built.payload());
 
-    assertThat(SimulationJson.answer(method.answer(question))).isEqualTo(first);
+    assertThat(SimulationJson.response(method.response(question))).isEqualTo(first);
     assertThat(first.result()).isInstanceOf(SimulationResult.Succeeded.class);
     // On the new head the payment's nonce is used.
-    assertThat(SimulationJson.answer(method.answer(question(nextBlock(), leg))).result())
+    assertThat(SimulationJson.response(method.response(question(nextBlock(), leg))).result())
         .isInstanceOf(SimulationResult.Failed.class);
   }
 
@@ -113,7 +113,7 @@ class SimulateLegRpcMethodIT {
     json.withObjectProperty("parent").put("number", 0);
     var question = question(SimulationJson.block(json), payment());
 
-    assertThatThrownBy(() -> methodOn(rollup.client()).answer(question))
+    assertThatThrownBy(() -> methodOn(rollup.client()).response(question))
         .hasMessageContaining("does not have the block's parent");
   }
 
@@ -221,14 +221,14 @@ class SimulateLegRpcMethodIT {
   void theQueueBelievesNeitherALongWaitNorAnAnswerForOtherLegs() {
     var json = SimulationJson.write(nextBlock()).withObject("");
     var block = SimulationJson.block(json.put("dueIn", "PT1H").put("votesFor", "PT-1S"));
-    var answer = methodOn(rollup.client()).answer(bundle(2));
+    var response = methodOn(rollup.client()).response(bundle(2));
 
     assertThat(block.dueIn()).hasSeconds(12);
     assertThat(block.votesFor()).isZero();
-    assertThatThrownBy(() -> SimulationJson.bundleAnswer(answer, bundle(3)))
+    assertThatThrownBy(() -> SimulationJson.bundleResponse(response, bundle(3)))
         .hasMessageContaining("do not fit");
-    answer.withObject("/legs/0/transactions/0").put("returnData", "0x01");
-    assertThatThrownBy(() -> SimulationJson.bundleAnswer(answer, bundle(2)))
+    response.withObject("/legs/0/transactions/0").put("returnData", "0x01");
+    assertThatThrownBy(() -> SimulationJson.bundleResponse(response, bundle(2)))
         .hasMessageContaining("no return data");
   }
 
@@ -241,11 +241,11 @@ class SimulateLegRpcMethodIT {
 
   private Optional<List<SimulatedLeg>> run(BundleRound round) {
     var received = SimulationJson.bundleRound(SimulationJson.write(round));
-    return SimulationJson.bundleAnswer(methodOn(rollup.client()).answer(received), round);
+    return SimulationJson.bundleResponse(methodOn(rollup.client()).response(received), round);
   }
 
   private SimulationResult simulate(ExecutionClient client) {
-    return SimulationJson.answer(methodOn(client).answer(question(nextBlock(), payment())))
+    return SimulationJson.response(methodOn(client).response(question(nextBlock(), payment())))
         .result();
   }
 

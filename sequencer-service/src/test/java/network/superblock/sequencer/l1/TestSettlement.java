@@ -66,7 +66,7 @@ public final class TestSettlement implements AutoCloseable {
   /** Publishes the next superblock, with one head that the rollup's sequencer has signed. */
   public void publish(ChainId chain, BlockRef block) {
     var last = new L1Client(rpc).read(address, SettlementContract.head()).number();
-    l1.own(address, publicationAfter(last.value(), chain, block));
+    l1.callAsOwner(address, publicationAfter(last.value(), chain, block));
   }
 
   Bytes publicationAfter(long superblock, ChainId chain, BlockRef block) {
@@ -80,7 +80,7 @@ public final class TestSettlement implements AutoCloseable {
   }
 
   public void rollBackTo(long lastValid) {
-    l1.own(address, SettlementContract.rollBack(new SuperblockNumber(lastValid)));
+    l1.callAsOwner(address, SettlementContract.rollBack(new SuperblockNumber(lastValid)));
   }
 
   void inOneBlock(Bytes first, Bytes second) {
@@ -91,7 +91,7 @@ public final class TestSettlement implements AutoCloseable {
             "to", address.toString(),
             "data", first.toString(),
             "gas", "0x100000"));
-    l1.own(address, second);
+    l1.callAsOwner(address, second);
   }
 
   public void mine(int blocks) {

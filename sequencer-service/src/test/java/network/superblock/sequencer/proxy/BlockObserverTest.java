@@ -42,8 +42,8 @@ class BlockObserverTest {
         .contains("its trial has a different baseFeePerGas");
   }
 
-  private static ObjectNode payloadOf(JsonNode answer) {
-    return (ObjectNode) answer.required("executionPayload");
+  private static ObjectNode payloadOf(JsonNode response) {
+    return (ObjectNode) response.required("executionPayload");
   }
 
   private static JsonNode answer() {

@@ -48,7 +48,7 @@ import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.sequencer.TestRollup;
 import network.superblock.sequencer.disk.DataDirectory;
 import network.superblock.sequencer.disk.ModeFile;
-import network.superblock.sequencer.proxy.engine.EngineAnswer;
+import network.superblock.sequencer.proxy.engine.EngineResponse;
 import network.superblock.service.clock.WallClock;
 import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.AfterEach;
@@ -78,7 +78,7 @@ class EngineProxyTest {
   private final List<String> received = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final int port = Port.findFree().number();
-  private volatile UnaryOperator<String> answers = _ -> VALID;
+  private volatile UnaryOperator<String> responses = _ -> VALID;
   private volatile int status = 200;
   private HttpServer client;
   private EngineProxy proxy;
@@ -93,9 +93,9 @@ class EngineProxyTest {
           var request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
           received.add(request);
           var refusal = token.refusal(exchange.getRequestHeaders().getFirst("Authorization"));
-          var answer = refusal.orElseGet(() -> answers.apply(request)).getBytes(UTF_8);
-          exchange.sendResponseHeaders(status, answer.length);
-          exchange.getResponseBody().write(answer);
+          var response = refusal.orElseGet(() -> responses.apply(request)).getBytes(UTF_8);
+          exchange.sendResponseHeaders(status, response.length);
+          exchange.getResponseBody().write(response);
           exchange.close();
         });
     client.start();
@@ -122,14 +122,14 @@ class EngineProxyTest {
           [{"method":"eth_chainId"},{"method":"eth_syncing"}]      | 200 | [{"result":"0x1"},{"result":false}]
           no JSON                                                  | 503 | busy
           """)
-  void forwardsCallsAndErrorsAsBytes(String request, int clientStatus, String answer) {
+  void forwardsCallsAndErrorsAsBytes(String request, int clientStatus, String reply) {
     status = clientStatus;
-    answers = _ -> answer;
+    responses = _ -> reply;
 
     var response = call(request);
 
     assertThat(received).containsExactly(request);
-    assertThat(response.text()).isEqualTo(answer);
+    assertThat(response.text()).isEqualTo(reply);
     assertThat(response.status()).isEqualTo(clientStatus);
   }
 
@@ -138,7 +138,7 @@ class EngineProxyTest {
   void passesAPayloadOfThirtyMegabytesBothWays() {
     var request =
         "{\"params\":[\"%s\"],\"method\":\"engine_newPayloadV4\"}".formatted("f".repeat(30 << 20));
-    answers = UnaryOperator.identity();
+    responses = UnaryOperator.identity();
 
     assertThat(call(request).text().equals(request)).isTrue();
   }
@@ -195,7 +195,7 @@ class EngineProxyTest {
     assertDropped(FIRST);
     buildOn(SECOND);
 
-    answers = _ -> VALID.replace("VALID", "SYNCING");
+    responses = _ -> VALID.replace("VALID", "SYNCING");
     call(forkChoice(FIRST, "null"));
     assertDropped(FIRST);
     assertDropped(SECOND);
@@ -205,7 +205,7 @@ class EngineProxyTest {
   void letsNoForkChoiceOfOursOvertakeOneOfOpNode() {
     call(forkChoice(FIRST, "null"));
     var release = new CompletableFuture<String>();
-    answers = request -> request.contains(SECOND) ? release.join() : VALID;
+    responses = request -> request.contains(SECOND) ? release.join() : VALID;
     var moving = CompletableFuture.runAsync(() -> call(forkChoice(SECOND, "null")), threads);
     await().atMost(PATIENCE).until(() -> received.size() == 2);
 
@@ -238,7 +238,7 @@ class EngineProxyTest {
 
     var held = CompletableFuture.supplyAsync(() -> call(GET_PAYLOAD), threads);
     await().atMost(PATIENCE).until(EngineProxyTest::isACallHeld);
-    proxy.leadWith((call, job, _) -> EngineAnswer.error(call, 1, job.orElseThrow().id()));
+    proxy.setHandler((call, job, _) -> EngineResponse.error(call, 1, job.orElseThrow().id()));
 
     assertThat(held.join().text())
         .isEqualTo(
@@ -273,7 +273,7 @@ class EngineProxyTest {
   void neitherAnInvalidBlockNorTheSyncOfOldForksStopsXts() throws IOException {
     restartOn();
     call("{\"method\":\"engine_newPayloadV2\"}");
-    answers = request -> request.contains("0x7d") ? VALID.replace("VALID", "INVALID") : VALID;
+    responses = request -> request.contains("0x7d") ? VALID.replace("VALID", "INVALID") : VALID;
     call("{\"method\":\"engine_newPayloadV4\",\"params\":[{\"transactions\":[\"0x7d\"]}]}");
 
     call(forkChoice(FIRST, "{}"));
@@ -388,7 +388,7 @@ class EngineProxyTest {
     call(lost);
     restartOn();
     received.clear();
-    answers =
+    responses =
         request -> {
           if (received.contains(lost)) {
             return VALID;
@@ -401,9 +401,9 @@ class EngineProxyTest {
               : "{\"result\":null}";
         };
 
-    var answer = call("{\"method\":\"%s\",\"params\":[\"%s\"]}".formatted(method, parameter));
+    var response = call("{\"method\":\"%s\",\"params\":[\"%s\"]}".formatted(method, parameter));
 
-    assertThat(answer.text()).isEqualTo(VALID);
+    assertThat(response.text()).isEqualTo(VALID);
     assertThat(received.get(received.indexOf(lost) + 1)).contains("forkchoiceUpdated", SECOND);
   }
 
@@ -421,7 +421,7 @@ class EngineProxyTest {
 
     restartOn();
     received.clear();
-    answers =
+    responses =
         request ->
             request.contains("latest")
                 ? "{\"result\":{\"number\":\"0x7\",\"hash\":\"%s\"}}".formatted(FIRST)
@@ -444,7 +444,7 @@ class EngineProxyTest {
         "{'result':{'executionPayload':{'parentHash':'%s','blockNumber':'0x1','blockHash':'%s','transactions':%s}}}"
             .formatted(parent, block, list)
             .replace('\'', '"');
-    answers = _ -> payload;
+    responses = _ -> payload;
     return call(GET_PAYLOAD).text().equals(payload);
   }
 
@@ -492,7 +492,7 @@ class EngineProxyTest {
   }
 
   private void buildOn(String parent) {
-    new JsonRpcClient(engine(), PATIENCE, 1 << 20, CallGuard.NONE, token, proxy.turns())
+    new JsonRpcClient(engine(), PATIENCE, 1 << 20, CallGuard.NONE, token, proxy.forkChoiceLock())
         .call("engine_forkchoiceUpdatedV3", Map.of("headBlockHash", parent), Map.of());
   }
 
@@ -501,11 +501,11 @@ class EngineProxyTest {
         .formatted(head, attributes);
   }
 
-  private RawHttp.Answer call(String body) {
+  private RawHttp.Response call(String body) {
     return call(body, bearer(SECRET, "{\"iat\":%d}".formatted(clock.instant().getEpochSecond())));
   }
 
-  private RawHttp.Answer call(String body, String authorization) {
+  private RawHttp.Response call(String body, String authorization) {
     return new RawHttp(URI.create("http://127.0.0.1:" + port))
         .with("Authorization", authorization)
         .post("/", body);

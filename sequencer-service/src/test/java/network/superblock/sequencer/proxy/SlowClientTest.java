@@ -36,12 +36,12 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.sequencer.SequencerProperties;
 import network.superblock.sequencer.building.CoordinatorAccount;
 import network.superblock.sequencer.disk.DataDirectory;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerInput.PayloadRequested;
-import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
+import network.superblock.sequencer.domain.client.CommandResponse.HeadIs;
 import network.superblock.sequencer.domain.standalone.BlockClock;
-import network.superblock.sequencer.proxy.engine.EngineAnswer;
 import network.superblock.sequencer.proxy.engine.EngineCall;
+import network.superblock.sequencer.proxy.engine.EngineResponse;
 import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.clock.ManualClock;
 import org.junit.jupiter.api.AfterEach;
@@ -78,9 +78,9 @@ class SlowClientTest {
     client.createContext(
         "/",
         exchange -> {
-          var answer = JSON.writeValueAsBytes(answer(JSON.readTree(exchange.getRequestBody())));
-          exchange.sendResponseHeaders(200, answer.length);
-          exchange.getResponseBody().write(answer);
+          var response = JSON.writeValueAsBytes(answer(JSON.readTree(exchange.getRequestBody())));
+          exchange.sendResponseHeaders(200, response.length);
+          exchange.getResponseBody().write(response);
           exchange.close();
         });
     client.start();
@@ -115,8 +115,8 @@ class SlowClientTest {
   private int callsBeforeTheDecision(boolean needsClientsBlock) throws InterruptedException {
     var calls = new AtomicInteger();
     var before = new AtomicInteger();
-    var own = EngineAnswer.text(200, "the client's block");
-    Supplier<EngineAnswer> forward =
+    var own = EngineResponse.text(200, "the client's block");
+    Supplier<EngineResponse> forward =
         () -> {
           calls.incrementAndGet();
           return own;
@@ -135,7 +135,7 @@ class SlowClientTest {
           new HeadIs(head.ref(), head.timestamp()),
           (_, input) -> {
             before.set(calls.get());
-            source.answer(((PayloadRequested) input).request(), new PayloadAnswer.ClientsOwn());
+            source.respond(((PayloadRequested) input).request(), new PayloadResponse.ClientsOwn());
           });
       source.needsClientsBlock(needsClientsBlock);
       var call = new EngineCall("{}".getBytes(UTF_8));
@@ -178,11 +178,11 @@ class SlowClientTest {
     if (call.isArray()) {
       return JSON.createArrayNode().addAll(call.valueStream().map(this::answer).toList());
     }
-    var answer = JSON.createObjectNode().put("jsonrpc", "2.0").set("id", call.get("id"));
+    var response = JSON.createObjectNode().put("jsonrpc", "2.0").set("id", call.get("id"));
     return switch (call.path("method").asString()) {
-      case "eth_chainId" -> answer.put("result", Hex.of(CHAIN.value()));
-      case "eth_getCode" -> answer.put("result", "0x");
-      default -> answer.set("result", jsonOf(head));
+      case "eth_chainId" -> response.put("result", Hex.of(CHAIN.value()));
+      case "eth_getCode" -> response.put("result", "0x");
+      default -> response.set("result", jsonOf(head));
     };
   }
 

@@ -56,7 +56,7 @@ public final class Publisher {
   private boolean isAppending;
   private LeadershipState leadershipState = new FollowerState(new Term(0), Instant.EPOCH);
   private Optional<SlotDriver> leader = Optional.empty();
-  private Instant alarm = Instant.MIN;
+  private Instant timerDeadline = Instant.MIN;
 
   public Publisher(
       SlotRules rules, LeadershipRules replicas, Ledger genesis, ActiveRollupSource rollups) {
@@ -82,7 +82,7 @@ public final class Publisher {
         isCaughtUp = true;
         leadershipState = Leadership.caughtUp(term, now);
       }
-      case HeartbeatRead(var term) -> apply(new LeadershipEvent.HeartbeatHeard(term), now);
+      case HeartbeatRead(var term) -> apply(new LeadershipEvent.HeartbeatRead(term), now);
       case InputRead read -> leaderOf(read.term()).ifPresent(l -> l.read(read, now));
       case InputsCaughtUp(var term) -> leaderOf(term).ifPresent(l -> l.hasReadInputs(now));
       case Appended _ -> {
@@ -94,7 +94,7 @@ public final class Publisher {
         apply(new LeadershipEvent.AppendFailed(), now);
       }
       // If the clock was set back, the timer has fired too early and must be set again.
-      case TimePassed _ -> alarm = Instant.MIN;
+      case TimePassed _ -> timerDeadline = Instant.MIN;
     }
     if (isCaughtUp) {
       advance(now);
@@ -117,24 +117,24 @@ public final class Publisher {
   private void follow(SlotRecord record, Instant now) {
     if (record instanceof SlotRecord.Opens opens) {
       followed =
-          isLogKnown ? SlotLogApplier.fold(followed, opens) : SlotLogApplier.startingWith(opens);
+          isLogKnown ? SlotLogApplier.apply(followed, opens) : SlotLogApplier.startingWith(opens);
       inputs = opens.opening().inputs();
       isLogKnown = true;
     } else if (isLogKnown) {
-      followed = SlotLogApplier.fold(followed, record);
+      followed = SlotLogApplier.apply(followed, record);
     }
     if (isCaughtUp) {
       apply(
           record instanceof SlotRecord.LeaderClaim claim
               ? new LeadershipEvent.ClaimRead(claim)
-              : new LeadershipEvent.LeaderHeard(),
+              : new LeadershipEvent.LeaderRecordRead(),
           now);
     }
   }
 
   private void advance(Instant now) {
     leader.ifPresent(l -> {
-      l.pass(now);
+      l.fireDueTimers(now);
       l.takeRecords().forEach(this::write);
     });
     // A leader with records to write needs no heartbeat.
@@ -172,22 +172,22 @@ public final class Publisher {
   private void wake(Instant now) {
     var next = leader.map(l -> l.next(now)).orElse(Instant.MAX);
     if (!isAppending) {
-      var turn =
+      var electionDeadline =
           switch (leadershipState) {
-            case FollowerState s -> s.heardAt().plus(replicas.silence());
-            case ClaimantState s -> s.waitsSince().plus(replicas.silence());
+            case FollowerState s -> s.leaderSeenAt().plus(replicas.leaderTimeout());
+            case ClaimantState s -> s.waitsSince().plus(replicas.leaderTimeout());
             case LeaderState s -> s.wroteAt().plus(replicas.heartbeat());
           };
-      if (turn.isBefore(next)) {
-        next = turn;
+      if (electionDeadline.isBefore(next)) {
+        next = electionDeadline;
       }
     }
     // A timer that fires early is just set again, which is cheaper than moving it each time.
-    var isSet = now.isBefore(alarm) && !next.isBefore(alarm);
+    var isSet = now.isBefore(timerDeadline) && !next.isBefore(timerDeadline);
     if (isSet || next.equals(Instant.MAX)) {
       return;
     }
-    alarm = next;
+    timerDeadline = next;
     effects.add(new WakeAt(next));
   }
 

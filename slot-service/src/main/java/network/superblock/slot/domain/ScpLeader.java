@@ -44,11 +44,11 @@ public record ScpLeader(
   }
 
   public static ScpLeader of(Bundle bundle) {
-    var silent = new TreeMap<ChainId, Participant>();
+    var withoutVote = new TreeMap<ChainId, Participant>();
     for (var chain : bundle.chains()) {
-      silent.put(chain, Participant.SILENT);
+      withoutVote.put(chain, Participant.NOT_VOTED);
     }
-    return new ScpLeader(bundle.ids(), bundle.hash(), bundle.planHash(), silent);
+    return new ScpLeader(bundle.ids(), bundle.hash(), bundle.planHash(), withoutVote);
   }
 
   public ScpLeader voted(Vote vote) {
@@ -85,7 +85,7 @@ public record ScpLeader(
         return objection.map(this::withinBundle);
       }
     }
-    if (!silent(age).isEmpty()) {
+    if (!withoutVote(age).isEmpty()) {
       return Optional.empty();
     }
     var commits = new TreeMap<ChainId, CountedVote>();
@@ -107,11 +107,11 @@ public record ScpLeader(
 
   /** Returns the abort reason for a vote timeout (spec row P5). */
   public AbortReason timedOut(Duration age) {
-    return new AbortReason.TimedOut(silent(age));
+    return new AbortReason.TimedOut(withoutVote(age));
   }
 
   /** Lists the participants whose vote or verdict is missing, or whose vote is overdue. */
-  private SortedSet<ChainId> silent(Duration age) {
+  private SortedSet<ChainId> withoutVote(Duration age) {
     return participants.entrySet().stream()
         .filter(each -> each.getValue().counted(age).isEmpty())
         .map(Map.Entry::getKey)
@@ -136,11 +136,11 @@ public record ScpLeader(
           continue;
         }
         var blamed = new ArrayList<XtId>();
-        for (var place = 0; place < xts.size(); place++) {
-          var sent = one.getValue().ballot().digests().towards(other.getKey(), place);
-          var received = other.getValue().ballot().digests().towards(one.getKey(), place);
+        for (var index = 0; index < xts.size(); index++) {
+          var sent = one.getValue().ballot().digests().towards(other.getKey(), index);
+          var received = other.getValue().ballot().digests().towards(one.getKey(), index);
           if (!sent.mirrors(received)) {
-            blamed.add(xts.get(place));
+            blamed.add(xts.get(index));
           }
         }
         var reason = new AbortReason.MailboxMismatch(one.getKey(), other.getKey());
@@ -176,7 +176,7 @@ public record ScpLeader(
       SortedMap<VoteNumber, CandidateAccepted> accepted,
       SortedMap<Hash32, String> rejected) {
 
-    private static final Participant SILENT =
+    private static final Participant NOT_VOTED =
         new Participant(
             VoteNumber.NONE,
             Collections.emptySortedMap(),

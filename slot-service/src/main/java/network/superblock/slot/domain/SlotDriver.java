@@ -16,7 +16,7 @@ import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.slot.domain.PublisherInput.InputRead;
 import network.superblock.slot.domain.SlotEvent.CutoverNear;
 import network.superblock.slot.domain.SlotEvent.CutoverReached;
-import network.superblock.slot.domain.SlotEvent.OffersReadAgain;
+import network.superblock.slot.domain.SlotEvent.OffersReplayed;
 import network.superblock.slot.domain.SlotEvent.Received;
 import network.superblock.slot.domain.SlotEvent.SlotDue;
 import network.superblock.slot.domain.SlotEvent.TookLead;
@@ -42,7 +42,7 @@ final class SlotDriver {
   private final SortedMap<InstanceId, Instant> deadlines = new TreeMap<>();
   private final List<SlotRecord> records = new ArrayList<>();
   private final List<ProtocolMessage> heldOffers = new ArrayList<>();
-  private final Instant readingOverdue;
+  private final Instant replayDeadline;
   private SlotState state;
   private boolean hasReadInputs;
 
@@ -59,7 +59,7 @@ final class SlotDriver {
     this.protocol = new SlotProtocol(rules);
     this.inputs = new TreeMap<>(from.next());
     // Time out the replay of the input topics after one slot, in case a topic is unreadable.
-    this.readingOverdue = now.plus(schedule.duration());
+    this.replayDeadline = now.plus(schedule.duration());
     this.state = state;
     on(new TookLead(), now);
   }
@@ -87,13 +87,13 @@ final class SlotDriver {
 
   void hasReadInputs(Instant now) {
     hasReadInputs = true;
-    on(new OffersReadAgain(List.copyOf(heldOffers)), now);
+    on(new OffersReplayed(List.copyOf(heldOffers)), now);
     heldOffers.clear();
   }
 
   /** Fires the timers that are due at {@code now}. */
-  void pass(Instant now) {
-    if (!hasReadInputs && !now.isBefore(readingOverdue)) {
+  void fireDueTimers(Instant now) {
+    if (!hasReadInputs && !now.isBefore(replayDeadline)) {
       hasReadInputs(now);
     }
     if (!hasReadInputs) {
@@ -118,7 +118,7 @@ final class SlotDriver {
   /** Returns when the next timer is due. Waiting for the registry needs no timer. */
   Instant next(Instant now) {
     if (!hasReadInputs) {
-      return readingOverdue;
+      return replayDeadline;
     }
     var next =
         switch (state) {

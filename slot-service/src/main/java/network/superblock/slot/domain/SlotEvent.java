@@ -22,7 +22,7 @@ sealed interface SlotEvent {
   record Received(ProtocolMessage message) implements SlotEvent {}
 
   /** A new leader has replayed the slot's bundle offers and cancellations, in this order. */
-  record OffersReadAgain(List<ProtocolMessage> messages) implements SlotEvent {}
+  record OffersReplayed(List<ProtocolMessage> messages) implements SlotEvent {}
 
   record VotingTimedOut(InstanceId instance) implements SlotEvent {}
 

@@ -44,7 +44,7 @@ public final class SlotLogApplier {
    * @throws IllegalStateException if the record is invalid in this state, which means that the log
    *     is corrupt or from another network
    */
-  public static SlotState fold(SlotState state, SlotRecord record) {
+  public static SlotState apply(SlotState state, SlotRecord record) {
     return switch (record) {
       case LeaderClaim _, VoteReleased _, XtsOverdue _ -> state;
       case Opens opens

@@ -38,7 +38,7 @@ import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.slot.domain.SlotEvent.CutoverNear;
 import network.superblock.slot.domain.SlotEvent.CutoverReached;
-import network.superblock.slot.domain.SlotEvent.OffersReadAgain;
+import network.superblock.slot.domain.SlotEvent.OffersReplayed;
 import network.superblock.slot.domain.SlotEvent.Received;
 import network.superblock.slot.domain.SlotEvent.SlotDue;
 import network.superblock.slot.domain.SlotEvent.TookLead;
@@ -83,7 +83,7 @@ final class SlotProtocol {
       // P2: update the offered bundles and start the eligible ones.
       case When(InSlot s, Received(XtOffer e)) -> offer(s, List.of(e), now);
       case When(InSlot s, Received(XtWithdrawal e)) -> offer(s, List.of(e), now);
-      case When(InSlot s, OffersReadAgain(var messages)) -> offer(s, messages, now);
+      case When(InSlot s, OffersReplayed(var messages)) -> offer(s, messages, now);
       // P3: count votes and candidate block verdicts.
       case When(InSlot s, Received(Vote vote)) when s.running().containsKey(vote.instance()) ->
           count(s, vote.instance(), voting -> voting.voted(vote), now);
@@ -117,7 +117,7 @@ final class SlotProtocol {
       case When(_, TookLead _),
           When(_, SlotDue _),
           When(_, Received _),
-          When(_, OffersReadAgain _),
+          When(_, OffersReplayed _),
           When(_, VotingTimedOut _),
           When(_, CutoverNear _),
           When(_, CutoverReached _) ->
@@ -127,7 +127,8 @@ final class SlotProtocol {
 
   private Step<SlotState, SlotRecord> open(StartingSlot s, SlotDue e) {
     var registered =
-        LedgerVerdicts.reviewed(s.ledger(), rules.patience()).registered(e.rollups().anchors());
+        LedgerVerdicts.prepareNextSlot(s.ledger(), rules.patience())
+            .registered(e.rollups().anchors());
     return switch (registered.superblocks()) {
       case Superblocks.Valid _ -> write(Step.to(s), new StartSlot(opening(registered, e)));
       case Superblocks.RolledBack(var by) ->
@@ -287,6 +288,6 @@ final class SlotProtocol {
 
   private static Step<SlotState, SlotRecord> write(
       Step<SlotState, SlotRecord> step, SlotRecord record) {
-    return step.then(state -> Step.to(SlotLogApplier.fold(state, record), record));
+    return step.then(state -> Step.to(SlotLogApplier.apply(state, record), record));
   }
 }

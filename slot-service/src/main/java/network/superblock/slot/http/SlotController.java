@@ -88,6 +88,6 @@ class SlotController {
   Flux<ServerSentEvent<SlotStreamEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     var from = EventStreams.lastEventId(lastEventId, reports.events().lastId());
-    return streams.after(from, reports.events(), reports.news());
+    return streams.after(from, reports.events(), reports.newEvents());
   }
 }

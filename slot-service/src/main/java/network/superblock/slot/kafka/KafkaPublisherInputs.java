@@ -45,7 +45,7 @@ public final class KafkaPublisherInputs implements AutoCloseable {
 
   /** Switches to consuming only the leader's heartbeats. */
   public void follow() {
-    switchTo("heartbeats", () -> clients.readHeartbeats(this::hear));
+    switchTo("heartbeats", () -> clients.readHeartbeats(this::onHeartbeats));
   }
 
   @Override
@@ -71,7 +71,7 @@ public final class KafkaPublisherInputs implements AutoCloseable {
     }
   }
 
-  private void hear(List<ReceivedRecord> heartbeats) throws InterruptedException {
+  private void onHeartbeats(List<ReceivedRecord> heartbeats) throws InterruptedException {
     for (var heartbeat : heartbeats) {
       inbox.put(new SlotInput.OtherInput(new PublisherInput.HeartbeatRead(heartbeat.term())));
     }

@@ -48,7 +48,7 @@ public final class SlotLogReader implements ServiceTask {
 
   @Override
   public synchronized void start() {
-    var shared = clients.sharedSlotPlace(PURPOSE);
+    var shared = clients.sharedSlotPosition(PURPOSE);
     reader = Optional.of(readFrom(shared.read().orElse(SlotLogPosition.BEGINNING), shared));
   }
 
@@ -81,20 +81,20 @@ public final class SlotLogReader implements ServiceTask {
 
     private final SharedSlotLogPosition shared;
     private final SlotStartOffsets recent;
-    private boolean tellsOfWhole;
+    private boolean mustSignalWholeLog;
     private boolean caughtUp;
 
     ToInbox(SlotLogPosition from, SharedSlotLogPosition shared) {
       this.shared = shared;
       this.recent = new SlotStartOffsets(slots, from);
-      this.tellsOfWhole = isWhole(from);
+      this.mustSignalWholeLog = isWhole(from);
     }
 
     private void begin() throws InterruptedException {
-      if (tellsOfWhole) {
+      if (mustSignalWholeLog) {
         inbox.put(new SlotInput.OtherInput(new PublisherInput.LogIsWhole()));
       }
-      tellsOfWhole = false;
+      mustSignalWholeLog = false;
     }
 
     @Override
@@ -105,7 +105,7 @@ public final class SlotLogReader implements ServiceTask {
         var restart = recent.read(entry);
         read = entry.after().next();
         if (caughtUp) {
-          restart.ifPresent(place -> shared.keep(place, read));
+          restart.ifPresent(position -> shared.store(position, read));
         }
       }
     }

@@ -59,7 +59,7 @@ public final class SlotLogWriter implements AutoCloseable {
                 .thenCompose(_ -> writer().append(batch))
             : writer().append(batch);
     return appended
-        .thenAccept(places -> requireAfter(known, places.getFirst().offset()))
+        .thenAccept(positions -> requireAfter(known, positions.getFirst().offset()))
         .whenComplete((_, failure) -> {
           if (failure != null) {
             closeLog();
@@ -77,7 +77,7 @@ public final class SlotLogWriter implements AutoCloseable {
     return CompletableFuture.completedFuture(heartbeat)
         .thenComposeAsync(heartbeats::append, Thread::startVirtualThread)
         .orTimeout(HEARTBEAT_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
-        .<Object>thenApply(place -> place)
+        .<Object>thenApply(position -> position)
         .exceptionallyCompose(_ -> appendAfterCheck(claim).thenApply(_ -> claim));
   }
 

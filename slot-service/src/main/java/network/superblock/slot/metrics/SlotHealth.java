@@ -74,13 +74,13 @@ public final class SlotHealth implements SlotObserver {
       return Health.unknown().build();
     }
     var details = new LinkedHashMap<String, Object>();
-    var silent = new ArrayList<String>();
+    var unresponsive = new ArrayList<String>();
     for (var chain : opening.get().heads().keySet()) {
       var rollup = Objects.requireNonNull(opening.get().ledger().rollups().get(chain));
       var slot = schedule.slotAt(rollup.head().timestamp());
       var missed = opening.get().slot().value() - 1 - slot.value();
       if (missed > TOLERATED) {
-        silent.add(chain.toString());
+        unresponsive.add(chain.toString());
       }
       details.put(
           chain.toString(),
@@ -93,13 +93,13 @@ public final class SlotHealth implements SlotObserver {
                       ? ""
                       : ", " + rollup.outstanding().size() + " bundles outstanding"));
     }
-    if (silent.isEmpty()) {
+    if (unresponsive.isEmpty()) {
       return Health.up().withDetails(details).build();
     }
     details.put(
         "reason",
         "the network accepts no blocks of chain %s: look at the sequencer and block-store-service"
-            .formatted(String.join(", ", silent)));
+            .formatted(String.join(", ", unresponsive)));
     return Health.down().withDetails(details).build();
   }
 

@@ -62,7 +62,7 @@ final class SlotMetrics implements SlotObserver {
 
   @Override
   public void read(SlotEntry read, SlotState state) {
-    stand(read);
+    updateGauges(read);
     if (caughtUp) {
       count(read);
     }
@@ -71,7 +71,7 @@ final class SlotMetrics implements SlotObserver {
   }
 
   /** Updates the gauges, also for records from before the replica's start. */
-  private void stand(SlotEntry read) {
+  private void updateGauges(SlotEntry read) {
     term.set(read.leader().term().value());
     if (read.record() instanceof Opens opens) {
       slot.set(opens.slot().value());

@@ -37,7 +37,7 @@ import org.springframework.stereotype.Component;
 final class VotesHealth implements SlotObserver, HealthIndicator {
 
   /** Failures expire after this time, since without new xTs a recovery would go unnoticed. */
-  private static final Duration REMEMBERED = Duration.ofMinutes(1);
+  private static final Duration FAILURE_TTL = Duration.ofMinutes(1);
 
   /** A rollup's failures in a row, with the reason for the last one. */
   private record Streak(Instant first, Instant last, AbortReason reason) {}
@@ -95,7 +95,7 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
   }
 
   private void forget(Instant now) {
-    streaks.values().removeIf(streak -> streak.last().plus(REMEMBERED).isBefore(now));
+    streaks.values().removeIf(streak -> streak.last().plus(FAILURE_TTL).isBefore(now));
   }
 
   private static Collection<List<ChainId>> atFault(AbortReason reason) {
@@ -103,7 +103,7 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
       case AbortReason.VotedDown(var chain, var refusal) ->
           isOwnFault(refusal) ? Set.of(List.of(chain)) : Set.of();
       case AbortReason.CandidateRejected rejected -> Set.of(List.of(rejected.chain()));
-      case AbortReason.TimedOut(var silent) -> silent.stream().map(List::of).toList();
+      case AbortReason.TimedOut(var unresponsive) -> unresponsive.stream().map(List::of).toList();
       case AbortReason.RootsDiffer(var one, var other) -> Set.of(List.of(one, other));
       case AbortReason.MailboxMismatch _, AbortReason.CutOff _, AbortReason.LeaderChanged _ ->
           Set.of();
@@ -115,7 +115,7 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
    * trigger, so that they cannot make a rollup look unhealthy.
    */
   private static boolean isOwnFault(VoteRefusal refusal) {
-    return refusal.isForNow()
+    return refusal.isTransient()
         && !Set.of(BLOCK_FULL, STALE_PLAN, NONCE_TOO_HIGH, TOO_SLOW, OPERATOR_POLICY)
             .contains(refusal.cause());
   }

@@ -47,7 +47,7 @@ public final class RecentSlotReports implements SlotObserver {
   private final SlotSchedule schedule;
   private final NavigableMap<Slot, SlotReportBuilder> builders = new TreeMap<>();
   private final RecentEvents<SlotStreamEvent> events = new RecentEvents<>(EVENTS_KEPT);
-  private final NewEventSignal news = new NewEventSignal();
+  private final NewEventSignal newEvents = new NewEventSignal();
   private LeaderClaim leader = new LeaderClaim(new Term(0), "none");
   private String leadershipState = "CATCHING_UP";
 
@@ -105,8 +105,8 @@ public final class RecentSlotReports implements SlotObserver {
     return events;
   }
 
-  public NewEventSignal news() {
-    return news;
+  public NewEventSignal newEvents() {
+    return newEvents;
   }
 
   @Override
@@ -122,7 +122,7 @@ public final class RecentSlotReports implements SlotObserver {
   @Override
   public void read(SlotEntry entry, SlotState state) {
     if (enter(entry, state)) {
-      news.tell();
+      newEvents.signal();
     }
   }
 

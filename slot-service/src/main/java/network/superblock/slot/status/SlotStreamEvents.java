@@ -29,9 +29,9 @@ final class SlotStreamEvents {
   static SlotStreamEvent of(Slot slot, String state, SlotEntry entry) {
     var at = entry.timestamp();
     return switch (entry.record()) {
-      case LeaderClaim claim -> news(slot, state, at, List.of(), claim.leader() + " leads");
+      case LeaderClaim claim -> event(slot, state, at, List.of(), claim.leader() + " leads");
       case Opens opens ->
-          news(slot, state, at, List.of(), opens.opening().heads().size() + " rollups take part");
+          event(slot, state, at, List.of(), opens.opening().heads().size() + " rollups take part");
       case StartSc start ->
           new SlotStreamEvent(
               slot,
@@ -43,7 +43,7 @@ final class SlotStreamEvents {
               Optional.empty(),
               "chains " + start.bundle().chains());
       case VoteReleased released ->
-          news(slot, state, at, List.of(), "chain " + released.chain() + " may vote again");
+          event(slot, state, at, List.of(), "chain " + released.chain() + " may vote again");
       case Decided decided ->
           new SlotStreamEvent(
               slot,
@@ -53,16 +53,16 @@ final class SlotStreamEvents {
               List.of(),
               Optional.of(InstanceReport.decisionOf(decided)),
               Optional.empty(),
-              inWords(decided.decision()));
+              describe(decided.decision()));
       case XtsOverdue overdue ->
-          news(
+          event(
               slot,
               state,
               at,
               List.of(),
               "chain " + overdue.chain() + " has overdue xTs, so its partners settle without it");
       case RequestSeal seal ->
-          news(slot, state, at, seal.includedXts(), seal.includedXts().size() + " xTs committed");
+          event(slot, state, at, seal.includedXts(), seal.includedXts().size() + " xTs committed");
       case SlotClosed closed -> closed(slot, state, at, closed);
     };
   }
@@ -79,17 +79,17 @@ final class SlotStreamEvents {
               Optional.empty(),
               Optional.of(b.number()),
               "superblock " + b.number() + " of " + b.heads().size() + " rollups");
-      case Outcome.NothingToSettle _ -> news(slot, state, at, List.of(), "nothing to settle");
+      case Outcome.NothingToSettle _ -> event(slot, state, at, List.of(), "nothing to settle");
     };
   }
 
-  private static SlotStreamEvent news(
+  private static SlotStreamEvent event(
       Slot slot, String state, Instant at, List<XtId> xts, String detail) {
     return new SlotStreamEvent(
         slot, state, at, xts, List.of(), Optional.empty(), Optional.empty(), detail);
   }
 
-  private static String inWords(Decision decision) {
+  private static String describe(Decision decision) {
     return switch (decision) {
       case Decision.Commit _ -> "committed";
       case Decision.Abort(var reason, _) -> "aborted: " + ReasonText.of(reason);

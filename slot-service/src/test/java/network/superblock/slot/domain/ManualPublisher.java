@@ -91,10 +91,10 @@ public final class ManualPublisher {
     }
     var active = new ActiveRollups(new L1BlockRef(1, hash("l1")), anchors);
     this.publisher = new Publisher(rules, ALONE, Ledger.genesis(genesis), _ -> Optional.of(active));
-    tell(new PublisherInput.LogIsWhole(), now);
+    apply(new PublisherInput.LogIsWhole(), now);
     // Backdate the event, so that the leader election timeout has already passed.
-    tell(new PublisherInput.LogCaughtUp(new Term(0)), now.minus(ALONE.silence()));
-    tell(new PublisherInput.TimePassed(), now);
+    apply(new PublisherInput.LogCaughtUp(new Term(0)), now.minus(ALONE.leaderTimeout()));
+    apply(new PublisherInput.TimePassed(), now);
     makeBlocks();
   }
 
@@ -125,13 +125,13 @@ public final class ManualPublisher {
   /** Advances the publisher's clock to {@code instant}. */
   public void passTimeUntil(Instant instant) {
     now = instant;
-    tell(new PublisherInput.TimePassed(), now);
+    apply(new PublisherInput.TimePassed(), now);
   }
 
   /** Delivers a message to the publisher, as if read from one of its input topics. */
   public void read(ProtocolMessage message) {
     var term = publisher.leadershipState().term();
-    tell(new PublisherInput.InputRead(term, "test-0", inputs++, message), now);
+    apply(new PublisherInput.InputRead(term, "test-0", inputs++, message), now);
   }
 
   /** Returns the id of the running two-phase commit that contains the xT, if any. */
@@ -211,20 +211,20 @@ public final class ManualPublisher {
     return requireNonNull(publisher.state().ledger().rollups().get(chain));
   }
 
-  private void tell(PublisherInput input, Instant at) {
+  private void apply(PublisherInput input, Instant at) {
     for (var effect : publisher.on(input, at)) {
       switch (effect) {
         case PublisherEffect.Append(var term, var records) -> {
           for (var record : records) {
             log.append(term, record);
             written.add(record);
-            tell(new PublisherInput.LogRead(record), at);
+            apply(new PublisherInput.LogRead(record), at);
           }
-          tell(new PublisherInput.Appended(), at);
+          apply(new PublisherInput.Appended(), at);
         }
-        case PublisherEffect.SendHeartbeat _ -> tell(new PublisherInput.Appended(), at);
+        case PublisherEffect.SendHeartbeat _ -> apply(new PublisherInput.Appended(), at);
         case PublisherEffect.ReadInputs(var term, _) ->
-            tell(new PublisherInput.InputsCaughtUp(term), at);
+            apply(new PublisherInput.InputsCaughtUp(term), at);
         case PublisherEffect.StopInputs _, PublisherEffect.WakeAt _ -> {}
       }
     }

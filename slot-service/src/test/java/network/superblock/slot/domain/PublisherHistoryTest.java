@@ -229,7 +229,7 @@ class PublisherHistoryTest {
       var last = openings.getLast();
       var state = SlotLogApplier.startingWith(last);
       for (var record : world.log.subList(world.log.lastIndexOf(last) + 1, world.log.size())) {
-        state = SlotLogApplier.fold(state, record);
+        state = SlotLogApplier.apply(state, record);
       }
       var from = last.opening().inputs();
       var leader =

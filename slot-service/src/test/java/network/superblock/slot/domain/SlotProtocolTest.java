@@ -212,7 +212,7 @@ class SlotProtocolTest {
         withTheLastVerdictAfter(1_100)
             .when(withdraws(FIRST, A, 1))
             .then(new VoteReleased(FIRST, A, new VoteNumber(1)))
-            .when(votesFor(FIRST, AB, A, 2).lasting(Duration.ofSeconds(2)))
+            .when(votesFor(FIRST, AB, A, 2).withLifetime(Duration.ofSeconds(2)))
             .when(accepts(FIRST, A, 2));
 
     assertThat(scenario.written(Decided.class).decision().isCommit()).isTrue();
@@ -229,9 +229,9 @@ class SlotProtocolTest {
   private static SlotScenario withTheLastVerdictAfter(int millis) {
     var scenario = voting();
     return scenario
-        .when(votesFor(FIRST, AB, A, 1).lasting(Duration.ofSeconds(1)))
+        .when(votesFor(FIRST, AB, A, 1).withLifetime(Duration.ofSeconds(1)))
         .when(accepts(FIRST, A, 1))
-        .when(votesFor(FIRST, AB, B, 1).lasting(Duration.ofSeconds(4)))
+        .when(votesFor(FIRST, AB, B, 1).withLifetime(Duration.ofSeconds(4)))
         .at(scenario.now().plusMillis(millis))
         .when(accepts(FIRST, B, 1));
   }
@@ -483,7 +483,7 @@ class SlotProtocolTest {
         new Decided(FIRST, xts, new Decision.Abort(new AbortReason.VotedDown(A, slow), xts));
 
     voting().when(votesFor(FIRST, AB, A, 1).with(new Ballot.Abort(slow, xts))).then(decided);
-    assertThat(decided.putsOff()).isTrue();
+    assertThat(decided.defersXts()).isTrue();
   }
 
   @Test

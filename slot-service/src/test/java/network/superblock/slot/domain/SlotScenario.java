@@ -76,7 +76,7 @@ public final class SlotScenario {
     state = step.state();
     written = step.effects();
     for (var record : written) {
-      followed = SlotLogApplier.fold(followed, record);
+      followed = SlotLogApplier.apply(followed, record);
     }
     assertThat(logged(followed)).as("the fold of the records").isEqualTo(logged(state));
     return this;

@@ -11,16 +11,16 @@ import java.util.Optional;
  */
 public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
 
-  private static final int LEAST_BUMP = 10;
+  private static final int MIN_BUMP_PERCENT = 10;
 
   /** A replacement tips at least 1% of the tip cap: percentage bumps barely raise a tiny tip. */
-  private static final int LEAST_TIP_DIVISOR = 100;
+  private static final int MIN_TIP_DIVISOR = 100;
 
   public FeeRules {
     if (maxPriorityFee <= 0 || maxFee < maxPriorityFee) {
       throw new IllegalArgumentException("the fee caps must be positive, the priority fee's lower");
     }
-    if (bumpPercent < LEAST_BUMP || bumpPercent > 1_000) {
+    if (bumpPercent < MIN_BUMP_PERCENT || bumpPercent > 1_000) {
       throw new IllegalArgumentException("a bump lies between 10 and 1000 percent: " + bumpPercent);
     }
   }
@@ -44,8 +44,7 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
    * previous max fee.
    */
   Optional<GasFee> replacing(GasFee before, GasMarket market) {
-    var usual =
-        Math.clamp(market.priorityFee(), maxPriorityFee / LEAST_TIP_DIVISOR, maxPriorityFee);
+    var usual = Math.clamp(market.priorityFee(), maxPriorityFee / MIN_TIP_DIVISOR, maxPriorityFee);
     var priority = Math.max(bumped(before.priority()), usual);
     var isOvertaken = before.max() <= market.baseFee();
     var wanted = Math.addExact(Math.multiplyExact(market.baseFee(), 2), priority);

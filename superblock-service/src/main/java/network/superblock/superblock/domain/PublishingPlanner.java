@@ -48,7 +48,7 @@ public final class PublishingPlanner {
       return Optional.of(replacement);
     }
     var pooled = attempt.delivery() == Delivery.POOLED;
-    if (isOverdue(attempt, view) || (!pooled && isOvertaken(attempt, view))) {
+    if (isOverdue(attempt, view) || (!pooled && isBelowBaseFee(attempt, view))) {
 
       // If the fee cannot be raised any more, at least send the transaction again.
       if (pooled || replacement instanceof Publish) {
@@ -73,7 +73,7 @@ public final class PublishingPlanner {
   /**
    * Whether the base fee has risen above the transaction's fee cap, so that a node may refuse it.
    */
-  private static boolean isOvertaken(PublishAttempt attempt, L1View view) {
+  private static boolean isBelowBaseFee(PublishAttempt attempt, L1View view) {
     return attempt.fee().max() < view.market().baseFee();
   }
 

@@ -7,12 +7,12 @@ import network.superblock.api.superblock.SettlementReport.PublishingState;
 import network.superblock.clients.l1.L1Properties;
 import network.superblock.ethereum.Address;
 import network.superblock.superblock.PublishingStatus;
-import network.superblock.superblock.PublishingStatus.Away;
 import network.superblock.superblock.PublishingStatus.Behind;
 import network.superblock.superblock.PublishingStatus.Halted;
 import network.superblock.superblock.PublishingStatus.Held;
 import network.superblock.superblock.PublishingStatus.Starting;
 import network.superblock.superblock.PublishingStatus.Stuck;
+import network.superblock.superblock.PublishingStatus.Unavailable;
 import network.superblock.superblock.PublishingStatus.Working;
 import network.superblock.superblock.metrics.PublishingHealth;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -50,7 +50,7 @@ class PublishingStatusController {
       case Behind _ -> PublishingState.BEHIND;
       case Stuck _ -> PublishingState.STUCK;
       case Halted _ -> PublishingState.HALTED;
-      case Away _ -> PublishingState.AWAY;
+      case Unavailable _ -> PublishingState.AWAY;
     };
   }
 }

@@ -43,14 +43,14 @@ class SuperblockController {
 
   private final SuperblockQueries queries;
   private final EventStreams streams;
-  private final NewEventSignal news;
+  private final NewEventSignal newEvents;
   private final Address settlement;
 
   SuperblockController(
-      SuperblockQueries queries, EventStreams streams, NewEventSignal news, L1Properties l1) {
+      SuperblockQueries queries, EventStreams streams, NewEventSignal newEvents, L1Properties l1) {
     this.queries = queries;
     this.streams = streams;
-    this.news = news;
+    this.newEvents = newEvents;
     this.settlement = l1.settlementAddress();
   }
 
@@ -104,7 +104,7 @@ class SuperblockController {
     var start = from == null ? Mono.just(0L) : queries.lastEventId();
     return start
         .map(first -> EventStreams.lastEventId(lastEventId, first))
-        .flatMapMany(after -> streams.after(after, history, news));
+        .flatMapMany(after -> streams.after(after, history, newEvents));
   }
 
   private static ChainId chain(long chainId) {

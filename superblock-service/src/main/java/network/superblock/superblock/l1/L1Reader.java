@@ -38,7 +38,7 @@ import org.web3j.utils.Numeric;
 public final class L1Reader {
 
   /** The maximum blocks per catch-up step. Bounds the RPC calls to repeat after a failure. */
-  private static final long LONGEST_STEP = 500;
+  private static final long MAX_STEP_BLOCKS = 500;
 
   private final L1Client client;
   private final long logRange;
@@ -65,7 +65,7 @@ public final class L1Reader {
    * @param seen the highest block seen so far; a node with a lower head is lagging
    * @throws UnavailableException if the node does not respond, lags, or reorgs during the read
    */
-  public L1View look(StoredSettlement stored, long seen) {
+  public L1View readView(StoredSettlement stored, long seen) {
     // Fetch the finalized block first, so that it is not newer than the latest block.
     var finalized = ref(client.block(FINALIZED));
     var latest = client.latestSince(seen);
@@ -96,7 +96,7 @@ public final class L1Reader {
   private Progress catchUp(long followed, L1BlockRef finalized) {
     var done =
         progress.followed() == followed ? progress : new Progress(followed, followed, List.of());
-    var step = Math.min(logRange, LONGEST_STEP);
+    var step = Math.min(logRange, MAX_STEP_BLOCKS);
     progress = done;
     while (done.upTo() + step <= finalized.number()) {
       var more = events(done.upTo() + 1, done.upTo() + step);
@@ -144,10 +144,9 @@ public final class L1Reader {
     var events = new ArrayList<L1Event>();
     for (var from = first; from <= last; from += logRange) {
       var to = Math.min(last, from + logRange - 1);
-      for (var placed : client.logs(settlement, SettlementContract.SUPERBLOCK_TOPICS, from, to)) {
-        var where = new L1Inclusion(placed.transaction(), placed.block());
-        SettlementContract.event(placed.log())
-            .ifPresent(log -> events.add(new L1Event(log, where)));
+      for (var entry : client.logs(settlement, SettlementContract.SUPERBLOCK_TOPICS, from, to)) {
+        var where = new L1Inclusion(entry.transaction(), entry.block());
+        SettlementContract.event(entry.log()).ifPresent(log -> events.add(new L1Event(log, where)));
       }
     }
     return events;
@@ -181,11 +180,11 @@ public final class L1Reader {
   }
 
   /** Checks that the finalized block and its events are on the same chain as {@code latest}. */
-  private void requireCanonical(L1BlockRef latest, L1BlockRef finalized, List<L1Event> said) {
+  private void requireCanonical(L1BlockRef latest, L1BlockRef finalized, List<L1Event> events) {
     var blocks = new HashMap<Long, Hash32>();
     blocks.put(latest.number(), latest.hash());
     blocks.put(finalized.number(), finalized.hash());
-    for (var event : said) {
+    for (var event : events) {
       var block = event.where().block();
       // Check only finalized events, because only they cause permanent changes.
       if (block.number() > finalized.number()) {

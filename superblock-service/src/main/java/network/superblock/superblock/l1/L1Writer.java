@@ -51,7 +51,7 @@ public final class L1Writer {
   }
 
   /** Estimates gas at a fixed block, because the call could revert at a lagging node's head. */
-  public GasAnswer estimate(List<Publication> superblocks, L1BlockRef at) {
+  public GasEstimateResult estimate(List<Publication> superblocks, L1BlockRef at) {
     var request =
         Transaction.createFunctionCallTransaction(
             publisher.address().toString(),
@@ -61,15 +61,15 @@ public final class L1Writer {
             settlement.toString(),
             SettlementContract.publish(superblocks).toString());
     var block = Hex.of(at.number());
-    return client.ask(rpc -> {
+    return client.withRetry(rpc -> {
       try {
         var gas = rpc.call("eth_estimateGas", request, block);
-        return new GasAnswer.Estimated(Hex.quantity(gas));
+        return new GasEstimateResult.Estimated(Hex.quantity(gas));
       } catch (JsonRpcException e) {
         if (!isRevert(e)) {
           throw e;
         }
-        return new GasAnswer.Reverts(reason(e));
+        return new GasEstimateResult.Reverts(reason(e));
       }
     });
   }
@@ -98,17 +98,17 @@ public final class L1Writer {
    * @throws UnavailableException if the node does not respond; it may or may not have the
    *     transaction
    */
-  public SendAnswer send(L1Transaction transaction) {
+  public L1SendResult send(L1Transaction transaction) {
 
     try {
       client.send(transaction.raw());
-      return new SendAnswer.Taken();
+      return new L1SendResult.Accepted();
     } catch (JsonRpcException e) {
       // Clients word the "already known" error differently, so look the transaction up by hash.
       var hash = transaction.hash().toString();
       return client.find(web3 -> web3.ethGetTransactionByHash(hash)).isPresent()
-          ? new SendAnswer.Taken()
-          : new SendAnswer.Refused(e.nodeMessage());
+          ? new L1SendResult.Accepted()
+          : new L1SendResult.Refused(e.nodeMessage());
     }
   }
 

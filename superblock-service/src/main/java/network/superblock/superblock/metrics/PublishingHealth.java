@@ -1,12 +1,12 @@
 package network.superblock.superblock.metrics;
 
 import network.superblock.superblock.PublishingStatus;
-import network.superblock.superblock.PublishingStatus.Away;
 import network.superblock.superblock.PublishingStatus.Behind;
 import network.superblock.superblock.PublishingStatus.Halted;
 import network.superblock.superblock.PublishingStatus.Held;
 import network.superblock.superblock.PublishingStatus.Starting;
 import network.superblock.superblock.PublishingStatus.Stuck;
+import network.superblock.superblock.PublishingStatus.Unavailable;
 import network.superblock.superblock.PublishingStatus.Working;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -54,7 +54,7 @@ public final class PublishingHealth implements HealthIndicator {
               .withDetail("lastValid", lastValid.value())
               .withDetail("reason", reason)
               .build();
-      case Away(var reason) -> Health.down().withDetail("reason", reason).build();
+      case Unavailable(var reason) -> Health.down().withDetail("reason", reason).build();
     };
   }
 }

@@ -67,14 +67,14 @@ public final class SuperblockMetrics {
     this.lastValid = gauge("superblock.publishing.last.valid.number");
   }
 
-  public void kept(SlotCheckResult slot, SlotResult kept) {
+  public void stored(SlotCheckResult slot, SlotResult stored) {
     var slotOutcome =
         switch (slot.closed().outcome()) {
           case Outcome.Built _ -> "built";
           case Outcome.NothingToSettle _ -> "nothing_to_settle";
         };
     meters.counter("superblock.assembly.slots", "outcome", slotOutcome).increment();
-    switch (kept) {
+    switch (stored) {
       case SlotResult.Queued(var number) -> {
         known.set(number.value());
         superblock("queued");
@@ -88,7 +88,7 @@ public final class SuperblockMetrics {
     }
   }
 
-  public void looked(StoredSettlement settlement, L1View view) {
+  public void polled(StoredSettlement settlement, L1View view) {
     known.set(settlement.highest().value());
     published.set(view.head().number().value());
     finalized.set(settlement.base().number().value());
@@ -136,7 +136,9 @@ public final class SuperblockMetrics {
   public void status(PublishingStatus now) {
     halted.set(now instanceof PublishingStatus.Halted ? 1 : 0);
     stuck.set(
-        now instanceof PublishingStatus.Stuck || now instanceof PublishingStatus.Away ? 1 : 0);
+        now instanceof PublishingStatus.Stuck || now instanceof PublishingStatus.Unavailable
+            ? 1
+            : 0);
     if (now instanceof PublishingStatus.Halted stop) {
       lastValid.set(stop.lastValid().value());
     }

@@ -83,7 +83,7 @@ public final class ClosedSlotStore {
   }
 
   /** Stores a closed slot and the log position from which to resume. Idempotent. */
-  public Mono<SlotResult> keep(Lease lease, SlotCheckResult slot, SlotLogPosition resume) {
+  public Mono<SlotResult> save(Lease lease, SlotCheckResult slot, SlotLogPosition resume) {
     if (!(slot instanceof SlotCheckResult.Built built)) {
       return transactions.savePosition(lease, resume).thenReturn(new SlotResult.Skipped());
     }

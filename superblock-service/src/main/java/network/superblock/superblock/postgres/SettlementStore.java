@@ -113,7 +113,7 @@ public final class SettlementStore {
   }
 
   /** Records the highest L1 block seen. Call it before acting on that block. */
-  public Mono<Void> saw(Lease lease, long block) {
+  public Mono<Void> recordSeenBlock(Lease lease, long block) {
     return transactions.write(lease, settlement.setSeen(block));
   }
 
@@ -123,7 +123,7 @@ public final class SettlementStore {
   }
 
   /** Returns true if the data needed to roll back to this superblock is stored. */
-  public Mono<Boolean> knows(SuperblockRef target) {
+  public Mono<Boolean> hasRollBackData(SuperblockRef target) {
     return target.equals(genesis)
         ? Mono.just(true)
         : superblocks.rollBackTarget(target.number(), target.hash()).hasElement();

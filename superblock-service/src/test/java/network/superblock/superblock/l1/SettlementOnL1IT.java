@@ -74,7 +74,7 @@ class SettlementOnL1IT {
 
   @Test
   void seesAnEmptyContract() {
-    var view = reader.look(after(0), 0);
+    var view = reader.readView(after(0), 0);
 
     assertThat(view.head()).isEqualTo(new SuperblockRef(number(0), TestL1.GENESIS));
     assertThat(view.rollBacks()).isZero();
@@ -90,7 +90,7 @@ class SettlementOnL1IT {
     assertThat(writer.receipt(sent.hash())).isEmpty();
     l1.mine(1);
 
-    var view = reader.look(after(0), 0);
+    var view = reader.readView(after(0), 0);
     assertThat(view.head()).isEqualTo(new SuperblockRef(number(1), hash(1)));
     assertThat(view.nonce()).isEqualTo(new Nonce(1));
     assertThat(logs(view)).containsExactly(new SettlementLog.Published(header(1), hash(1)));
@@ -109,13 +109,13 @@ class SettlementOnL1IT {
   void readsOnlyWhatCameAfterTheFollowedBlock() {
     send(header(1), 0);
     l1.mine(1);
-    var seen = reader.look(after(0), 0).latest().number();
+    var seen = reader.readView(after(0), 0).latest().number();
     send(header(2), 1);
     l1.mine(3);
 
-    assertThat(logs(reader.look(after(seen), 0)))
+    assertThat(logs(reader.readView(after(seen), 0)))
         .containsExactly(new SettlementLog.Published(header(2), hash(2)));
-    assertThat(reader.look(after(seen + 100), 0).events()).isEmpty();
+    assertThat(reader.readView(after(seen + 100), 0).events()).isEmpty();
   }
 
   @Test
@@ -125,7 +125,7 @@ class SettlementOnL1IT {
     l1.rollBack(number(0));
     l1.mine(1);
 
-    var view = reader.look(after(0), 0);
+    var view = reader.readView(after(0), 0);
     assertThat(view.rollBacks()).isEqualTo(1);
     assertThat(logs(view).getLast())
         .isEqualTo(new SettlementLog.RolledBack(1, number(0), TestL1.GENESIS, number(1)));
@@ -137,7 +137,7 @@ class SettlementOnL1IT {
     l1.mine(2);
     l1.reorg(2);
 
-    var view = reader.look(after(0), 0);
+    var view = reader.readView(after(0), 0);
     assertThat(view.head().number()).isEqualTo(number(0));
     assertThat(view.nonce()).isEqualTo(new Nonce(0));
     assertThat(logs(view)).isEmpty();
@@ -158,10 +158,10 @@ class SettlementOnL1IT {
     }
     var moving = reader(l1.movingClient(depth), l1.settlement());
 
-    assertThatThrownBy(() -> moving.look(after(0), 0))
+    assertThatThrownBy(() -> moving.readView(after(0), 0))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("L1 reorged out block");
-    var view = moving.look(after(0), 0);
+    var view = moving.readView(after(0), 0);
     assertThat(view.head().number()).isEqualTo(number(0));
     assertThat(logs(view)).isEmpty();
   }
@@ -169,9 +169,9 @@ class SettlementOnL1IT {
   @Test
   void takesATransactionTwice() {
     var first = send(header(1), 0);
-    assertThat(writer.send(first)).isEqualTo(new SendAnswer.Taken());
+    assertThat(writer.send(first)).isEqualTo(new L1SendResult.Accepted());
     l1.mine(1);
-    assertThat(writer.send(first)).isEqualTo(new SendAnswer.Taken());
+    assertThat(writer.send(first)).isEqualTo(new L1SendResult.Accepted());
   }
 
   @Test
@@ -182,21 +182,22 @@ class SettlementOnL1IT {
 
     assertThat(writer.send(cheaper))
         .isInstanceOfSatisfying(
-            SendAnswer.Refused.class, r -> assertThat(r.reason()).contains("underpriced"));
+            L1SendResult.Refused.class, r -> assertThat(r.reason()).contains("underpriced"));
   }
 
   @Test
   void estimatesWhatWouldSucceed() {
-    assertThat(writer.estimate(List.of(signed(header(1))), reader.look(after(0), 0).latest()))
+    assertThat(writer.estimate(List.of(signed(header(1))), reader.readView(after(0), 0).latest()))
         .isInstanceOfSatisfying(
-            GasAnswer.Estimated.class, takes -> assertThat(takes.gas()).isBetween(50_000L, GAS));
+            GasEstimateResult.Estimated.class,
+            takes -> assertThat(takes.gas()).isBetween(50_000L, GAS));
   }
 
   @Test
   void saysWhyTheContractRefuses() {
-    assertThat(writer.estimate(List.of(signed(header(2))), reader.look(after(0), 0).latest()))
+    assertThat(writer.estimate(List.of(signed(header(2))), reader.readView(after(0), 0).latest()))
         .isInstanceOfSatisfying(
-            GasAnswer.Reverts.class,
+            GasEstimateResult.Reverts.class,
             reverts ->
                 assertThat(reverts.reason().text())
                     .isEqualTo("NumberNotNext(expected: 1, offered: 2)"));
@@ -210,15 +211,15 @@ class SettlementOnL1IT {
     var forged =
         List.of(
             Publication.of(header(1), new TreeMap<>(Map.of(SlotScript.A, HEAD.with(signature)))));
-    assertThat(writer.estimate(forged, reader.look(after(0), 0).latest()))
+    assertThat(writer.estimate(forged, reader.readView(after(0), 0).latest()))
         .isInstanceOfSatisfying(
-            GasAnswer.Reverts.class,
+            GasEstimateResult.Reverts.class,
             reverts ->
                 assertThat(reverts.reason().text())
                     .isEqualTo("HeadNotSigned(chainId: 77777, number: 7)"));
 
     var transaction = writer.sign(forged, new Nonce(0), FEE, GAS);
-    assertThat(writer.send(transaction)).isEqualTo(new SendAnswer.Taken());
+    assertThat(writer.send(transaction)).isEqualTo(new L1SendResult.Accepted());
     l1.mine(1);
 
     assertThat(l1.failed(transaction.hash().toString())).isTrue();
@@ -232,7 +233,7 @@ class SettlementOnL1IT {
       l1.mine(3);
       balancer.lagFor(_ -> true);
       var lagging = writer(TestL1.client(balancer.url().toString()));
-      var latest = reader.look(after(0), 0).latest();
+      var latest = reader.readView(after(0), 0).latest();
 
       assertThatThrownBy(() -> lagging.estimate(List.of(signed(header(2))), latest))
           .isInstanceOf(UnavailableException.class);
@@ -242,7 +243,7 @@ class SettlementOnL1IT {
   @Test
   void saysThatThereIsNoContract() {
     var elsewhere = reader(l1.client(), l1.authority());
-    assertThatThrownBy(() -> elsewhere.look(after(0), 0))
+    assertThatThrownBy(() -> elsewhere.readView(after(0), 0))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("no settlement contract at");
   }
@@ -250,7 +251,7 @@ class SettlementOnL1IT {
   @Test
   void saysThatL1IsAway() {
     var nowhere = reader(TestL1.client("http://127.0.0.1:1"), l1.settlement());
-    assertThatThrownBy(() -> nowhere.look(after(0), 0))
+    assertThatThrownBy(() -> nowhere.readView(after(0), 0))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("node does not respond");
   }
@@ -262,14 +263,15 @@ class SettlementOnL1IT {
       var quota = new AtomicInteger();
       provider.refuse(request -> request.contains("eth_getLogs") && quota.decrementAndGet() < 0);
       l1.mine(30);
-      assertThat(hosted.look(after(0), 0).events()).isEmpty();
+      assertThat(hosted.readView(after(0), 0).events()).isEmpty();
 
       send(header(1), 0);
       l1.mine(3);
       quota.set(10);
-      assertThatThrownBy(() -> hosted.look(after(0), 0)).isInstanceOf(UnavailableException.class);
+      assertThatThrownBy(() -> hosted.readView(after(0), 0))
+          .isInstanceOf(UnavailableException.class);
       quota.set(10);
-      assertThat(logs(hosted.look(after(0), 0)))
+      assertThat(logs(hosted.readView(after(0), 0)))
           .containsExactly(new SettlementLog.Published(header(1), hash(1)));
     }
   }
@@ -304,7 +306,7 @@ class SettlementOnL1IT {
 
   private L1Transaction send(SuperblockHeader header, long nonce) {
     var transaction = writer.sign(List.of(signed(header)), new Nonce(nonce), FEE, GAS);
-    assertThat(writer.send(transaction)).isEqualTo(new SendAnswer.Taken());
+    assertThat(writer.send(transaction)).isEqualTo(new L1SendResult.Accepted());
     return transaction;
   }
 

@@ -84,6 +84,7 @@ class PruningIT {
 
   private boolean canBeGoneBackTo(SettledState superblock) {
     return get(
-        database.settlement.knows(new SuperblockRef(superblock.number(), superblock.hash())));
+        database.settlement.hasRollBackData(
+            new SuperblockRef(superblock.number(), superblock.hash())));
   }
 }

@@ -238,7 +238,7 @@ class SettlementStoreIT {
 
   private boolean knows(long number, Hash32 hash) {
     return TestDatabase.get(
-        database.settlement.knows(new SuperblockRef(new SuperblockNumber(number), hash)));
+        database.settlement.hasRollBackData(new SuperblockRef(new SuperblockNumber(number), hash)));
   }
 
   private void prepare(StoredAttempt attempt) {

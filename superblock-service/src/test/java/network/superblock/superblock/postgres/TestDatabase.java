@@ -109,7 +109,7 @@ public final class TestDatabase {
   }
 
   SlotResult keepAt(SlotCheckResult slot, long next) {
-    return get(slots.keep(lease, slot, placeAt(next)));
+    return get(slots.save(lease, slot, placeAt(next)));
   }
 
   static SlotLogPosition placeAt(long next) {

@@ -133,14 +133,14 @@ class CallsIT {
   void ofOrdersThatComeTogetherWithOneNonceTheOthersAreRefused() {
     var user = token.newUser(100);
 
-    var answers =
+    var responses =
         IntStream.rangeClosed(1, 4)
             .mapToObj(amount -> token.order(user, 0, amount, amount))
             .gather(Gatherers.mapConcurrent(4, this::statusOf))
             .toList();
 
     // Permit2 refuses the nonce too, if the first xT is in a block by then.
-    assertThat(answers).containsOnlyOnce(202).isSubsetOf(202, 409, 422);
+    assertThat(responses).containsOnlyOnce(202).isSubsetOf(202, 409, 422);
   }
 
   @Test
@@ -171,9 +171,9 @@ class CallsIT {
   }
 
   private Problem assertRefused(JsonNode spoiled, int status, String name) {
-    var answer = new RawHttp(console.url()).post("/api/v1/orders", spoiled.toString());
-    ProblemAssertions.assertProblem(answer, status, name);
-    return answer.as(Problem.class);
+    var response = new RawHttp(console.url()).post("/api/v1/orders", spoiled.toString());
+    ProblemAssertions.assertProblem(response, status, name);
+    return response.as(Problem.class);
   }
 
   private static void assertRevertsOnB(@Nullable XtReason reason, String error) {

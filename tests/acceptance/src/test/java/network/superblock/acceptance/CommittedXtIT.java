@@ -189,9 +189,9 @@ class CommittedXtIT {
   void aSuperblocksProofsVerifyOnL1AndTamperedOnesDoNot() {
     var number = superblockOf(pingPong.end());
     for (var chain : List.of(A, B)) {
-      var answer = network.superblocks().proof(Long.toString(number), chain);
-      var block = new BlockRef(answer.block().number(), answer.block().hash());
-      var proof = answer.proof();
+      var response = network.superblocks().proof(Long.toString(number), chain);
+      var block = new BlockRef(response.block().number(), response.block().hash());
+      var proof = response.proof();
       assertThat(proof).isNotEmpty();
       assertThat(verifies(number, chain, block, proof)).isTrue();
 

@@ -169,8 +169,8 @@ class OrdinaryDayIT {
         var quarter = order(user, B, nonce, fee.shiftRight(2));
         assertThat(refusalOf(() -> relayer().relay(quarter)).name()).isEqualTo("fee-too-low");
         var order = order(user, B, nonce, fee);
-        var answer = network.console().withBackOff(() -> relayer().relay(order));
-        network.waitFor(requireNonNull(answer.getBody()).xtId(), StatusName.INCLUDED);
+        var response = network.console().withBackOff(() -> relayer().relay(order));
+        network.waitFor(requireNonNull(response.getBody()).xtId(), StatusName.INCLUDED);
       }
     } finally {
       empty.forEach(key -> pay(DEVELOPER, key, AMOUNT));

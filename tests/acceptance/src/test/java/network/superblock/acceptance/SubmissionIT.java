@@ -84,8 +84,8 @@ class SubmissionIT {
   }
 
   private void assertIsKnown(XtRequest xt) {
-    var answer = network.queue().xts().submit(XtSubmission.of(xt));
-    assertThat(answer.getStatusCode().value()).isEqualTo(200);
-    assertThat(requireNonNull(answer.getBody()).xtId()).isEqualTo(xt.id());
+    var response = network.queue().xts().submit(XtSubmission.of(xt));
+    assertThat(response.getStatusCode().value()).isEqualTo(200);
+    assertThat(requireNonNull(response.getBody()).xtId()).isEqualTo(xt.id());
   }
 }

@@ -220,10 +220,10 @@ public class TestDevnet implements AutoCloseable {
 
   /** Submits a new xT, which the queue must take as soon as it is not overloaded. */
   public XtId submit(XtRequest xt) {
-    var answer =
+    var response =
         queue.withTimeout(LIMIT).withBackOff(() -> queue.xts().submit(XtSubmission.of(xt)));
-    assertThat(answer.getStatusCode().value()).as("%s", answer).isEqualTo(202);
-    assertThat(answer.getBody()).isEqualTo(new StatusResponse(xt.id(), QUEUED));
+    assertThat(response.getStatusCode().value()).as("%s", response).isEqualTo(202);
+    assertThat(response.getBody()).isEqualTo(new StatusResponse(xt.id(), QUEUED));
     return xt.id();
   }
 

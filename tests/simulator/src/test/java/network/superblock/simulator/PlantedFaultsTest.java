@@ -153,10 +153,10 @@ class PlantedFaultsTest {
             Optional.of(
                 effect
                         instanceof
-                        SequencerEffect.GiveCommand(
+                        SequencerEffect.IssueCommand(
                             var number,
                             ClientCommand.Build(var attributes, var top, var _))
-                    ? new SequencerEffect.GiveCommand(
+                    ? new SequencerEffect.IssueCommand(
                         number,
                         new ClientCommand.Build(attributes, top, new ClientCommand.Pool.Empty()))
                     : effect))

@@ -19,7 +19,7 @@ import network.superblock.jsonrpc.JsonRpcClient;
 /** A test load balancer over two real Ethereum nodes, one of which is a lagging fork. */
 public final class LaggingBalancer implements AutoCloseable {
 
-  private final AtomicInteger staleAnswers = new AtomicInteger();
+  private final AtomicInteger staleResponses = new AtomicInteger();
   private final URI current;
   private final EthereumNode lagging;
   private final HttpServer server;
@@ -46,7 +46,7 @@ public final class LaggingBalancer implements AutoCloseable {
   /** Routes the requests whose body matches to the lagging node. */
   public void lagFor(Predicate<String> requests) {
     toLagging = requests;
-    staleAnswers.set(0);
+    staleResponses.set(0);
   }
 
   /** From now on the requests that match get a JSON-RPC error, with HTTP status 200. */
@@ -60,8 +60,8 @@ public final class LaggingBalancer implements AutoCloseable {
   }
 
   /** Returns the number of the lagging node's responses since {@link #lagFor}. */
-  public int staleAnswers() {
-    return staleAnswers.get();
+  public int staleResponses() {
+    return staleResponses.get();
   }
 
   @Override
@@ -82,17 +82,17 @@ public final class LaggingBalancer implements AutoCloseable {
       }
       var isStale = toLagging.test(request);
       // Anvil rejects a log range beyond its head, so truncate the range as other clients do.
-      var answer =
+      var response =
           isStale
               ? post(
                   lagging.rpc(),
                   request.replaceAll("\"toBlock\":\"\\w+\"", "\"toBlock\":\"latest\""))
               : post(current, request);
       if (isStale) {
-        staleAnswers.incrementAndGet();
+        staleResponses.incrementAndGet();
       }
-      exchange.sendResponseHeaders(200, answer.length);
-      exchange.getResponseBody().write(answer);
+      exchange.sendResponseHeaders(200, response.length);
+      exchange.getResponseBody().write(response);
     }
   }
 

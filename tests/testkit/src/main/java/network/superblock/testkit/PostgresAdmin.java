@@ -31,7 +31,7 @@ public record PostgresAdmin(PostgresDatabase database) {
   }
 
   /** Makes the database read-only, as happens during a migration or when a managed disk is full. */
-  public void takeNoWrites() {
+  public void makeReadOnly() {
     onServer(
         "ALTER DATABASE " + database.name() + " SET default_transaction_read_only = on",
         // Terminate the open sessions, which could otherwise still write.
@@ -41,7 +41,7 @@ public record PostgresAdmin(PostgresDatabase database) {
   }
 
   /** Makes the database writable again. Sessions that are already open stay read-only. */
-  public void takeWrites() {
+  public void makeWritable() {
     onServer("ALTER DATABASE " + database.name() + " RESET default_transaction_read_only");
   }
 

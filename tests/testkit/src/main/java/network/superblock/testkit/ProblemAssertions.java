@@ -25,15 +25,15 @@ public final class ProblemAssertions {
   }
 
   /** Asserts that a response has the status, content type and body of the given problem type. */
-  public static void assertProblem(RawHttp.Answer answer, int status, String name) {
-    assertThat(answer.status()).as("%s", answer).isEqualTo(status);
-    assertThat(answer.header("Content-Type")).contains("application/problem+json");
-    check(answer.as(Problem.class), answer.text(), status, name);
+  public static void assertProblem(RawHttp.Response response, int status, String name) {
+    assertThat(response.status()).as("%s", response).isEqualTo(status);
+    assertThat(response.header("Content-Type")).contains("application/problem+json");
+    check(response.as(Problem.class), response.text(), status, name);
   }
 
   /** Asserts a 503 "unavailable" problem response without a stack trace. */
-  public static void assertUnavailable(RawHttp.Answer answer) {
-    assertProblem(answer, 503, "unavailable");
+  public static void assertUnavailable(RawHttp.Response response) {
+    assertProblem(response, 503, "unavailable");
   }
 
   /** Returns a call's result, or nothing if the problem is {@code not-found}. */

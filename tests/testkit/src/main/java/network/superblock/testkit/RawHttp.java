@@ -57,29 +57,30 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
     return new RawHttp(base, headers, limit);
   }
 
-  public Answer get(String path) {
+  public Response get(String path) {
     return send("GET", path);
   }
 
   /** Posts a text as {@code application/json}, whether it is JSON or not. */
-  public Answer post(String path, String json) {
+  public Response post(String path, String json) {
     return send("POST", path, "application/json", BodyPublishers.ofString(json));
   }
 
   /** Posts an API record as JSON, and returns the raw response. */
-  public Answer post(String path, Record body) {
+  public Response post(String path, Record body) {
     return post(path, ApiJson.MAPPER.writeValueAsString(body));
   }
 
   /** Sends a request without a body. */
-  public Answer send(String method, String path) {
-    return new Answer(exchange(method, path, BodyPublishers.noBody(), BodyHandlers.ofByteArray()));
+  public Response send(String method, String path) {
+    return new Response(
+        exchange(method, path, BodyPublishers.noBody(), BodyHandlers.ofByteArray()));
   }
 
   /** Sends a request with a body. */
-  public Answer send(String method, String path, String contentType, BodyPublisher body) {
+  public Response send(String method, String path, String contentType, BodyPublisher body) {
     var typed = with("Content-Type", contentType);
-    return new Answer(typed.exchange(method, path, body, BodyHandlers.ofByteArray()));
+    return new Response(typed.exchange(method, path, body, BodyHandlers.ofByteArray()));
   }
 
   /** Opens a stream of server-sent events, which the caller closes. Its status must be 200. */
@@ -128,10 +129,10 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
   }
 
   /** A complete HTTP response. Its string form shows the request, the status and the body. */
-  public static final class Answer {
+  public static final class Response {
     private final HttpResponse<byte[]> response;
 
-    private Answer(HttpResponse<byte[]> response) {
+    private Response(HttpResponse<byte[]> response) {
       this.response = response;
     }
 

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads and writes raw Kafka records, so that tests can act as an attacker or faulty client. */
 public final class RawTopics implements AutoCloseable {
 
-  private static final int LARGEST = 32 << 20;
+  private static final int MAX_RECORD_BYTES = 32 << 20;
   private static final String KEY_ID = "sbcp-key-id";
 
   private final String bootstrapServers;
@@ -59,7 +59,7 @@ public final class RawTopics implements AutoCloseable {
                 ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG,
                 300_000,
                 ProducerConfig.MAX_REQUEST_SIZE_CONFIG,
-                LARGEST),
+                MAX_RECORD_BYTES),
             new ByteArraySerializer(),
             new ByteArraySerializer());
   }
@@ -75,7 +75,7 @@ public final class RawTopics implements AutoCloseable {
                 ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
                 20,
                 ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG,
-                LARGEST),
+                MAX_RECORD_BYTES),
             new ByteArrayDeserializer(),
             new ByteArrayDeserializer())) {
       var partitions =
@@ -127,7 +127,7 @@ public final class RawTopics implements AutoCloseable {
       var ends = ends(admin, List.of(topic));
       var deletions = new HashMap<TopicPartition, RecordsToDelete>();
       ends.forEach((partition, end) -> deletions.put(partition, RecordsToDelete.beforeOffset(end)));
-      var _ = answer(admin.deleteRecords(deletions).all());
+      var _ = join(admin.deleteRecords(deletions).all());
       return Objects.requireNonNull(ends.get(new TopicPartition(topic, 0)));
     }
   }
@@ -141,7 +141,7 @@ public final class RawTopics implements AutoCloseable {
             .toList();
     var names = topics.stream().map(NewTopic::name).toList();
     try (var admin = admin()) {
-      var _ = answer(admin.createTopics(topics).all());
+      var _ = join(admin.createTopics(topics).all());
       Awaitility.await("the topics' leaders")
           .atMost(TestNetwork.PATIENCE)
           .pollDelay(Duration.ZERO)
@@ -158,18 +158,18 @@ public final class RawTopics implements AutoCloseable {
 
   private static Map<TopicPartition, Long> ends(Admin admin, List<String> topics) {
     var query = new HashMap<TopicPartition, OffsetSpec>();
-    for (var topic : answer(admin.describeTopics(topics).allTopicNames()).values()) {
+    for (var topic : join(admin.describeTopics(topics).allTopicNames()).values()) {
       for (var each : topic.partitions()) {
         query.put(new TopicPartition(topic.name(), each.partition()), OffsetSpec.latest());
       }
     }
     var ends = new HashMap<TopicPartition, Long>();
-    answer(admin.listOffsets(query).all()).forEach((each, end) -> ends.put(each, end.offset()));
+    join(admin.listOffsets(query).all()).forEach((each, end) -> ends.put(each, end.offset()));
     return ends;
   }
 
-  private static <T> T answer(KafkaFuture<T> question) {
-    return question.toCompletionStage().toCompletableFuture().join();
+  private static <T> T join(KafkaFuture<T> future) {
+    return future.toCompletionStage().toCompletableFuture().join();
   }
 
   private static Bytes bytes(byte @Nullable [] value) {
@@ -179,10 +179,10 @@ public final class RawTopics implements AutoCloseable {
   /**
    * An injected invalid record that every consumer must reject.
    *
-   * @param place the record's position, as {@code topic-partition-offset}
+   * @param position the record's position, as {@code topic-partition-offset}
    * @param reason the rejection reason expected in its dead letter
    */
-  public record Spoiled(String place, String reason) {}
+  public record Spoiled(String position, String reason) {}
 
   /**
    * Writes invalid records to every partition: a null value, garbage and, if the partition has
@@ -207,7 +207,7 @@ public final class RawTopics implements AutoCloseable {
       }
       var half = Arrays.copyOf(last.value(), last.value().length / 2);
       spoiled.add(spoil(copyOf(last, half), "BAD_SIGNATURE"));
-      spoiled.add(spoil(copyOf(last, withOneBitTurned(last.value())), "BAD_SIGNATURE"));
+      spoiled.add(spoil(copyOf(last, withOneBitFlipped(last.value())), "BAD_SIGNATURE"));
       spoiled.add(spoil(underAnotherKey(last), "UNKNOWN_KEY"));
     }
     return spoiled;
@@ -263,9 +263,9 @@ public final class RawTopics implements AutoCloseable {
     return forged;
   }
 
-  private static byte[] withOneBitTurned(byte[] value) {
-    var turned = value.clone();
-    turned[turned.length - 1] ^= 1;
-    return turned;
+  private static byte[] withOneBitFlipped(byte[] value) {
+    var flipped = value.clone();
+    flipped[flipped.length - 1] ^= 1;
+    return flipped;
   }
 }

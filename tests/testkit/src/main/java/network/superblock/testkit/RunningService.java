@@ -77,7 +77,7 @@ public final class RunningService {
   }
 
   /** Waits until the service's health check reports the dependency as up. */
-  public void awaitThere(String dependency) {
+  public void awaitUp(String dependency) {
     await(dependency + " up", () -> stateOf(dependency).equals("UP"));
   }
 
@@ -85,7 +85,7 @@ public final class RunningService {
    * Waits until the service reports each dependency as down, with a reason. Asserts that the
    * service is still live, and not ready if Postgres is down.
    */
-  public void awaitAway(String... dependencies) {
+  public void awaitDown(String... dependencies) {
     for (var dependency : dependencies) {
       await(dependency + " down", () -> stateOf(dependency).equals("DOWN"));
     }

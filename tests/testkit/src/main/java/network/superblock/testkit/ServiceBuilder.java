@@ -72,8 +72,8 @@ public final class ServiceBuilder {
   }
 
   /** Connects the service to the test network's database through a TCP proxy. */
-  public ServiceBuilder withDatabase(TcpProxy line) {
-    var url = "postgresql://127.0.0.1:" + line.port() + "/" + network.database().name();
+  public ServiceBuilder withDatabase(TcpProxy proxy) {
+    var url = "postgresql://127.0.0.1:" + proxy.port() + "/" + network.database().name();
     return withDatabase().set("superblock.postgres.url", url);
   }
 
@@ -85,8 +85,8 @@ public final class ServiceBuilder {
   }
 
   /** Configures the service to read the L1 registry through a TCP proxy. */
-  public ServiceBuilder withL1(TestL1 l1, TcpProxy line) {
-    return withL1(l1).set(L1_URL, "http://127.0.0.1:" + line.port());
+  public ServiceBuilder withL1(TestL1 l1, TcpProxy proxy) {
+    return withL1(l1).set(L1_URL, "http://127.0.0.1:" + proxy.port());
   }
 
   /** Returns the settings, for a test that starts the service in a process of its own. */

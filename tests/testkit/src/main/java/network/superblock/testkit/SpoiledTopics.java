@@ -22,7 +22,7 @@ public final class SpoiledTopics {
 
   private final RawTopics raw;
   private final RunningService service;
-  private final Set<String> places = new HashSet<>();
+  private final Set<String> positions = new HashSet<>();
   // The dead-letter counts before the injection, by topic and reason.
   private final Map<String, Map<String, Double>> countedBefore = new TreeMap<>();
 
@@ -44,7 +44,9 @@ public final class SpoiledTopics {
     countedBefore.forEach((topic, before) ->
         waiting.untilAsserted(() ->
             assertThat(isPutAside(topic, before))
-                .as("of %s %s only %s are dead-lettered", topic, before.keySet(), lettersOf(topic))
+                .as(
+                    "of %s %s only %s are dead-lettered",
+                    topic, before.keySet(), deadLetterReasons(topic))
                 .isTrue()));
   }
 
@@ -52,7 +54,7 @@ public final class SpoiledTopics {
     var meters = service.prometheus();
     var before = new TreeMap<String, Double>();
     for (var each : raw.spoil(topic)) {
-      places.add(each.place());
+      positions.add(each.position());
       before.put(each.reason(), counted(meters, topic, each.reason()));
     }
     if (!before.containsKey("BAD_SIGNATURE")) {
@@ -65,15 +67,15 @@ public final class SpoiledTopics {
     var meters = service.prometheus();
     return before.entrySet().stream()
             .allMatch(kind -> counted(meters, topic, kind.getKey()) > kind.getValue())
-        && lettersOf(topic).containsAll(before.keySet());
+        && deadLetterReasons(topic).containsAll(before.keySet());
   }
 
   /** Returns the rejection reasons of the injected records in the dead-letter topic. */
-  private Set<String> lettersOf(String topic) {
+  private Set<String> deadLetterReasons(String topic) {
     var reasons = new HashSet<String>();
     for (var letter : raw.read(topic + ".dlt")) {
       var refusal = letter.headers().lastHeader("sbcp-refusal");
-      if (refusal != null && places.contains(new String(letter.key(), UTF_8))) {
+      if (refusal != null && positions.contains(new String(letter.key(), UTF_8))) {
         reasons.add(new String(refusal.value(), UTF_8).replaceFirst(":.*", ""));
       }
     }

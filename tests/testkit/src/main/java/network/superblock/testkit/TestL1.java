@@ -38,8 +38,8 @@ public final class TestL1 implements AutoCloseable {
   /** Starts an L1 node and registers these keys and rollups in finalized blocks. */
   public static TestL1 start(List<PublisherKey> keys, List<RegisteredRollup> rollups) {
     var l1 = new TestL1();
-    keys.forEach(key -> l1.own(RegistryContract.addPublisherKey(key)));
-    rollups.forEach(rollup -> l1.own(RegistryContract.register(rollup)));
+    keys.forEach(key -> l1.callAsOwner(RegistryContract.addPublisherKey(key)));
+    rollups.forEach(rollup -> l1.callAsOwner(RegistryContract.register(rollup)));
     l1.mine(TO_FINALITY);
     return l1;
   }
@@ -53,12 +53,12 @@ public final class TestL1 implements AutoCloseable {
   }
 
   /** Calls the registry as its owner, and mines a block. */
-  public void own(Bytes input) {
-    own(registry, input);
+  public void callAsOwner(Bytes input) {
+    callAsOwner(registry, input);
   }
 
   /** Calls a contract as the registry's owner, and mines a block. */
-  public void own(Address contract, Bytes input) {
+  public void callAsOwner(Address contract, Bytes input) {
     var _ = send(Optional.of(contract), input);
   }
 

@@ -113,7 +113,7 @@ public final class TestNetwork implements AutoCloseable {
   private static @Nullable TestNetwork onSharedBroker;
 
   private final String bootstrapServers;
-  private final @Nullable OwnBroker ownBroker;
+  private final @Nullable RestartableBroker ownBroker;
   private final RawTopics raw;
   private final ManualClock manualClock = new ManualClock(SCHEDULE.genesis());
   private final Map<String, Object> commonSettings = new HashMap<>();
@@ -124,7 +124,7 @@ public final class TestNetwork implements AutoCloseable {
   private @Nullable PostgresDatabase database;
   private volatile boolean closed;
 
-  private TestNetwork(String bootstrapServers, @Nullable OwnBroker ownBroker) {
+  private TestNetwork(String bootstrapServers, @Nullable RestartableBroker ownBroker) {
     this.bootstrapServers = bootstrapServers;
     this.ownBroker = ownBroker;
     if (ownBroker != null) {
@@ -146,7 +146,7 @@ public final class TestNetwork implements AutoCloseable {
 
   /** Starts a network on an embedded broker of its own, which the test may stop and start. */
   public static TestNetwork startWithOwnBroker() {
-    var broker = new OwnBroker();
+    var broker = new RestartableBroker();
     return new TestNetwork(broker.bootstrapServers(), broker);
   }
 
@@ -318,7 +318,7 @@ public final class TestNetwork implements AutoCloseable {
   // Fault injection
 
   /** Opens an initially disconnected TCP proxy to a local server, such as Postgres or L1. */
-  public TcpProxy lineTo(int port) {
+  public TcpProxy proxyTo(int port) {
     return closing(TcpProxy.cutOffFrom(port));
   }
 
@@ -395,7 +395,7 @@ public final class TestNetwork implements AutoCloseable {
     return context;
   }
 
-  private OwnBroker ownBroker() {
+  private RestartableBroker ownBroker() {
     if (ownBroker == null) {
       throw new IllegalStateException("the broker is shared: use startWithOwnBroker()");
     }

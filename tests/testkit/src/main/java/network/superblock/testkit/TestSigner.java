@@ -23,20 +23,20 @@ public final class TestSigner implements AutoCloseable {
 
   private final HttpServer server;
   private final String publicKey;
-  private volatile UnaryOperator<String> answers;
+  private volatile UnaryOperator<String> responder;
 
   /** Starts a signer server with this private key. */
   public TestSigner(String privateKey) {
     var key = Credentials.create(privateKey).getEcKeyPair();
     this.publicKey = Numeric.toHexStringNoPrefixZeroPadded(key.getPublicKey(), KEY_DIGITS);
-    this.answers = signing(privateKey);
+    this.responder = signing(privateKey);
     try {
       var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
       this.server = HttpServer.create(loopback, 0);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    server.createContext("/api/v1/eth1/sign/0x" + publicKey, this::answer);
+    server.createContext("/api/v1/eth1/sign/0x" + publicKey, this::respond);
     server.start();
   }
 
@@ -52,8 +52,8 @@ public final class TestSigner implements AutoCloseable {
   }
 
   /** Replaces the function that computes the signer's responses. */
-  public void answerWith(UnaryOperator<String> others) {
-    answers = others;
+  public void respondWith(UnaryOperator<String> replacement) {
+    responder = replacement;
   }
 
   public URI url() {
@@ -70,12 +70,12 @@ public final class TestSigner implements AutoCloseable {
     server.stop(0);
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     var request = JsonMapper.shared().readTree(exchange.getRequestBody().readAllBytes());
-    var answer = answers.apply(request.path("data").asString());
+    var respond = responder.apply(request.path("data").asString());
     exchange.sendResponseHeaders(OK, 0);
     try (var out = exchange.getResponseBody()) {
-      out.write(answer.getBytes(UTF_8));
+      out.write(respond.getBytes(UTF_8));
     }
   }
 }

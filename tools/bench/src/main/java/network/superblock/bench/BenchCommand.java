@@ -65,8 +65,8 @@ public final class BenchCommand implements Callable<Integer> {
     // Set the log directory first: Logback reads it when it writes its first line.
     var logs = out.toAbsolutePath().resolveSibling("logs");
     System.setProperty("superblock.logs", logs.toString());
-    var machine = Machine.thisOne();
-    System.out.println(machine.inWords());
+    var machine = Machine.current();
+    System.out.println(machine.describe());
     var results = new Results(System.out::println);
     var began = Instant.now();
     try (var warm = new WarmDevnet()) {
@@ -83,7 +83,7 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private void measure(Suite each, WarmDevnet warm, Results results) {
-    results.tell(each.toString());
+    results.reportProgress(each.toString());
     try {
       if (!each.sharesDevnet()) {
         warm.close();

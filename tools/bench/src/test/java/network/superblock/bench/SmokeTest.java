@@ -38,7 +38,7 @@ class SmokeTest {
     assertThat(Table.of(results)).hasSize(results.measurements().size() + 1);
 
     var file = directory.resolve("deep/bench.json");
-    JsonReport.write(file, Machine.thisOne(), Instant.EPOCH, results);
+    JsonReport.write(file, Machine.current(), Instant.EPOCH, results);
     var json = JsonMapper.shared().readTree(Files.readString(file));
     assertThat(json.get("measurements").size()).isEqualTo(results.measurements().size());
     assertThat(json.get("machine").get("cores").asInt()).isPositive();

@@ -37,8 +37,8 @@ public final class Answers {
 
   private Answers() {}
 
-  public static String json(Object answer) {
-    return ApiJson.MAPPER.writeValueAsString(answer);
+  public static String json(Object response) {
+    return ApiJson.MAPPER.writeValueAsString(response);
   }
 
   public static String page(Object... items) {
@@ -104,10 +104,10 @@ public final class Answers {
   }
 
   /** Puts an xT's report and its event stream at their paths. */
-  public static void put(Map<String, String> answers, XtReport xt) {
+  public static void put(Map<String, String> responses, XtReport xt) {
     var frames = requireNonNull(xt.timeline()).stream().map(it -> "data:" + json(it) + "\n\n");
-    answers.put("/api/v1/xts/" + xt.xtId(), json(xt));
-    answers.put("/api/v1/xts/" + xt.xtId() + "/events", frames.collect(Collectors.joining()));
+    responses.put("/api/v1/xts/" + xt.xtId(), json(xt));
+    responses.put("/api/v1/xts/" + xt.xtId() + "/events", frames.collect(Collectors.joining()));
   }
 
   /** Sends JSON or an event stream. A client that resumes a stream gets no event twice. */

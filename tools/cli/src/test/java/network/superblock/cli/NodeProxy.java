@@ -72,8 +72,8 @@ public final class NodeProxy implements AutoCloseable {
   private String forward(URI node, String request) {
     var call = JsonMapper.shared().readTree(request);
     var method = call.required("method").asString();
-    var answer = JsonMapper.shared().createObjectNode().put("jsonrpc", "2.0");
-    answer.set("id", call.get("id"));
+    var response = JsonMapper.shared().createObjectNode().put("jsonrpc", "2.0");
+    response.set("id", call.get("id"));
     try {
       if (!method.startsWith("eth_")) {
         throw JsonRpcException.methodNotFound(method);
@@ -85,12 +85,12 @@ public final class NodeProxy implements AutoCloseable {
       if (showsBeaconChain.get() && result instanceof ObjectNode block && block.has("miner")) {
         block.set("parentBeaconBlockRoot", block.get("hash"));
       }
-      answer.set("result", change.of(call, result));
+      response.set("result", change.of(call, result));
     } catch (JsonRpcException e) {
-      answer.putObject("error").put("code", e.code()).put("message", e.nodeMessage());
+      response.putObject("error").put("code", e.code()).put("message", e.nodeMessage());
     }
     requests.add(request);
-    return answer.toString();
+    return response.toString();
   }
 
   @Override

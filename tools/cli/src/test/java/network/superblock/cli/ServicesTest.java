@@ -45,7 +45,7 @@ class ServicesTest {
 
   @TempDir private Path directory = Path.of("");
   private HttpServer server;
-  private final Map<String, String> answers = new ConcurrentHashMap<>();
+  private final Map<String, String> responses = new ConcurrentHashMap<>();
   private final Map<String, String> answersOnce = new ConcurrentHashMap<>();
   private final Map<String, String> posted = new ConcurrentHashMap<>();
   private final Map<String, String> keysShown = new ConcurrentHashMap<>();
@@ -61,16 +61,16 @@ class ServicesTest {
               .ifPresent(shown -> keysShown.put(asked, shown));
           posted.put(asked, new String(exchange.getRequestBody().readAllBytes(), UTF_8));
           var once = answersOnce.remove(asked);
-          var answer = once != null ? once : answers.get(asked);
+          var response = once != null ? once : responses.get(asked);
           var body =
-              answer != null
-                  ? answer
+              response != null
+                  ? response
                   : """
                   {"type":"urn:superblock:not-found","title":"Not found","status":404,\
                   "detail":"there is no such thing"}\
                   """;
           var found = body.contains("\"DOWN\"") ? 503 : 200;
-          Answers.send(exchange, answer != null ? found : 404, body);
+          Answers.send(exchange, response != null ? found : 404, body);
         });
     server.start();
   }
@@ -89,8 +89,8 @@ class ServicesTest {
         "decision":"VOTING"}],"closing":{"at":"%1$s","leftOut":[]}}\
         """
             .formatted(NOON, XT);
-    answers.put("/api/v1/slots/7", slot);
-    answers.put(
+    responses.put("/api/v1/slots/7", slot);
+    responses.put(
         "/api/v1/slots?limit=2", "{\"items\":[%s,%s]}".formatted(slot.replace("[]", "[2]"), slot));
     var one = Terminal.run("slots", "7", "--url", url());
     assertThat(one.code()).isZero();
@@ -113,14 +113,14 @@ class ServicesTest {
             + NOON;
     assertThat(list.lines()).containsExactly(line + "  closing.leftOut 2", line);
     var json = Terminal.run("slots", "7", "--json", "--url", url());
-    assertThat(json.out().strip()).isEqualTo(answers.get("/api/v1/slots/7"));
+    assertThat(json.out().strip()).isEqualTo(responses.get("/api/v1/slots/7"));
   }
 
   @Test
   void waitsUntilTheSequencerHasLeftTheModeOnAndPrintsItsReport() {
     var path = "/api/v1/sequencer/mode";
     answersOnce.put(path, mode(Mode.ON, Optional.of(Mode.OBSERVE)));
-    answers.put(path, mode(Mode.OBSERVE, Optional.empty()));
+    responses.put(path, mode(Mode.OBSERVE, Optional.empty()));
 
     var run = Terminal.run("rollup", "mode", "observe", "--sequencer", url());
 
@@ -133,7 +133,7 @@ class ServicesTest {
 
   @Test
   void failsWhileTheSequencerStillOwesAnXt() {
-    answers.put("/api/v1/sequencer/mode", mode(Mode.ON, Optional.of(Mode.OFF)));
+    responses.put("/api/v1/sequencer/mode", mode(Mode.ON, Optional.of(Mode.OFF)));
 
     var run = Terminal.run("rollup", "mode", "off", "--wait", "0", "--sequencer", url());
 
@@ -145,15 +145,15 @@ class ServicesTest {
 
   @Test
   void asksEachServiceForItsOwn() {
-    answers.put(
+    responses.put(
         "/api/v1/superblocks/latest",
         """
         {"number":3,"hash":"%1$s","parentHash":"%1$s","slot":1,"blocksRoot":"%1$s","xtsHash":"%1$s",
          "status":"QUEUED","closedAt":"%2$s","blocks":[],"includedXts":[]}
         """
             .formatted(Answers.HASH, NOON));
-    answers.put("/api/v1/chains/77777/blocks/latest", Answers.json(Answers.block(77777, 5)));
-    answers.put("/api/v1/xts?limit=20", "{\"items\":[]}");
+    responses.put("/api/v1/chains/77777/blocks/latest", Answers.json(Answers.block(77777, 5)));
+    responses.put("/api/v1/xts?limit=20", "{\"items\":[]}");
     assertThat(Terminal.run("superblocks", "latest", "--url", url()).out())
         .contains("number           3");
     assertThat(Terminal.run("blocks", "77777", "latest", "--url", url()).out())
@@ -163,14 +163,15 @@ class ServicesTest {
 
   @Test
   void submitsAndWatches() throws IOException {
-    answers.put("/api/v1/xts", "{\"xtId\":\"" + XT + "\",\"status\":\"QUEUED\"}");
-    Answers.put(answers, Answers.xt(ID, StatusName.QUEUED, StatusName.INCLUDED));
+    responses.put("/api/v1/xts", "{\"xtId\":\"" + XT + "\",\"status\":\"QUEUED\"}");
+    Answers.put(responses, Answers.xt(ID, StatusName.QUEUED, StatusName.INCLUDED));
     var request = Files.writeString(directory.resolve("xt.json"), "{\"transactions\":[]}");
     var submitted = Terminal.run("xt", "submit", request.toString(), "--url", url());
     assertThat(submitted.out()).contains(XT, "INCLUDED");
     assertThat(posted.get("/api/v1/xts")).isEqualTo("{\"transactions\":[]}");
 
-    Answers.put(answers, Answers.xt(ID, StatusName.QUEUED, StatusName.STARTED, StatusName.ABORTED));
+    Answers.put(
+        responses, Answers.xt(ID, StatusName.QUEUED, StatusName.STARTED, StatusName.ABORTED));
     answersOnce.put("/api/v1/xts/" + XT, Answers.json(Answers.xt(ID, StatusName.QUEUED)));
     var watched = Terminal.run("xt", "watch", XT, "--url", url());
     assertThat(watched.code()).isZero();
@@ -183,13 +184,13 @@ class ServicesTest {
   @Test
   void aWaitThatRunsOutTellsALateXtFromAQueueThatIsAway() {
     var queued = Answers.xt(ID, StatusName.QUEUED);
-    Answers.put(answers, queued);
+    Answers.put(responses, queued);
     var late = Terminal.run("xt", "watch", XT, "--wait=0s", "--url", url());
     assertThat(late.code()).isEqualTo(Exit.NO);
     assertThat(late.err()).contains("gave up waiting");
 
     answersOnce.put("/api/v1/xts/" + XT, Answers.json(queued));
-    answers.put("/api/v1/xts/" + XT, "<html>");
+    responses.put("/api/v1/xts/" + XT, "<html>");
     assertThat(Terminal.run("xt", "watch", XT, "--wait=0s", "--url", url()).code())
         .isEqualTo(Exit.UNREACHABLE);
   }
@@ -200,8 +201,8 @@ class ServicesTest {
     var file = Files.writeString(directory.resolve("key"), key.exportHex());
     var binding = Answers.HASH;
     var path = "/api/v1/xts/" + XT;
-    answers.put(path, Answers.json(Answers.xt(ID, StatusName.QUEUED)));
-    answers.put(path + "/withdrawal", Answers.json(new StatusResponse(ID, StatusName.WITHDRAWN)));
+    responses.put(path, Answers.json(Answers.xt(ID, StatusName.QUEUED)));
+    responses.put(path + "/withdrawal", Answers.json(new StatusResponse(ID, StatusName.WITHDRAWN)));
 
     var withdrawn =
         Terminal.run("xt", "withdraw", XT, "--key-file", file.toString(), "--url", url());
@@ -213,14 +214,14 @@ class ServicesTest {
 
   @Test
   void pausesResumesAndDrains() {
-    answers.put("/api/v1/admission/pause", admission(true));
-    answers.put("/api/v1/admission/resume", admission(false));
+    responses.put("/api/v1/admission/pause", admission(true));
+    responses.put("/api/v1/admission/resume", admission(false));
     assertThat(Terminal.run("pause", "--url", url()).out()).contains("paused           true");
     assertThat(Terminal.run("resume", "--url", url()).out()).contains("paused           false");
     for (var status :
         List.of(
             "QUEUED", "WITHDRAWING", "STARTED", "COMMITTED", "INCLUDED", "SETTLED", "PUBLISHED")) {
-      answers.put("/api/v1/xts?status=" + status + "&limit=1", "{\"items\":[]}");
+      responses.put("/api/v1/xts?status=" + status + "&limit=1", "{\"items\":[]}");
     }
     posted.clear();
     // Its first answer, and none after it.
@@ -251,7 +252,7 @@ class ServicesTest {
     assertThat(Terminal.run("keys", "api", file, "--name", "x", "--role", "submit").err())
         .contains("a key is never overwritten");
 
-    answers.put("/api/v1/admission/pause", admission(true));
+    responses.put("/api/v1/admission/pause", admission(true));
     assertThat(Terminal.run("pause", "--url", url()).code()).isZero();
     assertThat(keysShown).isEmpty();
     assertThat(Terminal.run("pause", "--url", url(), "--api-key-file", file).code()).isZero();
@@ -269,7 +270,7 @@ class ServicesTest {
 
   @Test
   void listsPeers() {
-    answers.put(
+    responses.put(
         "/api/v1/peers", Answers.json(List.of(new PeerView("16Uiu2", List.of(), 1.5, 0, "js"))));
     assertThat(Terminal.run("peers", "--url", url()).lines())
         .containsExactly("id 16Uiu2  score 1.5  conduct 0.0  agent js");
@@ -299,8 +300,8 @@ class ServicesTest {
         .contains("--help' to see the usage");
     assertThat(Terminal.run("slots", "--url", "127.0.0.1:8081").err())
         .contains("'127.0.0.1:8081' is not a URL. Write one such as http://host:8080");
-    answers.put("/api/v1/chains/7/blocks?limit=20", "{\"items\":[]}");
-    answers.put(
+    responses.put("/api/v1/chains/7/blocks?limit=20", "{\"items\":[]}");
+    responses.put(
         "/api/v1/rollups",
         Answers.registry(
             Answers.rollup(1, true, true, Address.ZERO),
@@ -317,16 +318,16 @@ class ServicesTest {
     assertThat(made.out()).contains("address").contains("0x");
     assertThat(Terminal.run("keys", "generate", file).err()).contains("a key is never overwritten");
 
-    answers.put(
+    responses.put(
         "/api/v1/network",
         Answers.network(
             false,
             new ServiceReport(Kind.SLOTS, "slot-service", null),
             new ServiceReport(Kind.SUPERBLOCKS, "superblock-service", null)));
-    answers.put("/services/slot-service/actuator/health/dependencies", "{\"status\":\"UP\"}");
-    answers.put("/services/slot-service/actuator/health/readiness", "{\"status\":\"UP\"}");
+    responses.put("/services/slot-service/actuator/health/dependencies", "{\"status\":\"UP\"}");
+    responses.put("/services/slot-service/actuator/health/readiness", "{\"status\":\"UP\"}");
 
-    answers.put(
+    responses.put(
         "/",
         "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":{\"number\":\"0x5\",\"timestamp\":\"0x5\"}}");
 

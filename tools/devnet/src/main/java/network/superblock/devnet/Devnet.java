@@ -138,7 +138,7 @@ public final class Devnet implements AutoCloseable {
     var clients = options.clients.orElse(List.of(RollupClient.ANVIL));
     return NetworkFacts.create(
         options.slot.orElse(DEFAULT_SLOT),
-        options.chains.orElse(Math.max(NetworkFacts.FEWEST_CHAINS, clients.size())),
+        options.chains.orElse(Math.max(NetworkFacts.MIN_CHAINS, clients.size())),
         clients,
         new WallClock().instant(),
         new SecureRandom());

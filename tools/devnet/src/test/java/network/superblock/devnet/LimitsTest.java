@@ -34,7 +34,7 @@ class LimitsTest {
 
   @Test
   void theSdkWaitsAsLongAsTheServicesNeed() throws IOException {
-    assertThat(sdkConstant("IDLE_MILLIS")).isEqualTo(ApiLimits.STREAM_SILENCE);
+    assertThat(sdkConstant("IDLE_MILLIS")).isEqualTo(ApiLimits.STREAM_IDLE_TIMEOUT);
     assertThat(sdkConstant("REQUEST_MILLIS")).isGreaterThan(ApiLimits.CALL_TIMEOUT);
   }
 

@@ -20,7 +20,7 @@ public record Port(int number) {
   private static final int TRIES = 1_000;
   private static final int STARTS = 3;
   // How long to wait for a port, since an exited process may release its sockets late.
-  private static final Duration TO_BE_LEFT = Duration.ofSeconds(5);
+  private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(5);
 
   public Port {
     if (number < 0 || number > 65_535) {
@@ -54,7 +54,7 @@ public record Port(int number) {
    */
   public <T> T startOn(Function<Port, T> start) {
     if (number != 0) {
-      if (!Polling.until(TO_BE_LEFT, this::isFree)) {
+      if (!Polling.until(RELEASE_TIMEOUT, this::isFree)) {
         throw new StartFailedException(
             "port " + number + " is in use: stop what listens there or choose another port");
       }

@@ -64,7 +64,7 @@ public class SupervisedProcess implements AutoCloseable {
       return;
     }
     var started = launch();
-    if (!Polling.until(START_TIMEOUT, () -> !started.isAlive() || answers())
+    if (!Polling.until(START_TIMEOUT, () -> !started.isAlive() || responds())
         || !started.isAlive()) {
       var reason = started.isAlive() ? "it does not respond; try again" : "it ended by itself";
       kill();
@@ -76,7 +76,7 @@ public class SupervisedProcess implements AutoCloseable {
     Thread.ofVirtual().name(program + "-" + port.number()).start(() -> supervise(started));
   }
 
-  public boolean answers() {
+  public boolean responds() {
     return probe.getAsBoolean();
   }
 
@@ -107,8 +107,8 @@ public class SupervisedProcess implements AutoCloseable {
     running().signal("CONT");
   }
 
-  public void awaitAnswer() {
-    if (!Polling.until(START_TIMEOUT, this::answers)) {
+  public void awaitResponse() {
+    if (!Polling.until(START_TIMEOUT, this::responds)) {
       throw new IllegalStateException("the node at " + rpc() + " does not respond");
     }
   }

@@ -31,10 +31,10 @@ public final class TcpProxy implements AutoCloseable {
 
   private record Hold(Predicate<byte[]> stalls, CompletableFuture<Void> released) {}
 
-  private final ServerSocket entrance;
+  private final ServerSocket listener;
   private final Duration delay;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
-  private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
+  private final Set<Socket> blackholed = ConcurrentHashMap.newKeySet();
   private volatile List<Port> targets;
   private volatile boolean isCut;
   private volatile boolean isPartitioned;
@@ -50,7 +50,7 @@ public final class TcpProxy implements AutoCloseable {
     this.targets = targets;
     this.delay = delay;
     try {
-      this.entrance = new ServerSocket(listen.number(), 1024, InetAddress.getLoopbackAddress());
+      this.listener = new ServerSocket(listen.number(), 1024, InetAddress.getLoopbackAddress());
     } catch (IOException e) {
       throw new StartFailedException("the proxy cannot listen on " + listen.address(), e);
     }
@@ -62,7 +62,7 @@ public final class TcpProxy implements AutoCloseable {
     return new TcpProxy(Port.FREE, List.of(server), Duration.ZERO);
   }
 
-  /** Opens a proxy that rejects all connections until {@link #mend}. */
+  /** Opens a proxy that rejects all connections until {@link #heal}. */
   public static TcpProxy cutOffFrom(int server) {
     var proxy = to(Port.fixed(server));
     proxy.cut();
@@ -71,7 +71,7 @@ public final class TcpProxy implements AutoCloseable {
 
   /** Returns the port on which the proxy listens. */
   public int port() {
-    return entrance.getLocalPort();
+    return listener.getLocalPort();
   }
 
   /** Closes all connections and rejects new ones. */
@@ -81,7 +81,7 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   /**
-   * Simulates a network partition until {@link #mend}: old and new connections stall without an
+   * Simulates a network partition until {@link #heal}: old and new connections stall without an
    * error. The data then arrives when TCP would next retransmit it.
    */
   public void partition() {
@@ -89,18 +89,18 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   /** Resumes forwarding after {@link #cut} or {@link #partition}. */
-  public void mend() {
+  public void heal() {
     isCut = false;
     isPartitioned = false;
   }
 
   /** Drops all further data on the open connections, without an error. New connections work. */
-  public synchronized void silence() {
-    silent.addAll(sockets);
+  public synchronized void blackhole() {
+    blackholed.addAll(sockets);
   }
 
   /** Routes new connections to the server on the given port. */
-  public void leadTo(int other) {
+  public void routeTo(int other) {
     targets = List.of(Port.fixed(other));
   }
 
@@ -108,7 +108,7 @@ public final class TcpProxy implements AutoCloseable {
    * Drops the next response that contains {@code words}, and closes its connection. The server has
    * then executed the request, but the client cannot know that.
    */
-  public void loseAnswer(String words) {
+  public void dropResponse(String words) {
     lost = Optional.of(words);
   }
 
@@ -125,20 +125,20 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   private void accept() {
-    for (var turn = 0; !entrance.isClosed(); turn++) {
+    for (var connectionIndex = 0; !listener.isClosed(); connectionIndex++) {
       try {
-        connect(entrance.accept(), turn);
+        connect(listener.accept(), connectionIndex);
       } catch (IOException _) {
         // Either the proxy was closed, or one connection failed and its client will retry.
       }
     }
   }
 
-  private synchronized void connect(Socket client, int turn) throws IOException {
+  private synchronized void connect(Socket client, int connectionIndex) throws IOException {
     var servers = isCut ? List.<Port>of() : targets;
     for (var i = 0; i < servers.size(); i++) {
       try {
-        var server = servers.get((turn + i) % servers.size());
+        var server = servers.get((connectionIndex + i) % servers.size());
         var upstream = new Socket(InetAddress.getLoopbackAddress(), server.number());
         sockets.addAll(List.of(client, upstream));
         Thread.ofVirtual().start(() -> forward(client, upstream, false));
@@ -151,7 +151,7 @@ public final class TcpProxy implements AutoCloseable {
     client.close();
   }
 
-  private void forward(Socket from, Socket to, boolean isAnswer) {
+  private void forward(Socket from, Socket to, boolean isResponse) {
     try (var writer = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory())) {
       to.setTcpNoDelay(true);
       var in = from.getInputStream();
@@ -160,10 +160,10 @@ public final class TcpProxy implements AutoCloseable {
       for (var length = in.read(buffer); length >= 0; length = in.read(buffer)) {
         awaitEndOfPartition();
         var chunk = Arrays.copyOf(buffer, length);
-        if (isAnswer && !letsPass(chunk)) {
+        if (isResponse && !letsPass(chunk)) {
           break;
         }
-        if (!silent.contains(from)) {
+        if (!blackholed.contains(from)) {
           var _ =
               writer.schedule(
                   () -> out.write(ByteBuffer.wrap(chunk)), delay.toNanos(), TimeUnit.NANOSECONDS);
@@ -173,7 +173,7 @@ public final class TcpProxy implements AutoCloseable {
       // The proxy or one of the two peers has closed the connection.
     }
     awaitEndOfPartition();
-    drop(silent.remove(from) ? from : to);
+    drop(blackholed.remove(from) ? from : to);
   }
 
   private void awaitEndOfPartition() {
@@ -182,9 +182,9 @@ public final class TcpProxy implements AutoCloseable {
     }
   }
 
-  private boolean letsPass(byte[] answer) {
-    hold.filter(it -> it.stalls().test(answer)).ifPresent(it -> it.released().join());
-    if (lost.filter(words -> new String(answer, ISO_8859_1).contains(words)).isEmpty()) {
+  private boolean letsPass(byte[] response) {
+    hold.filter(it -> it.stalls().test(response)).ifPresent(it -> it.released().join());
+    if (lost.filter(words -> new String(response, ISO_8859_1).contains(words)).isEmpty()) {
       return true;
     }
     lost = Optional.empty();
@@ -199,7 +199,7 @@ public final class TcpProxy implements AutoCloseable {
   @Override
   public void close() {
     cut();
-    close(entrance);
+    close(listener);
   }
 
   private static void close(Closeable socket) {

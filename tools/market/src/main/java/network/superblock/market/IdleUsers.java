@@ -13,7 +13,7 @@ import java.util.Optional;
 final class IdleUsers {
 
   /** The delay before a user is reused, long enough for its last swap to be included. */
-  private static final Duration REST = Duration.ofSeconds(4);
+  private static final Duration COOLDOWN = Duration.ofSeconds(4);
 
   private final Map<Trader, Instant> idleFrom = new LinkedHashMap<>();
 
@@ -32,7 +32,7 @@ final class IdleUsers {
     return user;
   }
 
-  synchronized void giveBack(Trader user) {
-    idleFrom.put(user, Instant.now().plus(REST));
+  synchronized void release(Trader user) {
+    idleFrom.put(user, Instant.now().plus(COOLDOWN));
   }
 }

@@ -59,11 +59,11 @@ import network.superblock.protocol.queue.StatusName;
  */
 public final class Market implements AutoCloseable {
 
-  private static final Duration TO_OPEN = Duration.ofMinutes(1);
-  private static final Duration BETWEEN_READINGS = Duration.ofMillis(500);
+  private static final Duration SETUP_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   /** Users are funded in batches of this size, so that the transactions fit into geth's mempool. */
-  private static final int FUNDED_AT_ONCE = 500;
+  private static final int FUNDING_BATCH_SIZE = 500;
 
   private static final int FAULTS_SHOWN = 20;
 
@@ -152,14 +152,14 @@ public final class Market implements AutoCloseable {
   private void sendAsFunder(Exchange.Side home, UnsignedCall call, UnaryOperator<XtRequest> note) {
     var signer = new XtSigner(network.mailbox(), List.of(network.funder()), InstantSource.system());
     await(
-        TO_OPEN,
-        BETWEEN_READINGS,
+        SETUP_TIMEOUT,
+        POLL_INTERVAL,
         "the market's opening xT has not committed",
         () -> {
           try {
             var calls = Trader.xtOf(home.chain(), call);
             var xt = note.apply(signer.sign(calls, client.xts().prepare(calls)));
-            client.waitFor(client.submit(xt), StatusName.INCLUDED, TO_OPEN);
+            client.waitFor(client.submit(xt), StatusName.INCLUDED, SETUP_TIMEOUT);
             awaitLeg(xt, exchange.a());
             awaitLeg(xt, exchange.b());
             return List.of();
@@ -215,8 +215,8 @@ public final class Market implements AutoCloseable {
       throw new IllegalStateException(
           "a rollup refuses the transactions of " + funder.address() + ". Does it have ether?");
     }
-    onA.awaitAll(TO_OPEN);
-    onB.awaitAll(TO_OPEN);
+    onA.awaitAll(SETUP_TIMEOUT);
+    onB.awaitAll(SETUP_TIMEOUT);
   }
 
   /**
@@ -242,10 +242,10 @@ public final class Market implements AutoCloseable {
     openRoutedPoolFor(role, count);
     // Use the SWAPPER role, because a NEWCOMER would fund a new wallet during the measurement.
     var actsAs = role == TraderRole.NEWCOMER ? TraderRole.SWAPPER : role;
-    for (var left = count; left > 0; left -= FUNDED_AT_ONCE) {
+    for (var left = count; left > 0; left -= FUNDING_BATCH_SIZE) {
       var onA = fundersBatch(exchange.a());
       var onB = fundersBatch(exchange.b());
-      var users = newUsers(actsAs, Math.min(left, FUNDED_AT_ONCE), onA, onB);
+      var users = newUsers(actsAs, Math.min(left, FUNDING_BATCH_SIZE), onA, onB);
       mine(network.funder(), onA, onB);
       users.forEach(idleUsers(role)::add);
     }
@@ -284,7 +284,7 @@ public final class Market implements AutoCloseable {
     var trade = user.get().swapOnce(arrival, isWanted);
     visitors.remove(user.get());
     if (role != TraderRole.NEWCOMER) {
-      idleUsers(role).giveBack(user.get());
+      idleUsers(role).release(user.get());
     }
     ended(trade);
     return trade;
@@ -317,9 +317,9 @@ public final class Market implements AutoCloseable {
     stop = signal;
     var builder =
         Thread.ofVirtual().name("trader-", 0).uncaughtExceptionHandler((_, e) -> failures.add(e));
-    var places = new HashMap<>(part.users());
+    var remaining = new HashMap<>(part.users());
     for (var trader : traders) {
-      if (places.merge(trader.role(), -1, Integer::sum) >= 0) {
+      if (remaining.merge(trader.role(), -1, Integer::sum) >= 0) {
         var earlier = Optional.ofNullable(threads.get(trader));
         threads.put(trader, builder.start(() -> run(trader, earlier, part.pause(), signal)));
       }
@@ -389,7 +389,7 @@ public final class Market implements AutoCloseable {
     var last = new AtomicReference<Books>();
     await(
         patience,
-        BETWEEN_READINGS,
+        POLL_INTERVAL,
         "the books do not balance",
         () -> {
           try {

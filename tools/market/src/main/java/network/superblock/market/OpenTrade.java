@@ -43,7 +43,7 @@ final class OpenTrade {
   private final BooleanSupplier isWanted;
   private final List<String> setbacks = new CopyOnWriteArrayList<>();
   private volatile Optional<XtId> lastXt = Optional.empty();
-  private Optional<Instant> turnedAwayAt = Optional.empty();
+  private Optional<Instant> firstRejectedAt = Optional.empty();
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private int attempts;
   private long gas;
@@ -97,11 +97,11 @@ final class OpenTrade {
   Trade relay(SignedOrder order, Consumer<XtId> onXt) throws InterruptedException {
     while (true) {
       try {
-        var answer = withBackOff(() -> network.relayer().relay(order));
-        if (answer.isEmpty()) {
+        var response = withBackOff(() -> network.relayer().relay(order));
+        if (response.isEmpty()) {
           return end(Outcome.ABANDONED);
         }
-        var xt = requireNonNull(answer.get().getBody()).xtId();
+        var xt = requireNonNull(response.get().getBody()).xtId();
         onXt.accept(xt);
         if (follow(xt) == Outcome.COMMITTED) {
           return end(Outcome.COMMITTED);
@@ -116,7 +116,7 @@ final class OpenTrade {
   }
 
   /** Resends a sponsored transaction, as a wallet does, until it has a receipt or is rejected. */
-  Trade sendPlainly(NodeClient wallet, Supplier<SignedTransaction> signer)
+  Trade sendSponsored(NodeClient wallet, Supplier<SignedTransaction> signer)
       throws InterruptedException {
     SignedTransaction signed;
     try {
@@ -128,7 +128,7 @@ final class OpenTrade {
     while (true) {
       try {
         var receipt = wallet.receipt(signed.hash());
-        if (receipt.isEmpty() && !isTaken(wallet, signed)) {
+        if (receipt.isEmpty() && !isAccepted(wallet, signed)) {
           return end(Outcome.REFUSED);
         }
         if (receipt.isPresent()) {
@@ -143,7 +143,7 @@ final class OpenTrade {
     }
   }
 
-  private static boolean isTaken(NodeClient wallet, SignedTransaction signed) {
+  private static boolean isAccepted(NodeClient wallet, SignedTransaction signed) {
     try {
       wallet.send(signed.raw());
       return true;
@@ -218,15 +218,15 @@ final class OpenTrade {
   /** Makes a request with back-off. Returns empty if the user gives up after an overload error. */
   private <T> Optional<T> withBackOff(Supplier<T> call) {
     return network.withBackOff(() -> {
-      if (turnedAwayAt.isPresent() && !isWanted.getAsBoolean()) {
+      if (firstRejectedAt.isPresent() && !isWanted.getAsBoolean()) {
         return Optional.empty();
       }
       try {
         return Optional.of(call.get());
       } catch (ApiException.Refused refusal) {
         var isForLoad = refusal.is("overloaded") || refusal.is("relayer-busy");
-        if (isForLoad && turnedAwayAt.isEmpty()) {
-          turnedAwayAt = Optional.of(Instant.now());
+        if (isForLoad && firstRejectedAt.isEmpty()) {
+          firstRejectedAt = Optional.of(Instant.now());
           setbacks.add(refusal.problem().name());
         }
         throw refusal;
@@ -245,7 +245,7 @@ final class OpenTrade {
         role,
         missesMinimum,
         sentAt,
-        turnedAwayAt,
+        firstRejectedAt,
         Instant.now(),
         outcome,
         lastXt,

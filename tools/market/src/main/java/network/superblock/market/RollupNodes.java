@@ -59,7 +59,7 @@ public final class RollupNodes {
     if (nodes.size() == 1) {
       return nodes.getFirst();
     }
-    return askAll(node -> Map.entry(node, node.height())).stream()
+    return callAll(node -> Map.entry(node, node.height())).stream()
         .max(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey)
         .orElse(nodes.getFirst());
@@ -67,16 +67,16 @@ public final class RollupNodes {
 
   /** Sends a transaction to all execution clients. Returns true if any accepted it. */
   boolean offer(Bytes transaction) {
-    return !askAll(node -> node.send(transaction)).isEmpty();
+    return !callAll(node -> node.send(transaction)).isEmpty();
   }
 
   /** Calls all execution clients concurrently, and returns the successful results. */
-  private <T> List<T> askAll(Function<NodeClient, T> question) {
-    List<Future<T>> answers;
+  private <T> List<T> callAll(Function<NodeClient, T> request) {
+    List<Future<T>> responses;
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      answers = nodes.stream().map(node -> threads.submit(() -> question.apply(node))).toList();
+      responses = nodes.stream().map(node -> threads.submit(() -> request.apply(node))).toList();
     }
-    return answers.stream()
+    return responses.stream()
         .filter(it -> it.state() == Future.State.SUCCESS)
         .map(Future::resultNow)
         .toList();

@@ -38,7 +38,7 @@ final class TokenHistory {
   record Snapshot(
       Map<Hash32, List<Run>> runs, BigInteger held, BigInteger locked, BigInteger wrapped) {}
 
-  private record Place(long height, long index, Hash32 transaction) {}
+  private record TxPosition(long height, long index, Hash32 transaction) {}
 
   private final RollupNodes nodes;
   private final Address bridge;
@@ -61,11 +61,11 @@ final class TokenHistory {
     var head = node.height();
     var runs = new LinkedHashMap<Hash32, List<Run>>();
     transfers(node, head)
-        .forEach((place, logs) -> {
+        .forEach((position, logs) -> {
           var paidOut = paidOut(logs);
           if (!paidOut.isEmpty()) {
-            runs.computeIfAbsent(place.transaction(), _ -> new ArrayList<>())
-                .add(new Run(place.height(), paidOut));
+            runs.computeIfAbsent(position.transaction(), _ -> new ArrayList<>())
+                .add(new Run(position.height(), paidOut));
           }
         });
     var block = NodeClient.at(head);
@@ -82,9 +82,9 @@ final class TokenHistory {
     var node = nodes.best();
     var heights = new TreeSet<Long>();
     transfers(node, node.height())
-        .forEach((place, logs) -> {
+        .forEach((position, logs) -> {
           if (logs.stream().anyMatch(log -> senders.contains(log.topics().get(1)))) {
-            heights.add(place.height());
+            heights.add(position.height());
           }
         });
     return heights;
@@ -112,7 +112,7 @@ final class TokenHistory {
     return paidOut;
   }
 
-  private Map<Place, List<ContractLog>> transfers(NodeClient node, long head) {
+  private Map<TxPosition, List<ContractLog>> transfers(NodeClient node, long head) {
     return logs(node, head, TRANSFER, List.of(side.own(), side.wrapper()));
   }
 
@@ -124,9 +124,9 @@ final class TokenHistory {
         .toList();
   }
 
-  private Map<Place, List<ContractLog>> logs(
+  private Map<TxPosition, List<ContractLog>> logs(
       NodeClient node, long head, Hash32 topic, List<Address> contracts) {
-    var found = new LinkedHashMap<Place, List<ContractLog>>();
+    var found = new LinkedHashMap<TxPosition, List<ContractLog>>();
     for (var from = firstBlock; from <= head; from += BLOCKS_PER_CALL) {
       var filter =
           Map.of(
@@ -135,14 +135,14 @@ final class TokenHistory {
               "address", contracts.stream().map(Address::toString).toList(),
               "topics", List.of(topic.toString()));
       for (var log : node.call("eth_getLogs", filter)) {
-        found.computeIfAbsent(placeOf(log), _ -> new ArrayList<>()).add(contentOf(log));
+        found.computeIfAbsent(positionOf(log), _ -> new ArrayList<>()).add(contentOf(log));
       }
     }
     return found;
   }
 
-  private static Place placeOf(JsonNode log) {
-    return new Place(
+  private static TxPosition positionOf(JsonNode log) {
+    return new TxPosition(
         Long.decode(log.required("blockNumber").asString()),
         Long.decode(log.required("transactionIndex").asString()),
         Hash32.fromHex(log.required("transactionHash").asString()));

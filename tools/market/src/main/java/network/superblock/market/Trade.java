@@ -11,7 +11,7 @@ import network.superblock.protocol.XtId;
  *
  * @param missesMinimum whether the swap demands more than the pool pays, and so must fail
  * @param sentAt when the user arrived or started the trade
- * @param turnedAwayAt when the network first rejected the user because of overload
+ * @param firstRejectedAt when the network first rejected the user because of overload
  * @param endedAt when the user read the outcome
  * @param xt the trade's last xT; empty if the user knows of none
  * @param attempts how often a vote on its xTs was started
@@ -23,7 +23,7 @@ public record Trade(
     TraderRole role,
     boolean missesMinimum,
     Instant sentAt,
-    Optional<Instant> turnedAwayAt,
+    Optional<Instant> firstRejectedAt,
     Instant endedAt,
     Outcome outcome,
     Optional<XtId> xt,

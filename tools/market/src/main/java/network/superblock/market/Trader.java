@@ -46,16 +46,16 @@ final class Trader {
   private static final Duration XT_LIFETIME = Duration.ofSeconds(30);
 
   /** Orders live longer than xTs, because the relayer rejects an order close to its deadline. */
-  private static final Duration ORDER_LIFETIME = XT_LIFETIME.plus(ApiLimits.LEAST_ORDER_LIFETIME);
+  private static final Duration ORDER_LIFETIME = XT_LIFETIME.plus(ApiLimits.MIN_ORDER_LIFETIME);
 
   private static final Duration BETWEEN_LOCAL_TRADES = Duration.ofMillis(500);
   private static final Duration AFTER_A_FAILURE = Duration.ofSeconds(1);
-  private static final Duration TO_FUND = Duration.ofSeconds(10);
+  private static final Duration FUNDING_TIMEOUT = Duration.ofSeconds(10);
 
   /** Caps a local trader's pending transactions, in case the rollup stalls. */
-  private static final int MOST_PENDING = 10;
+  private static final int MAX_PENDING = 10;
 
-  private static final int SWAPS_PER_MISS = 10;
+  private static final int SWAPS_PER_FAILURE = 10;
 
   /**
    * Geth's minimum tip, so that a failing sponsored transaction is still mined and gets a receipt.
@@ -104,7 +104,7 @@ final class Trader {
         relayer
             .map(terms -> exchange.executorOfOrders(terms.orders(), key.address()))
             .orElseGet(() -> exchange.executorOf(key.address()));
-    this.swaps = random.nextInt(SWAPS_PER_MISS);
+    this.swaps = random.nextInt(SWAPS_PER_FAILURE);
     this.routedPool = routedPool;
     routedPool.ifPresent(pool -> pool.add(key.address(), executor));
   }
@@ -153,7 +153,7 @@ final class Trader {
     return switch (role) {
       case SWAPPER -> Optional.of(swap(key, signer, executor, amount, beginSwap(isWanted)));
       case RELAYED_SWAPPER, ROUTED_SWAPPER -> Optional.of(order(amount, beginSwap(isWanted)));
-      case PLAIN_SWAPPER -> Optional.of(swapPlainly(amount, beginSwap(isWanted)));
+      case PLAIN_SWAPPER -> Optional.of(swapSponsored(amount, beginSwap(isWanted)));
       case MOVER, NONCE_THIEF, ONE_BLOCK -> Optional.of(move(amount, isWanted));
       case NEWCOMER -> {
         var wallet = newKey();
@@ -177,7 +177,7 @@ final class Trader {
   private Trade swap(
       SigningKey wallet, XtSigner itsSigner, Address itsExecutor, long amount, OpenTrade trade)
       throws InterruptedException {
-    var misses = trade.missesMinimum();
+    var mustFail = trade.missesMinimum();
     var user = wallet.address();
     var quoted =
         UnsignedCall.of(
@@ -188,19 +188,19 @@ final class Trader {
       var calls = xtOf(exchange.a().chain(), quoted);
       var prepared = network.xts().prepare(calls);
       return books.signed(
-          misses && prepared.wouldCommit()
+          mustFail && prepared.wouldCommit()
               ? signWithInput(
                   prepared, wallet, exchange.swap(amount, minimum(amount, true), itsExecutor, user))
               : itsSigner.sign(calls, prepared));
     });
   }
 
-  private Trade swapPlainly(long amount, OpenTrade trade) throws InterruptedException {
+  private Trade swapSponsored(long amount, OpenTrade trade) throws InterruptedException {
     var home = exchange.a().chain();
     var wallet = new NodeClient(network.walletRpcUrl(home));
     var user = key.address();
     var input = exchange.swap(amount, minimum(amount, trade.missesMinimum()), executor, user);
-    return trade.sendPlainly(
+    return trade.sendSponsored(
         wallet,
         () -> {
           var gas = wallet.estimate(user, exchange.bridge(), input);
@@ -280,8 +280,8 @@ final class Trader {
       if (!onA.offer() || !onB.offer()) {
         return Optional.empty();
       }
-      onA.awaitLast(TO_FUND);
-      onB.awaitLast(TO_FUND);
+      onA.awaitLast(FUNDING_TIMEOUT);
+      onB.awaitLast(FUNDING_TIMEOUT);
       return Optional.of(exchange.executorOf(wallet.address()));
     } catch (NodeException _) {
       return Optional.empty();
@@ -293,7 +293,7 @@ final class Trader {
     try {
       var node = nodes.best();
       var nonce = node.nextNonce(key.address());
-      if (nonce - node.minedNonce(key.address()) < MOST_PENDING) {
+      if (nonce - node.minedNonce(key.address()) < MAX_PENDING) {
         var batch = new LocalBatch(nodes, key, nonce);
         exchange.swapLocally(batch, key.address(), sellsGold, amount);
         batch.offer();
@@ -329,7 +329,7 @@ final class Trader {
   }
 
   private OpenTrade beginSwap(BooleanSupplier isWanted) {
-    return begin(++swaps % SWAPS_PER_MISS == 0, Instant.now(), isWanted);
+    return begin(++swaps % SWAPS_PER_FAILURE == 0, Instant.now(), isWanted);
   }
 
   private OpenTrade begin(boolean missesMinimum, Instant sentAt, BooleanSupplier isWanted) {
@@ -348,8 +348,8 @@ final class Trader {
   }
 
   /** Returns the minimum output at a price of about 1:1: 98 %, or 102 % to make the swap fail. */
-  private static long minimum(long amount, boolean misses) {
-    return amount * (misses ? 102 : 98) / 100;
+  private static long minimum(long amount, boolean mustFail) {
+    return amount * (mustFail ? 102 : 98) / 100;
   }
 
   static UnsignedXt xtOf(ChainId chain, UnsignedCall call) {

@@ -25,7 +25,7 @@ public final class Wave {
     Trade make(Instant arrival, BooleanSupplier isWanted) throws InterruptedException;
   }
 
-  private static final Duration KEEPS_ASKING = Duration.ofSeconds(30);
+  private static final Duration RETRY_PERIOD = Duration.ofSeconds(30);
 
   private final Instant begin = Instant.now();
   private final Instant end;
@@ -53,7 +53,7 @@ public final class Wave {
     } catch (TimeoutException _) {
       // The user's arrival time was reached before the wave was stopped.
     }
-    var givesUpAt = arrival.plus(KEEPS_ASKING);
+    var givesUpAt = arrival.plus(RETRY_PERIOD);
     return Optional.of(
         visit.make(arrival, () -> !stoppedAt.isDone() && Instant.now().isBefore(givesUpAt)));
   }

@@ -71,7 +71,7 @@ public final class XtValidator {
   private XtValidation check(XtSubmission submission) {
     // Truncate the time to milliseconds, the precision of offer records.
     var now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    var shape = misshapen(submission);
+    var shape = checkShape(submission);
     if (shape.isPresent()) {
       return shape.get();
     }
@@ -123,7 +123,7 @@ public final class XtValidator {
   }
 
   private static Optional<Refused> tooMuchGas(XtRequest xt, ChainId chain) {
-    return LegBudget.toGasLimits(LegBudget.gasLimitOf(xt.transactionsOn(chain)))
+    return LegBudget.checkGasLimits(LegBudget.gasLimitOf(xt.transactionsOn(chain)))
         .flatMap(
             why -> refuse(AdmissionRefusal.GAS_TOO_HIGH, "On chain " + chain + " " + why.detail()));
   }
@@ -187,17 +187,17 @@ public final class XtValidator {
   public Optional<Refused> refusalOfUnsigned(
       XtSubmission outline, Instant deadline, boolean mayGrow) {
     var chains = new TreeSet<>(outline.transactions().stream().map(SubmittedLeg::chainId).toList());
-    return misshapen(outline, mayGrow ? 1 : 2)
+    return checkShape(outline, mayGrow ? 1 : 2)
         .or(() -> objection(chains))
         .or(() -> badDeadline(new XtBinding(Hash32.ZERO, deadline), clock.instant()));
   }
 
   /** Checks the number and the sizes of the legs. */
-  public static Optional<Refused> misshapen(XtSubmission submission) {
-    return misshapen(submission, 2);
+  public static Optional<Refused> checkShape(XtSubmission submission) {
+    return checkShape(submission, 2);
   }
 
-  private static Optional<Refused> misshapen(XtSubmission submission, int leastLegs) {
+  private static Optional<Refused> checkShape(XtSubmission submission, int leastLegs) {
     var legs = submission.transactions();
     if (legs.size() < leastLegs) {
       return refuse(

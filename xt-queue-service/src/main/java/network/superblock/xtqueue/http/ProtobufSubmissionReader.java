@@ -37,12 +37,12 @@ final class ProtobufSubmissionReader {
     return switch (MessageCodec.decodeXtRequest(Bytes.of(body))) {
       case XtDecoding.Decoded decoded -> XtSubmission.of(decoded.request());
       case XtDecoding.Malformed malformed ->
-          misshapen(body).orElseThrow(() -> malformed(malformed.reason()));
+          parseInvalidXt(body).orElseThrow(() -> malformed(malformed.reason()));
     };
   }
 
   /** Parses valid protobuf that is not a valid xT, so that the validator can report the reason. */
-  private static Optional<XtSubmission> misshapen(byte[] body) {
+  private static Optional<XtSubmission> parseInvalidXt(byte[] body) {
     try {
       var legs =
           RollupV1.XTRequest.parseFrom(body).getTransactionsList().stream()
@@ -54,7 +54,7 @@ final class ProtobufSubmissionReader {
                           .toList()))
               .toList();
       var submission = new XtSubmission(legs);
-      return XtValidator.misshapen(submission).map(_ -> submission);
+      return XtValidator.checkShape(submission).map(_ -> submission);
     } catch (InvalidProtocolBufferException | IllegalArgumentException | ArithmeticException e) {
       return Optional.empty();
     }

@@ -96,14 +96,14 @@ class WithdrawalController implements DeclaresProblems {
         .withdraw(xt, clock.instant())
         .switchIfEmpty(Mono.error(() -> XtController.unknown(xt)))
         .map(status -> {
-          var answer =
+          var httpStatus =
               switch (status) {
                 case STARTED -> HttpStatus.ACCEPTED;
                 case COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED ->
                     throw NOT_QUEUED.exception("It is " + status + " by now");
                 default -> HttpStatus.OK;
               };
-          return ResponseEntity.status(answer).body(new StatusResponse(xt, status));
+          return ResponseEntity.status(httpStatus).body(new StatusResponse(xt, status));
         });
   }
 }

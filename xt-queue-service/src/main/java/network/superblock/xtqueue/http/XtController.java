@@ -84,7 +84,7 @@ class XtController implements DeclaresProblems {
         new XtOrigin(
             caller.name(),
             caller.isRelayed() ? Optional.of(namedUser(exchange)) : Optional.empty());
-    return admissions.submit(origin, body).map(XtController::answer);
+    return admissions.submit(origin, body).map(XtController::toResponse);
   }
 
   @PostMapping(consumes = "application/x-protobuf")
@@ -174,16 +174,17 @@ class XtController implements DeclaresProblems {
     return user == null ? List.of() : List.of(parameter(user, Address::fromHex));
   }
 
-  private static ResponseEntity<StatusResponse> answer(AdmissionResult admission) {
+  private static ResponseEntity<StatusResponse> toResponse(AdmissionResult admission) {
     return switch (admission) {
-      case AdmissionResult.Queued(var xt) -> answer(HttpStatus.ACCEPTED, xt, StatusName.QUEUED);
-      case AdmissionResult.AlreadyKnown(var xt, var status) -> answer(HttpStatus.OK, xt, status);
+      case AdmissionResult.Queued(var xt) -> toResponse(HttpStatus.ACCEPTED, xt, StatusName.QUEUED);
+      case AdmissionResult.AlreadyKnown(var xt, var status) ->
+          toResponse(HttpStatus.OK, xt, status);
       case AdmissionResult.Refused(var reason, var detail) ->
           throw RefusalProblems.of(reason).exception(detail);
     };
   }
 
-  private static ResponseEntity<StatusResponse> answer(
+  private static ResponseEntity<StatusResponse> toResponse(
       HttpStatus status, XtId xt, StatusName xtStatus) {
     return ResponseEntity.status(status)
         .location(URI.create("/api/v1/xts/" + xt))

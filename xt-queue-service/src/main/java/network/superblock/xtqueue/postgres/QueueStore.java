@@ -66,12 +66,12 @@ import reactor.core.publisher.Mono;
 public final class QueueStore {
 
   /** One transaction expires or deletes at most this many xTs. */
-  public static final int PORTION = 500;
+  public static final int BATCH_SIZE = 500;
 
   private static final String READER = "queue";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   // The timeout for applying a batch, which may settle the xTs of several full slots.
-  private static final Duration FOLD_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration APPLY_TIMEOUT = Duration.ofMinutes(1);
   // A leg's results may take 50 KB, and a jsonb value holds at most 256 MiB.
   private static final int RESULTS_PER_STATEMENT = 512;
 
@@ -127,12 +127,12 @@ public final class QueueStore {
             .flatMap(state -> signers.load(requests, state))
             .flatMap(stored -> {
               var batch = new BatchAdmission(queue.queueRules(), stored);
-              var answers = requests.stream().map(batch::admit).toList();
+              var responses = requests.stream().map(batch::admit).toList();
               var entered = JsonRows.of(batch.entered(), NewXtRow::of);
               var credits = SignerBooks.changedRows(stored.credits(), now);
               return replace(batch.replacements(), now)
                   .thenMany(entered.ifAny(xts -> rows.enter(xts, credits)))
-                  .then(Mono.just(answers));
+                  .then(Mono.just(responses));
             });
     return result(transactions.transactional(work));
   }
@@ -148,7 +148,7 @@ public final class QueueStore {
         .ifAny(all ->
             rows.markReplaced(all)
                 .collectList()
-                .flatMap(xts -> save(foldOf(xts, List.of(), List.of()).withdrawAll(now), now)));
+                .flatMap(xts -> save(applierOf(xts, List.of(), List.of()).withdrawAll(now), now)));
   }
 
   /**
@@ -186,7 +186,7 @@ public final class QueueStore {
             .flatMap(row ->
                 apply(
                     List.of(row), new XtEvent.WithdrawalRequested(row.offeredSlot() != null), now));
-    return locked(work).timeout(TIMEOUT).map(fold -> fold.entry(id).status().statusName());
+    return locked(work).timeout(TIMEOUT).map(update -> update.entry(id).status().statusName());
   }
 
   /** Returns the subset of these xTs that exist in the database. */
@@ -237,7 +237,7 @@ public final class QueueStore {
   }
 
   /** Applies a batch of records, and persists its effects atomically with the log position. */
-  public XtEventApplier fold(Lease lease, RecordBatch batch, LogPosition after, Instant now) {
+  public XtEventApplier update(Lease lease, RecordBatch batch, LogPosition after, Instant now) {
     var saveSlot =
         Mono.justOrEmpty(batch.openedSlot())
             .flatMap(open ->
@@ -248,13 +248,15 @@ public final class QueueStore {
             .save(lease, after)
             .thenMany(saveResults(batch, now))
             .then(load(batch))
-            .delayUntil(fold -> save(fold.on(batch), now).then(saveSlot));
+            .delayUntil(update -> save(update.on(batch), now).then(saveSlot));
     var locked =
         rows.lock()
             .flatMap(row ->
-                work.delayUntil(fold ->
-                    row.hasHeldBack() ? signers.makeWay(fold.changes(), now) : Mono.empty()));
-    var done = requireNonNull(transactions.transactional(locked).block(FOLD_TIMEOUT));
+                work.delayUntil(update ->
+                    row.hasHeldBack()
+                        ? signers.recheckSuccessors(update.changes(), now)
+                        : Mono.empty()));
+    var done = requireNonNull(transactions.transactional(locked).block(APPLY_TIMEOUT));
     done.changedFinality().forEach(each -> finality.put(each.chain(), each));
     return done;
   }
@@ -288,13 +290,13 @@ public final class QueueStore {
     return Mono.defer(() -> Mono.justOrEmpty(mailboxes.mailboxOf(chain)))
         .onErrorComplete(UnavailableException.class)
         .switchIfEmpty(Mono.defer(() -> results.lastLegOn(chain)).map(NewXtRow.ChainRow::mailbox))
-        .map(contracts::beside)
+        .map(contracts::forMailbox)
         .cache();
   }
 
   /** Expires one batch of the xTs that are past their deadline and not offered. */
   public List<XtTransition> expire(Instant now) {
-    var expired = rows.lockExpired(now, PORTION).collectList();
+    var expired = rows.lockExpired(now, BATCH_SIZE).collectList();
     return result(locked(expired.flatMap(xts -> apply(xts, new XtEvent.ExpiryPassed(false), now))))
         .transitions();
   }
@@ -305,10 +307,10 @@ public final class QueueStore {
    */
   public int prune(Lease lease, LogPosition position, Instant now) {
     var before = now.minus(queue.retention());
-    var rest = rows.pruneRest(before, now.minus(Credit.MEMORY));
+    var rest = rows.pruneRest(before, now.minus(Credit.RETENTION));
     var work =
-        rows.pruneXts(before, now, PORTION)
-            .delayUntil(count -> count < PORTION ? rest : Mono.empty());
+        rows.pruneXts(before, now, BATCH_SIZE)
+            .delayUntil(count -> count < BATCH_SIZE ? rest : Mono.empty());
     return result(locked(positions.save(lease, position).then(work)));
   }
 
@@ -352,10 +354,10 @@ public final class QueueStore {
         entries.collectList(),
         new JsonRows(instances).ifAny(rows::inclusions).collectList(),
         (superblocks, inclusions) ->
-            foldOf(affected.xts(), superblocks, inclusions).with(finality.values()));
+            applierOf(affected.xts(), superblocks, inclusions).with(finality.values()));
   }
 
-  private XtEventApplier foldOf(
+  private XtEventApplier applierOf(
       List<XtRow> xts, List<SuperblockEntry> superblocks, List<Inclusion> inclusions) {
     var byInstance = inclusions.stream().collect(groupingBy(Inclusion::instance));
     var entries = xts.stream().map(row -> row.entry(byInstance)).toList();
@@ -363,21 +365,21 @@ public final class QueueStore {
   }
 
   private Mono<XtEventApplier> apply(List<XtRow> xts, XtEvent event, Instant now) {
-    var fold = foldOf(xts, List.of(), List.of()).applyToAll(event, now);
-    return save(fold, now).thenReturn(fold);
+    var update = applierOf(xts, List.of(), List.of()).applyToAll(event, now);
+    return save(update, now).thenReturn(update);
   }
 
-  private Mono<Void> save(XtEventApplier fold, Instant now) {
-    var events = JsonRows.of(fold.transitions(), NewEvent::of);
-    var changes = fold.changes();
+  private Mono<Void> save(XtEventApplier update, Instant now) {
+    var events = JsonRows.of(update.transitions(), NewEvent::of);
+    var changes = update.changes();
     return Flux.concat(
             signers.account(changes, now),
             JsonRows.of(changes, XtUpdate::of).ifAny(xts -> rows.save(xts, events)),
-            Flux.fromIterable(fold.rewoundTo().entrySet())
+            Flux.fromIterable(update.rewoundTo().entrySet())
                 .concatMap(each -> rollups.dropInclusions(each.getKey(), each.getValue())),
-            new JsonRows(fold.changedFinality()).ifAny(rollups::saveFinality),
-            new JsonRows(fold.newInclusions()).ifAny(rows::addInclusions),
-            JsonRows.of(List.copyOf(fold.superblocks()), SuperblockRow::of)
+            new JsonRows(update.changedFinality()).ifAny(rollups::saveFinality),
+            new JsonRows(update.newInclusions()).ifAny(rows::addInclusions),
+            JsonRows.of(List.copyOf(update.superblocks()), SuperblockRow::of)
                 .ifAny(all -> rows.saveSuperblocks(all, now)))
         .then();
   }

@@ -103,17 +103,17 @@ final class SignerBooks {
 
   /** Applies xT changes to the signers' nonces and reputation. Call before storing the xTs. */
   Mono<Void> account(List<XtChange> changes, Instant now) {
-    var doubted = changes.stream().filter(CreditBook::needsNewCheck).toList();
+    var toRecheck = changes.stream().filter(CreditBook::needsNewCheck).toList();
     var counting = changes.stream().filter(CreditBook::counts).toList();
-    return JsonRows.of(doubted, change -> change.after().seq())
+    return JsonRows.of(toRecheck, change -> change.after().seq())
         .ifAny(seqs -> nonces.holdBack(seqs, now).then(nonces.checkSoon(seqs, now)))
         .then(counting.isEmpty() ? Mono.empty() : count(counting, now));
   }
 
   /** Schedules an immediate recheck of the xTs that were blocked by these xTs' nonces. */
-  Mono<Void> makeWay(List<XtChange> changes, Instant now) {
-    var making = changes.stream().filter(SignerBooks::makesWay).toList();
-    return JsonRows.of(making, change -> change.after().seq())
+  Mono<Void> recheckSuccessors(List<XtChange> changes, Instant now) {
+    var unblocking = changes.stream().filter(SignerBooks::unblocksSuccessors).toList();
+    return JsonRows.of(unblocking, change -> change.after().seq())
         .ifAny(seqs -> nonces.checkSoon(seqs, now))
         .then();
   }
@@ -122,7 +122,7 @@ final class SignerBooks {
    * Returns whether the xT has committed or entered a block. A commit earns reputation for the
    * signers' later xTs, and a block allows their solo simulation.
    */
-  private static boolean makesWay(XtChange change) {
+  private static boolean unblocksSuccessors(XtChange change) {
     return change.transitions().stream()
         .map(each -> each.xt().status())
         .anyMatch(it -> it instanceof XtStatus.Committed || it instanceof XtStatus.Included);

@@ -69,6 +69,6 @@ public final class XtCalls {
                     row.selector(),
                     xt.columns().status().wasCommitted() ? new Wei(row.value()) : null));
     return new LegCalls(
-        chain, mailboxes.mailboxOf(chain).map(contracts::beside).orElse(null), calls.toList());
+        chain, mailboxes.mailboxOf(chain).map(contracts::forMailbox).orElse(null), calls.toList());
   }
 }

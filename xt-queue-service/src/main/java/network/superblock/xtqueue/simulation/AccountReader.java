@@ -37,22 +37,23 @@ public final class AccountReader {
    * The minimum linger time between calls. A call and its database transaction have a high fixed
    * cost, so account lookups are batched, and for longer under load.
    */
-  private static final Duration SHORTEST_REST = Duration.ofMillis(20);
+  private static final Duration MIN_LINGER = Duration.ofMillis(20);
 
-  private static final Duration LONGEST_REST = Duration.ofMillis(250);
+  private static final Duration MAX_LINGER = Duration.ofMillis(250);
 
   /** Milliseconds of linger time added per millisecond of extra call latency. */
-  private static final int REST_PER_DELAY = 10;
+  private static final int LINGER_PER_DELAY = 10;
 
-  private static final int ENOUGH_FOR_A_CALL = 32;
+  private static final int BATCH_THRESHOLD = 32;
   private static final int MAX_WAITING = 8192;
 
-  private record Question(List<Address> accounts, CompletableFuture<AccountStates> answer) {}
+  private record AccountRequest(
+      List<Address> accounts, CompletableFuture<AccountStates> response) {}
 
   private final SequencerClients sequencers;
   private final QueueMeters meters;
   private final Duration patience;
-  private final Map<ChainId, Line> lines = new ConcurrentHashMap<>();
+  private final Map<ChainId, Batcher> batchers = new ConcurrentHashMap<>();
 
   AccountReader(
       SequencerClients sequencers, QueueMeters meters, Optional<XtSimulator.Timeouts> timeouts) {
@@ -77,41 +78,42 @@ public final class AccountReader {
   }
 
   private Mono<AccountStates> read(ChainId chain, List<Account> accounts) {
-    var question =
-        new Question(accounts.stream().map(Account::signer).toList(), new CompletableFuture<>());
-    lines.computeIfAbsent(chain, Line::new).add(question);
+    var request =
+        new AccountRequest(
+            accounts.stream().map(Account::signer).toList(), new CompletableFuture<>());
+    batchers.computeIfAbsent(chain, Batcher::new).add(request);
     // The timeout cancels the future, so the request is left out of the next batch.
-    return Mono.fromFuture(question.answer())
+    return Mono.fromFuture(request.response())
         .timeout(patience, Mono.just(AccountStates.UNKNOWN))
         .doOnNext(states -> meters.accountsRead(chain, !states.states().isEmpty()));
   }
 
   /** Batches the pending account requests for one rollup. */
-  private final class Line {
+  private final class Batcher {
 
     private final ChainId chain;
-    private final Queue<Question> questions = new ArrayDeque<>();
+    private final Queue<AccountRequest> requests = new ArrayDeque<>();
     private int waiting;
     private boolean isCalling;
-    private boolean isResting;
+    private boolean isLingering;
     private long fastestNanos = Long.MAX_VALUE;
-    private Duration rest = SHORTEST_REST;
+    private Duration linger = MIN_LINGER;
 
-    Line(ChainId chain) {
+    Batcher(ChainId chain) {
       this.chain = chain;
     }
 
-    synchronized void add(Question question) {
-      if (waiting + question.accounts().size() > MAX_WAITING) {
+    synchronized void add(AccountRequest request) {
+      if (waiting + request.accounts().size() > MAX_WAITING) {
         throw new UnavailableException("too many xTs wait for the sequencer of chain " + chain);
       }
-      questions.add(question);
-      waiting += question.accounts().size();
+      requests.add(request);
+      waiting += request.accounts().size();
       callIfDue();
     }
 
     private synchronized void callIfDue() {
-      if (isCalling || (isResting && waiting < ENOUGH_FOR_A_CALL)) {
+      if (isCalling || (isLingering && waiting < BATCH_THRESHOLD)) {
         return;
       }
       var batch = takeBatch();
@@ -119,9 +121,9 @@ public final class AccountReader {
         return;
       }
       isCalling = true;
-      if (!isResting) {
-        isResting = true;
-        Mono.delay(rest).subscribe(_ -> rested());
+      if (!isLingering) {
+        isLingering = true;
+        Mono.delay(linger).subscribe(_ -> lingerElapsed());
       }
       var began = System.nanoTime();
       call(batch.stream().flatMap(each -> each.accounts().stream()).distinct().toList())
@@ -129,32 +131,32 @@ public final class AccountReader {
           .publishOn(Schedulers.parallel())
           .subscribe(states -> {
             called(System.nanoTime() - began, !states.states().isEmpty());
-            batch.forEach(each -> each.answer().complete(only(each.accounts(), states)));
+            batch.forEach(each -> each.response().complete(only(each.accounts(), states)));
           });
     }
 
-    private List<Question> takeBatch() {
-      var batch = new ArrayList<Question>();
-      var room = AccountsJson.MAX_ACCOUNTS;
-      while (!questions.isEmpty() && questions.element().accounts().size() <= room) {
-        var question = questions.remove();
-        waiting -= question.accounts().size();
-        if (!question.answer().isDone()) {
-          batch.add(question);
-          room -= question.accounts().size();
+    private List<AccountRequest> takeBatch() {
+      var batch = new ArrayList<AccountRequest>();
+      var remaining = AccountsJson.MAX_ACCOUNTS;
+      while (!requests.isEmpty() && requests.element().accounts().size() <= remaining) {
+        var request = requests.remove();
+        waiting -= request.accounts().size();
+        if (!request.response().isDone()) {
+          batch.add(request);
+          remaining -= request.accounts().size();
         }
       }
       return batch;
     }
 
     private Mono<AccountStates> call(List<Address> accounts) {
-      var question = AccountsJson.question(accounts);
+      var request = AccountsJson.request(accounts);
       return sequencers
           .ask(
               chain,
               Requester.QUEUE,
               rpc ->
-                  AccountsJson.states(chain, accounts, rpc.forward(AccountsJson.METHOD, question)))
+                  AccountsJson.states(chain, accounts, rpc.forward(AccountsJson.METHOD, request)))
           .onErrorReturn(AccountStates.UNKNOWN);
     }
 
@@ -171,19 +173,18 @@ public final class AccountReader {
      * Completes a call, and adapts the linger time to the load. Only latency above the fastest
      * response counts as load; the remainder is the network round trip.
      */
-    private synchronized void called(long nanos, boolean isAnswered) {
-      if (isAnswered) {
+    private synchronized void called(long nanos, boolean hasResponse) {
+      if (hasResponse) {
         fastestNanos = Math.min(fastestNanos, nanos);
-        var wanted = REST_PER_DELAY * (nanos - fastestNanos);
-        rest =
-            Duration.ofNanos(Math.clamp(wanted, SHORTEST_REST.toNanos(), LONGEST_REST.toNanos()));
+        var wanted = LINGER_PER_DELAY * (nanos - fastestNanos);
+        linger = Duration.ofNanos(Math.clamp(wanted, MIN_LINGER.toNanos(), MAX_LINGER.toNanos()));
       }
       isCalling = false;
       callIfDue();
     }
 
-    private synchronized void rested() {
-      isResting = false;
+    private synchronized void lingerElapsed() {
+      isLingering = false;
       callIfDue();
     }
   }

@@ -36,17 +36,17 @@ final class BareReverts {
   }
 
   /** Lists the leg's calls in the detail of a revert without a reason. The explorer parses this. */
-  SimulatedLeg explain(Round round, SimulatedLeg answer) {
-    if (!(answer.result() instanceof SimulationResult.Failed(var refusal)) || !isBare(refusal)) {
-      return answer;
+  SimulatedLeg explain(Round round, SimulatedLeg response) {
+    if (!(response.result() instanceof SimulationResult.Failed(var refusal)) || !isBare(refusal)) {
+      return response;
     }
     var calls = callsIn(round.chain(), round.inbox());
     if (calls.isEmpty() || calls.size() > MAX_NAMED) {
-      return answer;
+      return response;
     }
     var detail = refusal.detail() + "; the leg serves " + String.join(", ", calls);
     var failed = new SimulationResult.Failed(refusal.withDetail(detail));
-    return new SimulatedLeg(failed, answer.transactions(), answer.traced());
+    return new SimulatedLeg(failed, response.transactions(), response.traced());
   }
 
   private static boolean isBare(VoteRefusal refusal) {
@@ -55,7 +55,7 @@ final class BareReverts {
   }
 
   private List<String> callsIn(ChainId chain, List<MailboxMessage> inbox) {
-    return mailboxes.mailboxOf(chain).map(contracts::beside).stream()
+    return mailboxes.mailboxOf(chain).map(contracts::forMailbox).stream()
         .flatMap(own ->
             inbox.stream()
                 .flatMap(

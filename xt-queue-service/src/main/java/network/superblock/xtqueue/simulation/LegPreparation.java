@@ -102,7 +102,7 @@ final class LegPreparation {
         indexes()
             .mapToLong(i ->
                 call(i).gas() == null
-                    ? used(first, i) * 3 / 2 + CallRouterContract.spareGasOf(call(i).input())
+                    ? used(first, i) * 3 / 2 + CallRouterContract.gasHeadroomOf(call(i).input())
                     : ownGas(call(i)))
             .toArray();
     // Reduce the gas margin if the estimates would exceed the leg's gas limit.
@@ -122,10 +122,10 @@ final class LegPreparation {
     var calls = indexes().mapToObj(i -> toSimulate(call(i), limits[i])).toList();
     return simulation
         .run(round, (again, block) -> SimulateLegRequest.unsigned(again, block, calls))
-        .flatMap(answer -> {
-          var suspects = shortOfGas(answer);
+        .flatMap(response -> {
+          var suspects = shortOfGas(response);
           if (suspects.isEmpty()) {
-            return Mono.fromCallable(() -> fill(limits, answer))
+            return Mono.fromCallable(() -> fill(limits, response))
                 .onErrorMap(
                     IllegalArgumentException.class,
                     _ ->
@@ -134,12 +134,12 @@ final class LegPreparation {
           }
           return trial < GAS_TRIALS && raise(limits, suspects)
               ? tryWith(limits, trial + 1)
-              : giveUp(answer);
+              : giveUp(response);
         });
   }
 
   private Mono<Outcome> giveUp(SimulatedLeg last) {
-    if (last.result() instanceof SimulationResult.Failed(var refusal) && !refusal.isForNow()) {
+    if (last.result() instanceof SimulationResult.Failed(var refusal) && !refusal.isTransient()) {
       return Mono.just(new Refused(refusal));
     }
     return Mono.error(
@@ -153,17 +153,17 @@ final class LegPreparation {
    * Lists the calls that may have had too little gas, by comparing this run with the first. A
    * contract may catch a call that ran out of gas, so success alone does not prove a limit.
    */
-  private List<Integer> shortOfGas(SimulatedLeg answer) {
-    if (answer.result() instanceof SimulationResult.Succeeded now
+  private List<Integer> shortOfGas(SimulatedLeg response) {
+    if (response.result() instanceof SimulationResult.Succeeded now
         && first.result() instanceof SimulationResult.Succeeded before
         && now.accesses().equals(before.accesses())) {
 
       return indexes()
-          .filter(i -> Math.abs(used(answer, i) - used(first, i)) > used(first, i) / 10)
+          .filter(i -> Math.abs(used(response, i) - used(first, i)) > used(first, i) / 10)
           .boxed()
           .toList();
     }
-    if (answer.result() instanceof SimulationResult.Failed(var refusal)) {
+    if (response.result() instanceof SimulationResult.Failed(var refusal)) {
       var named = refusal.transaction().map(VoteRefusal.LegTransaction::index);
       if (named.filter(index -> index < leg.calls().size()).isPresent()) {
         return List.of(named.get());
@@ -174,13 +174,13 @@ final class LegPreparation {
 
   /** Raises these calls' gas limits up to fivefold. Returns false if none could be raised. */
   private boolean raise(long[] limits, List<Integer> suspects) {
-    var room = LegBudget.GAS_LIMITS - withBindings(limits);
+    var remaining = LegBudget.GAS_LIMITS - withBindings(limits);
     var open = suspects.stream().filter(i -> call(i).gas() == null).toList();
-    if (open.isEmpty() || room < open.size()) {
+    if (open.isEmpty() || remaining < open.size()) {
       return false;
     }
     for (var i : open) {
-      limits[i] += Math.min(4 * limits[i], room / open.size());
+      limits[i] += Math.min(4 * limits[i], remaining / open.size());
     }
     return true;
   }
@@ -189,8 +189,8 @@ final class LegPreparation {
    * Turns the calls into transactions with nonces, gas limits and fees, or refuses the leg. It
    * throws an IllegalArgumentException for absurd prices.
    */
-  private Outcome fill(long[] limits, SimulatedLeg answer) {
-    var tooMuch = LegBudget.toGasLimits(withBindings(limits));
+  private Outcome fill(long[] limits, SimulatedLeg response) {
+    var tooMuch = LegBudget.checkGasLimits(withBindings(limits));
     if (tooMuch.isPresent()) {
       return new Refused(tooMuch.get());
     }
@@ -202,10 +202,10 @@ final class LegPreparation {
             round.inbox(),
             withBindings(limits),
             indexes().map(this::signedSize));
-    var keptOut = block.policy().objectionTo(size, block.gasLimit());
-    if (keptOut.isPresent()) {
+    var policyViolation = block.policy().objectionTo(size, block.gasLimit());
+    if (policyViolation.isPresent()) {
       throw SimulationException.at(
-          leg.chainId(), Kind.SEQUENCER_DECLINED, ReasonText.of(keptOut.get()));
+          leg.chainId(), Kind.SEQUENCER_DECLINED, ReasonText.of(policyViolation.get()));
     }
     // The tip has one shared margin: prices may rise by half, or gas use may fall by a third.
     var leastGas = indexes().mapToLong(i -> used(first, i)).sum() * 2 / 3;
@@ -239,7 +239,7 @@ final class LegPreparation {
             .toList();
     return (checksFunds ? unaffordable(transactions, l1Fees) : Optional.<VoteRefusal>empty())
         .<Outcome>map(Refused::new)
-        .orElseGet(() -> new Ready(transactions, answer.transactions(), l1Fees));
+        .orElseGet(() -> new Ready(transactions, response.transactions(), l1Fees));
   }
 
   private int signedSize(int index) {
@@ -268,11 +268,11 @@ final class LegPreparation {
 
   /** Reads a sender's nonce and balance as the execution client sees them, ignoring queued xTs. */
   static Sender readSender(JsonRpcClient sequencer, Address sender) {
-    var answer = sequencer.forward(AccountsJson.SENDER_METHOD, sender.toString());
+    var response = sequencer.forward(AccountsJson.SENDER_METHOD, sender.toString());
     return new Sender(
-        number(Hex.integer(Hex.required(answer, "nonce"))),
+        number(Hex.integer(Hex.required(response, "nonce"))),
         Set.of(),
-        Hex.integer(Hex.required(answer, "balance")));
+        Hex.integer(Hex.required(response, "balance")));
   }
 
   static long pendingNonce(JsonRpcClient sequencer, Address sender) {
@@ -316,8 +316,8 @@ final class LegPreparation {
     return value.longValue();
   }
 
-  private static long used(SimulatedLeg answer, int index) {
-    return answer.transactions().get(index).gasUsed();
+  private static long used(SimulatedLeg response, int index) {
+    return response.transactions().get(index).gasUsed();
   }
 
   private UnsignedCall call(int index) {

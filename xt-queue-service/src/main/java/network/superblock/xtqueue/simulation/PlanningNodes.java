@@ -49,7 +49,7 @@ final class PlanningNodes {
   private static final Logger log = LoggerFactory.getLogger(PlanningNodes.class);
 
   /** The response size limit. Traces are large: they include each modified account's code. */
-  private static final long MAX_ANSWER = 8 << 20;
+  private static final long MAX_RESPONSE_BYTES = 8 << 20;
 
   /** The polling interval for a parent block, which reaches the node tens of milliseconds late. */
   private static final Duration POLL = Duration.ofMillis(20);
@@ -74,7 +74,7 @@ final class PlanningNodes {
   private record SharedBlock(AnnouncedBlock block, long untilNanos) {}
 
   /** A poll for a parent block, whose requests and result all waiting simulations share. */
-  private record ParentWait(BlockRef parent, AtomicBoolean hasAnswered, Mono<Boolean> adopted) {}
+  private record ParentWait(BlockRef parent, AtomicBoolean hasResponded, Mono<Boolean> adopted) {}
 
   private final Map<ChainId, ParentWait> parents = new ConcurrentHashMap<>();
   private final Map<ChainId, SharedBlock> announced = new ConcurrentHashMap<>();
@@ -83,7 +83,7 @@ final class PlanningNodes {
   private final SequencerClients sequencers;
   private final RollupMailboxes mailboxes;
   private final BareReverts bareReverts;
-  private final PlansFirst plansFirst;
+  private final PlanningPriority planningPriority;
   private final QueueMeters meters;
   private final XtSimulator.Timeouts timeouts;
 
@@ -92,14 +92,14 @@ final class PlanningNodes {
       SequencerClients sequencers,
       RollupMailboxes mailboxes,
       BareReverts bareReverts,
-      PlansFirst plansFirst,
+      PlanningPriority planningPriority,
       CallGuardFactory guards,
       QueueMeters meters,
       Optional<XtSimulator.Timeouts> timeouts) {
     this.sequencers = sequencers;
     this.mailboxes = mailboxes;
     this.bareReverts = bareReverts;
-    this.plansFirst = plansFirst;
+    this.planningPriority = planningPriority;
     this.meters = meters;
     this.timeouts = timeouts.orElse(XtSimulator.Timeouts.DEFAULT);
     settings
@@ -111,8 +111,8 @@ final class PlanningNodes {
           nodes.put(
               new ChainId(chain),
               new Node(
-                  new JsonRpcClient(url, timeout, MAX_ANSWER, guard),
-                  new JsonRpcClient(url, this.timeouts.call(), MAX_ANSWER, guard),
+                  new JsonRpcClient(url, timeout, MAX_RESPONSE_BYTES, guard),
+                  new JsonRpcClient(url, this.timeouts.call(), MAX_RESPONSE_BYTES, guard),
                   new FairCalls(name, 4, 2, NEVER_SLOW),
                   new FairCalls(name, 2, 2, NEVER_SLOW),
                   new FairCalls(name, 2, 2, NEVER_SLOW)));
@@ -164,23 +164,23 @@ final class PlanningNodes {
                 last != null && last.parent().equals(parent) ? last : waitFor(node, parent));
     var lack = "it does not have block %s yet".formatted(parent.number());
     Mono<Boolean> late =
-        Mono.defer(
-            () -> wait.hasAnswered().get() ? unavailable(chain, "behind", lack) : silent(chain));
+        Mono.defer(() ->
+            wait.hasResponded().get() ? unavailable(chain, "behind", lack) : unresponsive(chain));
     return wait.adopted()
         .timeout(timeouts.of(asking.purpose()).call(), late)
         .transform(call -> explained(chain, call));
   }
 
   private static ParentWait waitFor(Node node, BlockRef parent) {
-    var hasAnswered = new AtomicBoolean();
+    var hasResponded = new AtomicBoolean();
     var polls =
         Mono.fromCallable(() -> hasAdopted(node, parent))
             .subscribeOn(SequencerClients.THREADS)
-            .doOnNext(_ -> hasAnswered.set(true))
+            .doOnNext(_ -> hasResponded.set(true))
             .filter(has -> has)
             .repeatWhenEmpty(tries -> tries.delayElements(POLL));
     // Unlike cache(), this keeps no failure, and stops when nobody waits any more.
-    return new ParentWait(parent, hasAnswered, polls.cacheInvalidateIf(_ -> false));
+    return new ParentWait(parent, hasResponded, polls.cacheInvalidateIf(_ -> false));
   }
 
   /**
@@ -193,33 +193,33 @@ final class PlanningNodes {
   }
 
   /** Simulates one leg in a block returned by {@link #nextBlock}. */
-  Mono<SimulatedLeg> run(SimulateLegRequest question, Requester requester) {
-    return ask(question, requester).map(answer -> bareReverts.explain(question.round(), answer));
+  Mono<SimulatedLeg> run(SimulateLegRequest request, Requester requester) {
+    return ask(request, requester).map(response -> bareReverts.explain(request.round(), response));
   }
 
-  private Mono<SimulatedLeg> ask(SimulateLegRequest question, Requester requester) {
-    var chain = question.round().chain();
+  private Mono<SimulatedLeg> ask(SimulateLegRequest request, Requester requester) {
+    var chain = request.round().chain();
     var node = nodes.get(chain);
     if (node == null) {
-      return runOnSequencer(chain, requester, rpc -> askSequencer(rpc, question))
-          .doOnNext(it -> answered(chain, List.of(it)));
+      return runOnSequencer(chain, requester, rpc -> askSequencer(rpc, request))
+          .doOnNext(it -> recordResponse(chain, List.of(it)));
     }
     var mailbox = mailboxes.mailboxOf(chain).orElseThrow();
     var block =
         new BlockSimulation(
-            node.rpc()::callUntrusted, BlockSimulation.Dialect.GETH, question.block());
-    var leg = new LegSimulator(block, mailbox, question);
-    var answer =
+            node.rpc()::callUntrusted, BlockSimulation.Dialect.GETH, request.block());
+    var leg = new LegSimulator(block, mailbox, request);
+    var response =
         requester.purpose() == SimulationPurpose.USER
-            ? node.forUsers().run(requester.name(), () -> runBehindPlans(chain, leg))
+            ? node.forUsers().run(requester.name(), () -> runAfterPlans(chain, leg))
             : node.forScreening().run(requester.name(), leg::run);
-    return answer
-        .doOnNext(it -> answered(chain, List.of(it)))
+    return response
+        .doOnNext(it -> recordResponse(chain, List.of(it)))
         .transform(call -> explained(chain, call));
   }
 
-  private SimulatedLeg runBehindPlans(ChainId chain, LegSimulator leg) throws InterruptedException {
-    plansFirst.await(chain);
+  private SimulatedLeg runAfterPlans(ChainId chain, LegSimulator leg) throws InterruptedException {
+    planningPriority.await(chain);
     return leg.run();
   }
 
@@ -229,14 +229,14 @@ final class PlanningNodes {
     var node = nodes.get(chain);
     if (node == null) {
       return runOnSequencer(chain, Requester.PLANNER, rpc -> askSequencer(rpc, round))
-          .doOnNext(legs -> answered(chain, legs.orElse(List.of())));
+          .doOnNext(legs -> recordResponse(chain, legs.orElse(List.of())));
     }
     var block =
         new BlockSimulation(
             node.planning()::callUntrusted, BlockSimulation.Dialect.GETH, round.block());
     return node.forPlans()
         .run(Requester.PLANNER.name(), () -> simulatorOf(chain).run(block, round))
-        .doOnNext(legs -> answered(chain, legs.orElse(List.of())))
+        .doOnNext(legs -> recordResponse(chain, legs.orElse(List.of())))
         .transform(call -> explained(chain, call));
   }
 
@@ -252,8 +252,8 @@ final class PlanningNodes {
             SimulationException.class,
             e -> {
               if (requester.purpose() != SimulationPurpose.USER) {
-                var isSilent = e.kind() == SimulationException.Kind.SEQUENCER_SILENT;
-                meters.planningNodeAsked(chain, isSilent ? "silent" : "failed");
+                var isUnresponsive = e.kind() == SimulationException.Kind.SEQUENCER_SILENT;
+                meters.recordPlanningCall(chain, isUnresponsive ? "silent" : "failed");
               }
             });
   }
@@ -262,13 +262,13 @@ final class PlanningNodes {
    * Counts a node's response, and whether the mailbox failed in it. An xT whose {@code begin} fails
    * never reaches a vote, so only this metric reveals that fault.
    */
-  private void answered(ChainId chain, List<SimulatedLeg> legs) {
+  private void recordResponse(ChainId chain, List<SimulatedLeg> legs) {
     var hasMailboxFailed =
         legs.stream()
             .anyMatch(leg ->
                 leg.result() instanceof SimulationResult.Failed(var why)
                     && why.cause() == VoteRefusal.Cause.MAILBOX_FAILED);
-    meters.planningNodeAsked(chain, hasMailboxFailed ? "mailbox_failed" : "answered");
+    meters.recordPlanningCall(chain, hasMailboxFailed ? "mailbox_failed" : "answered");
   }
 
   private BundleSimulator simulatorOf(ChainId chain) {
@@ -277,12 +277,12 @@ final class PlanningNodes {
         mailbox -> new BundleSimulator(mailbox.chain(), mailbox.address()));
   }
 
-  private static SimulatedLeg askSequencer(JsonRpcClient rpc, SimulateLegRequest question) {
-    var answer =
-        SimulationJson.answer(
-            rpc.forward(SimulateLegRequest.METHOD, SimulationJson.write(question)));
-    SimulationJson.requireFit(answer, question.size());
-    return answer;
+  private static SimulatedLeg askSequencer(JsonRpcClient rpc, SimulateLegRequest request) {
+    var response =
+        SimulationJson.response(
+            rpc.forward(SimulateLegRequest.METHOD, SimulationJson.write(request)));
+    SimulationJson.requireFit(response, request.size());
+    return response;
   }
 
   /**
@@ -290,9 +290,9 @@ final class PlanningNodes {
    * planner retries with fewer legs.
    */
   private static Optional<List<SimulatedLeg>> askSequencer(JsonRpcClient rpc, BundleRound round) {
-    var question = SimulationJson.write(round);
-    return SimulationJson.fits(question)
-        ? SimulationJson.bundleAnswer(rpc.forward(SimulationJson.BUNDLE_METHOD, question), round)
+    var request = SimulationJson.write(round);
+    return SimulationJson.fits(request)
+        ? SimulationJson.bundleResponse(rpc.forward(SimulationJson.BUNDLE_METHOD, request), round)
         : Optional.empty();
   }
 
@@ -306,12 +306,12 @@ final class PlanningNodes {
         failure -> {
           log.debug("the planning node of chain {} failed: {}", chain, Failures.describe(failure));
           return failure instanceof UnavailableException
-              ? silent(chain)
+              ? unresponsive(chain)
               : unavailable(chain, "failed", "it cannot run the leg");
         });
   }
 
-  private <T> Mono<T> silent(ChainId chain) {
+  private <T> Mono<T> unresponsive(ChainId chain) {
     return unavailable(chain, "silent", "it does not respond");
   }
 
@@ -319,7 +319,7 @@ final class PlanningNodes {
     return Mono.error(() -> {
       // Evict the cached parent block, which the node may have lost in a restart.
       parents.remove(chain);
-      meters.planningNodeAsked(chain, result);
+      meters.recordPlanningCall(chain, result);
       return new SimulationException(
           SimulationException.Kind.PLANNING_NODE_UNAVAILABLE,
           "The planning node of chain %s: %s. Try again in a moment".formatted(chain, detail));

@@ -34,8 +34,8 @@ public final class PlanningTaskRunner {
     PlanningTask task();
   }
 
-  /** The sequencer announced its next block at {@code answeredAt}; the planning node is ready. */
-  public record Announced(PlanningTask.Announce task, AnnouncedBlock block, Instant answeredAt)
+  /** The sequencer announced its next block at {@code respondedAt}; the planning node is ready. */
+  public record Announced(PlanningTask.Announce task, AnnouncedBlock block, Instant respondedAt)
       implements Result {}
 
   /** The task's planner has completed all its simulations. */
@@ -46,11 +46,11 @@ public final class PlanningTaskRunner {
    */
   public record Failed(PlanningTask task, Optional<ChainId> culprit) implements Result {}
 
-  private static final class UnansweredException extends RuntimeException {
+  private static final class NoResponseException extends RuntimeException {
 
     private final transient ChainId chain;
 
-    UnansweredException(ChainId chain, Throwable cause) {
+    NoResponseException(ChainId chain, Throwable cause) {
       super("chain " + chain + " did not respond", cause);
       this.chain = chain;
     }
@@ -105,7 +105,7 @@ public final class PlanningTaskRunner {
           yield new Finished(task);
         }
       };
-    } catch (UnansweredException e) {
+    } catch (NoResponseException e) {
       log.debug("a planning task has failed: {}", Failures.describe(e));
       return new Failed(task, Optional.of(e.chain));
     } catch (RuntimeException e) {
@@ -139,10 +139,10 @@ public final class PlanningTaskRunner {
         next = planner.next(clock.instant())) {
       var round = next.get();
       var askedAt = clock.instant();
-      var answer = await(round.chain(), nodes.run(round), limit.minus(since(start)));
+      var response = await(round.chain(), nodes.run(round), limit.minus(since(start)));
       meters.roundRan(
-          round.chain(), answer.isPresent(), Duration.between(askedAt, clock.instant()));
-      answer.ifPresentOrElse(legs -> planner.answered(round, legs), planner::refused);
+          round.chain(), response.isPresent(), Duration.between(askedAt, clock.instant()));
+      response.ifPresentOrElse(legs -> planner.recordResults(round, legs), planner::refused);
     }
   }
 
@@ -152,16 +152,16 @@ public final class PlanningTaskRunner {
       var round = next.get();
       var chain = round.chain();
       var block = requireNonNull(task.blocks().get(chain));
-      var question = SimulateLegRequest.signed(round, block, task.xt().transactionsOn(chain));
-      var call = Mono.defer(() -> nodes.run(question, Requester.QUEUE));
-      planner.answered(round, await(chain, call, timeouts.simulation().minus(since(start))));
+      var request = SimulateLegRequest.signed(round, block, task.xt().transactionsOn(chain));
+      var call = Mono.defer(() -> nodes.run(request, Requester.QUEUE));
+      planner.recordResult(round, await(chain, call, timeouts.simulation().minus(since(start))));
     }
   }
 
   private static <T> T await(ChainId chain, Mono<T> call, Duration left) {
     return requireNonNull(
         call.timeout(left.isNegative() ? Duration.ZERO : left)
-            .onErrorMap(failure -> new UnansweredException(chain, failure))
+            .onErrorMap(failure -> new NoResponseException(chain, failure))
             .block());
   }
 

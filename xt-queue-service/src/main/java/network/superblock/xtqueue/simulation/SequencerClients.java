@@ -36,7 +36,7 @@ import reactor.core.scheduler.Schedulers;
 @Component
 final class SequencerClients {
 
-  private static final long MAX_ANSWER = 2 << 20;
+  private static final long MAX_RESPONSE_BYTES = 2 << 20;
 
   /** Unbounded, since callers limit concurrency. A pool would let users delay the queue's calls. */
   static final Scheduler THREADS =
@@ -110,7 +110,7 @@ final class SequencerClients {
         };
     var guard = guardsByChain.computeIfAbsent(chain, _ -> guards.create("sequencer-" + chain));
     var timeout = timeouts.of(requester.purpose()).call();
-    return new JsonRpcClient(endpoint, timeout, MAX_ANSWER, guard, withNames);
+    return new JsonRpcClient(endpoint, timeout, MAX_RESPONSE_BYTES, guard, withNames);
   }
 
   private QueueToken token(Use use) {

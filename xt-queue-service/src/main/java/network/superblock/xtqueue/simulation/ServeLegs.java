@@ -92,7 +92,7 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   @Override
-  public SimulateLegRequest question(Round round, AnnouncedBlock block) {
+  public SimulateLegRequest request(Round round, AnnouncedBlock block) {
     return SimulateLegRequest.unsigned(round, block, callsOn(round.chain()));
   }
 
@@ -121,17 +121,18 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   @Override
-  public void answered(Planner planner, Round round, SimulatedLeg answer) {
+  public void recordResult(Planner planner, Round round, SimulatedLeg response) {
     var partners = new TreeSet<>(round.partners());
-    for (var peer : reachedWithoutLeg(round.chain(), answer)) {
+    for (var peer : reachedWithoutLeg(round.chain(), response)) {
       if (mayAdd(peer)) {
         callers.put(peer, new ArrayList<>());
         partners.add(peer);
         planner.runAgain(peer);
       }
     }
-    var askedMore = askForViews(planner, round.chain(), answer);
-    planner.answered(new Round(round.chain(), partners, round.inbox(), round.traced()), answer);
+    var askedMore = askForViews(planner, round.chain(), response);
+    planner.recordResult(
+        new Round(round.chain(), partners, round.inbox(), round.traced()), response);
     if (askedMore) {
       planner.runAgain(round.chain());
     } else if (!partners.equals(round.partners()) && planner.hasSucceeded(round.chain())) {
@@ -146,19 +147,23 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   /** Adds the remote view calls whose results a leg lacks. Returns true if any is new. */
-  private boolean askForViews(Planner planner, ChainId asker, SimulatedLeg answer) {
-    var missed = ViewCalls.missedIn(answer);
-    if (!missed.isEmpty() && answer.result() instanceof SimulationResult.Failed(var refusal)) {
-      refusal.transaction().flatMap(it -> callAt(asker, it.index())).ifPresent(needingViews::add);
+  private boolean askForViews(Planner planner, ChainId requester, SimulatedLeg response) {
+    var missingViews = ViewCalls.missingViewsIn(response);
+    if (!missingViews.isEmpty()
+        && response.result() instanceof SimulationResult.Failed(var refusal)) {
+      refusal
+          .transaction()
+          .flatMap(it -> callAt(requester, it.index()))
+          .ifPresent(needingViews::add);
     }
     var askedMore = false;
-    for (var question : missed) {
-      var peer = question.chain();
+    for (var request : missingViews) {
+      var peer = request.chain();
       var hasLeg = given.containsKey(peer) || callers.containsKey(peer);
       if (signer.isPresent()
-          && given.containsKey(asker)
+          && given.containsKey(requester)
           && (hasLeg || mayAdd(peer))
-          && views.add(asker, question)) {
+          && views.add(requester, request)) {
         if (!hasLeg) {
           callers.put(peer, new ArrayList<>());
         }
@@ -170,8 +175,8 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   /** Returns whether a transaction depends on a remote view, which mailbox events do not show. */
-  boolean needsAView(TransactionPlace place) {
-    return callAt(place.chainId(), place.index()).filter(needingViews::contains).isPresent();
+  boolean needsAView(TransactionPlace position) {
+    return callAt(position.chainId(), position.index()).filter(needingViews::contains).isPresent();
   }
 
   private Optional<UnsignedCall> callAt(ChainId chain, int index) {
@@ -229,7 +234,7 @@ final class ServeLegs implements Simulation.Legs {
 
   private Optional<String> advice(Planner planner, ChainId chain, VoteRefusal refusal) {
     if (refusal.cause() == VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT) {
-      return reachedWithoutLeg(chain, planner.lastAnswerOf(chain)).stream()
+      return reachedWithoutLeg(chain, planner.lastResultOf(chain)).stream()
           .findFirst()
           .map(this::whyNotAdded);
     }
@@ -237,10 +242,10 @@ final class ServeLegs implements Simulation.Legs {
       return unservedCall(planner);
     }
     var data = refusal.revertData();
-    if (!CallRouterContract.missesIn(data).isEmpty()) {
+    if (!CallRouterContract.missingViewsIn(data).isEmpty()) {
       return Optional.of(
           "it lacks the result of a remote view call; with serveFrom, one leg gets up to %d views from active rollups"
-              .formatted(CallRouterContract.MAX_QUESTIONS));
+              .formatted(CallRouterContract.MAX_VIEW_REQUESTS));
     }
     return data.size() >= 4 && data.slice(0, 4).equals(SECOND_TRANSACTION)
         ? Optional.of(
@@ -293,9 +298,9 @@ final class ServeLegs implements Simulation.Legs {
     return !seen.isEmpty() && next.equals(Optional.of(last));
   }
 
-  private List<ChainId> reachedWithoutLeg(ChainId chain, SimulatedLeg answer) {
+  private List<ChainId> reachedWithoutLeg(ChainId chain, SimulatedLeg response) {
     Stream<MailboxMessage> written =
-        switch (answer.result()) {
+        switch (response.result()) {
           case SimulationResult.Succeeded(var accesses) ->
               accesses.stream()
                   .filter(MailboxAccess.Written.class::isInstance)

@@ -27,11 +27,11 @@ final class Simulation {
   /** Supplies the content of the xT's legs. */
   interface Legs {
 
-    SimulateLegRequest question(Round round, AnnouncedBlock block);
+    SimulateLegRequest request(Round round, AnnouncedBlock block);
 
     /** Passes a simulation result to the planner. Overrides may also extend the legs. */
-    default void answered(Planner planner, Round round, SimulatedLeg answer) {
-      planner.answered(round, answer);
+    default void recordResult(Planner planner, Round round, SimulatedLeg response) {
+      planner.recordResult(round, response);
     }
   }
 
@@ -47,7 +47,7 @@ final class Simulation {
   /** Runs rounds until the planner has a result, and returns the planner. */
   Mono<Planner> plan(Planner planner, Legs legs) {
     return Mono.defer(() -> Mono.justOrEmpty(planner.next()))
-        .flatMap(round -> run(round, legs).doOnNext(it -> legs.answered(planner, round, it)))
+        .flatMap(round -> run(round, legs).doOnNext(it -> legs.recordResult(planner, round, it)))
         .hasElement()
         .repeat()
         .takeWhile(hasRun -> hasRun)
@@ -59,7 +59,7 @@ final class Simulation {
     var chain = round.chain();
     return Mono.justOrEmpty(blocks.get(chain))
         .switchIfEmpty(nodes.nextBlock(chain, requester).doOnNext(it -> blocks.put(chain, it)))
-        .flatMap(block -> nodes.run(legs.question(round, block), requester));
+        .flatMap(block -> nodes.run(legs.request(round, block), requester));
   }
 
   /** Returns the block in which a rollup's leg was simulated. */
@@ -77,7 +77,7 @@ final class Simulation {
    */
   private static Planner requirePrediction(Planner planner) {
     if (planner.objection().orElse(null) instanceof AbortReason.VotedDown(var chain, var refusal)
-        && refusal.isForNow()
+        && refusal.isTransient()
         && refusal.cause() != VoteRefusal.Cause.NONCE_TOO_HIGH) {
       throw SimulationException.at(
           chain, SimulationException.Kind.SEQUENCER_DECLINED, ReasonText.of(refusal));
@@ -87,15 +87,15 @@ final class Simulation {
 
   /** Lists the transactions of these legs that were not seen to use the mailbox. */
   static List<TransactionPlace> unsafeAlone(Planner planner, List<ChainId> chains) {
-    var places = new ArrayList<TransactionPlace>();
+    var positions = new ArrayList<TransactionPlace>();
     for (var chain : chains) {
-      var results = planner.lastAnswerOf(chain).transactions();
+      var results = planner.lastResultOf(chain).transactions();
       for (var index = 0; index < results.size(); index++) {
         if (!results.get(index).usedMailbox()) {
-          places.add(new TransactionPlace(chain, index));
+          positions.add(new TransactionPlace(chain, index));
         }
       }
     }
-    return places;
+    return positions;
   }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.contracts.CallRouterContract;
-import network.superblock.contracts.CallRouterContract.Question;
+import network.superblock.contracts.CallRouterContract.ViewRequest;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.planning.SimulatedLeg;
@@ -20,7 +20,7 @@ import network.superblock.protocol.scp.SimulationResult;
 final class ViewCalls {
 
   private final Address router;
-  private final List<Question> questions = new ArrayList<>();
+  private final List<ViewRequest> requests = new ArrayList<>();
   private Optional<ChainId> home = Optional.empty();
 
   ViewCalls(Address router) {
@@ -28,24 +28,24 @@ final class ViewCalls {
   }
 
   /** Extracts the requests for missing remote views from a leg's revert or return data. */
-  static List<Question> missedIn(SimulatedLeg answer) {
+  static List<ViewRequest> missingViewsIn(SimulatedLeg response) {
     var data =
-        answer.result() instanceof SimulationResult.Failed(var refusal)
+        response.result() instanceof SimulationResult.Failed(var refusal)
             ? Stream.of(refusal.revertData())
-            : answer.transactions().stream().map(SimulatedLeg.CallResult::returnData);
-    return data.flatMap(it -> CallRouterContract.missesIn(it).stream()).toList();
+            : response.transactions().stream().map(SimulatedLeg.CallResult::returnData);
+    return data.flatMap(it -> CallRouterContract.missingViewsIn(it).stream()).toList();
   }
 
   /** Adds a view request if it is new and within the limit. Returns true if it was added. */
-  boolean add(ChainId asker, Question question) {
-    if (!home.orElse(asker).equals(asker)
-        || question.chain().equals(asker)
-        || questions.contains(question)
-        || questions.size() == CallRouterContract.MAX_QUESTIONS) {
+  boolean add(ChainId requester, ViewRequest request) {
+    if (!home.orElse(requester).equals(requester)
+        || request.chain().equals(requester)
+        || requests.contains(request)
+        || requests.size() == CallRouterContract.MAX_VIEW_REQUESTS) {
       return false;
     }
-    home = Optional.of(asker);
-    return questions.add(question);
+    home = Optional.of(requester);
+    return requests.add(request);
   }
 
   /**
@@ -53,14 +53,14 @@ final class ViewCalls {
    * a leading {@code serve([])}.
    */
   List<UnsignedCall> before(List<UnsignedCall> calls, ChainId chain, Address signer) {
-    var own = questions.stream().filter(it -> it.chain().equals(chain)).toList();
+    var own = requests.stream().filter(it -> it.chain().equals(chain)).toList();
     if (own.isEmpty() && !home.equals(Optional.of(chain))) {
       return calls;
     }
     var data =
         own.isEmpty()
-            ? CallRouterContract.take(questions)
-            : CallRouterContract.answer(home.orElseThrow(), own);
+            ? CallRouterContract.readViewResults(requests)
+            : CallRouterContract.runViews(home.orElseThrow(), own);
     var idle = UnsignedCall.of(signer, router, CallRouterContract.serve(List.of()));
     var rest = calls.stream().skip(calls.getFirst().equals(idle) ? 1 : 0);
     return Stream.concat(Stream.of(UnsignedCall.of(signer, router, data)), rest).toList();

@@ -212,7 +212,7 @@ public final class XtPreparer {
       boolean checksFunds) {
     var chain = leg.chainId();
     var round = planner.repetitionOf(chain);
-    var first = planner.lastAnswerOf(chain);
+    var first = planner.lastResultOf(chain);
     return new LegPreparation(simulation, leg, round, first, senders, checksFunds).run();
   }
 
@@ -224,7 +224,8 @@ public final class XtPreparer {
         .flatMapMany(senders ->
             takenNonces(senders)
                 .flatMapMany(taken ->
-                    Flux.fromIterable(senders).concatMap(it -> behindXts(it, taken, requester))))
+                    Flux.fromIterable(senders)
+                        .concatMap(it -> withQueuedNonces(it, taken, requester))))
         .collectMap(Map.Entry::getKey, Map.Entry::getValue);
   }
 
@@ -253,7 +254,7 @@ public final class XtPreparer {
    * Adds the nonces of a sender's waiting xTs. If one holds the next nonce, queries the sequencer
    * again, because ordinary transactions may be queued after that xT.
    */
-  private Mono<Map.Entry<Account, Sender>> behindXts(
+  private Mono<Map.Entry<Account, Sender>> withQueuedNonces(
       Map.Entry<Account, Sender> read, Map<Account, Collection<Long>> taken, Requester requester) {
     var account = read.getKey();
     var sender = read.getValue();

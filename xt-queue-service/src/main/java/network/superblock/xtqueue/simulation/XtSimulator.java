@@ -33,13 +33,13 @@ import reactor.core.publisher.Sinks;
 public final class XtSimulator {
 
   /** The limit on concurrent simulations, of which one caller may use half. */
-  private static final int AT_A_TIME = 2 * ApiLimits.SIMULATIONS_PER_CALLER;
+  private static final int CONCURRENCY = 2 * ApiLimits.SIMULATIONS_PER_CALLER;
 
   /** The limit on queued simulations, each of which keeps its request in memory. */
   private static final int WAITING = 64;
 
   /** The timeouts for a whole simulation, one call to a rollup, and a user's queueing time. */
-  public record Timeouts(Duration simulation, Duration call, Duration line) {
+  public record Timeouts(Duration simulation, Duration call, Duration queueing) {
 
     static final Timeouts DEFAULT =
         new Timeouts(ApiLimits.SIMULATION, Duration.ofSeconds(3), Duration.ofSeconds(1));
@@ -52,7 +52,7 @@ public final class XtSimulator {
             new Timeouts(
                 simulation.multipliedBy(ApiLimits.USER_TIME_FACTOR),
                 call.multipliedBy(ApiLimits.USER_TIME_FACTOR),
-                line);
+                queueing);
       };
     }
   }
@@ -64,8 +64,8 @@ public final class XtSimulator {
   XtSimulator(PlanningNodes nodes, Optional<Timeouts> timeouts) {
     this.nodes = nodes;
     this.timeouts = timeouts.orElse(Timeouts.DEFAULT);
-    var target = this.timeouts.line().dividedBy(2);
-    this.users = FairCalls.withShortLine("user-simulation", AT_A_TIME, WAITING, target);
+    var target = this.timeouts.queueing().dividedBy(2);
+    this.users = FairCalls.withShortQueue("user-simulation", CONCURRENCY, WAITING, target);
   }
 
   /**
@@ -85,11 +85,11 @@ public final class XtSimulator {
   <T> Mono<T> forUser(String caller, Function<Simulation, Mono<T>> work) {
     var simulation = Mono.defer(() -> work.apply(new Simulation(nodes, Requester.user(caller))));
     return Mono.deferContextual(context -> {
-      var hungUp = Sinks.<Boolean>one();
-      var running = simulation.takeUntilOther(hungUp.asMono()).contextWrite(context);
+      var disconnected = Sinks.<Boolean>one();
+      var running = simulation.takeUntilOther(disconnected.asMono()).contextWrite(context);
       var hasBegun = new AtomicBoolean();
       var waitedTooLong =
-          Mono.delay(timeouts.line()).filter(_ -> !hasBegun.get()).switchIfEmpty(Mono.never());
+          Mono.delay(timeouts.queueing()).filter(_ -> !hasBegun.get()).switchIfEmpty(Mono.never());
       return users
           .run(
               caller,
@@ -101,7 +101,7 @@ public final class XtSimulator {
           .onErrorResume(JsonRpcException.class, _ -> failure(Kind.LINE_TOO_LONG))
           .flatMap(Mono::justOrEmpty)
           .doOnCancel(() -> {
-            var _ = hungUp.tryEmitValue(true);
+            var _ = disconnected.tryEmitValue(true);
           })
           .timeout(timeouts.of(SimulationPurpose.USER).simulation(), failure(Kind.TOO_SLOW));
     });

@@ -20,7 +20,7 @@ public final class RollupContracts {
    * Derives and caches the contract addresses for a mailbox. The mailbox must belong to a
    * registered rollup, so that attackers cannot grow the cache.
    */
-  public ContractAddresses beside(Address mailbox) {
+  public ContractAddresses forMailbox(Address mailbox) {
     return byMailbox.computeIfAbsent(
         mailbox,
         _ ->

@@ -31,18 +31,18 @@ public final class XtReasons {
   private XtReasons() {}
 
   public static XtReason of(AbortReason reason) {
-    var words = ReasonText.of(reason);
+    var text = ReasonText.of(reason);
     return switch (reason) {
-      case AbortReason.VotedDown v -> votedDown(words, v.chain(), v.refusal());
+      case AbortReason.VotedDown v -> votedDown(text, v.chain(), v.refusal());
       case AbortReason.MailboxMismatch m ->
-          about(Kind.MAILBOX_MISMATCH, words, List.of(m.one(), m.other()), null);
+          about(Kind.MAILBOX_MISMATCH, text, List.of(m.one(), m.other()), null);
       case AbortReason.RootsDiffer r ->
-          about(Kind.ROOTS_DIFFER, words, List.of(r.one(), r.other()), null);
-      case AbortReason.TimedOut t -> about(Kind.TIMEOUT, words, t.silent(), null);
-      case AbortReason.CutOff _ -> about(Kind.CUTOVER, words, List.of(), null);
-      case AbortReason.LeaderChanged _ -> about(Kind.LEADER_CHANGED, words, List.of(), null);
+          about(Kind.ROOTS_DIFFER, text, List.of(r.one(), r.other()), null);
+      case AbortReason.TimedOut t -> about(Kind.TIMEOUT, text, t.unresponsive(), null);
+      case AbortReason.CutOff _ -> about(Kind.CUTOVER, text, List.of(), null);
+      case AbortReason.LeaderChanged _ -> about(Kind.LEADER_CHANGED, text, List.of(), null);
       case AbortReason.CandidateRejected r ->
-          about(Kind.CANDIDATE_REJECTED, words, List.of(r.chain()), r.fault());
+          about(Kind.CANDIDATE_REJECTED, text, List.of(r.chain()), r.fault());
     };
   }
 
@@ -64,10 +64,10 @@ public final class XtReasons {
           about(Kind.REWOUND, "chain " + chain + " has dropped its block", List.of(chain), null));
     }
     if (event instanceof XtEvent.BrokeOn(_, var chain, var ranIn, var detail)) {
-      var words =
+      var text =
           "it ran in block %s of chain %s, which cannot restore it: %s"
               .formatted(ranIn, chain, detail);
-      return Optional.of(about(Kind.BROKEN, words, List.of(chain), detail));
+      return Optional.of(about(Kind.BROKEN, text, List.of(chain), detail));
     }
     if (event instanceof XtEvent.RolledBackTo) {
       return Optional.of(
@@ -81,13 +81,13 @@ public final class XtReasons {
    * xT, so only the cause is kept.
    */
   private static XtReason inBundle(XtReason reason, boolean isBlamed) {
-    var words =
+    var text =
         isBlamed
             ? "It kept its bundle from committing, and will run again."
             : "Its bundle did not commit, and it will run again.";
     return new XtReason(
         reason.kind(),
-        words,
+        text,
         reason.chains(),
         reason.cause(),
         null,
@@ -144,10 +144,10 @@ public final class XtReasons {
         requireNonNullElse(reason.missingTip(), Wei.ZERO));
   }
 
-  private static XtReason votedDown(String words, ChainId chain, VoteRefusal refusal) {
+  private static XtReason votedDown(String text, ChainId chain, VoteRefusal refusal) {
     return new XtReason(
         Kind.VOTED_DOWN,
-        sentence(words),
+        sentence(text),
         List.of(chain),
         refusal.cause(),
         refusal.detail(),
@@ -159,15 +159,15 @@ public final class XtReasons {
   }
 
   private static XtReason about(
-      Kind kind, String words, Collection<ChainId> chains, @Nullable String detail) {
+      Kind kind, String text, Collection<ChainId> chains, @Nullable String detail) {
     return new XtReason(
-        kind, sentence(words), List.copyOf(chains), null, detail, null, null, null, null, null);
+        kind, sentence(text), List.copyOf(chains), null, detail, null, null, null, null, null);
   }
 
-  private static String sentence(String words) {
-    return Character.toUpperCase(words.charAt(0))
-        + words.substring(1)
-        + (words.endsWith(".") ? "" : ".");
+  private static String sentence(String text) {
+    return Character.toUpperCase(text.charAt(0))
+        + text.substring(1)
+        + (text.endsWith(".") ? "" : ".");
   }
 
   private static BlamedTransaction blamed(LegTransaction named) {

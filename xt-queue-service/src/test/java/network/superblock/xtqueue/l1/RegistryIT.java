@@ -87,7 +87,7 @@ class RegistryIT {
     clock.set(SCHEDULE.startOf(LATER));
     assertThat(rollups.registrationOf(LATE)).isEqualTo(Registration.ACTIVE);
 
-    l1.own(RegistryContract.deactivate(EARLY));
+    l1.callAsOwner(RegistryContract.deactivate(EARLY));
     registry.probe();
     assertThat(rollups.registrationOf(EARLY)).as("not final yet").isEqualTo(Registration.ACTIVE);
     l1.mine(2);
@@ -98,21 +98,21 @@ class RegistryIT {
   @Test
   void aHaltCountsBeforeItIsFinal() {
     await().atMost(LONG).until(halt::traffic, XtTraffic.OPEN::equals);
-    l1.own(RegistryContract.haltXts(true));
+    l1.callAsOwner(RegistryContract.haltXts(true));
     await().atMost(LONG).until(halt::traffic, XtTraffic.HALTED::equals);
-    l1.own(RegistryContract.haltXts(false));
+    l1.callAsOwner(RegistryContract.haltXts(false));
     await().atMost(LONG).until(halt::traffic, XtTraffic.OPEN::equals);
   }
 
   @Test
   void aLaggingNodeDoesNotLiftAHalt() throws IOException {
     try (var balancer = new LaggingBalancer(l1.url(), 1)) {
-      l1.own(RegistryContract.haltXts(true));
+      l1.callAsOwner(RegistryContract.haltXts(true));
       try (var watcher = new XtHaltSwitchWatcher(client(balancer.url()), properties())) {
         await().atMost(LONG).until(watcher::traffic, XtTraffic.HALTED::equals);
         balancer.lagFor(_ -> true);
         // One look at the switch takes two calls.
-        await().atMost(LONG).until(() -> balancer.staleAnswers() > 4);
+        await().atMost(LONG).until(() -> balancer.staleResponses() > 4);
         assertThat(watcher.traffic()).isEqualTo(XtTraffic.HALTED);
       }
     }
@@ -128,7 +128,7 @@ class RegistryIT {
       // The balancer counts only the lagging node's answers, and both nodes have this code.
       balancer.lagFor(_ -> true);
       try (var watcher = new XtHaltSwitchWatcher(client(balancer.url()), properties())) {
-        await().atMost(LONG).until(() -> balancer.staleAnswers() > 4);
+        await().atMost(LONG).until(() -> balancer.staleResponses() > 4);
         assertThat(watcher.traffic()).isEqualTo(XtTraffic.NOT_READ_YET);
       }
     }
@@ -144,7 +144,7 @@ class RegistryIT {
     assertThat(endpoints.endpointOf(LATE)).as("no HTTP").isEmpty();
     assertThat(endpoints.endpointOf(UNKNOWN)).isEmpty();
 
-    l1.own(RegistryContract.setEndpoint(EARLY, "http://moved.example"));
+    l1.callAsOwner(RegistryContract.setEndpoint(EARLY, "http://moved.example"));
     l1.mine(2);
     registry.probe();
     assertThat(endpoints.endpointOf(EARLY)).contains(URI.create("http://moved.example"));

@@ -183,7 +183,7 @@ class ServeLegsTest {
       var run = new Run(round.chain(), legs.callsOn(round.chain()).getFirst().data());
       var result = Optional.ofNullable(scripts.get(run)).orElseThrow().apply(round.inbox());
       assertThat(trials).hasSizeLessThan(64);
-      legs.answered(planner, round, new SimulatedLeg(result, List.of(), true));
+      legs.recordResult(planner, round, new SimulatedLeg(result, List.of(), true));
     }
     found = legs.all();
     return legs.objection(planner).map(ReasonText::of);

@@ -88,7 +88,7 @@ public final class BlockValidation implements BlockCheck {
       var disturbed = new TreeSet<>(showsAllEvents(block, ethereum, events) ? Set.of() : known);
       for (var event : events) {
         for (var peer : event.peers()) {
-          if (known.contains(peer) || disturbed.size() < XtMessages.MAX_STRANGERS) {
+          if (known.contains(peer) || disturbed.size() < XtMessages.MAX_UNKNOWN_PEERS) {
             disturbed.add(peer);
           }
         }

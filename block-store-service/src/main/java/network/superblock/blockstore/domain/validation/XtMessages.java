@@ -18,7 +18,7 @@ import network.superblock.protocol.message.Bundle;
 public final class XtMessages {
 
   /** Caps how many chains a verdict lists that the rollup has never shared an xT with. */
-  public static final int MAX_STRANGERS = 64;
+  public static final int MAX_UNKNOWN_PEERS = 64;
 
   private final SortedMap<ChainId, PairRoots> roots = new TreeMap<>();
   private final SortedMap<InstanceId, Digests> digests = new TreeMap<>();
@@ -50,7 +50,7 @@ public final class XtMessages {
     if (hasRoots) {
       roots.put(peer, PairRoots.NONE);
     }
-    if (hasRoots || reset.size() < MAX_STRANGERS) {
+    if (hasRoots || reset.size() < MAX_UNKNOWN_PEERS) {
       reset.add(peer);
     }
   }
@@ -63,13 +63,13 @@ public final class XtMessages {
   /** Applies the mailbox reads and writes of each xT of a bundle, in order. */
   void add(InstanceId instance, Bundle bundle, List<List<MailboxAccess>> xts)
       throws InvalidBlockException {
-    for (var place = 0; place < xts.size(); place++) {
-      var xt = bundle.xts().get(place);
+    for (var position = 0; position < xts.size(); position++) {
+      var xt = bundle.xts().get(position);
       var id = xt.id();
       for (var chain : xt.chains()) {
         roots.computeIfPresent(chain, (_, pair) -> pair.begun(id));
       }
-      for (var access : xts.get(place)) {
+      for (var access : xts.get(position)) {
         var peer = access.peer();
         var pair = roots.get(peer);
         if (pair == null || !bundle.concerns(peer)) {

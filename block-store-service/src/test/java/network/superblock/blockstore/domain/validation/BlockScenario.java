@@ -21,7 +21,7 @@ import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxDigest;
-import network.superblock.protocol.mailbox.MailboxFold;
+import network.superblock.protocol.mailbox.MailboxHashChain;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
@@ -94,12 +94,15 @@ final class BlockScenario {
     var begun = BEFORE.begun(first.id());
     changed.put(
         PEER,
-        new PairRoots(MailboxFold.fold(begun.inbox(), IN), MailboxFold.fold(begun.outbox(), OUT)));
-    var fresh = MailboxFold.fold(Hash32.ZERO, second.id());
-    changed.put(THIRD, new PairRoots(fresh, MailboxFold.fold(fresh, FURTHER)));
+        new PairRoots(
+            MailboxHashChain.append(begun.inbox(), IN),
+            MailboxHashChain.append(begun.outbox(), OUT)));
+    var fresh = MailboxHashChain.append(Hash32.ZERO, second.id());
+    changed.put(THIRD, new PairRoots(fresh, MailboxHashChain.append(fresh, FURTHER)));
     var ofFirst =
-        new MailboxDigest(MailboxFold.fold(Hash32.ZERO, OUT), MailboxFold.fold(Hash32.ZERO, IN));
-    var ofSecond = new MailboxDigest(MailboxFold.fold(Hash32.ZERO, FURTHER), Hash32.ZERO);
+        new MailboxDigest(
+            MailboxHashChain.append(Hash32.ZERO, OUT), MailboxHashChain.append(Hash32.ZERO, IN));
+    var ofSecond = new MailboxDigest(MailboxHashChain.append(Hash32.ZERO, FURTHER), Hash32.ZERO);
     return new Valid(
         new ChainHead(sealed.number(), sealed.hash(), block.timestamp, new MailboxRoots(changed)),
         new TreeMap<>(

@@ -26,7 +26,7 @@ import network.superblock.protocol.block.SyntheticBlock;
 import network.superblock.protocol.mailbox.MailboxAccess.Consumed;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxEvent;
-import network.superblock.protocol.mailbox.MailboxFold;
+import network.superblock.protocol.mailbox.MailboxHashChain;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
@@ -180,7 +180,8 @@ class BlockValidationTest {
                     PEER,
                     PairRoots.NONE,
                     (old, _) ->
-                        new PairRoots(old.inbox(), MailboxFold.fold(old.outbox(), FURTHER)))),
+                        new PairRoots(
+                            old.inbox(), MailboxHashChain.append(old.outbox(), FURTHER)))),
         spoiled(
             WRONG_MAILBOX,
             "a begin without its partner",

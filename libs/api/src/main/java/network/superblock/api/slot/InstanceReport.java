@@ -57,7 +57,7 @@ public record InstanceReport(
   }
 
   public static String decisionOf(SlotRecord.Decided end) {
-    if (end.putsOff()) {
+    if (end.defersXts()) {
       return "PUT_OFF";
     }
     return end.decision().isCommit() ? "COMMITTED" : "ABORTED";

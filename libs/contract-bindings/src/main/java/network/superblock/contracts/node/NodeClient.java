@@ -100,7 +100,7 @@ public final class NodeClient {
   public ChainId chain() {
     var known = chain;
     if (known == null) {
-      known = ask(id -> new ChainId(number(id)), "eth_chainId");
+      known = query(id -> new ChainId(number(id)), "eth_chainId");
       chain = known;
     }
     return known;
@@ -108,7 +108,7 @@ public final class NodeClient {
 
   /** Returns the number of the latest block. */
   public long height() {
-    return ask(NodeClient::number, "eth_blockNumber");
+    return query(NodeClient::number, "eth_blockNumber");
   }
 
   /** Finds a block; empty if the node has none of this tag or number. */
@@ -120,7 +120,7 @@ public final class NodeClient {
 
   /** Returns the block at a height, or throws if the node does not have it. */
   public BlockRef blockAt(long height) {
-    return block(at(height)).orElseThrow(() -> lacks(height));
+    return block(at(height)).orElseThrow(() -> missingBlock(height));
   }
 
   public BlockRef genesis() {
@@ -130,7 +130,7 @@ public final class NodeClient {
   /** Returns a block's timestamp, or throws if the node does not have the block. */
   public Instant timestampOf(long height) {
     return header(at(height), it -> Instant.ofEpochSecond(number(it.path("timestamp"))))
-        .orElseThrow(() -> lacks(height));
+        .orElseThrow(() -> missingBlock(height));
   }
 
   /** Returns the account's next nonce, counting pending transactions. */
@@ -144,7 +144,8 @@ public final class NodeClient {
   }
 
   public long nonce(Address account, DefaultBlockParameter block) {
-    return ask(NodeClient::number, "eth_getTransactionCount", account.toString(), block.getValue());
+    return query(
+        NodeClient::number, "eth_getTransactionCount", account.toString(), block.getValue());
   }
 
   /** Returns true if the account's next transaction is pending in the mempool. */
@@ -173,7 +174,7 @@ public final class NodeClient {
   }
 
   public Wei balance(Address account, DefaultBlockParameter block) {
-    return ask(NodeClient::wei, "eth_getBalance", account.toString(), block.getValue());
+    return query(NodeClient::wei, "eth_getBalance", account.toString(), block.getValue());
   }
 
   /** Returns a contract's code; no bytes if the address has none. */
@@ -182,12 +183,12 @@ public final class NodeClient {
   }
 
   public Bytes codeAt(Address address, DefaultBlockParameter block) {
-    return ask(NodeClient::bytes, "eth_getCode", address.toString(), block.getValue());
+    return query(NodeClient::bytes, "eth_getCode", address.toString(), block.getValue());
   }
 
   /** Returns the word in a contract's storage slot; zero if nothing has written it. */
   public Hash32 storageAt(Address contract, Hash32 slot) {
-    return ask(
+    return query(
         NodeClient::hash,
         "eth_getStorageAt",
         contract.toString(),
@@ -203,7 +204,7 @@ public final class NodeClient {
   public <R> R read(Address contract, ContractCall<R> function, DefaultBlockParameter block) {
     var call = Map.of("to", contract.toString(), "data", function.input().toString());
     try {
-      return function.read(ask(NodeClient::bytes, "eth_call", call, block.getValue()));
+      return function.read(query(NodeClient::bytes, "eth_call", call, block.getValue()));
     } catch (AbiMismatchException _) {
       throw new NodeException.Refused(
           "%s has no contract at %s. Check %s".formatted(name, contract, source));
@@ -213,12 +214,12 @@ public final class NodeClient {
   /** Runs a sender's call without a transaction, and returns what the contract returns. */
   public Bytes simulate(Address from, Address contract, Bytes data, DefaultBlockParameter block) {
     var call = request(from, Optional.of(contract), data);
-    return ask(NodeClient::bytes, "eth_call", call, block.getValue());
+    return query(NodeClient::bytes, "eth_call", call, block.getValue());
   }
 
   /** Returns the node's suggested gas price, including the priority fee. */
   public Wei gasPrice() {
-    return ask(NodeClient::wei, "eth_gasPrice");
+    return query(NodeClient::wei, "eth_gasPrice");
   }
 
   /** Estimates the gas of a call. Throws if the call reverts. */
@@ -230,7 +231,7 @@ public final class NodeClient {
   public long estimate(Address from, Optional<Address> to, Wei value, Bytes data) {
     var call = request(from, to, data);
     call.put("value", "0x" + value.amount().toString(16));
-    return ask(NodeClient::number, "eth_estimateGas", call);
+    return query(NodeClient::number, "eth_estimateGas", call);
   }
 
   /** Returns how many wei an account lacks to {@link #transact} with this gas now; 0 if none. */
@@ -241,7 +242,7 @@ public final class NodeClient {
 
   /** Hands a signed transaction to the node, and returns its hash without waiting for a block. */
   public Hash32 send(Bytes signed) {
-    return ask(NodeClient::hash, "eth_sendRawTransaction", signed.toString());
+    return query(NodeClient::hash, "eth_sendRawTransaction", signed.toString());
   }
 
   /**
@@ -251,7 +252,7 @@ public final class NodeClient {
   public Hash32 sendAs(Address from, Optional<Address> to, Bytes data, long gas) {
     var call = request(from, to, data);
     call.put("gas", "0x" + Long.toHexString(gas));
-    return ask(NodeClient::hash, "eth_sendTransaction", call);
+    return query(NodeClient::hash, "eth_sendTransaction", call);
   }
 
   /**
@@ -275,7 +276,7 @@ public final class NodeClient {
           "%s needs %d more wei on %s".formatted(key.address(), missing, name));
     }
     // Do not double the tip: on an idle chain it feeds the next suggestion, and would compound.
-    var tip = ask(NodeClient::wei, "eth_maxPriorityFeePerGas");
+    var tip = query(NodeClient::wei, "eth_maxPriorityFeePerGas");
     var body =
         new Transaction(
             Transaction.Type.DYNAMIC_FEE, nonce, gas, price, tip, to, value, data, List.of());
@@ -338,22 +339,22 @@ public final class NodeClient {
 
   /** Calls any other method, such as one of anvil's or op-node's own, and returns its result. */
   public JsonNode call(String method, Object... parameters) {
-    return ask(Function.identity(), method, parameters);
+    return query(Function.identity(), method, parameters);
   }
 
   private <T> Optional<T> header(DefaultBlockParameter block, Function<JsonNode, T> reader) {
     return find(reader, "eth_getBlockByNumber", block.getValue(), false);
   }
 
-  private NodeException lacks(long height) {
+  private NodeException missingBlock(long height) {
     return new NodeException.Refused(name + " has no block " + height);
   }
 
   private <T> Optional<T> find(Function<JsonNode, T> reader, String method, Object... parameters) {
-    return ask(it -> Optional.of(it).filter(_ -> !it.isNull()).map(reader), method, parameters);
+    return query(it -> Optional.of(it).filter(_ -> !it.isNull()).map(reader), method, parameters);
   }
 
-  private <T> T ask(Function<JsonNode, T> reader, String method, Object... parameters) {
+  private <T> T query(Function<JsonNode, T> reader, String method, Object... parameters) {
     try {
       return reader.apply(rpc.call(method, parameters));
     } catch (JsonRpcException e) {

@@ -22,7 +22,7 @@ public abstract sealed class NodeException extends RuntimeException {
     }
 
     Refused(String node, JsonRpcException error) {
-      super(node + " refuses: " + inWords(error), error);
+      super(node + " refuses: " + describe(error), error);
     }
 
     /** Returns the revert reason; empty if the node sent no revert data. */
@@ -30,7 +30,7 @@ public abstract sealed class NodeException extends RuntimeException {
       return getCause() instanceof JsonRpcException error ? revertOf(error) : Optional.empty();
     }
 
-    private static String inWords(JsonRpcException error) {
+    private static String describe(JsonRpcException error) {
       return revertOf(error)
           .map(Revert::text)
           .orElseGet(() -> UntrustedText.clean(error.nodeMessage()));

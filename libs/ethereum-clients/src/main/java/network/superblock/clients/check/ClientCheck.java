@@ -101,8 +101,8 @@ public final class ClientCheck {
   }
 
   /** Runs the checks that need no Engine API. Skips anvil, which is only for development. */
-  public List<Result> reading() {
-    if (answers("anvil_nodeInfo")) {
+  public List<Result> checkReads() {
+    if (supports("anvil_nodeInfo")) {
       return List.of();
     }
     var client = client(node);
@@ -126,7 +126,7 @@ public final class ClientCheck {
             () ->
                 rpc.prove(Hex.of(old.value()), SENDER, List.of(Hash32.ZERO))
                     .startsAt(Hex.hash(anyBlock(rpc, old).path("stateRoot")))),
-        check("report prices and accounts", VERSION, () -> tellsPrices(client, head)),
+        check("report prices and accounts", VERSION, () -> reportsPrices(client, head)),
         check(
             "simulate the next block",
             // Since Jovian op-geth needs the parent's first deposit, and a genesis block has none.
@@ -147,7 +147,7 @@ public final class ClientCheck {
                 client.mempoolNonces(SENDER).isEmpty()
                     && rpc.call("txpool_contentFrom", SENDER.toString()).has("pending")));
     // Only geth and op-geth expose their database. With the right flags, each state root is a key.
-    if (answers("debug_dbAncients")) {
+    if (supports("debug_dbAncients")) {
       results.add(
           check(
               "keep its last blocks when it is killed",
@@ -163,7 +163,7 @@ public final class ClientCheck {
    *
    * @param engine the client's own Engine API, with its token
    */
-  public List<Result> building(JsonRpcClient engine) {
+  public List<Result> checkBuilding(JsonRpcClient engine) {
     var client = client(engine);
     var reached =
         check(
@@ -175,7 +175,7 @@ public final class ClientCheck {
     }
     for (var attempt = 1; ; attempt++) {
       var head = client.head();
-      var results = buildingOn(client, head);
+      var results = checkBuildingOn(client, head);
       if (results.stream().allMatch(it -> it.failure().isEmpty())
           || head.equals(client.head())
           || attempt == ATTEMPTS) {
@@ -193,7 +193,7 @@ public final class ClientCheck {
     return Hex.hash(anyBlock(client, new BlockNumber(0)).path("hash"));
   }
 
-  private List<Result> buildingOn(ExecutionClient client, BlockHeader head) {
+  private List<Result> checkBuildingOn(ExecutionClient client, BlockHeader head) {
     var built = new ArrayList<Payload>();
     var builds =
         check(
@@ -258,7 +258,7 @@ public final class ClientCheck {
     return client.trace(block).size() == block.block().transactions().size();
   }
 
-  private boolean tellsPrices(ExecutionClient client, BlockHeader head) {
+  private boolean reportsPrices(ExecutionClient client, BlockHeader head) {
     var _ = client.blockStart(head, after(head));
     var _ = client.accounts(List.of(SENDER));
     return rpc.call("eth_getHeaderByNumber", Hex.of(head.number().value())).has("hash");
@@ -332,7 +332,7 @@ public final class ClientCheck {
     return isOpStack ? new OpClient(engine, node, chain) : new GethClient(engine, node, chain);
   }
 
-  private boolean answers(String method) {
+  private boolean supports(String method) {
     try {
       return !node.call(method).isNull();
     } catch (JsonRpcException _) {

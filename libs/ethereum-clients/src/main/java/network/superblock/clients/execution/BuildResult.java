@@ -13,7 +13,7 @@ public sealed interface BuildResult {
   record Built(Payload payload) implements BuildResult {}
 
   /** The block's parent is not the client's head. */
-  record OtherHead() implements BuildResult {}
+  record StaleParent() implements BuildResult {}
 
   /** No block was built, because its mempool transactions would take too long to execute. */
   record TooSlow() implements BuildResult {}
@@ -38,7 +38,7 @@ public sealed interface BuildResult {
     }
 
     /** Reads the cause and the sender from an error of geth or op-geth. */
-    public static Refused inGethsWords(String reason) {
+    public static Refused fromGethError(String reason) {
       var sender = ADDRESS.matcher(reason);
       return new Refused(
           causeOf(reason.toLowerCase(Locale.ROOT)),

@@ -45,9 +45,9 @@ public record CallSummary(
    * Builds an abort reason from revert data, or from the client's error if there is none (out of
    * gas).
    */
-  public static VoteRefusal refusal(VoteRefusal.Cause cause, String clientsWords, Bytes output) {
-    var words = output.isEmpty() ? clientsWords : Revert.of(output).text();
-    return new VoteRefusal(cause, words).withRevertData(output);
+  public static VoteRefusal refusal(VoteRefusal.Cause cause, String clientError, Bytes output) {
+    var reason = output.isEmpty() ? clientError : Revert.of(output).text();
+    return new VoteRefusal(cause, reason).withRevertData(output);
   }
 
   public long calls() {

@@ -19,15 +19,15 @@ public record DaLimit(long limit, long perByte) {
   public static final DaLimit NONE = new DaLimit(Long.MAX_VALUE, 0);
 
   /** Returns an upper bound for the DA footprint of a signed transaction of this size. */
-  public long atMost(Bytes transaction) {
+  public long maxFootprint(Bytes transaction) {
     return perByte * L1Fees.largestCompressed(transaction.size());
   }
 
   /** Returns a stateful filter that accepts transactions while they surely fit the DA limit. */
-  public Predicate<PoolTransaction> roomAfter(long used) {
+  public Predicate<PoolTransaction> capacityFilter(long used) {
     var left = new AtomicLong(limit - used);
     return transaction -> {
-      var footprint = atMost(transaction.raw());
+      var footprint = maxFootprint(transaction.raw());
       if (footprint > left.get()) {
         return false;
       }

@@ -18,16 +18,16 @@ import network.superblock.ethereum.transaction.TransactionDecoder;
  * The mempool transactions of a block, which follow the top. Excluding a transaction also excludes
  * its sender's later ones, to avoid a nonce gap.
  *
- * @param leftOut the senders whose transactions were excluded regardless of the block's capacity
+ * @param excluded the senders whose transactions were excluded regardless of the block's capacity
  */
-public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut) {
+public record PoolPart(List<PoolTransaction> transactions, Set<Address> excluded) {
 
   /** The type of blob transactions (EIP-4844), which rollups reject because nobody stores blobs. */
   private static final byte BLOB_TYPE = 3;
 
   public PoolPart {
     transactions = List.copyOf(transactions);
-    leftOut = Set.copyOf(leftOut);
+    excluded = Set.copyOf(excluded);
   }
 
   /**
@@ -50,23 +50,23 @@ public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut)
   public static PoolPart of(
       List<Bytes> mempool, List<Bytes> top, Predicate<PoolTransaction> admitted) {
     var atTop = Set.copyOf(top);
-    var leftOut = new HashSet<Address>();
+    var excluded = new HashSet<Address>();
     var transactions = new ArrayList<PoolTransaction>();
     for (var raw : mempool) {
       if (atTop.contains(raw)) {
         continue;
       }
       var transaction = new PoolTransaction(raw);
-      if (!leftOut.isEmpty() && leftOut.contains(transaction.sender())) {
+      if (!excluded.isEmpty() && excluded.contains(transaction.sender())) {
         continue;
       }
       if (raw.get(0) != BLOB_TYPE && admitted.test(transaction)) {
         transactions.add(transaction);
       } else {
-        leftOut.add(transaction.sender());
+        excluded.add(transaction.sender());
       }
     }
-    return new PoolPart(transactions, leftOut);
+    return new PoolPart(transactions, excluded);
   }
 
   public List<Bytes> raw() {
@@ -75,7 +75,7 @@ public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut)
 
   /** Removes the transactions of these senders. */
   public PoolPart without(Set<Address> senders) {
-    var all = new HashSet<>(leftOut);
+    var all = new HashSet<>(excluded);
     all.addAll(senders);
     return new PoolPart(
         transactions.stream().filter(each -> !senders.contains(each.sender())).toList(), all);
@@ -84,7 +84,7 @@ public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut)
   /** Moves the transactions of these senders to the end. */
   public PoolPart withLast(Set<Address> senders) {
     var order = Comparator.<PoolTransaction, Boolean>comparing(it -> senders.contains(it.sender()));
-    return new PoolPart(transactions.stream().sorted(order).toList(), leftOut);
+    return new PoolPart(transactions.stream().sorted(order).toList(), excluded);
   }
 
   /** Truncates the list at the sender's first transaction, and excludes that sender. */
@@ -102,8 +102,8 @@ public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut)
   /** Keeps the transactions that {@code admitted} accepts, and leaves the others' senders out. */
   public PoolPart keeping(Predicate<PoolTransaction> admitted) {
     var kept = of(raw(), List.of(), admitted);
-    var all = new HashSet<>(leftOut);
-    all.addAll(kept.leftOut);
+    var all = new HashSet<>(excluded);
+    all.addAll(kept.excluded);
     return new PoolPart(kept.transactions, all);
   }
 
@@ -124,15 +124,16 @@ public record PoolPart(List<PoolTransaction> transactions, Set<Address> leftOut)
 
   /** Removes the last {@code count} transactions. */
   public PoolPart withoutLast(int count) {
-    return new PoolPart(transactions.subList(0, Math.max(0, transactions.size() - count)), leftOut);
+    return new PoolPart(
+        transactions.subList(0, Math.max(0, transactions.size() - count)), excluded);
   }
 
   public PoolPart followedBy(List<PoolTransaction> more) {
-    return new PoolPart(Stream.concat(transactions.stream(), more.stream()).toList(), leftOut);
+    return new PoolPart(Stream.concat(transactions.stream(), more.stream()).toList(), excluded);
   }
 
   private Set<Address> and(Address sender) {
-    var more = new HashSet<>(leftOut);
+    var more = new HashSet<>(excluded);
     more.add(sender);
     return more;
   }

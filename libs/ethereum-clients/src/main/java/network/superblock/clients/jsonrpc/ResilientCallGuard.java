@@ -29,7 +29,7 @@ final class ResilientCallGuard implements CallGuard {
 
   private static final int ATTEMPTS = 3;
   private static final Duration FIRST_WAIT = Duration.ofMillis(100);
-  private static final Duration LEAVE_ALONE = Duration.ofSeconds(2);
+  private static final Duration OPEN_STATE_WAIT = Duration.ofSeconds(2);
 
   private final String name;
   private final MeterRegistry meters;
@@ -48,7 +48,7 @@ final class ResilientCallGuard implements CallGuard {
         CircuitBreakerConfig.custom()
             .slidingWindowSize(20)
             .minimumNumberOfCalls(5)
-            .waitDurationInOpenState(LEAVE_ALONE)
+            .waitDurationInOpenState(OPEN_STATE_WAIT)
             .permittedNumberOfCallsInHalfOpenState(2)
             .ignoreException(e -> !isNodesFault(e));
     var attempts =
@@ -65,7 +65,7 @@ final class ResilientCallGuard implements CallGuard {
   public <T> T call(Kind kind, String method, Attempt<T> attempt) {
     return run(
         switch (kind) {
-          case REPEATABLE ->
+          case IDEMPOTENT ->
               retry.decorateCallable(circuitBreaker.decorateCallable(timed(method, attempt)));
           case ONCE -> circuitBreaker.decorateCallable(timed(method, attempt));
           // A user's calls must not trip the circuit breaker, nor choose a metric's tag.
@@ -76,15 +76,16 @@ final class ResilientCallGuard implements CallGuard {
   private <T> Callable<T> timed(String method, Attempt<T> attempt) {
     return () -> {
       var sample = Timer.start(meters);
-      var answer = "result";
+      var response = "result";
       try {
         return attempt.run();
       } catch (Exception e) {
-        answer = isAnswer(e) ? "error" : "none";
+        response = hasResponded(e) ? "error" : "none";
         throw e;
       } finally {
         sample.stop(
-            meters.timer("superblock.rpc.calls", "node", name, "method", method, "answer", answer));
+            meters.timer(
+                "superblock.rpc.calls", "node", name, "method", method, "answer", response));
       }
     };
   }
@@ -101,8 +102,8 @@ final class ResilientCallGuard implements CallGuard {
           name + " does not respond, so calls to it are paused: " + Failures.describe(cause),
           cause);
     } catch (Exception e) {
-      if (e instanceof RuntimeException answer && isAnswer(e)) {
-        throw answer;
+      if (e instanceof RuntimeException response && hasResponded(e)) {
+        throw response;
       }
       throw new UnavailableException(name + " does not respond: " + Failures.describe(e), e);
     }
@@ -113,10 +114,10 @@ final class ResilientCallGuard implements CallGuard {
    * user can cause one by disconnecting.
    */
   private static boolean isNodesFault(Throwable failure) {
-    return !isAnswer(failure) && !Thread.currentThread().isInterrupted();
+    return !hasResponded(failure) && !Thread.currentThread().isInterrupted();
   }
 
-  private static boolean isAnswer(Throwable failure) {
+  private static boolean hasResponded(Throwable failure) {
     return failure instanceof JsonRpcException
         || failure instanceof UnauthorizedException
         || failure instanceof MalformedResponseException

@@ -55,7 +55,7 @@ public final class L1Client {
   }
 
   /** A contract's event with its block and transaction. */
-  public record PlacedLog(L1BlockRef block, Hash32 transaction, ContractLog log) {}
+  public record MinedLog(L1BlockRef block, Hash32 transaction, ContractLog log) {}
 
   /**
    * Runs read-only calls. Retries immediately after an error response, because the next request may
@@ -63,7 +63,7 @@ public final class L1Client {
    *
    * @throws UnavailableException with the last error as its cause, if all attempts fail
    */
-  public <T> T ask(Function<JsonRpcClient, T> calls) {
+  public <T> T withRetry(Function<JsonRpcClient, T> calls) {
     for (var attempt = 1; ; attempt++) {
       try {
         return calls.apply(rpc);
@@ -79,19 +79,19 @@ public final class L1Client {
    * Requests a value that is known to exist. A null result means a lagging node, and is retried.
    */
   public <T, R extends Response<T>> T get(Function<Web3j, Request<?, R>> method) {
-    return ask(node ->
+    return withRetry(node ->
         Optional.ofNullable(node.call(method).getResult()).orElseThrow(() -> noResult("a call")));
   }
 
   /** Requests a string that is known to exist, with parameters that web3j cannot express. */
   public String get(String method, Object... params) {
-    return ask(
+    return withRetry(
         node -> node.call(method, params).stringValueOpt().orElseThrow(() -> noResult(method)));
   }
 
   /** Requests a value that may not exist; empty if the node returns null. */
   public <T, R extends Response<T>> Optional<T> find(Function<Web3j, Request<?, R>> method) {
-    return ask(node -> Optional.ofNullable(node.call(method).getResult()));
+    return withRetry(node -> Optional.ofNullable(node.call(method).getResult()));
   }
 
   /**
@@ -118,11 +118,11 @@ public final class L1Client {
 
   /** Reads the newest block from a node that has reached the height {@code seen}. */
   public EthBlock.Block latestSince(long seen) {
-    return ask(node -> {
+    return withRetry(node -> {
       var block = node.call(web3 -> web3.ethGetBlockByNumber(LATEST, false)).getBlock();
       var head = block == null ? -1 : ref(block).number();
       if (head < seen || block == null) {
-        throw behind("eth_getBlockByNumber", head, seen);
+        throw laggingNodeError("eth_getBlockByNumber", head, seen);
       }
       return block;
     });
@@ -166,10 +166,10 @@ public final class L1Client {
    * @param skipped how many changes the caller already has
    */
   List<RegistryContract.Change> registryChanges(
-      Address registry, long skipped, int most, long reached) {
-    var function = RegistryContract.changes(skipped, most);
+      Address registry, long skipped, int limit, long reached) {
+    var function = RegistryContract.changes(skipped, limit);
     var call = Map.of("to", registry.toString(), "data", function.input().toString());
-    return ask(node -> {
+    return withRetry(node -> {
       // A lagging node returns no data if it has not reached the registry's deployment.
       var returned =
           node.call("eth_call", call, "latest")
@@ -178,14 +178,14 @@ public final class L1Client {
               .filter(it -> !it.isEmpty());
       var page = function.read(returned.orElseThrow(() -> noResult("eth_call")));
       if (page.head() < reached) {
-        throw behind("eth_call", page.head(), reached);
+        throw laggingNodeError("eth_call", page.head(), reached);
       }
       return page.changes();
     });
   }
 
   /** Returns the error for a node whose head is below a block that is known. */
-  public static JsonRpcException behind(String method, long head, long known) {
+  public static JsonRpcException laggingNodeError(String method, long head, long known) {
     return new JsonRpcException(
         method,
         RESOURCE_UNAVAILABLE,
@@ -197,7 +197,7 @@ public final class L1Client {
    * Reads the events of a contract with these first topics, from one block to another, both
    * included, in order.
    */
-  public List<PlacedLog> logs(Address contract, List<Hash32> events, long from, long to) {
+  public List<MinedLog> logs(Address contract, List<Hash32> events, long from, long to) {
     var topics = events.stream().map(Hash32::toString).toArray(String[]::new);
     return scan(contract, List.of(filter -> filter.addOptionalTopics(topics)), from, to);
   }
@@ -206,15 +206,15 @@ public final class L1Client {
    * Reads the logs of a block range, in as many queries as needed. Providers limit a query's range
    * or results with differing errors, so any error halves the range.
    */
-  private List<PlacedLog> scan(
+  private List<MinedLog> scan(
       Address contract, List<Consumer<EthFilter>> filters, long first, long last) {
-    var logs = new ArrayList<PlacedLog>();
+    var logs = new ArrayList<MinedLog>();
     var range = last - first + 1;
     for (var from = first; from <= last; ) {
       var to = Math.min(last, from + range - 1);
       var query = query(contract, filters, from, to);
       try {
-        logs.addAll(to - from < SMALLEST_RANGE ? ask(query) : query.apply(rpc));
+        logs.addAll(to - from < SMALLEST_RANGE ? withRetry(query) : query.apply(rpc));
         from = to + 1;
       } catch (JsonRpcException | MalformedResponseException _) {
         range = Math.ceilDiv(to - from + 1, 2);
@@ -223,7 +223,7 @@ public final class L1Client {
     return logs;
   }
 
-  private static Function<JsonRpcClient, List<PlacedLog>> query(
+  private static Function<JsonRpcClient, List<MinedLog>> query(
       Address contract, List<Consumer<EthFilter>> filters, long from, long to) {
     // A lagging node may silently omit logs, so the same batch also asks for its head.
     var batch = new ArrayList<>(List.of(Call.of("eth_blockNumber")));
@@ -241,13 +241,13 @@ public final class L1Client {
               .map(Long::decode)
               .orElseThrow(() -> noResult("eth_blockNumber"));
       if (head < to) {
-        throw behind("eth_getLogs", head, to);
+        throw laggingNodeError("eth_getLogs", head, to);
       }
       return results.stream()
           .skip(1)
           .flatMap(L1Client::parsed)
           .sorted(Comparator.comparing(Log::getBlockNumber).thenComparing(Log::getLogIndex))
-          .map(L1Client::placed)
+          .map(L1Client::toMinedLog)
           .toList();
     };
   }
@@ -258,7 +258,7 @@ public final class L1Client {
    * @param filters each lists an event's topics, of which an empty one matches any value. No event
    *     may match two filters
    */
-  public List<PlacedLog> logsMatching(
+  public List<MinedLog> logsMatching(
       Address contract, List<List<Optional<Hash32>>> filters, long from, long to) {
     return scan(contract, filters.stream().map(L1Client::matching).toList(), from, to);
   }
@@ -285,8 +285,8 @@ public final class L1Client {
     return Stream.of(ObjectMapperFactory.getObjectReader().treeToValue(logs, Log[].class));
   }
 
-  private static PlacedLog placed(Log log) {
-    return new PlacedLog(
+  private static MinedLog toMinedLog(Log log) {
+    return new MinedLog(
         new L1BlockRef(log.getBlockNumber().longValueExact(), Hash32.fromHex(log.getBlockHash())),
         Hash32.fromHex(log.getTransactionHash()),
         new ContractLog(

@@ -118,7 +118,7 @@ final class L1Endpoints implements Interceptor {
       }
       return response;
     } catch (IOException e) {
-      endpoint.leaveOut(Failures.describe(e));
+      endpoint.exclude(Failures.describe(e));
       throw e;
     }
   }
@@ -131,8 +131,8 @@ final class L1Endpoints implements Interceptor {
             && response.peekBody(ERROR_BYTES).string().contains("\"error\":");
     if (!response.isSuccessful() && !isRefusal) {
       try (response) {
-        var words = response.peekBody(HttpStatusException.BYTES_READ).bytes();
-        throw new HttpStatusException(response, words);
+        var body = response.peekBody(HttpStatusException.BYTES_READ).bytes();
+        throw new HttpStatusException(response, body);
       }
     }
     return response;
@@ -151,9 +151,9 @@ final class L1Endpoints implements Interceptor {
       }
       var lag = best - endpoint.head;
       if (lag > MAX_LAG) {
-        endpoint.leaveOut("it is " + lag + " blocks behind");
+        endpoint.exclude("it is " + lag + " blocks behind");
       } else {
-        endpoint.takeIn();
+        endpoint.markUsable();
       }
     }
   }
@@ -181,7 +181,7 @@ final class L1Endpoints implements Interceptor {
       return fault.isEmpty();
     }
 
-    void leaveOut(String reason) {
+    void exclude(String reason) {
       fault = name + " is left out: " + reason;
       outage.failed(fault);
     }
@@ -190,7 +190,7 @@ final class L1Endpoints implements Interceptor {
      * Marks the endpoint usable. Recovery is logged only after a full poll interval without
      * failure.
      */
-    void takeIn() {
+    void markUsable() {
       if (isUsable()) {
         outage.worked();
       }
@@ -208,7 +208,7 @@ final class L1Endpoints implements Interceptor {
         head = rpc.call(Web3j::ethBlockNumber).getBlockNumber().longValueExact();
       } catch (IOException | RuntimeException e) {
         head = UNKNOWN;
-        leaveOut(Failures.describe(e));
+        exclude(Failures.describe(e));
       }
     }
   }

@@ -30,7 +30,7 @@ public final class RegistryReader implements Dependency, KeyRing {
 
   private static final Logger log = LoggerFactory.getLogger(RegistryReader.class);
   // Limits the calls to L1 during a flood of records with unknown keys.
-  private static final Duration BETWEEN_REFRESHES = Duration.ofMillis(250);
+  private static final Duration MIN_REFRESH_INTERVAL = Duration.ofMillis(250);
 
   // Ethereum makes this many blocks in a week, which is how long Kafka keeps the votes.
   private static final long RECENT_BLOCKS = 50_400;
@@ -154,7 +154,7 @@ public final class RegistryReader implements Dependency, KeyRing {
    */
   @Override
   public synchronized void refresh() {
-    if (!clock.instant().isBefore(refreshed.plus(BETWEEN_REFRESHES))) {
+    if (!clock.instant().isBefore(refreshed.plus(MIN_REFRESH_INTERVAL))) {
       try {
         extend();
         failure = null;

@@ -22,7 +22,7 @@ final class RetryAfter implements Interceptor {
   private static final long DEFAULT_SECONDS = 1;
 
   /** Caps the backoff, so that a raised quota takes effect without a restart. */
-  private static final long MOST_SECONDS = 60;
+  private static final long MAX_SECONDS = 60;
 
   private final Map<HttpUrl, Long> untilNanos = new ConcurrentHashMap<>();
 
@@ -42,7 +42,7 @@ final class RetryAfter implements Interceptor {
       var asked = String.valueOf(response.header("Retry-After"));
       var seconds =
           asked.matches("\\d{1,9}")
-              ? Math.min(Long.parseLong(asked), MOST_SECONDS)
+              ? Math.min(Long.parseLong(asked), MAX_SECONDS)
               : DEFAULT_SECONDS;
       untilNanos.put(url, System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
     }

@@ -42,7 +42,7 @@ public final class BundleSimulator {
   private record Included(List<Call> calls) implements PreparedLeg {}
 
   /** A leg that is excluded from the simulation because it cannot be valid in this block. */
-  private record LeftOut(VoteRefusal refusal) implements PreparedLeg {}
+  private record Excluded(VoteRefusal refusal) implements PreparedLeg {}
 
   private final MailboxView mailbox;
   private final DecodedTransactions transactions;
@@ -105,14 +105,16 @@ public final class BundleSimulator {
       calls.forEach(call -> senders.add(call.sender()));
       legs.add(prepared);
     }
-    guests.forEach((place, guest) -> {
+    guests.forEach((position, guest) -> {
       var drafted = draft.stream().filter(it -> it.sender().equals(guest.sender())).count();
       if (guest.body().nonce() != block.nonce(guest.sender()) + drafted
           || !senders.add(guest.sender())) {
         var invalid =
             new VoteRefusal(
                 INVALID_TRANSACTION, "the sponsored transaction's nonce is not free, or not next");
-        legs.set(place, new LeftOut(naming(round.legs().get(place), invalid, GuestForm.INDEX)));
+        legs.set(
+            position,
+            new Excluded(withTransaction(round.legs().get(position), invalid, GuestForm.INDEX)));
       }
     });
     return legs;
@@ -128,14 +130,14 @@ public final class BundleSimulator {
     return block
         .objectionTo(leg.partners().size(), leg.inbox(), leg.transactions())
         .filter(_ -> prepared instanceof Included)
-        .<PreparedLeg>map(LeftOut::new)
+        .<PreparedLeg>map(Excluded::new)
         .orElse(prepared);
   }
 
   private PreparedLeg prepare(SignedLeg leg, AnnouncedBlock block) {
-    var overBudget = LegBudget.toGasLimits(LegBudget.gasLimitOf(leg.transactions()));
+    var overBudget = LegBudget.checkGasLimits(LegBudget.gasLimitOf(leg.transactions()));
     if (overBudget.isPresent()) {
-      return new LeftOut(overBudget.get());
+      return new Excluded(overBudget.get());
     }
     var calls = new ArrayList<Call>();
     calls.add(LegSimulator.begin(block, mailbox.mailbox(), leg.xt(), leg.partners(), leg.inbox()));
@@ -143,12 +145,12 @@ public final class BundleSimulator {
       switch (transactions.decode(leg.transactions().get(index))) {
         case TransactionDecoding.Refused refused -> {
           var invalid = new VoteRefusal(INVALID_TRANSACTION, refused.message());
-          return new LeftOut(naming(leg, invalid, index));
+          return new Excluded(withTransaction(leg, invalid, index));
         }
         case TransactionDecoding.Decoded(var signed) -> {
-          var underpriced = LegSimulator.toFees(signed.body(), block.baseFee());
+          var underpriced = LegSimulator.checkFees(signed.body(), block.baseFee());
           if (underpriced.isPresent()) {
-            return new LeftOut(naming(leg, underpriced.get(), index));
+            return new Excluded(withTransaction(leg, underpriced.get(), index));
           }
           calls.add(new Call(signed.sender(), signed.body()));
         }
@@ -159,19 +161,19 @@ public final class BundleSimulator {
 
   private List<SimulatedLeg> read(
       BundleRound round, List<PreparedLeg> legs, List<ExecutedTransaction> executed) {
-    var answers = new ArrayList<SimulatedLeg>();
+    var responses = new ArrayList<SimulatedLeg>();
     var next = 0;
-    for (var place = 0; place < legs.size(); place++) {
-      switch (legs.get(place)) {
-        case LeftOut(var refusal) -> answers.add(LegSimulator.refused(refusal));
+    for (var position = 0; position < legs.size(); position++) {
+      switch (legs.get(position)) {
+        case Excluded(var refusal) -> responses.add(LegSimulator.refused(refusal));
         case Included(var calls) -> {
           var own = executed.subList(next, next + calls.size());
-          answers.add(read(round.legs().get(place), round.block(), own));
+          responses.add(read(round.legs().get(position), round.block(), own));
           next += calls.size();
         }
       }
     }
-    return answers;
+    return responses;
   }
 
   private SimulatedLeg read(SignedLeg leg, AnnouncedBlock block, List<ExecutedTransaction> calls) {
@@ -186,13 +188,14 @@ public final class BundleSimulator {
       return LegSimulator.refused(overBudget.get());
     }
     var result =
-        new LegResultReader(mailbox, leg.inbox().size(), (why, index) -> naming(leg, why, index))
+        new LegResultReader(
+                mailbox, leg.inbox().size(), (why, index) -> withTransaction(leg, why, index))
             .readUntraced(ran);
     if (!(result instanceof SimulationResult.Succeeded)) {
       return new SimulatedLeg(result, List.of(), false);
     }
     var logs = LogsDigest.of(ran.stream().flatMap(each -> each.logs().stream()).toList());
-    return LegSimulator.toTips(block, leg.partners(), leg.inbox(), leg.transactions(), ran)
+    return LegSimulator.checkTips(block, leg.partners(), leg.inbox(), leg.transactions(), ran)
         .map(unpaid -> new SimulatedLeg(new SimulationResult.Failed(unpaid), List.of(), false))
         .orElseGet(
             () -> new SimulatedLeg(result, ran.stream().map(this::brief).toList(), false, logs));
@@ -226,7 +229,7 @@ public final class BundleSimulator {
     return new CallResult(gasUsed, usedMailbox, Bytes.EMPTY, List.of(), /* cut= */ true);
   }
 
-  private static VoteRefusal naming(SignedLeg leg, VoteRefusal refusal, int index) {
+  private static VoteRefusal withTransaction(SignedLeg leg, VoteRefusal refusal, int index) {
     return refusal.withTransaction(index, leg.transactions().get(index));
   }
 }

@@ -20,7 +20,7 @@ final class DecodedTransactions {
   private static final int BYTES_OF_AN_ENTRY = 512;
 
   /** Expires idle entries, or the frequency-based cache would prefer finished xTs to new ones. */
-  private static final Duration KEPT_UNUSED = Duration.ofSeconds(5);
+  private static final Duration IDLE_EXPIRY = Duration.ofSeconds(5);
 
   private final LoadingCache<Bytes, TransactionDecoding> recent;
 
@@ -29,7 +29,7 @@ final class DecodedTransactions {
         Caffeine.newBuilder()
             .maximumWeight(MAX_BYTES)
             .<Bytes, TransactionDecoding>weigher((raw, _) -> BYTES_OF_AN_ENTRY + raw.size())
-            .expireAfterAccess(KEPT_UNUSED)
+            .expireAfterAccess(IDLE_EXPIRY)
             .executor(Runnable::run)
             .build(new TransactionDecoder(chain)::decode);
   }

@@ -34,7 +34,7 @@ public final class LegResultReader {
 
   private final MailboxView mailbox;
   private final int delivered;
-  private final BiFunction<VoteRefusal, Integer, VoteRefusal> naming;
+  private final BiFunction<VoteRefusal, Integer, VoteRefusal> withTransaction;
   private final List<MailboxAccess> accesses = new ArrayList<>();
   private int index;
   private int traces;
@@ -43,18 +43,20 @@ public final class LegResultReader {
    * Prepares to read one leg.
    *
    * @param delivered how many messages its {@code begin} delivered
-   * @param naming adds the leg's transaction with the given index to a refusal
+   * @param withTransaction adds the leg's transaction with the given index to a refusal
    */
   public LegResultReader(
-      MailboxView mailbox, int delivered, BiFunction<VoteRefusal, Integer, VoteRefusal> naming) {
+      MailboxView mailbox,
+      int delivered,
+      BiFunction<VoteRefusal, Integer, VoteRefusal> withTransaction) {
     this.mailbox = mailbox;
     this.delivered = delivered;
-    this.naming = naming;
+    this.withTransaction = withTransaction;
   }
 
   /** Returns a refusal if a leg's total gas, calls or bytes exceed its budget. */
   public static Optional<VoteRefusal> overBudget(List<CallSummary> leg) {
-    return LegBudget.toWork(
+    return LegBudget.checkWork(
         leg.stream().mapToLong(CallSummary::gasUsed).sum(),
         leg.stream().mapToLong(CallSummary::calls).sum(),
         leg.stream().mapToLong(it -> it.inputBytes() + it.output().size()).sum());
@@ -105,9 +107,11 @@ public final class LegResultReader {
   private SimulationResult afterFailure(TracedTransaction transaction, long reads) {
     var summary = transaction.summary();
     // If reads exceed delivered messages by one, only one message was missing: no trace is needed.
-    var isOnlyMiss = consumed(accesses) + reads == delivered + 1;
-    var miss = isOnlyMiss ? mailbox.missingReadIn(summary.output()) : Optional.<MissingRead>empty();
-    return miss.map(this::waiting)
+    var isOnlyMissingRead = consumed(accesses) + reads == delivered + 1;
+    var missingRead =
+        isOnlyMissingRead ? mailbox.missingReadIn(summary.output()) : Optional.<MissingRead>empty();
+    return missingRead
+        .map(this::waiting)
         .or(() -> reads == 0 ? Optional.empty() : trace(transaction))
         .orElseGet(() -> reverted(summary));
   }
@@ -118,7 +122,7 @@ public final class LegResultReader {
 
   /** Returns the leg's result if a {@code read} of this transaction failed. */
   private Optional<SimulationResult> trace(TracedTransaction transaction) {
-    var tooMany = LegBudget.toTraces(++traces);
+    var tooMany = LegBudget.checkTraces(++traces);
     if (tooMany.isPresent()) {
       return tooMany.map(this::failed);
     }
@@ -139,20 +143,20 @@ public final class LegResultReader {
     return CallSummary.refusal(EXECUTION_FAILED, "a read failed: " + reason, output);
   }
 
-  private SimulationResult waiting(MissingRead miss) {
+  private SimulationResult waiting(MissingRead missingRead) {
     var written = new ArrayList<MailboxMessage>();
     for (var access : accesses) {
       if (access instanceof Written(var message)) {
         written.add(message);
       }
     }
-    written.addAll(miss.writesBefore());
-    return new MissingMessage(miss.header(), written);
+    written.addAll(missingRead.writesBefore());
+    return new MissingMessage(missingRead.header(), written);
   }
 
   /** Returns a failure that is attributed to the leg's current transaction. */
   private SimulationResult failed(VoteRefusal refusal) {
-    return new Failed(naming.apply(refusal, index));
+    return new Failed(withTransaction.apply(refusal, index));
   }
 
   private static long consumed(List<MailboxAccess> accesses) {

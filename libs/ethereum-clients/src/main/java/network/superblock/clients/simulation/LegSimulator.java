@@ -26,7 +26,7 @@ import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.block.ResultRoom;
+import network.superblock.protocol.block.ResultBudget;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
@@ -58,7 +58,7 @@ public final class LegSimulator {
   private final SimulateLegRequest leg;
   private final Round round;
   private final LegResultReader reader;
-  private final Set<SignedTransaction> placed = new HashSet<>();
+  private final Set<SignedTransaction> validated = new HashSet<>();
 
   /**
    * Prepares one simulation of a leg.
@@ -70,11 +70,11 @@ public final class LegSimulator {
     this.leg = leg;
     this.round = leg.round();
     this.mailbox = new MailboxView(round.chain(), mailbox);
-    this.reader = new LegResultReader(this.mailbox, round.inbox().size(), this::naming);
+    this.reader = new LegResultReader(this.mailbox, round.inbox().size(), this::withTransaction);
   }
 
   /** Returns the most gas that one execution of this leg can use in a simulation. */
-  public static long mostGasOf(SimulateLegRequest leg) {
+  public static long maxGasOf(SimulateLegRequest leg) {
     return leg.calls().isEmpty()
         ? Math.min(LegBudget.gasLimitOf(leg.transactions()), LegBudget.GAS_LIMITS)
         : LegBudget.GAS_LIMITS;
@@ -89,7 +89,7 @@ public final class LegSimulator {
    */
   public SimulatedLeg run() {
     var ofCalls = leg.calls().stream().mapToLong(it -> Math.min(it.gasLimit(), Integer.MAX_VALUE));
-    return LegBudget.toGasLimits(LegBudget.gasLimitOf(leg.transactions()) + ofCalls.sum())
+    return LegBudget.checkGasLimits(LegBudget.gasLimitOf(leg.transactions()) + ofCalls.sum())
         .or(() ->
             leg.block().objectionTo(round.partners().size(), round.inbox(), leg.transactions()))
         .map(LegSimulator::refused)
@@ -108,7 +108,7 @@ public final class LegSimulator {
         .map(ran ->
             LegResultReader.overBudget(List.of(ran.getFirst().summary()))
                 .map(LegSimulator::refused)
-                .orElseGet(() -> answer(reader.readUntraced(ran), ran, false)));
+                .orElseGet(() -> toSimulatedLeg(reader.readUntraced(ran), ran, false)));
   }
 
   /** Executes the leg up to its first failed transaction. */
@@ -127,7 +127,7 @@ public final class LegSimulator {
         break;
       }
     }
-    return answer(reader.read(executed), executed, true);
+    return toSimulatedLeg(reader.read(executed), executed, true);
   }
 
   private Optional<VoteRefusal> openMailbox() {
@@ -160,11 +160,11 @@ public final class LegSimulator {
   /** Executes a transaction and adds it to {@code executed}, or returns why it is rejected. */
   private Optional<VoteRefusal> execute(int index, List<TracedTransaction> executed) {
     return switch (validity(index)) {
-      case Refused(var refusal) -> Optional.of(naming(refusal, index));
+      case Refused(var refusal) -> Optional.of(withTransaction(refusal, index));
       case Valid(var call) ->
           switch (block.run(call)) {
             case BlockSimulation.Invalid(var reason) ->
-                Optional.of(naming(invalid(reason).refusal(), index));
+                Optional.of(withTransaction(invalid(reason).refusal(), index));
             case BlockSimulation.Ran(var transaction) -> {
               executed.add(transaction);
               yield LegResultReader.overBudget(
@@ -187,7 +187,7 @@ public final class LegSimulator {
     }
     return switch (new TransactionDecoder(round.chain()).decode(leg.transactions().get(index))) {
       case TransactionDecoding.Refused refused -> invalid(refused.message());
-      case TransactionDecoding.Decoded(var signed) -> placed(signed);
+      case TransactionDecoding.Decoded(var signed) -> validated(signed);
     };
   }
 
@@ -195,7 +195,7 @@ public final class LegSimulator {
    * Checks a transaction's nonce, fee and funds, with geth's error messages. Unlike a block, a
    * simulated call checks neither the nonce nor the fee.
    */
-  private Validity placed(SignedTransaction signed) {
+  private Validity validated(SignedTransaction signed) {
     var sender = signed.sender();
     var body = signed.body();
     var next = block.nonce(sender);
@@ -206,12 +206,12 @@ public final class LegSimulator {
     if (body.nonce() < next) {
       return invalid("nonce too low: " + nonces);
     }
-    return toFees(body, leg.block().baseFee())
+    return checkFees(body, leg.block().baseFee())
         .<Validity>map(Refused::new)
         .orElseGet(() -> funded(sender, body, l1FeesUpTo(signed)));
   }
 
-  static Optional<VoteRefusal> toFees(Transaction body, Wei baseFee) {
+  static Optional<VoteRefusal> checkFees(Transaction body, Wei baseFee) {
     if (body.tipCap().compareTo(body.feeCap()) > 0) {
       return Optional.of(invalid("max priority fee per gas higher than max fee per gas").refusal());
     }
@@ -228,8 +228,8 @@ public final class LegSimulator {
    * charge.
    */
   private Wei l1FeesUpTo(SignedTransaction signed) {
-    placed.add(signed);
-    return placed.stream()
+    validated.add(signed);
+    return validated.stream()
         .filter(it -> it.sender().equals(signed.sender()))
         .map(leg.block().l1Fees()::atMost)
         .reduce(Wei.ZERO, Wei::plus);
@@ -246,22 +246,24 @@ public final class LegSimulator {
     return new Valid(new Call(sender, body));
   }
 
-  private SimulatedLeg answer(
+  private SimulatedLeg toSimulatedLeg(
       SimulationResult result, List<? extends ExecutedTransaction> executed, boolean isTraced) {
     if (!(result instanceof SimulationResult.Succeeded)) {
       return new SimulatedLeg(result, List.of(), isTraced);
     }
-    var unpaid = toTips(leg.block(), round.partners(), round.inbox(), leg.transactions(), executed);
+    var unpaid =
+        checkTips(leg.block(), round.partners(), round.inbox(), leg.transactions(), executed);
     if (unpaid.isPresent()) {
       return new SimulatedLeg(new SimulationResult.Failed(unpaid.get()), List.of(), isTraced);
     }
-    var room = new ResultRoom(SimulatedLeg.RESULT_BYTES);
+    var capacity = new ResultBudget(SimulatedLeg.RESULT_BYTES);
     var results = new ArrayList<CallResult>();
     for (var each : executed) {
       var summary = each.summary();
       var usedMailbox = !mailbox.accessesOf(each.logs()).isEmpty();
       results.add(
-          CallResult.within(room, summary.gasUsed(), usedMailbox, summary.output(), each.logs()));
+          CallResult.within(
+              capacity, summary.gasUsed(), usedMailbox, summary.output(), each.logs()));
     }
     return new SimulatedLeg(result, results, isTraced);
   }
@@ -269,7 +271,7 @@ public final class LegSimulator {
   /**
    * Checks that a successful leg's tips cover the coordinator's cost. Unsigned calls are exempt.
    */
-  static Optional<VoteRefusal> toTips(
+  static Optional<VoteRefusal> checkTips(
       AnnouncedBlock prices,
       SortedSet<ChainId> partners,
       List<MailboxMessage> inbox,
@@ -287,7 +289,7 @@ public final class LegSimulator {
    * Adds the transaction with this index to a refusal. An unsigned call has no hash yet, so it gets
    * the hash zero.
    */
-  private VoteRefusal naming(VoteRefusal refusal, int index) {
+  private VoteRefusal withTransaction(VoteRefusal refusal, int index) {
     return leg.calls().isEmpty()
         ? refusal.withTransaction(index, leg.transactions().get(index))
         : refusal.withTransaction(new VoteRefusal.LegTransaction(index, Hash32.ZERO));

@@ -80,7 +80,7 @@ class ClientCheckIT {
   private static List<String> failures(Geth client) {
     var check = new ClientCheck(JsonRpcClient.of(client.node().rpc()));
     return Stream.concat(
-            check.reading().stream(), check.building(TestOpNode.engineOf(client)).stream())
+            check.checkReads().stream(), check.checkBuilding(TestOpNode.engineOf(client)).stream())
         .filter(it -> it.failure().isPresent())
         .map(Object::toString)
         .toList();

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.BuildResult.Cause;
-import network.superblock.clients.execution.BuildResult.OtherHead;
 import network.superblock.clients.execution.BuildResult.Refused;
+import network.superblock.clients.execution.BuildResult.StaleParent;
 import network.superblock.clients.execution.PayloadStatus.Invalid;
 import network.superblock.clients.execution.PayloadStatus.Syncing;
 import network.superblock.clients.execution.PayloadStatus.Valid;
@@ -107,7 +107,7 @@ public abstract class ExecutionClientContract {
     assertThat(client.head()).isEqualTo(header);
     assertThat(client.block(header.number())).contains(header);
     assertThat(client.block(header.number().next())).isEmpty();
-    assertThat(client.build(attributes, List.of())).isEqualTo(new OtherHead());
+    assertThat(client.build(attributes, List.of())).isEqualTo(new StaleParent());
   }
 
   @Test
@@ -301,7 +301,7 @@ public abstract class ExecutionClientContract {
       follow(other, blocks);
 
       other.process().kill();
-      other.process().awaitAnswer();
+      other.process().awaitResponse();
       follow(other, blocks);
     }
   }

@@ -93,8 +93,8 @@ public record TestClient(ExecutionClient client, EthereumNode process, Runnable 
 
   /** The sender's next nonce in the adopted state. */
   public long nonce(SigningKey from) {
-    var answer = client.read("eth_getTransactionCount", from.address().toString(), "latest");
-    return Long.decode(answer.asString());
+    var response = client.read("eth_getTransactionCount", from.address().toString(), "latest");
+    return Long.decode(response.asString());
   }
 
   /** Every adopted block from the first, as those have it who store blocks. */

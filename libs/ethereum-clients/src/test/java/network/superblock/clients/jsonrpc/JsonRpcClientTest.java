@@ -72,9 +72,9 @@ class JsonRpcClientTest {
   void callsAStandardMethodWithWeb3jsTypes() {
     node = request -> ok(request, "\"0x2a\"");
 
-    var answer = client().call(web3 -> web3.ethGetBalance("0x1", FINALIZED));
+    var response = client().call(web3 -> web3.ethGetBalance("0x1", FINALIZED));
 
-    assertThat(answer.getBalance()).isEqualTo(42);
+    assertThat(response.getBalance()).isEqualTo(42);
     assertThat(requests.getFirst().get("params")).hasToString("[\"0x1\",\"finalized\"]");
   }
 
@@ -158,12 +158,12 @@ class JsonRpcClientTest {
   void failsABatchByTheErrorOfOneCallOrOfAll() {
     var calls = List.of(Call.of("eth_getCode", "0xa"), Call.of("eth_getBalance", "0xb"));
     var error = "{\"jsonrpc\":\"2.0\",\"id\":%s,\"error\":{\"code\":-32005,\"message\":\"no\"}}";
-    for (var answer :
+    for (var response :
         List.<Function<JsonNode, String>>of(
             batch ->
                 "[" + numbered(batch.get(0)) + "," + error.formatted(batch.get(1).get("id")) + "]",
             _ -> error.formatted("null"))) {
-      node = batch -> new Answer(200, answer.apply(batch));
+      node = batch -> new Answer(200, response.apply(batch));
       assertThatThrownBy(() -> client().callAll(calls)).isInstanceOf(JsonRpcException.class);
     }
     node = batch -> new Answer(200, "[" + numbered(batch.get(0)) + "]");
@@ -306,10 +306,10 @@ class JsonRpcClientTest {
   private void serve(HttpExchange exchange) throws IOException {
     var request = JsonMapper.shared().readTree(exchange.getRequestBody().readAllBytes());
     requests.add(request);
-    var answer = node.apply(request);
-    var body = answer.body().getBytes(UTF_8);
+    var response = node.apply(request);
+    var body = response.body().getBytes(UTF_8);
     exchange.getResponseHeaders().add("content-type", "application/json");
-    exchange.sendResponseHeaders(answer.status(), body.length == 0 ? -1 : body.length);
+    exchange.sendResponseHeaders(response.status(), body.length == 0 ? -1 : body.length);
     exchange.getResponseBody().write(body);
     exchange.close();
   }

@@ -62,7 +62,7 @@ class HostedNodeIT {
   private final HttpServer provider =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final List<String> requests = new CopyOnWriteArrayList<>();
-  private volatile Function<String, Answer> answers = this::fromNode;
+  private volatile Function<String, Answer> responses = this::fromNode;
   private volatile String authorization = "";
   private volatile String retryAfter = "1";
 
@@ -83,18 +83,18 @@ class HostedNodeIT {
     chain.own(RegistryContract.removePublisherKey(key(1)));
     chain.own(RegistryContract.addPublisherKey(key(2)));
     chain.mine(2);
-    answers =
+    responses =
         request -> {
           if (request.contains("eth_getLogs")
               || (request.contains("eth_call") && !request.contains("latest"))) {
             return refusal(200, "pruned");
           }
-          var answer = fromNode(request).body();
+          var response = fromNode(request).body();
           return new Answer(
               200,
               request.contains("eth_call")
-                  ? answer.replaceFirst("0x\\p{XDigit}{64}", "0x%064x".formatted(YEAR))
-                  : answer.replaceFirst(
+                  ? response.replaceFirst("0x\\p{XDigit}{64}", "0x%064x".formatted(YEAR))
+                  : response.replaceFirst(
                       "\"number\":\"\\w+\"", "\"number\":\"0x%x\"".formatted(YEAR)));
         };
     var reader = reader();
@@ -113,7 +113,7 @@ class HostedNodeIT {
     IntStream.rangeClosed(1, 70).forEach(i -> chain.own(RegistryContract.addPublisherKey(key(i))));
     chain.mine(2);
     var reader = reader();
-    answers = request -> requests.size() > 2 ? refusal(200, "busy") : fromNode(request);
+    responses = request -> requests.size() > 2 ? refusal(200, "busy") : fromNode(request);
     assertThatThrownBy(reader::probe).hasMessageContaining("busy");
     requests.clear();
 
@@ -126,7 +126,7 @@ class HostedNodeIT {
   @ValueSource(ints = {200, 400})
   void halvesARefusedRangeAndMissesNoEvent(int status) {
     IntStream.rangeClosed(1, 30).forEach(i -> chain.own(RegistryContract.addPublisherKey(key(i))));
-    answers =
+    responses =
         request -> {
           var filter = JsonMapper.shared().readTree(request).at("/1/params/0");
           var blocks =
@@ -146,7 +146,7 @@ class HostedNodeIT {
   void waitsOutAShortPauseAndSendsNothingDuringALongOne() {
     var l1 = client(url());
     var times = new CopyOnWriteArrayList<Long>();
-    answers =
+    responses =
         request ->
             times.add(System.nanoTime()) && times.size() == 2
                 ? fromNode(request)
@@ -164,7 +164,7 @@ class HostedNodeIT {
   @Test
   void logsInWithTheUrlsPasswordAndShowsNoSecretThatAnErrorRepeats() {
     var url = URI.create(url().toString().replace("//", "//ops:p%40ss@"));
-    answers = _ -> refusal(200, "no quota for " + url + ", p@ss");
+    responses = _ -> refusal(200, "no quota for " + url + ", p@ss");
 
     assertThatThrownBy(client(url)::latestBlock)
         .satisfies(it ->
@@ -177,10 +177,10 @@ class HostedNodeIT {
   @Test
   void oneTimeoutEndsAllSilentConnections() {
     try (var line = TcpProxy.cutOffFrom(provider.getAddress().getPort())) {
-      line.mend();
+      line.heal();
       var l1 = client(URI.create("http://127.0.0.1:" + line.port()));
       var together = new Phaser(4);
-      answers =
+      responses =
           request -> {
             together.arriveAndAwaitAdvance();
             return fromNode(request);
@@ -188,9 +188,9 @@ class HostedNodeIT {
       try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
         IntStream.range(0, 4).forEach(_ -> threads.execute(l1::latestBlock));
       }
-      answers = this::fromNode;
+      responses = this::fromNode;
 
-      line.silence();
+      line.blackhole();
 
       assertThat(l1.latestBlock().number()).isOne();
     }
@@ -223,10 +223,10 @@ class HostedNodeIT {
       var request = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
       requests.add(request);
       authorization = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
-      var answer = answers.apply(request);
-      var body = answer.body().getBytes(UTF_8);
+      var response = responses.apply(request);
+      var body = response.body().getBytes(UTF_8);
       exchange.getResponseHeaders().set("Retry-After", retryAfter);
-      exchange.sendResponseHeaders(answer.status(), body.length);
+      exchange.sendResponseHeaders(response.status(), body.length);
       exchange.getResponseBody().write(body);
     }
   }

@@ -41,9 +41,9 @@ public final class AbiReader {
    * @throws MalformedAbiException if its offset or its length points beyond the encoding
    */
   public Bytes bytes(int index) throws MalformedAbiException {
-    var place = size(word(index));
-    var length = size(new Hash32(slice(place, AbiWord.SIZE)));
-    return slice((long) place + AbiWord.SIZE, length);
+    var offset = size(word(index));
+    var length = size(new Hash32(slice(offset, AbiWord.SIZE)));
+    return slice((long) offset + AbiWord.SIZE, length);
   }
 
   /**
@@ -52,11 +52,11 @@ public final class AbiReader {
    * @throws MalformedAbiException if it reaches beyond the encoding, or holds another number
    */
   public List<ChainId> chains(int index) throws MalformedAbiException {
-    long place = size(word(index));
-    var length = size(new Hash32(slice(place, AbiWord.SIZE)));
+    long offset = size(word(index));
+    var length = size(new Hash32(slice(offset, AbiWord.SIZE)));
     var chains = new ArrayList<ChainId>();
     for (long i = 1; i <= length; i++) {
-      chains.add(chain(new Hash32(slice(place + i * AbiWord.SIZE, AbiWord.SIZE))));
+      chains.add(chain(new Hash32(slice(offset + i * AbiWord.SIZE, AbiWord.SIZE))));
     }
     return chains;
   }

@@ -95,8 +95,8 @@ public final class TransactionDecoder {
       if (feeCap >= fields.size()) {
         return Wei.ZERO;
       }
-      var room = fields.string(feeCap).toUint256().subtract(baseFee.amount());
-      return new Wei(room.min(fields.string(tipCap).toUint256()).max(BigInteger.ZERO));
+      var aboveBaseFee = fields.string(feeCap).toUint256().subtract(baseFee.amount());
+      return new Wei(aboveBaseFee.min(fields.string(tipCap).toUint256()).max(BigInteger.ZERO));
     } catch (MalformedRlpException _) {
       return Wei.ZERO;
     }

@@ -114,7 +114,7 @@ public final class Gossip implements AutoCloseable {
     if (data.size() > GossipConfig.MAX_RPC_BYTES - 1024) {
       throw new IllegalArgumentException("message of " + data.size() + " bytes");
     }
-    return ask(() -> {
+    return callOnActor(() -> {
       saturated.clear();
       var authored =
           (GossipEffect.Authored) step(new GossipEvent.MessageAuthored(topic, data)).getLast();
@@ -131,7 +131,7 @@ public final class Gossip implements AutoCloseable {
 
   /** Returns the scores, meshes and counters at this moment. */
   public CompletionStage<GossipStats> stats() {
-    return ask(router::stats);
+    return callOnActor(router::stats);
   }
 
   /** Stops at once; messages that are queued are lost. */
@@ -148,7 +148,7 @@ public final class Gossip implements AutoCloseable {
   private List<GossipEffect> step(GossipEvent event) {
     try {
       var effects = router.on(event, System.nanoTime());
-      effects.forEach(this::carryOut);
+      effects.forEach(this::applyEffect);
       return effects;
     } catch (RuntimeException e) {
       // An exception from one event must not stop the heartbeat, which all peers depend on.
@@ -157,10 +157,10 @@ public final class Gossip implements AutoCloseable {
     }
   }
 
-  private void carryOut(GossipEffect effect) {
+  private void applyEffect(GossipEffect effect) {
     switch (effect) {
       case GossipEffect.Send send -> send(send);
-      case GossipEffect.Judge judge -> validate(judge);
+      case GossipEffect.Validate request -> validate(request);
       case GossipEffect.Authored _ -> {}
     }
   }
@@ -176,31 +176,31 @@ public final class Gossip implements AutoCloseable {
     }
   }
 
-  private void validate(GossipEffect.Judge judge) {
-    var chosen = validations.get(judge.id().topic());
+  private void validate(GossipEffect.Validate request) {
+    var chosen = validations.get(request.id().topic());
     if (chosen == null) {
-      post(new GossipEvent.MessageJudged(judge.id(), Verdict.IGNORE));
+      post(new GossipEvent.MessageValidated(request.id(), Verdict.IGNORE));
     } else {
-      chosen.lane().execute(() -> validate(judge, chosen.validator()));
+      chosen.lane().execute(() -> validate(request, chosen.validator()));
     }
   }
 
-  private void validate(GossipEffect.Judge judge, Validator validator) {
+  private void validate(GossipEffect.Validate request, Validator validator) {
     try {
       var _ =
           validator
-              .validate(judge.message())
-              .whenComplete((verdict, failure) -> judged(judge.id(), verdict, failure));
+              .validate(request.message())
+              .whenComplete((verdict, failure) -> onValidated(request.id(), verdict, failure));
     } catch (RuntimeException e) {
-      judged(judge.id(), Verdict.IGNORE, e);
+      onValidated(request.id(), Verdict.IGNORE, e);
     }
   }
 
-  private void judged(LocalId id, Verdict verdict, @Nullable Throwable failure) {
+  private void onValidated(LocalId id, Verdict verdict, @Nullable Throwable failure) {
     if (failure != null) {
       log.warn("validator of {} failed", id.topic(), failure);
     }
-    post(new GossipEvent.MessageJudged(id, failure == null ? verdict : Verdict.IGNORE));
+    post(new GossipEvent.MessageValidated(id, failure == null ? verdict : Verdict.IGNORE));
   }
 
   private void post(GossipEvent event) {
@@ -213,12 +213,12 @@ public final class Gossip implements AutoCloseable {
     }
   }
 
-  private <T> CompletionStage<T> ask(Supplier<T> question) {
-    var answer = CompletableFuture.supplyAsync(question, this::execute);
+  private <T> CompletionStage<T> callOnActor(Supplier<T> query) {
+    var response = CompletableFuture.supplyAsync(query, this::execute);
     if (actor.isShutdown()) {
-      answer.completeExceptionally(new IllegalStateException("closed"));
+      response.completeExceptionally(new IllegalStateException("closed"));
     }
-    return answer;
+    return response;
   }
 
   /** Tracks peers. A peer with several connections counts once. */
@@ -227,7 +227,7 @@ public final class Gossip implements AutoCloseable {
     @Override
     public void opened(Connection connection, boolean first) {
       if (first) {
-        greet(connection);
+        openLink(connection);
       }
     }
 
@@ -245,10 +245,10 @@ public final class Gossip implements AutoCloseable {
       }
       // The stream closed with its connection, so open a new one on another connection.
       post(new GossipEvent.PeerLost(peer));
-      validation.execute(() -> swarm.connection(peer).ifPresent(this::greet));
+      validation.execute(() -> swarm.connection(peer).ifPresent(this::openLink));
     }
 
-    private void greet(Connection connection) {
+    private void openLink(Connection connection) {
       var link = new GossipLink(connection);
       links.put(connection.peer(), link);
       var dialled = connection.direction() == Connection.Direction.OUTBOUND;

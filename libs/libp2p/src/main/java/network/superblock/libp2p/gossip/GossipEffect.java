@@ -19,7 +19,7 @@ sealed interface GossipEffect {
   record Send(SortedSet<PeerId> to, Rpc rpc, Priority priority) implements GossipEffect {}
 
   /** Asks the application to validate a received message. */
-  record Judge(LocalId id, ReceivedMessage message) implements GossipEffect {}
+  record Validate(LocalId id, ReceivedMessage message) implements GossipEffect {}
 
   /** The id and recipients of a message that this host published. */
   record Authored(ByteString id, SortedSet<PeerId> recipients) implements GossipEffect {}

@@ -25,7 +25,7 @@ sealed interface GossipEvent {
 
   record MessageAuthored(String topic, ByteString data) implements GossipEvent {}
 
-  record MessageJudged(LocalId id, Verdict verdict) implements GossipEvent {}
+  record MessageValidated(LocalId id, Verdict verdict) implements GossipEvent {}
 
   record ApplicationScored(PeerId peer, double score) implements GossipEvent {}
 

@@ -40,7 +40,7 @@ final class GossipRouter {
       case GossipEvent.TopicJoined e -> meshes.join(e.topic());
       case GossipEvent.TopicLeft e -> meshes.leave(e.topic());
       case GossipEvent.MessageAuthored e -> relay.author(e.topic(), e.data());
-      case GossipEvent.MessageJudged e -> relay.judge(e.id(), e.verdict());
+      case GossipEvent.MessageValidated e -> relay.applyVerdict(e.id(), e.verdict());
       case GossipEvent.ApplicationScored e -> state.scores.application(e.peer(), e.score());
       case GossipEvent.HeartbeatDue _ -> heartbeat();
     }

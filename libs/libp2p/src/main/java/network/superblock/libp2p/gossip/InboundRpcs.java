@@ -25,7 +25,7 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
   private static final int MAX_WAITING = 8192;
 
   /** Window updates are sent in batches of this size, because each wakes the event loop. */
-  private static final int RETURNED_AT_ONCE = 16 * 1024;
+  private static final int WINDOW_UPDATE_BYTES = 16 * 1024;
 
   /** Receives an RPC, and runs {@code done} once the router has processed it. */
   @FunctionalInterface
@@ -39,7 +39,7 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
   private final ReassemblyBudget reassembly;
   private final RpcSink sink;
   private final AtomicInteger waiting = new AtomicInteger();
-  private final AtomicInteger dealtWith = new AtomicInteger();
+  private final AtomicInteger processedBytes = new AtomicInteger();
 
   InboundRpcs(
       Connection connection, YamuxStream stream, ReassemblyBudget reassembly, RpcSink sink) {
@@ -58,7 +58,7 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
         var frame = frames.next(bytes);
         var taken = before - bytes.readableBytes();
         if (frame.isPresent()) {
-          hand(frame.get(), taken);
+          dispatch(frame.get(), taken);
         } else {
           stream.consumed(taken);
         }
@@ -76,7 +76,7 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
   }
 
   @Override
-  public void giveUp(String reason) {
+  public void abort(String reason) {
     log.debug("gossip of {}: {}", connection.peer(), reason);
     stream.execute(() -> {
       stream.reset();
@@ -99,7 +99,7 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
     reassembly.release(this);
   }
 
-  private void hand(ByteString frame, int taken) {
+  private void dispatch(ByteString frame, int taken) {
     reassembly.release(this);
     if (waiting.incrementAndGet() > MAX_WAITING) {
       throw new ProtocolViolation("too many RPCs");
@@ -109,11 +109,11 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
         RpcCodec.decode(frame),
         () -> {
           waiting.decrementAndGet();
-          var returned = dealtWith.addAndGet(taken);
-          if (returned < RETURNED_AT_ONCE) {
+          var returned = processedBytes.addAndGet(taken);
+          if (returned < WINDOW_UPDATE_BYTES) {
             return;
           }
-          dealtWith.addAndGet(-returned);
+          processedBytes.addAndGet(-returned);
           stream.execute(() -> stream.consumed(returned));
         });
   }

@@ -16,9 +16,9 @@ import network.superblock.libp2p.yamux.YamuxStream;
 final class InboundStreams implements StreamHandler, SwarmListener {
 
   /** Limits gossip streams per connection, because each gets a fresh receive window. */
-  private static final int MOST = 5;
+  private static final int MAX_STREAMS = 5;
 
-  private static final int MORE_WINDOW = 768 * 1024;
+  private static final int EXTRA_WINDOW_BYTES = 768 * 1024;
 
   private final ReassemblyBudget reassembly;
   private final InboundRpcs.RpcSink sink;
@@ -37,7 +37,7 @@ final class InboundStreams implements StreamHandler, SwarmListener {
   public StreamListener accept(Connection connection, YamuxStream stream, String protocol) {
     var replaced = latest.get(connection);
     var number = replaced == null ? 1 : replaced.number() + 1;
-    if (number > MOST) {
+    if (number > MAX_STREAMS) {
       connection.close();
       throw new ProtocolViolation("gossip stream reopened too often");
     }
@@ -45,7 +45,7 @@ final class InboundStreams implements StreamHandler, SwarmListener {
     if (replaced != null) {
       replaced.stream().reset();
     }
-    stream.growWindow(MORE_WINDOW);
+    stream.growWindow(EXTRA_WINDOW_BYTES);
     return new InboundRpcs(connection, stream, reassembly, sink);
   }
 

@@ -14,7 +14,7 @@ import network.superblock.libp2p.proto.Rpc;
 final class LazyGossip {
 
   /** Limits the bytes that one IWANT can make us send. */
-  private static final long MAX_ANSWER = 16L << 20;
+  private static final long MAX_RESPONSE_BYTES = 16L << 20;
 
   /** The maximum IDONTWANT ids per peer and heartbeat, as in js-libp2p. */
   private static final int MAX_NOT_WANTED = 512;
@@ -43,11 +43,11 @@ final class LazyGossip {
     var missing = distinct(have.getIdsList());
     missing.removeIf(id -> state.seenAt.containsKey(new LocalId(have.getTopic(), id)));
     missing.removeIf(state.awaited::containsKey);
-    var ask = state.pick(missing, IDS_PER_HEARTBEAT - sender.usage.idsAskedOfIt);
+    var ask = state.pick(missing, IDS_PER_HEARTBEAT - sender.usage.iWantIdsSent);
     if (ask.isEmpty()) {
       return;
     }
-    sender.usage.idsAskedOfIt += ask.size();
+    sender.usage.iWantIdsSent += ask.size();
     state.controlTo(peer).addIWantBuilder().addAllIds(ask);
     // Track only one random id per IWANT: this saves memory, and the peer cannot predict it.
     var deadline = state.now + FOLLOW_UP.toNanos();
@@ -59,9 +59,9 @@ final class LazyGossip {
       return;
     }
 
-    var budget = MAX_ANSWER;
+    var budget = MAX_RESPONSE_BYTES;
     for (var id : distinct(ids)) {
-      if (++sender.usage.idsItWanted > IDS_PER_HEARTBEAT) {
+      if (++sender.usage.iWantIdsReceived > IDS_PER_HEARTBEAT) {
         return;
       }
       if (sender.unwanted.contains(id)) {
@@ -90,7 +90,7 @@ final class LazyGossip {
 
   void onIDontWant(PeerState sender, List<ByteString> ids) {
     for (var id : ids) {
-      if (++sender.usage.idsItDeclined <= MAX_NOT_WANTED) {
+      if (++sender.usage.iDontWantIdsReceived <= MAX_NOT_WANTED) {
         sender.unwanted.add(id);
       }
     }

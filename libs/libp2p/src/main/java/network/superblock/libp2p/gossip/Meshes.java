@@ -167,7 +167,7 @@ final class Meshes {
       fill(topic);
     }
     if (peers.size() > HIGH) {
-      cutDown(topic);
+      shrink(topic);
     }
     if (peers.size() >= LOW) {
       graftOutbound(topic);
@@ -178,7 +178,7 @@ final class Meshes {
   }
 
   /** Shrinks the mesh. It keeps the best peers, some random ones, and enough outbound ones. */
-  private void cutDown(String topic) {
+  private void shrink(String topic) {
 
     var ranked = new ArrayList<>(state.pick(state.meshOf(topic), Integer.MAX_VALUE));
     ranked.sort(Comparator.comparingDouble(state.scores::of).reversed());

@@ -50,10 +50,12 @@ final class MessageCache {
     }
   }
 
-  /** Returns the cached message, unless this peer has requested it {@code most} times before. */
-  Optional<GossipMessage> request(ByteString id, PeerId peer, int most) {
+  /**
+   * Returns the cached message, unless this peer has requested it {@code maxRequests} times before.
+   */
+  Optional<GossipMessage> request(ByteString id, PeerId peer, int maxRequests) {
     var entry = entries.get(id);
-    if (entry == null || entry.sent().merge(peer, 1, Integer::sum) > most) {
+    if (entry == null || entry.sent().merge(peer, 1, Integer::sum) > maxRequests) {
       return Optional.empty();
     }
     return Optional.of(entry.message());

@@ -55,10 +55,10 @@ final class MessageRelay {
       return;
     }
     state.awaited.remove(id.id());
-    hold(sender, id, message);
+    queueForValidation(sender, id, message);
   }
 
-  void judge(LocalId id, Verdict verdict) {
+  void applyVerdict(LocalId id, Verdict verdict) {
     var held = pending.remove(id);
     if (held.isEmpty()) {
       return;
@@ -80,16 +80,16 @@ final class MessageRelay {
   }
 
   // A message dropped for lack of capacity is not marked as seen, so it can be received again.
-  private void hold(PeerId sender, LocalId id, GossipMessage message) {
-    if (!pending.hasRoom(sender, message.getData().size())) {
+  private void queueForValidation(PeerId sender, LocalId id, GossipMessage message) {
+    if (!pending.hasCapacity(sender, message.getData().size())) {
       return;
     }
     state.seenAt.putIfAbsent(id, state.now);
     pending.add(id, message, sender, state.now);
-    discourage(sender, id, message);
+    sendIDontWant(sender, id, message);
     var author = MessageSigner.authorOf(message);
     var received = new ReceivedMessage(id.id(), id.topic(), message.getData(), author, sender);
-    state.effects.add(new GossipEffect.Judge(id, received));
+    state.effects.add(new GossipEffect.Validate(id, received));
   }
 
   private void accept(LocalId id, PendingMessages.HeldMessage held) {
@@ -107,7 +107,7 @@ final class MessageRelay {
   }
 
   /** Sends IDONTWANT for a large message, so that mesh peers do not send duplicates. */
-  private void discourage(PeerId sender, LocalId id, GossipMessage message) {
+  private void sendIDontWant(PeerId sender, LocalId id, GossipMessage message) {
     if (message.getData().size() < I_DONT_WANT_FROM_BYTES) {
       return;
     }

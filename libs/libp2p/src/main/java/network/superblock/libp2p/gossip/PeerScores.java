@@ -12,7 +12,7 @@ import network.superblock.libp2p.wire.LruMap;
  */
 final class PeerScores {
 
-  private static final int MOST_RETAINED = 10_000;
+  private static final int MAX_RETAINED = 10_000;
   private static final Duration RETAIN = Duration.ofHours(1);
   private static final Duration DECAY_INTERVAL = Duration.ofSeconds(10);
   private static final double DECAY_TO_ZERO = 0.1;
@@ -28,7 +28,7 @@ final class PeerScores {
 
   private final double behaviourWeight;
   private final Map<PeerId, Stats> connected = new HashMap<>();
-  private final Map<PeerId, Retained> retained = new LruMap<>(MOST_RETAINED);
+  private final Map<PeerId, Retained> retained = new LruMap<>(MAX_RETAINED);
   private long decayedAt;
 
   PeerScores(double behaviourWeight, long now) {

@@ -20,9 +20,9 @@ final class PeerState {
   /** Counts the peer's control messages since the last heartbeat. */
   static final class Usage {
     int iHaves;
-    int idsAskedOfIt;
-    int idsItWanted;
-    int idsItDeclined;
+    int iWantIdsSent;
+    int iWantIdsReceived;
+    int iDontWantIdsReceived;
   }
 
   PeerState(boolean dialled) {

@@ -12,7 +12,7 @@ import network.superblock.libp2p.proto.GossipMessage;
 /** A bounded buffer of messages that await validation by the application. */
 final class PendingMessages {
 
-  private static final Duration LONGEST = Duration.ofMinutes(2);
+  private static final Duration VALIDATION_TIMEOUT = Duration.ofMinutes(2);
   private static final int PENDING_MESSAGES = 2048;
   private static final long PENDING_BYTES = 128L << 20;
 
@@ -32,7 +32,7 @@ final class PendingMessages {
     return pending.size();
   }
 
-  boolean hasRoom(PeerId source, int size) {
+  boolean hasCapacity(PeerId source, int size) {
     return pending.size() < PENDING_MESSAGES
         && bytes + size <= PENDING_BYTES
         && countBySource.getOrDefault(source, 0) < PENDING_MESSAGES / PEER_SHARE
@@ -62,7 +62,7 @@ final class PendingMessages {
   /** Drops the messages whose validation has timed out. */
   void expire(long now) {
     while (!pending.isEmpty()
-        && now - pending.firstEntry().getValue().since() >= LONGEST.toNanos()) {
+        && now - pending.firstEntry().getValue().since() >= VALIDATION_TIMEOUT.toNanos()) {
       remove(pending.firstEntry().getKey());
     }
   }

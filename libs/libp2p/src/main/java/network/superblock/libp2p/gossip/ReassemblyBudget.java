@@ -12,7 +12,7 @@ final class ReassemblyBudget {
 
   interface FrameReceiver {
     /** Drops the incomplete frame and disconnects its sender. Thread-safe and idempotent. */
-    void giveUp(String reason);
+    void abort(String reason);
   }
 
   private final long budget;
@@ -26,7 +26,7 @@ final class ReassemblyBudget {
 
   /** Records the size of an incomplete frame. Over budget, evicts the oldest, maybe this one. */
   void hold(FrameReceiver receiver, int size) {
-    held(receiver, size).ifPresent(oldest -> oldest.giveUp("too many incomplete frames"));
+    held(receiver, size).ifPresent(oldest -> oldest.abort("too many incomplete frames"));
   }
 
   /** Releases the memory reserved for a frame that is complete or aborted. */

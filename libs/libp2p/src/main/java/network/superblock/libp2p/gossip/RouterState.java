@@ -24,7 +24,7 @@ import network.superblock.libp2p.wire.LruMap;
 /** The router's data. It is confined to one thread, and sorted so that runs are repeatable. */
 final class RouterState {
 
-  private static final long MOST_CACHED_BYTES = 32L << 20;
+  private static final long MAX_CACHED_BYTES = 32L << 20;
   private static final int CACHED_HEARTBEATS = 12;
   private static final int ADVERTISED_HEARTBEATS = 3;
   private static final int MAX_SEEN = 200_000;
@@ -38,7 +38,7 @@ final class RouterState {
       new TreeMap<>(ByteString.unsignedLexicographicalComparator());
   final SequencedMap<LocalId, Long> seenAt = new LruMap<>(MAX_SEEN);
   final MessageCache cache =
-      new MessageCache(CACHED_HEARTBEATS, ADVERTISED_HEARTBEATS, MOST_CACHED_BYTES);
+      new MessageCache(CACHED_HEARTBEATS, ADVERTISED_HEARTBEATS, MAX_CACHED_BYTES);
   final PeerScores scores;
   final List<GossipEffect> effects = new ArrayList<>();
   private final SortedMap<PeerId, Rpc.Builder> controls = new TreeMap<>();

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class SerialExecutor {
 
   /** The number of tasks to run before yielding the thread. */
-  private static final int TURN = 64;
+  private static final int BATCH_SIZE = 64;
 
   private final Executor threads;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -34,7 +34,7 @@ final class SerialExecutor {
       do {
         done++;
         tasks.remove().run();
-      } while (done < TURN && done < waiting.get());
+      } while (done < BATCH_SIZE && done < waiting.get());
     } finally {
       // One task's failure must not hold up the others.
       if (waiting.addAndGet(-done) > 0) {

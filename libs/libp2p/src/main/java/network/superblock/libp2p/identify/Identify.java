@@ -38,7 +38,7 @@ public final class Identify implements SwarmListener {
     this.swarm = swarm;
 
     this.addresses = addresses;
-    swarm.handle(PROTOCOL, (connection, stream, _) -> tell(connection, stream));
+    swarm.handle(PROTOCOL, (connection, stream, _) -> sendDescription(connection, stream));
     swarm.handle(PUSH, (connection, _, _) -> new DescriptionReader(connection));
     swarm.watch(this);
   }
@@ -50,7 +50,7 @@ public final class Identify implements SwarmListener {
   /** Tells all peers that addresses or protocols have changed. */
   public void push() {
     for (var connection : swarm.connections()) {
-      connection.open(List.of(PUSH), (stream, _) -> tell(connection, stream));
+      connection.open(List.of(PUSH), (stream, _) -> sendDescription(connection, stream));
     }
   }
 
@@ -66,7 +66,7 @@ public final class Identify implements SwarmListener {
     }
   }
 
-  private StreamListener tell(Connection connection, YamuxStream stream) {
+  private StreamListener sendDescription(Connection connection, YamuxStream stream) {
     var self =
         new PeerDescription(
             PROTOCOL_VERSION,

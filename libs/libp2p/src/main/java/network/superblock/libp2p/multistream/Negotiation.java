@@ -20,7 +20,7 @@ public final class Negotiation {
   private final Predicate<String> supported;
   private final boolean dialer;
   private boolean headerSeen;
-  private int heard;
+  private int proposalsReceived;
 
   private Negotiation(List<String> proposals, Predicate<String> supported, boolean dialer) {
     this.proposals = new ArrayDeque<>(proposals);
@@ -75,10 +75,10 @@ public final class Negotiation {
       headerSeen = true;
       return Optional.empty();
     }
-    return dialer ? onAnswer(line, out) : onProposal(line, out);
+    return dialer ? onResponse(line, out) : onProposal(line, out);
   }
 
-  private Optional<String> onAnswer(String line, ByteBuf out) {
+  private Optional<String> onResponse(String line, ByteBuf out) {
     if (line.equals(proposals.element())) {
       return Optional.of(line);
     }
@@ -94,7 +94,7 @@ public final class Negotiation {
   }
 
   private Optional<String> onProposal(String line, ByteBuf out) {
-    if (++heard > MAX_PROPOSALS) {
+    if (++proposalsReceived > MAX_PROPOSALS) {
       throw new ProtocolViolation("too many proposals");
     }
     var accepted = line.startsWith("/") && supported.test(line);

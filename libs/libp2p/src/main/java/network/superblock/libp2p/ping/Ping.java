@@ -116,7 +116,7 @@ public final class Ping implements SwarmListener {
   private static final class RoundTrip implements StreamOpener, StreamListener {
 
     private final byte[] token = new byte[SIZE];
-    private final ByteBuf answer = Unpooled.buffer(SIZE);
+    private final ByteBuf response = Unpooled.buffer(SIZE);
     private final CompletableFuture<Duration> result = new CompletableFuture<>();
     private long sentAt;
 
@@ -139,11 +139,11 @@ public final class Ping implements SwarmListener {
 
     @Override
     public void received(YamuxStream stream, ByteBuf bytes) {
-      answer.writeBytes(bytes, Math.min(bytes.readableBytes(), SIZE - answer.readableBytes()));
-      if (answer.readableBytes() < SIZE) {
+      response.writeBytes(bytes, Math.min(bytes.readableBytes(), SIZE - response.readableBytes()));
+      if (response.readableBytes() < SIZE) {
         return;
       }
-      if (answer.equals(Unpooled.wrappedBuffer(token))) {
+      if (response.equals(Unpooled.wrappedBuffer(token))) {
         result.complete(Duration.ofNanos(System.nanoTime() - sentAt));
       } else {
         result.completeExceptionally(new IOException("ping response does not match"));

@@ -27,7 +27,7 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
   private final FrameAssembler frames;
   private final CompletableFuture<RequestResult> result = new CompletableFuture<>();
   private Future<?> timeout = CompletableFuture.completedFuture(null);
-  private boolean isWide;
+  private boolean hasGrownWindow;
 
   public OutboundExchange(Connection connection, RequestProtocol protocol, ByteString request) {
     this.connection = connection;
@@ -72,13 +72,13 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
   public void received(YamuxStream from, ByteBuf bytes) {
     var before = bytes.readableBytes();
     try {
-      var answer = frames.next(bytes);
+      var response = frames.next(bytes);
       from.consumed(before - bytes.readableBytes());
-      if (answer.isEmpty()) {
-        widen(from);
+      if (response.isEmpty()) {
+        growWindow(from);
         return;
       }
-      result.complete(new RequestResult.Received(answer.get()));
+      result.complete(new RequestResult.Received(response.get()));
       if (bytes.isReadable()) {
         from.reset();
       }
@@ -99,11 +99,11 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
   }
 
   /** Grows the receive window, but only for large responses, since an update costs a frame. */
-  private void widen(YamuxStream from) {
-    if (isWide || frames.expected() <= INITIAL_WINDOW) {
+  private void growWindow(YamuxStream from) {
+    if (hasGrownWindow || frames.expected() <= INITIAL_WINDOW) {
       return;
     }
-    isWide = true;
+    hasGrownWindow = true;
     from.growWindow(frames.expected());
   }
 

@@ -58,9 +58,9 @@ public final class RequestServer implements StreamHandler {
     return permits.tryAcquire();
   }
 
-  private void answer(PeerId peer, ByteString request, YamuxStream stream) {
+  private void respond(PeerId peer, ByteString request, YamuxStream stream) {
     try {
-      var response = responder.answer(peer, request);
+      var response = responder.respond(peer, request);
       if (response.map(ByteString::size).orElse(0) > protocol.maxResponse()) {
         throw new IllegalStateException("the response is too large");
       }
@@ -81,7 +81,7 @@ public final class RequestServer implements StreamHandler {
 
     private final PeerId peer;
     private final FrameAssembler frames = new FrameAssembler(protocol.maxRequest());
-    private boolean asked;
+    private boolean hasRequest;
     private boolean hasPermit;
 
     InboundExchange(PeerId peer) {
@@ -90,7 +90,7 @@ public final class RequestServer implements StreamHandler {
 
     @Override
     public void received(YamuxStream stream, ByteBuf bytes) {
-      if (asked) {
+      if (hasRequest) {
         return;
       }
       stream.consumed(bytes.readableBytes());
@@ -99,12 +99,12 @@ public final class RequestServer implements StreamHandler {
         if (request.isEmpty()) {
           return;
         }
-        asked = true;
+        hasRequest = true;
         hasPermit = admit(peer);
         if (!hasPermit) {
           throw new ProtocolViolation("too many requests");
         }
-        executor.execute(() -> answer(peer, request.get(), stream));
+        executor.execute(() -> respond(peer, request.get(), stream));
       } catch (ProtocolViolation e) {
         log.debug("dropped {} of {}: {}", protocol.name(), peer, e.getMessage());
         stream.reset();
@@ -113,7 +113,7 @@ public final class RequestServer implements StreamHandler {
 
     @Override
     public void remoteClosed(YamuxStream stream) {
-      if (!asked) {
+      if (!hasRequest) {
         stream.reset();
       }
     }

@@ -9,5 +9,5 @@ import network.superblock.libp2p.peer.PeerId;
 public interface Responder {
 
   /** Returns the response, or nothing to drop the request. */
-  Optional<ByteString> answer(PeerId peer, ByteString request);
+  Optional<ByteString> respond(PeerId peer, ByteString request);
 }

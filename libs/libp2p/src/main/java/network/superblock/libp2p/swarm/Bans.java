@@ -9,10 +9,10 @@ import network.superblock.libp2p.wire.LruMap;
 /** Tracks banned peers until their bans end. When it is full, it drops the oldest ban. */
 final class Bans {
 
-  private static final int MOST = 10_000;
+  private static final int MAX_BANS = 10_000;
 
   private final LongSupplier ticker;
-  private final Map<PeerId, Long> until = new LruMap<>(MOST);
+  private final Map<PeerId, Long> until = new LruMap<>(MAX_BANS);
 
   Bans(LongSupplier ticker) {
     this.ticker = ticker;

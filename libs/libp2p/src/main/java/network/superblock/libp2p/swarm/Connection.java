@@ -124,8 +124,8 @@ public final class Connection {
       opener.failed(new IOException("no stream to " + peer + " can be opened"));
       return;
     }
-    negotiation.limitTime(this, stream.get());
-    negotiation.greet(stream.get());
+    negotiation.startTimeout(this, stream.get());
+    negotiation.sendHeader(stream.get());
     if (proposals.size() == 1) {
       opener.proposed(stream.get());
     }
@@ -134,7 +134,7 @@ public final class Connection {
   private StreamListener accept(YamuxStream stream) {
     var negotiation =
         new StreamNegotiation(Negotiation.listener(protocols::containsKey), this::serve);
-    negotiation.limitTime(this, stream);
+    negotiation.startTimeout(this, stream);
     return negotiation;
   }
 

@@ -20,7 +20,7 @@ final class StreamNegotiation implements StreamListener {
   private final Negotiation negotiation;
   private final ByteBuf unread = Unpooled.buffer(64);
   private Future<?> timeout = CompletableFuture.completedFuture(null);
-  private boolean greeted;
+  private boolean headerSent;
   private boolean finished;
 
   StreamNegotiation(Negotiation negotiation, StreamOpener opener) {
@@ -28,13 +28,13 @@ final class StreamNegotiation implements StreamListener {
     this.opener = opener;
   }
 
-  void limitTime(Connection connection, YamuxStream stream) {
+  void startTimeout(Connection connection, YamuxStream stream) {
     timeout =
         connection.schedule(TIMEOUT, () -> fail(stream, new IOException("negotiation timed out")));
   }
 
-  void greet(YamuxStream stream) {
-    greeted = true;
+  void sendHeader(YamuxStream stream) {
+    headerSent = true;
     var out = Unpooled.buffer(64);
     negotiation.open(out);
     stream.write(out);
@@ -42,8 +42,8 @@ final class StreamNegotiation implements StreamListener {
 
   @Override
   public void received(YamuxStream stream, ByteBuf bytes) {
-    if (!greeted) {
-      greet(stream);
+    if (!headerSent) {
+      sendHeader(stream);
     }
     var before = unread.readableBytes() + bytes.readableBytes();
     unread.writeBytes(bytes);

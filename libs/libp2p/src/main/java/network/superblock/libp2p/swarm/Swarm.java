@@ -51,7 +51,7 @@ public final class Swarm implements AutoCloseable {
   private static final int EXTRA_WINDOW_BYTES = 64 << 20;
 
   /** The maximum read buffer size, so that one system call reads several Noise messages. */
-  private static final int MOST_READ = 256 * 1024;
+  private static final int MAX_READ_BYTES = 256 * 1024;
 
   private static final WriteBufferWaterMark WRITES =
       new WriteBufferWaterMark(64 * 1024, 256 * 1024);
@@ -283,7 +283,7 @@ public final class Swarm implements AutoCloseable {
         channel.config().setWriteBufferWaterMark(WRITES);
         channel
             .config()
-            .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 2048, MOST_READ));
+            .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(64, 2048, MAX_READ_BYTES));
         initialization.accept(channel);
       }
     };

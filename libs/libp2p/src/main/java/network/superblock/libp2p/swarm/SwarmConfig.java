@@ -18,7 +18,7 @@ public record SwarmConfig(int perDirection, int perPeer, Duration redial) {
       new SwarmConfig(
           /* perDirection= */ 110, /* perPeer= */ 4, /* redial= */ Duration.ofSeconds(1));
 
-  private static final Duration LONGEST_REDIAL = Duration.ofMinutes(1);
+  private static final Duration MAX_REDIAL_DELAY = Duration.ofMinutes(1);
 
   public SwarmConfig {
     if (redial.toMillis() < 1) {
@@ -28,7 +28,7 @@ public record SwarmConfig(int perDirection, int perPeer, Duration redial) {
 
   /** Returns the redial back-off, with jitter so that two peers do not redial simultaneously. */
   long redialMillis(int failures, RandomGenerator random) {
-    var wait = IntervalFunction.ofExponentialBackoff(redial, 2, LONGEST_REDIAL).apply(failures);
+    var wait = IntervalFunction.ofExponentialBackoff(redial, 2, MAX_REDIAL_DELAY).apply(failures);
     return wait - random.nextLong(wait / 2 + 1);
   }
 }

@@ -28,7 +28,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
   private static final int MAX_SENT_BODY = 16 * 1024;
   // js-libp2p fills its whole window with one frame. Bodies are streamed, so large ones are safe.
   private static final int MAX_RECEIVED_BODY = 16 << 20;
-  private static final int GOODBYE_SECONDS = 5;
+  private static final int GO_AWAY_TIMEOUT_SECONDS = 5;
   private static final int NORMAL = 0;
   private static final int PROTOCOL_ERROR = 1;
   private static final FrameHeader NO_FRAME = new FrameHeader(FrameHeader.FrameType.DATA, 0, 0, 0);
@@ -394,7 +394,8 @@ public final class YamuxSession extends ByteToMessageDecoder {
     send(new FrameHeader(FrameHeader.FrameType.GO_AWAY, 0, 0, reason), Unpooled.EMPTY_BUFFER);
     channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     // A peer that does not read never takes the go-away frame, so close after a timeout.
-    var late = channel.eventLoop().schedule(this::closeChannel, GOODBYE_SECONDS, TimeUnit.SECONDS);
+    var late =
+        channel.eventLoop().schedule(this::closeChannel, GO_AWAY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     channel.closeFuture().addListener(_ -> late.cancel(false));
   }
 

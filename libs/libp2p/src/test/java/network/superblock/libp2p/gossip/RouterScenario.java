@@ -103,7 +103,7 @@ final class RouterScenario {
   }
 
   RouterScenario judge(GossipMessage message, Verdict verdict) {
-    return when(new GossipEvent.MessageJudged(new LocalId(TOPIC, idOf(message)), verdict));
+    return when(new GossipEvent.MessageValidated(new LocalId(TOPIC, idOf(message)), verdict));
   }
 
   RouterScenario heartbeat() {
@@ -137,8 +137,8 @@ final class RouterScenario {
 
   List<ReceivedMessage> judged() {
     return effects.stream()
-        .filter(GossipEffect.Judge.class::isInstance)
-        .map(effect -> ((GossipEffect.Judge) effect).message())
+        .filter(GossipEffect.Validate.class::isInstance)
+        .map(effect -> ((GossipEffect.Validate) effect).message())
         .toList();
   }
 

@@ -108,8 +108,8 @@ class JsInteropIT {
     host.dial(js.address()).toCompletableFuture().join();
     for (var size : new int[] {0, 36, COMMITMENT, TXLIST}) {
       var request = random(size);
-      var answer = host.request(js.id(), ECHO, request).toCompletableFuture().join();
-      assertThat(answer)
+      var response = host.request(js.id(), ECHO, request).toCompletableFuture().join();
+      assertThat(response)
           .isEqualTo(new RequestResult.Received(ByteString.copyFromUtf8("echo:").concat(request)));
       var answered =
           js.run(

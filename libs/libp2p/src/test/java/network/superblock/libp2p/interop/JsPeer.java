@@ -70,9 +70,9 @@ public final class JsPeer implements AutoCloseable {
   /** Runs a command and returns its answer. */
   public JsonNode run(String command, Map<String, Object> arguments) {
     var number = send(command, arguments);
-    var answer = awaitAny(event -> event.path("n").asInt(-1) == number);
-    assertThat(answer.get("is").asString()).as("%s", answer).isNotEqualTo("failed");
-    return answer;
+    var response = awaitAny(event -> event.path("n").asInt(-1) == number);
+    assertThat(response.get("is").asString()).as("%s", response).isNotEqualTo("failed");
+    return response;
   }
 
   /** Waits until an event of this kind has happened, in the past or from now on. */

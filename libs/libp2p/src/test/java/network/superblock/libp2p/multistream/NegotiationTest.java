@@ -70,7 +70,7 @@ class NegotiationTest {
   @Test
   void survivesAnyBytes() {
     var valid = ByteString.fromHex(HEADER + LS + "052f746c730a" + NOISE + "ffee").toByteArray();
-    var answers = ByteString.fromHex(HEADER + NA + NOISE).toByteArray();
+    var responses = ByteString.fromHex(HEADER + NA + NOISE).toByteArray();
     Mutations.fuzz(
         bytes -> {
           Negotiation.listener("/noise"::equals)
@@ -79,7 +79,7 @@ class NegotiationTest {
               .advance(Unpooled.wrappedBuffer(bytes), out.clear());
         },
         valid,
-        answers);
+        responses);
   }
 
   private String written() {

@@ -52,11 +52,11 @@ final class Corpus {
   }
 
   /** An input got this answer. */
-  void note(byte[] input, String answer) {
+  void note(byte[] input, String response) {
     if (!GROWS || inputs.size() >= MOST) {
       return;
     }
-    var kind = answer.replaceAll("[^ -~]|[0-9]+", "#").replaceAll("#+", "#");
+    var kind = response.replaceAll("[^ -~]|[0-9]+", "#").replaceAll("#+", "#");
     inputs.putIfAbsent(kind, TestBytes.hex(ByteString.copyFrom(input)));
   }
 
@@ -65,7 +65,7 @@ final class Corpus {
       return;
     }
     var text = new StringBuilder();
-    inputs.forEach((answer, hex) -> text.append(hex).append(' ').append(answer).append('\n'));
+    inputs.forEach((response, hex) -> text.append(hex).append(' ').append(response).append('\n'));
     try {
       Files.createDirectories(FOLDER);
       Files.writeString(file, text);

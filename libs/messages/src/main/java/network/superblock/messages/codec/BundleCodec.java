@@ -71,9 +71,9 @@ final class BundleCodec {
             .setXtRequest(xts.getFirst())
             .setXtId(write(ids.getFirst()))
             .addAllMoreXtRequests(Scalars.allButFirst(xts));
-    for (var place = 0; place < ids.size(); place++) {
-      for (var message : bundle.messages().get(place)) {
-        out.addCircMessages(toWire(ids.get(place), message));
+    for (var index = 0; index < ids.size(); index++) {
+      for (var message : bundle.messages().get(index)) {
+        out.addCircMessages(toWire(ids.get(index), message));
       }
     }
     bundle

@@ -115,8 +115,8 @@ final class ReasonCodec {
           out.getMailboxMismatchBuilder().setOneChainId(write(one)).setOtherChainId(write(other));
       case AbortReason.RootsDiffer(var one, var other) ->
           out.getRootsDifferBuilder().setOneChainId(write(one)).setOtherChainId(write(other));
-      case AbortReason.TimedOut(var silent) ->
-          out.getTimedOutBuilder().addAllSilentChainIds(writeChains(silent));
+      case AbortReason.TimedOut(var unresponsive) ->
+          out.getTimedOutBuilder().addAllSilentChainIds(writeChains(unresponsive));
       case AbortReason.CutOff _ -> out.getCutOffBuilder();
       case AbortReason.LeaderChanged _ -> out.getLeaderChangedBuilder();
       case AbortReason.CandidateRejected(var chain, var candidate, var fault) ->

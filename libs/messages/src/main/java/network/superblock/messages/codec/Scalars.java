@@ -186,9 +186,9 @@ final class Scalars {
     require(items.size() <= max, field, "has " + items.size() + " items, more than " + max);
   }
 
-  static void require(boolean holds, String field, String complaint) {
+  static void require(boolean holds, String field, String problem) {
     if (!holds) {
-      throw new IllegalArgumentException(field + " " + complaint);
+      throw new IllegalArgumentException(field + " " + problem);
     }
   }
 }

@@ -57,8 +57,8 @@ public final class EnvelopeSigner {
    */
   public SignedRecord sign(Topic topic, Term term, ProtocolMessage message) {
     var type = MessageType.of(message);
-    SenderClaims.againstPlace(topic, term, sender, type)
-        .or(() -> SenderClaims.againstContent(term, sender, message))
+    SenderAuthorization.checkTopic(topic, term, sender, type)
+        .or(() -> SenderAuthorization.checkContent(term, sender, message))
         .ifPresent(refusal -> {
           throw new IllegalArgumentException(refusal.detail());
         });

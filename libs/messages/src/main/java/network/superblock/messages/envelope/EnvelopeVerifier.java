@@ -40,22 +40,22 @@ public final class EnvelopeVerifier {
     if (received.size() > received.topic().maxMessageBytes()) {
       return new Refused(Fault.TOO_LARGE, received.size() + " bytes");
     }
-    EnvelopeReading envelope;
+    ParsedEnvelope envelope;
     try {
-      envelope = EnvelopeReading.of(received);
+      envelope = ParsedEnvelope.of(received);
     } catch (IllegalArgumentException e) {
       return new Refused(Fault.BAD_HEADER, String.valueOf(e.getMessage()));
     }
-    var refusal = againstEnvelope(received, envelope);
+    var refusal = checkEnvelope(received, envelope);
     return refusal.isPresent() ? refusal.get() : open(received, envelope);
   }
 
-  private Optional<Refused> againstEnvelope(SignedRecord received, EnvelopeReading envelope) {
+  private Optional<Refused> checkEnvelope(SignedRecord received, ParsedEnvelope envelope) {
     var topic = received.topic();
-    var misplaced =
-        SenderClaims.againstPlace(topic, envelope.term(), envelope.sender(), envelope.type());
-    if (misplaced.isPresent()) {
-      return misplaced;
+    var notAllowed =
+        SenderAuthorization.checkTopic(topic, envelope.term(), envelope.sender(), envelope.type());
+    if (notAllowed.isPresent()) {
+      return notAllowed;
     }
     if (!keys.keysOf(envelope.sender()).contains(envelope.keyId())) {
       var detail = envelope.keyId() + " is not a key of " + envelope.sender();
@@ -66,7 +66,7 @@ public final class EnvelopeVerifier {
         : Optional.of(new Refused(Fault.BAD_SIGNATURE, "not signed by " + envelope.keyId()));
   }
 
-  private boolean isSigned(SignedRecord received, EnvelopeReading envelope) {
+  private boolean isSigned(SignedRecord received, ParsedEnvelope envelope) {
     var content =
         new SignedContent(
             network,
@@ -82,11 +82,11 @@ public final class EnvelopeVerifier {
         || isSigned(envelope, Hash32.of(Keccak256.hash(digest.toArray())));
   }
 
-  private static boolean isSigned(EnvelopeReading envelope, Hash32 digest) {
+  private static boolean isSigned(ParsedEnvelope envelope, Hash32 digest) {
     return envelope.signature().signerOf(digest).filter(envelope.keyId()::equals).isPresent();
   }
 
-  private Verification open(SignedRecord received, EnvelopeReading envelope) {
+  private Verification open(SignedRecord received, ParsedEnvelope envelope) {
     return switch (MessageCodec.decode(received.value())) {
       case Decoding.Malformed(var reason) -> new Refused(Fault.MALFORMED, reason);
       case Decoding.Decoded decoded -> compare(received, envelope, decoded);
@@ -94,14 +94,15 @@ public final class EnvelopeVerifier {
   }
 
   private Verification compare(
-      SignedRecord received, EnvelopeReading envelope, Decoding.Decoded decoded) {
+      SignedRecord received, ParsedEnvelope envelope, Decoding.Decoded decoded) {
     var message = decoded.message();
     if (!decoded.sender().equals(envelope.sender()) || MessageType.of(message) != envelope.type()) {
       return new Refused(
           Fault.HEADER_MISMATCH,
           decoded.sender() + " wrote " + MessageType.of(message).wireName() + " into the value");
     }
-    var impersonation = SenderClaims.againstContent(envelope.term(), envelope.sender(), message);
+    var impersonation =
+        SenderAuthorization.checkContent(envelope.term(), envelope.sender(), message);
     if (impersonation.isPresent()) {
       return impersonation.get();
     }

@@ -59,7 +59,7 @@ final class RewindSamples {
     return Map.of(
         "rewind_report", new RewindReport(A, HEAD_OF_A, hash(0x0c)),
         "finality_report", new FinalityReport(A, HEAD_OF_A),
-        "l2_block-giving-up", Samples.block().givingUp(BROKEN),
+        "l2_block-giving-up", Samples.block().withBroken(BROKEN),
         "block_verdict-rewound", new BlockVerdict.Rewound(A, HEAD, 2, LOST, chains(B)),
         "block_verdict-broken",
             new BlockVerdict.Broken(A, Samples.INSTANCE, chains(A, B), hash(0x0d), BROKEN, true),

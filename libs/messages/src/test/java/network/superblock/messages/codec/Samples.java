@@ -184,7 +184,7 @@ public final class Samples {
   private static void addVotes(SortedMap<String, ProtocolMessage> all) {
     all.put("vote-commit", vote(COMMIT));
     all.put("vote-commit-plan", vote(withPlan(COMMIT, hash(0x37))));
-    all.put("vote-commit-lifetime", vote(COMMIT).lasting(Duration.ofMillis(1_200)));
+    all.put("vote-commit-lifetime", vote(COMMIT).withLifetime(Duration.ofMillis(1_200)));
     for (var cause : VoteRefusal.Cause.values()) {
       all.put("vote-abort-" + cause, vote(new Ballot.Abort(new VoteRefusal(cause, ""))));
     }

@@ -11,10 +11,10 @@ import network.superblock.libp2p.wire.LruMap;
 /** Scores the behaviour of peers. */
 public final class PeerReputation {
 
-  private static final int MOST_PEERS = 4096;
+  private static final int MAX_PEERS = 4096;
   private static final double FAILURE = 1;
   private static final double ACCEPTANCE = 0.05;
-  private static final double MOST_LOST = 4;
+  private static final double MAX_LOSS_PER_INTERVAL = 4;
   private static final double BOUND = 10;
   private static final double DECAY = 0.9;
   private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -22,7 +22,7 @@ public final class PeerReputation {
   private static final double BANNED_BELOW = -5;
   private static final Duration BANNED_AFTER = Duration.ofSeconds(30);
 
-  private final Map<PeerId, Reputation> records = new LruMap<>(MOST_PEERS);
+  private final Map<PeerId, Reputation> records = new LruMap<>(MAX_PEERS);
 
   private static final class Reputation {
     double score;
@@ -37,7 +37,7 @@ public final class PeerReputation {
 
   public synchronized void failed(PeerId peer, Instant now) {
     var record = at(peer, now);
-    if (record.lost + FAILURE > MOST_LOST) {
+    if (record.lost + FAILURE > MAX_LOSS_PER_INTERVAL) {
       return;
     }
     record.lost += FAILURE;

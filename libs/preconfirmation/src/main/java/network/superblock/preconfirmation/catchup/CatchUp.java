@@ -15,17 +15,17 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.api.HeadSyncStatus;
 import network.superblock.preconfirmation.api.SdkConfig;
 import network.superblock.preconfirmation.catchup.CatchUpEffect.Announce;
-import network.superblock.preconfirmation.catchup.CatchUpEffect.AskHead;
-import network.superblock.preconfirmation.catchup.CatchUpEffect.AskPage;
 import network.superblock.preconfirmation.catchup.CatchUpEffect.ReportGap;
+import network.superblock.preconfirmation.catchup.CatchUpEffect.RequestHead;
+import network.superblock.preconfirmation.catchup.CatchUpEffect.RequestPage;
 import network.superblock.preconfirmation.catchup.CatchUpEffect.StartTimer;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.ExecutionSynced;
-import network.superblock.preconfirmation.catchup.CatchUpEvent.HeadAnswered;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.HeadFailed;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.HeadReceived;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.LocalAdvanced;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.PageFailed;
-import network.superblock.preconfirmation.catchup.CatchUpEvent.PageJudged;
-import network.superblock.preconfirmation.catchup.CatchUpEvent.PageNotJudged;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.PageNotValidated;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.PageValidated;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.ParentMissing;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.PeerJoined;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.PeerLeft;
@@ -39,13 +39,13 @@ import network.superblock.preconfirmation.ssz.UInt256;
  */
 public final class CatchUp {
 
-  private static final int ASKED_AT_ONCE = 8;
+  private static final int PEERS_PER_DISCOVERY = 8;
 
   /** After this many consecutive failures, the node goes live even if peers claim higher heads. */
-  private static final int BELIEVED_FAILURES = 6;
+  private static final int MAX_FAILURES_BEFORE_LIVE = 6;
 
   private static final int STEP_BACK = 16;
-  private static final int MOST_STEPS_BACK = 8;
+  private static final int MAX_STEPS_BACK = 8;
 
   private sealed interface CatchUpPhase {}
 
@@ -84,21 +84,21 @@ public final class CatchUp {
       case Reorganised e when !(phase instanceof Idle) -> restart(e.local(), 0);
       case PeerJoined e -> join(e.peer());
       case PeerLeft e -> leave(e.peer());
-      case HeadAnswered e -> claim(e.peer(), e.head());
+      case HeadReceived e -> claim(e.peer(), e.head());
       case HeadFailed e -> stopAwaiting(e.peer());
-      case PageJudged e when isAsked(e.peer()) -> nextPage(e);
-      case PageFailed e when isAsked(e.peer()) -> fail(e.peer(), e.local(), false);
-      case PageNotJudged e when isAsked(e.peer()) -> {
+      case PageValidated e when isFetchingFrom(e.peer()) -> nextPage(e);
+      case PageFailed e when isFetchingFrom(e.peer()) -> fail(e.peer(), e.local(), false);
+      case PageNotValidated e when isFetchingFrom(e.peer()) -> {
         local = local.max(e.local());
         enter(new BackingOff(), timeouts.firstBackOff());
       }
       case LocalAdvanced e -> advance(e.local());
-      case ParentMissing _ when phase instanceof Live -> askHeads();
+      case ParentMissing _ when phase instanceof Live -> requestHeads();
       case TimerFired e when e.timer() == timer -> wakeUp();
       case Reorganised _,
-          PageJudged _,
+          PageValidated _,
           PageFailed _,
-          PageNotJudged _,
+          PageNotValidated _,
           ParentMissing _,
           TimerFired _ -> {}
     }
@@ -109,17 +109,18 @@ public final class CatchUp {
     local = from;
     failures = failuresSoFar;
     effects.add(new Announce(new HeadSyncStatus.Discovering()));
-    askHeads();
+    requestHeads();
   }
 
   /**
    * Requests heads from a rotating subset of peers, so unresponsive peers cannot stall discovery.
    */
-  private void askHeads() {
+  private void requestHeads() {
     var all = new ArrayList<>(peers);
-    Collections.rotate(all, -Math.floorMod(discoveries++ * ASKED_AT_ONCE, Math.max(all.size(), 1)));
-    var asked = new TreeSet<>(all.stream().limit(ASKED_AT_ONCE).toList());
-    asked.forEach(peer -> effects.add(new AskHead(peer)));
+    Collections.rotate(
+        all, -Math.floorMod(discoveries++ * PEERS_PER_DISCOVERY, Math.max(all.size(), 1)));
+    var asked = new TreeSet<>(all.stream().limit(PEERS_PER_DISCOVERY).toList());
+    asked.forEach(peer -> effects.add(new RequestHead(peer)));
     claims.clear();
     enter(new Discovering(asked), timeouts.bootstrap());
   }
@@ -130,7 +131,7 @@ public final class CatchUp {
       awaited.add(peer);
     }
     if (!(phase instanceof Idle)) {
-      effects.add(new AskHead(peer));
+      effects.add(new RequestHead(peer));
     }
   }
 
@@ -138,7 +139,7 @@ public final class CatchUp {
     peers.remove(peer);
     if (phase instanceof Discovering) {
       stopAwaiting(peer);
-    } else if (isAsked(peer)) {
+    } else if (isFetchingFrom(peer)) {
       fail(peer, local, false);
     } else {
       claims.remove(peer);
@@ -157,7 +158,7 @@ public final class CatchUp {
         claims.clear();
         claims.put(peer, head);
         if (failures > 0) {
-          askHeads();
+          requestHeads();
         } else {
           endDiscovery();
         }
@@ -190,7 +191,7 @@ public final class CatchUp {
   private void wakeUp() {
     switch (phase) {
       case Discovering _ when !claims.isEmpty() -> endDiscovery();
-      case Discovering _, Live _ -> askHeads();
+      case Discovering _, Live _ -> requestHeads();
       case BackingOff _ -> fetch();
       case Idle _, Fetching _ -> {}
     }
@@ -204,7 +205,7 @@ public final class CatchUp {
   private void fetch() {
     var source = nextSource();
     if (source.isPresent()) {
-      askPage(source.get());
+      requestPage(source.get());
     } else if (isBehind()) {
       restart(local, failures);
     } else {
@@ -213,17 +214,17 @@ public final class CatchUp {
   }
 
   /** Requests a page of commitments. Starts further back after failures, in case of a fork. */
-  private void askPage(PeerId peer) {
+  private void requestPage(PeerId peer) {
     phase = new Fetching(peer);
-    if (failures < BELIEVED_FAILURES) {
+    if (failures < MAX_FAILURES_BEFORE_LIVE) {
       effects.add(new Announce(new HeadSyncStatus.Syncing(local, highestClaim)));
     }
-    var start = local.next().minus(Math.min(failures, MOST_STEPS_BACK) * STEP_BACK);
-    effects.add(new AskPage(peer, start.max(UInt256.of(1))));
+    var start = local.next().minus(Math.min(failures, MAX_STEPS_BACK) * STEP_BACK);
+    effects.add(new RequestPage(peer, start.max(UInt256.of(1))));
   }
 
-  private void nextPage(PageJudged page) {
-    if (page.isNews() && page.local().isAfter(local)) {
+  private void nextPage(PageValidated page) {
+    if (page.hasNewBlocks() && page.local().isAfter(local)) {
       local = page.local();
       failures = 0;
       fetch();
@@ -236,13 +237,13 @@ public final class CatchUp {
    * Drops a peer as a sync source, then backs off for a retry or goes live. An unresponsive peer
    * may still have the missing blocks, so in that case the node keeps syncing.
    */
-  private void fail(PeerId peer, UInt256 reached, boolean hasAnswered) {
+  private void fail(PeerId peer, UInt256 reached, boolean hasResponded) {
     local = local.max(reached);
     claims.remove(peer);
     failures++;
     if (nextSource().isPresent()) {
       enter(new BackingOff(), timeouts.backOff(failures - 1));
-    } else if (!hasAnswered && isBehind() && failures < BELIEVED_FAILURES) {
+    } else if (!hasResponded && isBehind() && failures < MAX_FAILURES_BEFORE_LIVE) {
       effects.add(new ReportGap(local, highestClaim));
       enter(new BackingOff(), timeouts.backOff(failures));
     } else {
@@ -273,7 +274,7 @@ public final class CatchUp {
         .map(Map.Entry::getKey);
   }
 
-  private boolean isAsked(PeerId peer) {
+  private boolean isFetchingFrom(PeerId peer) {
     return phase.equals(new Fetching(peer));
   }
 

@@ -8,10 +8,10 @@ import network.superblock.preconfirmation.ssz.UInt256;
 /** A side effect that the catch-up state machine asks its driver to perform. */
 public sealed interface CatchUpEffect {
 
-  record AskHead(PeerId peer) implements CatchUpEffect {}
+  record RequestHead(PeerId peer) implements CatchUpEffect {}
 
   /** Requests the page of commitments that begins at block {@code start}. */
-  record AskPage(PeerId peer, UInt256 start) implements CatchUpEffect {}
+  record RequestPage(PeerId peer, UInt256 start) implements CatchUpEffect {}
 
   /** Starts a timer. The driver may add jitter to the delay. */
   record StartTimer(long timer, Duration delay) implements CatchUpEffect {}

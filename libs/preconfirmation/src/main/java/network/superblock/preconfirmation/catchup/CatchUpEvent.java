@@ -15,7 +15,7 @@ public sealed interface CatchUpEvent {
 
   record PeerLeft(PeerId peer) implements CatchUpEvent {}
 
-  record HeadAnswered(PeerId peer, UInt256 head) implements CatchUpEvent {}
+  record HeadReceived(PeerId peer, UInt256 head) implements CatchUpEvent {}
 
   record HeadFailed(PeerId peer) implements CatchUpEvent {}
 
@@ -23,15 +23,15 @@ public sealed interface CatchUpEvent {
    * A page of commitments was validated. The local head, which gossip may also have advanced, is
    * now {@code local}.
    *
-   * @param isNews whether the page itself contained new blocks
+   * @param hasNewBlocks whether the page itself contained new blocks
    */
-  record PageJudged(PeerId peer, UInt256 local, boolean isNews) implements CatchUpEvent {}
+  record PageValidated(PeerId peer, UInt256 local, boolean hasNewBlocks) implements CatchUpEvent {}
 
   /** The peer returned no valid page of commitments. The local head is {@code local}. */
   record PageFailed(PeerId peer, UInt256 local) implements CatchUpEvent {}
 
   /** A local failure prevented requesting or validating a page of commitments. */
-  record PageNotJudged(PeerId peer, UInt256 local) implements CatchUpEvent {}
+  record PageNotValidated(PeerId peer, UInt256 local) implements CatchUpEvent {}
 
   /**
    * Gossip or a local publish moved the head to {@code local}. The number decreases if a later slot

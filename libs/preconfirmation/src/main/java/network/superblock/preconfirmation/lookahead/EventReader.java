@@ -20,27 +20,27 @@ import java.util.function.Consumer;
 final class EventReader implements BodySubscriber<Boolean> {
 
   private final Consumer<String> events;
-  private final int most;
+  private final int maxEventBytes;
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private final StringBuilder data = new StringBuilder();
   private final CompletableFuture<Boolean> end = new CompletableFuture<>();
   private Optional<Flow.Subscription> subscription = Optional.empty();
   private boolean isAfterReturn;
-  private volatile long heard = System.nanoTime();
+  private volatile long lastReceivedNanos = System.nanoTime();
 
   /**
    * Creates a reader that fails the stream if the {@code events} callback throws.
    *
-   * @param most the maximum size of one event, in bytes
+   * @param maxEventBytes the maximum size of one event, in bytes
    */
-  EventReader(Consumer<String> events, int most) {
+  EventReader(Consumer<String> events, int maxEventBytes) {
     this.events = events;
-    this.most = most;
+    this.maxEventBytes = maxEventBytes;
   }
 
   /** Returns the time since the last byte was received. */
-  Duration silence() {
-    return Duration.ofNanos(System.nanoTime() - heard);
+  Duration idleTime() {
+    return Duration.ofNanos(System.nanoTime() - lastReceivedNanos);
   }
 
   @Override
@@ -56,7 +56,7 @@ final class EventReader implements BodySubscriber<Boolean> {
 
   @Override
   public void onNext(List<ByteBuffer> buffers) {
-    heard = System.nanoTime();
+    lastReceivedNanos = System.nanoTime();
     try {
       for (var buffer : buffers) {
         while (buffer.hasRemaining()) {
@@ -90,10 +90,10 @@ final class EventReader implements BodySubscriber<Boolean> {
     if (next == '\r' || next == '\n') {
       take(line.toString(StandardCharsets.UTF_8));
       line.reset();
-    } else if (line.size() + data.length() < most) {
+    } else if (line.size() + data.length() < maxEventBytes) {
       line.write(next);
     } else {
-      throw new IOException("an event has more than " + most + " bytes");
+      throw new IOException("an event has more than " + maxEventBytes + " bytes");
     }
   }
 

@@ -8,7 +8,7 @@ import network.superblock.preconfirmation.ssz.UInt256;
  * A signer schedule with fixed-length slots, assigned round-robin from genesis.
  *
  * <p>The commitment's timestamp selects the slot. The caller compares the commitment's window end
- * with {@link Turn.Known#windowEnd()}.
+ * with {@link SlotAssignment.Known#windowEnd()}.
  *
  * @param genesis when the first slot begins, seconds since 1970
  * @param slotSeconds a slot's length
@@ -31,18 +31,18 @@ public record FixedLookahead(long genesis, long slotSeconds, List<Address> signe
   }
 
   @Override
-  public Turn turnOf(UInt256 timestamp, UInt256 submissionWindowEnd) {
+  public SlotAssignment assignmentOf(UInt256 timestamp, UInt256 submissionWindowEnd) {
     var time = timestamp.saturated();
     if (time < genesis) {
-      return new Turn.Impossible();
+      return new SlotAssignment.Impossible();
     }
     var slot = (time - genesis) / slotSeconds;
     var begin = genesis + slot * slotSeconds;
     // A peer may send a time so large that the slot's end would overflow.
     if (begin > Long.MAX_VALUE - slotSeconds) {
-      return new Turn.Impossible();
+      return new SlotAssignment.Impossible();
     }
     var signer = signers.get((int) (slot % signers.size()));
-    return new Turn.Known(signer, UInt256.of(begin + slotSeconds));
+    return new SlotAssignment.Known(signer, UInt256.of(begin + slotSeconds));
   }
 }

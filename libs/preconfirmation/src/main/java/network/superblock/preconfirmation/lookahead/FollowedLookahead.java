@@ -33,17 +33,17 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(FollowedLookahead.class);
   private static final String EVENTS = "text/event-stream";
-  private static final int MOST_TURNS = 1 << 16;
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_SLOTS = 1 << 16;
+  private static final int MAX_BYTES = 1 << 20;
 
   private final ScheduleSource source;
-  private final ScheduledLookahead known = new ScheduledLookahead(MOST_TURNS);
+  private final ScheduledLookahead known = new ScheduledLookahead(MAX_SLOTS);
   private final HttpClient http =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
           .executor(Executors.newVirtualThreadPerTaskExecutor())
           .build();
-  private final CountDownLatch asked = new CountDownLatch(1);
+  private final CountDownLatch firstFetchDone = new CountDownLatch(1);
   private final Thread thread;
   private volatile boolean hasWarned;
 
@@ -57,7 +57,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     var lookahead = new FollowedLookahead(source);
     lookahead.thread.start();
     try {
-      lookahead.asked.await();
+      lookahead.firstFetchDone.await();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -65,8 +65,8 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
   }
 
   @Override
-  public Turn turnOf(UInt256 timestamp, UInt256 submissionWindowEnd) {
-    return known.turnOf(timestamp, submissionWindowEnd);
+  public SlotAssignment assignmentOf(UInt256 timestamp, UInt256 submissionWindowEnd) {
+    return known.assignmentOf(timestamp, submissionWindowEnd);
   }
 
   /** Returns the Unix time at which the last known slot ends, or zero. */
@@ -108,14 +108,14 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
       log.warn("the schedule at {} is not followed: {}", source.address(), failure.getMessage());
     }
     hasWarned = true;
-    asked.countDown();
+    firstFetchDone.countDown();
   }
 
   /** Fetches the schedule, then reads its event stream to the end. Returns false if it has none. */
   private boolean follow() throws IOException, InterruptedException {
     var whole = ScheduleDocument.parse(read());
-    whole.tell(known);
-    asked.countDown();
+    whole.applyTo(known);
+    firstFetchDone.countDown();
     if (whole.lastEventId().isPresent()) {
       listen(whole.lastEventId().get());
     } else {
@@ -133,15 +133,17 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
 
   private String read() throws IOException, InterruptedException {
     var begun = System.nanoTime();
-    var answer =
+    var future =
         http.sendAsync(
             request("application/json").build(),
-            BodyHandlers.limiting(BodyHandlers.ofString(StandardCharsets.UTF_8), MOST_BYTES));
-    return await(answer, () -> source.answer().minusNanos(System.nanoTime() - begun)).body();
+            BodyHandlers.limiting(BodyHandlers.ofString(StandardCharsets.UTF_8), MAX_BYTES));
+    return await(future, () -> source.responseTimeout().minusNanos(System.nanoTime() - begun))
+        .body();
   }
 
   private void listen(String lastEventId) throws IOException, InterruptedException {
-    var reader = new EventReader(news -> ScheduleDocument.parse(news).tell(known), MOST_BYTES);
+    var reader =
+        new EventReader(update -> ScheduleDocument.parse(update).applyTo(known), MAX_BYTES);
     var request = request(EVENTS).header("Last-Event-ID", lastEventId).build();
     BodyHandler<Boolean> body =
         head -> {
@@ -151,8 +153,8 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
           followed();
           return reader;
         };
-    var answer = http.sendAsync(request, body);
-    if (!await(answer, () -> source.silence().minus(reader.silence())).body()) {
+    var future = http.sendAsync(request, body);
+    if (!await(future, () -> source.idleTimeout().minus(reader.idleTime())).body()) {
       throw new IOException("it has no events");
     }
   }
@@ -168,12 +170,12 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
 
   /** Waits for an HTTP 200 response, and throws once {@code left} reports no remaining time. */
   private static <T> HttpResponse<T> await(
-      CompletableFuture<HttpResponse<T>> answer, Supplier<Duration> left)
+      CompletableFuture<HttpResponse<T>> future, Supplier<Duration> left)
       throws IOException, InterruptedException {
     try {
       while (left.get().isPositive()) {
         try {
-          var response = answer.get(left.get().toNanos(), TimeUnit.NANOSECONDS);
+          var response = future.get(left.get().toNanos(), TimeUnit.NANOSECONDS);
           if (response.statusCode() == 200) {
             return response;
           }
@@ -186,7 +188,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     } catch (ExecutionException e) {
       throw new IOException(String.valueOf(e.getCause()), e);
     } finally {
-      answer.cancel(true);
+      future.cancel(true);
     }
   }
 }

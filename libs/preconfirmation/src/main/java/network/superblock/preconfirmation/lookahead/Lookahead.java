@@ -12,5 +12,5 @@ public interface Lookahead {
    * @param timestamp the block's timestamp, in Unix seconds
    * @param submissionWindowEnd the slot's end according to the commitment
    */
-  Turn turnOf(UInt256 timestamp, UInt256 submissionWindowEnd);
+  SlotAssignment assignmentOf(UInt256 timestamp, UInt256 submissionWindowEnd);
 }

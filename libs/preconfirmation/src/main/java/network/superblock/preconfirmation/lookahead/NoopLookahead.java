@@ -7,7 +7,7 @@ import network.superblock.preconfirmation.ssz.UInt256;
 public record NoopLookahead(Address signer) implements Lookahead {
 
   @Override
-  public Turn turnOf(UInt256 timestamp, UInt256 submissionWindowEnd) {
-    return new Turn.Known(signer, submissionWindowEnd);
+  public SlotAssignment assignmentOf(UInt256 timestamp, UInt256 submissionWindowEnd) {
+    return new SlotAssignment.Known(signer, submissionWindowEnd);
   }
 }

@@ -13,12 +13,12 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param lastEventId the last event included; empty if the source has no event stream
  */
-record ScheduleDocument(Optional<String> lastEventId, List<TurnEntry> turns) {
+record ScheduleDocument(Optional<String> lastEventId, List<SlotEntry> turns) {
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
   /** One slot of the schedule. A slot without a signer is vacant. */
-  record TurnEntry(long start, long end, Optional<Address> signer) {}
+  record SlotEntry(long start, long end, Optional<Address> signer) {}
 
   /**
    * Parses a schedule from JSON.
@@ -31,7 +31,7 @@ record ScheduleDocument(Optional<String> lastEventId, List<TurnEntry> turns) {
     if (!turns.isArray()) {
       throw new IllegalArgumentException("it has no list of \"turns\"");
     }
-    var entries = new ArrayList<TurnEntry>();
+    var entries = new ArrayList<SlotEntry>();
     for (var turn : turns) {
       try {
         entries.add(entry(turn));
@@ -43,7 +43,7 @@ record ScheduleDocument(Optional<String> lastEventId, List<TurnEntry> turns) {
     return new ScheduleDocument(document.path("lastEventId").asStringOpt(), List.copyOf(entries));
   }
 
-  void tell(ScheduledLookahead lookahead) {
+  void applyTo(ScheduledLookahead lookahead) {
     for (var turn : turns) {
       turn.signer()
           .ifPresentOrElse(
@@ -60,7 +60,7 @@ record ScheduleDocument(Optional<String> lastEventId, List<TurnEntry> turns) {
     }
   }
 
-  private static TurnEntry entry(JsonNode turn) {
+  private static SlotEntry entry(JsonNode turn) {
     var start = seconds(turn, "start");
     var end = seconds(turn, "end");
     if (end <= start) {
@@ -68,12 +68,12 @@ record ScheduleDocument(Optional<String> lastEventId, List<TurnEntry> turns) {
     }
     var signer = turn.path("signer");
     if (signer.isNull()) {
-      return new TurnEntry(start, end, Optional.empty());
+      return new SlotEntry(start, end, Optional.empty());
     }
     if (!signer.isString()) {
       throw new IllegalArgumentException("it needs a \"signer\", an address or null");
     }
-    return new TurnEntry(start, end, Optional.of(Address.fromHex(signer.stringValue())));
+    return new SlotEntry(start, end, Optional.of(Address.fromHex(signer.stringValue())));
   }
 
   private static long seconds(JsonNode turn, String name) {

@@ -7,13 +7,17 @@ import java.time.Duration;
  * The URL of a signer schedule and the timeouts for reading it.
  *
  * @param address the URL that serves the schedule, or its event stream if requested
- * @param answer the timeout for a response
- * @param silence the idle timeout of the event stream
+ * @param responseTimeout the timeout for a response
+ * @param idleTimeout the idle timeout of the event stream
  * @param firstPause the initial retry delay, doubled after each failure
  * @param longestPause the maximum retry delay, and the poll interval for a source without events
  */
 public record ScheduleSource(
-    URI address, Duration answer, Duration silence, Duration firstPause, Duration longestPause) {
+    URI address,
+    Duration responseTimeout,
+    Duration idleTimeout,
+    Duration firstPause,
+    Duration longestPause) {
 
   public ScheduleSource {
     if (address.getHost() == null || !address.getScheme().matches("https?")) {
@@ -25,7 +29,7 @@ public record ScheduleSource(
     if (address.getUserInfo() != null) {
       throw new IllegalArgumentException("the schedule's address must not hold a password");
     }
-    if (!answer.isPositive() || !silence.isPositive() || firstPause.toMillis() < 1) {
+    if (!responseTimeout.isPositive() || !idleTimeout.isPositive() || firstPause.toMillis() < 1) {
       throw new IllegalArgumentException("times must be positive");
     }
     if (firstPause.compareTo(longestPause) > 0) {

@@ -7,17 +7,17 @@ import network.superblock.preconfirmation.ssz.UInt256;
 /** A signer schedule that the caller fills slot by slot. In gaps, the signer is unknown. */
 public final class ScheduledLookahead implements Lookahead {
 
-  private final ConcurrentSkipListMap<Long, ScheduledTurn> slots = new ConcurrentSkipListMap<>();
-  private final int most;
+  private final ConcurrentSkipListMap<Long, ScheduledSlot> slots = new ConcurrentSkipListMap<>();
+  private final int maxSlots;
 
-  private record ScheduledTurn(long end, Turn turn) {}
+  private record ScheduledSlot(long end, SlotAssignment assignment) {}
 
-  /** Keeps the last {@code most} slots. */
-  public ScheduledLookahead(int most) {
-    if (most <= 0) {
+  /** Keeps the last {@code maxSlots} slots. */
+  public ScheduledLookahead(int maxSlots) {
+    if (maxSlots <= 0) {
       throw new IllegalArgumentException("keep at least one slot");
     }
-    this.most = most;
+    this.maxSlots = maxSlots;
   }
 
   /**
@@ -26,12 +26,14 @@ public final class ScheduledLookahead implements Lookahead {
    * @param start the slot's start in Unix seconds, like {@code end}
    */
   public void learn(long start, long end, Address signer) {
-    learn(start, new ScheduledTurn(end, new Turn.Known(signer, UInt256.of(Math.max(end, 0)))));
+    learn(
+        start,
+        new ScheduledSlot(end, new SlotAssignment.Known(signer, UInt256.of(Math.max(end, 0)))));
   }
 
   /** Marks the slot as vacant: nobody may preconfirm a block in it. */
   public void learnVacant(long start, long end) {
-    learn(start, new ScheduledTurn(end, new Turn.Impossible()));
+    learn(start, new ScheduledSlot(end, new SlotAssignment.Impossible()));
   }
 
   /** Returns the Unix time at which the last slot ends, or zero. */
@@ -41,20 +43,20 @@ public final class ScheduledLookahead implements Lookahead {
   }
 
   @Override
-  public Turn turnOf(UInt256 timestamp, UInt256 submissionWindowEnd) {
+  public SlotAssignment assignmentOf(UInt256 timestamp, UInt256 submissionWindowEnd) {
     var time = timestamp.saturated();
     var slot = slots.floorEntry(time);
     return slot != null && time < slot.getValue().end()
-        ? slot.getValue().turn()
-        : new Turn.Unknown();
+        ? slot.getValue().assignment()
+        : new SlotAssignment.Unknown();
   }
 
-  private void learn(long start, ScheduledTurn slot) {
+  private void learn(long start, ScheduledSlot slot) {
     if (start < 0 || slot.end() <= start) {
       throw new IllegalArgumentException("a slot needs 0 <= start < end");
     }
     slots.put(start, slot);
-    while (slots.size() > most) {
+    while (slots.size() > maxSlots) {
       slots.pollFirstEntry();
     }
   }

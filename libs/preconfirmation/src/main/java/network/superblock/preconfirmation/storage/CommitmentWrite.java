@@ -12,14 +12,14 @@ public sealed interface CommitmentWrite {
    * @param head the head after the write
    * @param withNewList whether the accompanying transaction list was new
    */
-  record Kept(PreconfHead head, boolean withNewList) implements CommitmentWrite {}
+  record Stored(PreconfHead head, boolean withNewList) implements CommitmentWrite {}
 
   /** The commitment was already stored. Any accompanying transaction list is now stored too. */
-  record KeptBefore(boolean withNewList) implements CommitmentWrite {}
+  record AlreadyStored(boolean withNewList) implements CommitmentWrite {}
 
   /** The signer has signed another commitment for this block and slot. Nothing was stored. */
   record Contradicts(SignedCommitment first) implements CommitmentWrite {}
 
   /** The commitment's transaction list exceeds the remaining capacity, so nothing was stored. */
-  record NoRoom() implements CommitmentWrite {}
+  record StorageFull() implements CommitmentWrite {}
 }

@@ -30,9 +30,9 @@ import network.superblock.preconfirmation.storage.PendingCommitment.Missing;
 /** A bounded in-memory store of preconfirmations. Its contents are lost on restart. */
 public final class MemoryStorage implements PreconfirmationStorage {
 
-  private static final int MOST_EVIDENCE = 1000;
-  private static final int MOST_SEEN = 100_000;
-  private static final int MOST_BOUND = 100_000;
+  private static final int MAX_EVIDENCE = 1000;
+  private static final int MAX_SEEN = 100_000;
+  private static final int MAX_BOUND = 100_000;
 
   private static final Comparator<KnownCommitment> BY_SLOT =
       Comparator.comparing((KnownCommitment known) -> known.preconfirmation().submissionWindowEnd())
@@ -43,8 +43,8 @@ public final class MemoryStorage implements PreconfirmationStorage {
   private final NavigableMap<UInt256, NavigableSet<KnownCommitment>> byNumber = new TreeMap<>();
   private final MemoryTxLists txLists;
   private final Map<SignedHash, PendingCommitment> pending = new LinkedHashMap<>();
-  private final Map<MessageId, Instant> seen = new LruMap<>(MOST_SEEN);
-  private final Map<PromiseKey, KnownCommitment> bound = new LruMap<>(MOST_BOUND);
+  private final Map<MessageId, Instant> seen = new LruMap<>(MAX_SEEN);
+  private final Map<PromiseKey, KnownCommitment> bound = new LruMap<>(MAX_BOUND);
   private final Deque<Equivocation> evidence = new ArrayDeque<>();
   private PreconfHead head = PreconfHead.NONE;
   private Optional<ConfirmedTip> tip = Optional.empty();
@@ -63,14 +63,14 @@ public final class MemoryStorage implements PreconfirmationStorage {
     }
     // The timestamp is irrelevant here: only unreferenced transaction lists expire.
     var stored =
-        list.map(sent -> txLists.store(sent, Instant.EPOCH)).orElse(TxListWrite.KEPT_BEFORE);
-    if (stored == TxListWrite.NO_ROOM) {
-      return new CommitmentWrite.NoRoom();
+        list.map(sent -> txLists.store(sent, Instant.EPOCH)).orElse(TxListWrite.ALREADY_STORED);
+    if (stored == TxListWrite.STORAGE_FULL) {
+      return new CommitmentWrite.StorageFull();
     }
-    var withNewList = stored == TxListWrite.KEPT;
+    var withNewList = stored == TxListWrite.STORED;
     removePending(commitment);
     if (commitments.putIfAbsent(commitment.hash(), commitment) != null) {
-      return new CommitmentWrite.KeptBefore(withNewList);
+      return new CommitmentWrite.AlreadyStored(withNewList);
     }
     bound.put(commitment.promise(), commitment);
     byNumber.computeIfAbsent(commitment.blockNumber(), _ -> new TreeSet<>(BY_SLOT)).add(commitment);
@@ -82,7 +82,7 @@ public final class MemoryStorage implements PreconfirmationStorage {
     if (commitments.size() > caches.commitments()) {
       removeLowestBlock();
     }
-    return new CommitmentWrite.Kept(head, withNewList);
+    return new CommitmentWrite.Stored(head, withNewList);
   }
 
   private void raise(PreconfHead to) {
@@ -98,15 +98,15 @@ public final class MemoryStorage implements PreconfirmationStorage {
   }
 
   @Override
-  public synchronized List<KnownCommitment> commitments(UInt256 from, int most) {
-    var page = byNumber.tailMap(from, true).values().stream().limit(most).toList();
+  public synchronized List<KnownCommitment> commitments(UInt256 from, int limit) {
+    var page = byNumber.tailMap(from, true).values().stream().limit(limit).toList();
     var last = Optional.ofNullable(byNumber.get(head.blockNumber())).map(NavigableSet::last);
     if (last.isEmpty()) {
       return page.stream().map(NavigableSet::last).toList();
     }
     // Walk back from the head only on a fork, where a block number has several commitments.
     if (page.stream().anyMatch(ofOneNumber -> ofOneNumber.size() > 1)) {
-      return chainTo(last.get(), from).stream().limit(most).toList();
+      return chainTo(last.get(), from).stream().limit(limit).toList();
     }
     return page.stream()
         .map(NavigableSet::last)
@@ -161,8 +161,8 @@ public final class MemoryStorage implements PreconfirmationStorage {
   }
 
   @Override
-  public synchronized List<Hash32> missingTxLists(int most) {
-    return txLists.missing(most);
+  public synchronized List<Hash32> missingTxLists(int limit) {
+    return txLists.missing(limit);
   }
 
   @Override
@@ -216,9 +216,9 @@ public final class MemoryStorage implements PreconfirmationStorage {
   }
 
   @Override
-  public synchronized List<PendingCommitment> pendingReady(int most) {
+  public synchronized List<PendingCommitment> pendingReady(int limit) {
     return pending(it -> it.missing() == Missing.PARENT && hasParent(it.commitment()))
-        .limit(most)
+        .limit(limit)
         .toList();
   }
 
@@ -228,8 +228,8 @@ public final class MemoryStorage implements PreconfirmationStorage {
   }
 
   @Override
-  public synchronized List<PendingCommitment> pendingSchedule(int skipped, int most) {
-    return pending(it -> it.missing() == Missing.SCHEDULE).skip(skipped).limit(most).toList();
+  public synchronized List<PendingCommitment> pendingSchedule(int skipped, int limit) {
+    return pending(it -> it.missing() == Missing.SCHEDULE).skip(skipped).limit(limit).toList();
   }
 
   private Stream<PendingCommitment> pending(Predicate<PendingCommitment> test) {
@@ -257,14 +257,14 @@ public final class MemoryStorage implements PreconfirmationStorage {
       return;
     }
     evidence.addFirst(equivocation);
-    if (evidence.size() > MOST_EVIDENCE) {
+    if (evidence.size() > MAX_EVIDENCE) {
       evidence.removeLast();
     }
   }
 
   @Override
-  public synchronized List<Equivocation> evidence(int most) {
-    return evidence.stream().limit(most).toList();
+  public synchronized List<Equivocation> evidence(int limit) {
+    return evidence.stream().limit(limit).toList();
   }
 
   @Override
@@ -272,7 +272,7 @@ public final class MemoryStorage implements PreconfirmationStorage {
     while (!byNumber.isEmpty() && byNumber.firstKey().compareTo(below) < 0) {
       removeLowestBlock();
     }
-    txLists.forgetUnnamed(now);
+    txLists.expireUnreferenced(now);
     var time = UInt256.of(Math.max(now.getEpochSecond(), 0));
     bound
         .keySet()

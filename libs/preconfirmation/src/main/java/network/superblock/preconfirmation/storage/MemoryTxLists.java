@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class MemoryTxLists {
 
   private final long capacity;
-  private final Duration unnamedTtl;
+  private final Duration unreferencedTtl;
   private final Map<Hash32, StoredList> entries = new LinkedHashMap<>();
   private final NavigableSet<MissingList> missing =
       new TreeSet<>(Comparator.comparing(MissingList::block).thenComparing(MissingList::hash));
@@ -30,7 +30,7 @@ final class MemoryTxLists {
   private static final class StoredList {
     int references;
     UInt256 lowestBlock = UInt256.ZERO;
-    Instant unnamedSince = Instant.EPOCH;
+    Instant unreferencedSince = Instant.EPOCH;
     @Nullable ByteString body;
 
     int charge() {
@@ -43,7 +43,7 @@ final class MemoryTxLists {
 
   MemoryTxLists(SdkConfig.Caches caches) {
     this.capacity = caches.txListBytes();
-    this.unnamedTtl = caches.pendingTtl();
+    this.unreferencedTtl = caches.pendingTtl();
   }
 
   void refer(Hash32 hash, UInt256 block) {
@@ -71,15 +71,15 @@ final class MemoryTxLists {
     if (stays.isEmpty() || entry.body == null) {
       remove(hash);
     } else {
-      entry.unnamedSince = stays.get();
+      entry.unreferencedSince = stays.get();
     }
   }
 
   /** Deletes the unreferenced transaction lists whose TTL has expired. */
-  void forgetUnnamed(Instant now) {
-    var since = now.minus(unnamedTtl);
+  void expireUnreferenced(Instant now) {
+    var since = now.minus(unreferencedTtl);
     for (var entry : Map.copyOf(entries).entrySet()) {
-      if (entry.getValue().references == 0 && entry.getValue().unnamedSince.isBefore(since)) {
+      if (entry.getValue().references == 0 && entry.getValue().unreferencedSince.isBefore(since)) {
         remove(entry.getKey());
       }
     }
@@ -88,17 +88,17 @@ final class MemoryTxLists {
   TxListWrite store(RawTxList txList, Instant now) {
     var known = entries.get(txList.hash());
     if (known != null && known.body != null) {
-      return TxListWrite.KEPT_BEFORE;
+      return TxListWrite.ALREADY_STORED;
     }
-    if (!makeRoom(txList.txList().size() + SdkConfig.Caches.LIST_OVERHEAD)) {
-      return TxListWrite.NO_ROOM;
+    if (!ensureCapacity(txList.txList().size() + SdkConfig.Caches.LIST_OVERHEAD)) {
+      return TxListWrite.STORAGE_FULL;
     }
     var entry = entries.computeIfAbsent(txList.hash(), _ -> new StoredList());
     entry.body = txList.txList();
-    entry.unnamedSince = now;
+    entry.unreferencedSince = now;
     missing.remove(new MissingList(entry.lowestBlock, txList.hash()));
     bytes += entry.charge();
-    return TxListWrite.KEPT;
+    return TxListWrite.STORED;
   }
 
   Optional<ByteString> body(Hash32 hash) {
@@ -106,8 +106,8 @@ final class MemoryTxLists {
     return entry == null ? Optional.empty() : Optional.ofNullable(entry.body);
   }
 
-  List<Hash32> missing(int most) {
-    return missing.stream().limit(most).map(MissingList::hash).toList();
+  List<Hash32> missing(int limit) {
+    return missing.stream().limit(limit).map(MissingList::hash).toList();
   }
 
   long count() {
@@ -119,7 +119,7 @@ final class MemoryTxLists {
   }
 
   /** Evicts unreferenced transaction lists, but only if that frees enough capacity. */
-  private boolean makeRoom(int size) {
+  private boolean ensureCapacity(int size) {
     var free = capacity - bytes;
     var leaving = new ArrayList<Hash32>();
     for (var entry : entries.entrySet()) {

@@ -31,7 +31,7 @@ public interface PreconfirmationStorage {
   Optional<KnownCommitment> commitment(Hash32 hash);
 
   /** Returns the head's ancestors from a block on, in order. */
-  List<KnownCommitment> commitments(UInt256 from, int most);
+  List<KnownCommitment> commitments(UInt256 from, int limit);
 
   /**
    * Returns every commitment from a block on, by number and slot: parents before their children.
@@ -50,7 +50,7 @@ public interface PreconfirmationStorage {
   Optional<ByteString> txList(Hash32 hash);
 
   /** Returns the hashes of referenced but missing transaction lists, lowest block first. */
-  List<Hash32> missingTxLists(int most);
+  List<Hash32> missingTxLists(int limit);
 
   /**
    * Returns the highest commitment of the latest slot, or {@link PreconfHead#NONE}. If a later slot
@@ -82,9 +82,9 @@ public interface PreconfirmationStorage {
   List<PendingCommitment> pendingChildren(Hash32 parent);
 
   /** Returns the pending commitments whose parent is now stored or is the confirmed tip. */
-  List<PendingCommitment> pendingReady(int most);
+  List<PendingCommitment> pendingReady(int limit);
 
-  List<PendingCommitment> pendingSchedule(int skipped, int most);
+  List<PendingCommitment> pendingSchedule(int skipped, int limit);
 
   void removePending(KnownCommitment commitment);
 
@@ -94,7 +94,7 @@ public interface PreconfirmationStorage {
   void addEvidence(Equivocation equivocation);
 
   /** Lists the equivocations, the latest first. */
-  List<Equivocation> evidence(int most);
+  List<Equivocation> evidence(int limit);
 
   /**
    * Deletes commitments below a block, and unused transaction lists. The records for detecting

@@ -4,7 +4,7 @@ import static network.superblock.preconfirmation.validation.ValidationOutcome.ig
 import static network.superblock.preconfirmation.validation.ValidationOutcome.invalid;
 import static network.superblock.preconfirmation.validation.ValidationOutcome.pending;
 import static network.superblock.preconfirmation.validation.ValidationOutcome.valid;
-import static network.superblock.preconfirmation.validation.ValidationOutcome.validHere;
+import static network.superblock.preconfirmation.validation.ValidationOutcome.validLocally;
 
 import java.math.BigInteger;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import network.superblock.ethereum.Hash32;
 import network.superblock.preconfirmation.api.SdkConfig;
 import network.superblock.preconfirmation.lookahead.Lookahead;
-import network.superblock.preconfirmation.lookahead.Turn;
+import network.superblock.preconfirmation.lookahead.SlotAssignment;
 import network.superblock.preconfirmation.ssz.Preconfirmation;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
@@ -28,7 +28,7 @@ public record CommitmentRules(
   private static final Duration AHEAD = Duration.ofSeconds(12);
 
   /** Runs the checks that need neither the signer nor the parent. */
-  public ValidationOutcome judgeForm(SignedCommitment signed) {
+  public ValidationOutcome validateFormat(SignedCommitment signed) {
     var preconfirmation = signed.preconfirmation();
     if (!preconfirmation.eop() && !preconfirmation.namesTxList()) {
       return invalid(ValidationReason.PRECONF_BASIC);
@@ -43,37 +43,37 @@ public record CommitmentRules(
    *
    * @param parent the parent commitment, if known
    */
-  public ValidationOutcome judge(
+  public ValidationOutcome validate(
       KnownCommitment child, Optional<KnownCommitment> parent, Optional<ConfirmedTip> tip) {
     if (tip.isPresent() && !child.blockNumber().isAfter(tip.get().blockNumber())) {
       return ignored(ValidationReason.STALE);
     }
-    var turn = judgeTurn(child);
-    if (!turn.isValid()) {
-      return turn;
+    var slot = validateSchedule(child);
+    if (!slot.isValid()) {
+      return slot;
     }
-    var link = judgeLink(child.preconfirmation(), parent, tip);
-    return link.isValid() ? turn : link;
+    var link = validateLink(child.preconfirmation(), parent, tip);
+    return link.isValid() ? slot : link;
   }
 
   /** Checks the signer and the time against the schedule. */
-  public ValidationOutcome judgeTurn(KnownCommitment commitment) {
+  public ValidationOutcome validateSchedule(KnownCommitment commitment) {
     var promised = commitment.preconfirmation();
-    var turn = lookahead.turnOf(promised.timestamp(), promised.submissionWindowEnd());
+    var slot = lookahead.assignmentOf(promised.timestamp(), promised.submissionWindowEnd());
     var outcome =
-        switch (turn) {
-          case Turn.Unknown _ -> pending(ValidationReason.MISSING_SCHEDULE);
-          case Turn.Impossible _ -> invalid(ValidationReason.WRONG_SLOT_SIGNER);
-          case Turn.Known(var signer, var _) when !signer.equals(commitment.signer()) ->
+        switch (slot) {
+          case SlotAssignment.Unknown _ -> pending(ValidationReason.MISSING_SCHEDULE);
+          case SlotAssignment.Impossible _ -> invalid(ValidationReason.WRONG_SLOT_SIGNER);
+          case SlotAssignment.Known(var signer, var _) when !signer.equals(commitment.signer()) ->
               invalid(ValidationReason.WRONG_SLOT_SIGNER);
-          case Turn.Known known -> judgeTime(known, promised);
+          case SlotAssignment.Known known -> validateTime(known, promised);
         };
     var soft = config.rules().gossipsubValidationSoftFail();
     return soft && outcome.penalize() ? pending(outcome.reason()) : outcome;
   }
 
-  private ValidationOutcome judgeTime(Turn.Known turn, Preconfirmation promised) {
-    var drift = turn.windowEnd().value().subtract(promised.submissionWindowEnd().value()).abs();
+  private ValidationOutcome validateTime(SlotAssignment.Known slot, Preconfirmation promised) {
+    var drift = slot.windowEnd().value().subtract(promised.submissionWindowEnd().value()).abs();
     var grace = BigInteger.valueOf(config.rules().executorSlotGrace().toSeconds());
     if (drift.compareTo(grace) > 0) {
       return invalid(ValidationReason.SLOT_DRIFT);
@@ -82,7 +82,7 @@ public record CommitmentRules(
     if (isAhead(promised)) {
       return pending(ValidationReason.MISSING_SCHEDULE);
     }
-    return drift.signum() == 0 ? valid() : validHere(ValidationReason.SLOT_GRACE);
+    return drift.signum() == 0 ? valid() : validLocally(ValidationReason.SLOT_GRACE);
   }
 
   private boolean isAhead(Preconfirmation promised) {
@@ -90,13 +90,13 @@ public record CommitmentRules(
     return promised.timestamp().isAfter(UInt256.of(Math.max(latest, 0)));
   }
 
-  private ValidationOutcome judgeLink(
+  private ValidationOutcome validateLink(
       Preconfirmation child, Optional<KnownCommitment> parent, Optional<ConfirmedTip> tip) {
     if (child.parentPreconfirmationHash().equals(Hash32.ZERO)) {
       return child.blockNumber().isZero() ? valid() : ignored(ValidationReason.ZERO_PARENT);
     }
     if (parent.isPresent()) {
-      return judgeStep(parent.get().preconfirmation(), child);
+      return validateAgainstParent(parent.get().preconfirmation(), child);
     }
     // L1 has confirmed the tip, so its child needs no parent commitment.
     var followsTip = tip.filter(t -> t.blockNumber().next().equals(child.blockNumber()));
@@ -109,7 +109,7 @@ public record CommitmentRules(
         : invalid(ValidationReason.PARENT_HASH_MISMATCH);
   }
 
-  private ValidationOutcome judgeStep(Preconfirmation parent, Preconfirmation child) {
+  private ValidationOutcome validateAgainstParent(Preconfirmation parent, Preconfirmation child) {
     var isNext = parent.blockNumber().next().equals(child.blockNumber());
     var afterEop =
         config.rules().sameNumberAfterEop()
@@ -117,7 +117,7 @@ public record CommitmentRules(
             && !parent.namesTxList()
             && parent.blockNumber().equals(child.blockNumber());
     if (!isNext && !afterEop) {
-      return judgeNumber(parent, child);
+      return validateNumber(parent, child);
     }
     return links.allows(parent, child) ? valid() : invalid(ValidationReason.BLOCK_PARAMS);
   }
@@ -126,7 +126,7 @@ public record CommitmentRules(
    * Handles a block number that is not its parent's plus one. An honest peer with a higher
    * confirmed tip may forward a gap, so only a number that does not increase is penalized.
    */
-  private static ValidationOutcome judgeNumber(Preconfirmation parent, Preconfirmation child) {
+  private static ValidationOutcome validateNumber(Preconfirmation parent, Preconfirmation child) {
     return child.blockNumber().isAfter(parent.blockNumber())
         ? ignored(ValidationReason.BLOCK_NUMBER)
         : invalid(ValidationReason.BLOCK_NUMBER);

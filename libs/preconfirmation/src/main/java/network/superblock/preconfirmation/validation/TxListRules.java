@@ -8,7 +8,7 @@ public final class TxListRules {
 
   private TxListRules() {}
 
-  public static ValidationOutcome judge(RawTxList list) {
+  public static ValidationOutcome validate(RawTxList list) {
     if (list.txList().isEmpty()) {
       return ValidationOutcome.invalid(ValidationReason.EMPTY_TXLIST);
     }

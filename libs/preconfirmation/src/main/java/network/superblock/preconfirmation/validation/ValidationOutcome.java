@@ -27,7 +27,7 @@ public record ValidationOutcome(
   }
 
   /** Accepts a message without forwarding it, because other nodes may refuse it. */
-  public static ValidationOutcome validHere(ValidationReason reason) {
+  public static ValidationOutcome validLocally(ValidationReason reason) {
     return new ValidationOutcome(Status.VALID, false, reason, Verdict.IGNORE);
   }
 
@@ -40,7 +40,7 @@ public record ValidationOutcome(
   }
 
   /** Forwards a message that this node has already. */
-  public static ValidationOutcome carriedOn(ValidationReason reason) {
+  public static ValidationOutcome forwardOnly(ValidationReason reason) {
     return new ValidationOutcome(Status.IGNORED, false, reason, Verdict.ACCEPT);
   }
 

@@ -14,17 +14,17 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.api.HeadSyncStatus;
 import network.superblock.preconfirmation.api.SdkConfig;
 import network.superblock.preconfirmation.catchup.CatchUpEffect.Announce;
-import network.superblock.preconfirmation.catchup.CatchUpEffect.AskHead;
-import network.superblock.preconfirmation.catchup.CatchUpEffect.AskPage;
 import network.superblock.preconfirmation.catchup.CatchUpEffect.ReportGap;
+import network.superblock.preconfirmation.catchup.CatchUpEffect.RequestHead;
+import network.superblock.preconfirmation.catchup.CatchUpEffect.RequestPage;
 import network.superblock.preconfirmation.catchup.CatchUpEffect.StartTimer;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.ExecutionSynced;
-import network.superblock.preconfirmation.catchup.CatchUpEvent.HeadAnswered;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.HeadFailed;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.HeadReceived;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.LocalAdvanced;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.PageFailed;
-import network.superblock.preconfirmation.catchup.CatchUpEvent.PageJudged;
-import network.superblock.preconfirmation.catchup.CatchUpEvent.PageNotJudged;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.PageNotValidated;
+import network.superblock.preconfirmation.catchup.CatchUpEvent.PageValidated;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.ParentMissing;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.PeerJoined;
 import network.superblock.preconfirmation.catchup.CatchUpEvent.PeerLeft;
@@ -51,13 +51,13 @@ class CatchUpTest {
     assertThat(on(new ExecutionSynced(number(0))))
         .containsExactly(
             new Announce(new HeadSyncStatus.Discovering()),
-            new AskHead(HONEST),
+            new RequestHead(HONEST),
             new StartTimer(1, Duration.ofSeconds(30)));
-    assertThat(on(new HeadAnswered(HONEST, number(300))))
-        .containsExactly(syncing(0, 300), new AskPage(HONEST, number(1)));
-    assertThat(on(new PageJudged(HONEST, number(256), true)))
-        .containsExactly(syncing(256, 300), new AskPage(HONEST, number(257)));
-    assertThat(on(new PageJudged(HONEST, number(300), true))).contains(live(300));
+    assertThat(on(new HeadReceived(HONEST, number(300))))
+        .containsExactly(syncing(0, 300), new RequestPage(HONEST, number(1)));
+    assertThat(on(new PageValidated(HONEST, number(256), true)))
+        .containsExactly(syncing(256, 300), new RequestPage(HONEST, number(257)));
+    assertThat(on(new PageValidated(HONEST, number(300), true))).contains(live(300));
     assertThat(on(new LocalAdvanced(number(301)))).containsExactly(live(301));
   }
 
@@ -65,9 +65,10 @@ class CatchUpTest {
   void looksAroundWhenAParentIsMissing() {
     join(HONEST);
     on(new ExecutionSynced(number(5)));
-    on(new HeadAnswered(HONEST, number(5)));
-    assertThat(on(new ParentMissing())).contains(new AskHead(HONEST));
-    assertThat(on(new HeadAnswered(HONEST, number(7)))).contains(new AskPage(HONEST, number(6)));
+    on(new HeadReceived(HONEST, number(5)));
+    assertThat(on(new ParentMissing())).contains(new RequestHead(HONEST));
+    assertThat(on(new HeadReceived(HONEST, number(7))))
+        .contains(new RequestPage(HONEST, number(6)));
     assertThat(on(new ParentMissing())).as("it is being fetched").isEmpty();
   }
 
@@ -75,20 +76,22 @@ class CatchUpTest {
   void goesBackWithTheChain() {
     join(HONEST);
     on(new ExecutionSynced(number(5)));
-    on(new HeadAnswered(HONEST, number(5)));
+    on(new HeadReceived(HONEST, number(5)));
     assertThat(on(new LocalAdvanced(number(3)))).containsExactly(live(3));
-    assertThat(on(new HeadAnswered(HONEST, number(5)))).contains(new AskPage(HONEST, number(4)));
+    assertThat(on(new HeadReceived(HONEST, number(5))))
+        .contains(new RequestPage(HONEST, number(4)));
   }
 
   @Test
   void aLyingHeadStopsNobody() {
     join(HONEST, LIAR);
     on(new ExecutionSynced(number(0)));
-    on(new HeadAnswered(LIAR, number(1_000_000)));
-    assertThat(on(new HeadAnswered(HONEST, number(10)))).contains(new AskPage(HONEST, number(1)));
-    assertThat(on(new PageJudged(HONEST, number(10), true)))
-        .contains(new AskPage(LIAR, number(11)));
-    assertThat(on(new PageJudged(LIAR, number(10), true)))
+    on(new HeadReceived(LIAR, number(1_000_000)));
+    assertThat(on(new HeadReceived(HONEST, number(10))))
+        .contains(new RequestPage(HONEST, number(1)));
+    assertThat(on(new PageValidated(HONEST, number(10), true)))
+        .contains(new RequestPage(LIAR, number(11)));
+    assertThat(on(new PageValidated(LIAR, number(10), true)))
         .contains(new ReportGap(number(10), number(1_000_000)), live(10));
   }
 
@@ -96,61 +99,62 @@ class CatchUpTest {
   void liarsWhoComeAgainDoNotPushIn() {
     join(HONEST, LIAR, OTHER_LIAR);
     on(new ExecutionSynced(number(0)));
-    on(new HeadAnswered(HONEST, number(500)));
-    on(new HeadAnswered(LIAR, number(1)));
-    on(new HeadAnswered(OTHER_LIAR, number(1)));
+    on(new HeadReceived(HONEST, number(500)));
+    on(new HeadReceived(LIAR, number(1)));
+    on(new HeadReceived(OTHER_LIAR, number(1)));
     for (var i = 0; i < 2; i++) {
       var liar = asked();
       assertThat(liar).isNotEqualTo(HONEST);
       var timer = timer(on(new PageFailed(liar, number(0))));
       on(new PeerLeft(liar));
       on(new PeerJoined(liar));
-      on(new HeadAnswered(liar, number(1)));
+      on(new HeadReceived(liar, number(1)));
       on(new TimerFired(timer.timer()));
     }
     assertThat(asked()).isEqualTo(HONEST);
-    assertThat(on(new PageJudged(HONEST, number(256), true)))
-        .contains(new AskPage(HONEST, number(257)));
+    assertThat(on(new PageValidated(HONEST, number(256), true)))
+        .contains(new RequestPage(HONEST, number(257)));
   }
 
   @Test
   void everybodyIsAskedAgainThoughNewLiarsKeepComing() {
     join(HONEST);
     on(new ExecutionSynced(number(5)));
-    on(new HeadAnswered(HONEST, number(5)));
+    on(new HeadReceived(HONEST, number(5)));
     on(new PeerJoined(LIAR));
-    on(new HeadAnswered(LIAR, number(6)));
+    on(new HeadReceived(LIAR, number(6)));
     var timer = timer(on(new PageFailed(LIAR, number(5))));
     on(new PeerJoined(OTHER_LIAR));
-    on(new HeadAnswered(OTHER_LIAR, number(6)));
-    assertThat(on(new TimerFired(timer.timer()))).contains(new AskHead(HONEST));
+    on(new HeadReceived(OTHER_LIAR, number(6)));
+    assertThat(on(new TimerFired(timer.timer()))).contains(new RequestHead(HONEST));
   }
 
   @Test
   void everybodyIsAskedAgainThoughLiarsSendEmptyPages() {
     join(HONEST);
     on(new ExecutionSynced(number(5)));
-    on(new HeadAnswered(HONEST, number(5)));
+    on(new HeadReceived(HONEST, number(5)));
     on(new PeerJoined(LIAR));
-    on(new HeadAnswered(LIAR, number(6)));
-    assertThat(on(new PageJudged(LIAR, number(5), true))).contains(live(5));
+    on(new HeadReceived(LIAR, number(6)));
+    assertThat(on(new PageValidated(LIAR, number(5), true))).contains(live(5));
     on(new PeerJoined(OTHER_LIAR));
-    assertThat(on(new HeadAnswered(OTHER_LIAR, number(6)))).contains(new AskHead(HONEST));
+    assertThat(on(new HeadReceived(OTHER_LIAR, number(6)))).contains(new RequestHead(HONEST));
   }
 
   @Test
   void whoComesWhilePagesAreFetchedIsHeardAfterwards() {
     join(HONEST);
     on(new ExecutionSynced(number(0)));
-    on(new HeadAnswered(HONEST, number(10)));
+    on(new HeadReceived(HONEST, number(10)));
     var other = peer(4);
-    assertThat(on(new PeerJoined(other))).containsExactly(new AskHead(other));
-    on(new HeadAnswered(other, number(20)));
-    assertThat(on(new PageJudged(HONEST, number(10), true)))
-        .contains(new AskHead(other))
+    assertThat(on(new PeerJoined(other))).containsExactly(new RequestHead(other));
+    on(new HeadReceived(other, number(20)));
+    assertThat(on(new PageValidated(HONEST, number(10), true)))
+        .contains(new RequestHead(other))
         .doesNotContain(live(10));
-    on(new HeadAnswered(HONEST, number(10)));
-    assertThat(on(new HeadAnswered(other, number(20)))).contains(new AskPage(other, number(11)));
+    on(new HeadReceived(HONEST, number(10)));
+    assertThat(on(new HeadReceived(other, number(20))))
+        .contains(new RequestPage(other, number(11)));
   }
 
   @Test
@@ -159,15 +163,15 @@ class CatchUpTest {
       state = new CatchUp(new SdkConfig.Builder().timeouts);
       join(HONEST);
       on(new ExecutionSynced(number(0)));
-      on(new HeadAnswered(HONEST, number(5000)));
-      on(new PageJudged(HONEST, number(256), true));
+      on(new HeadReceived(HONEST, number(5000)));
+      on(new PageValidated(HONEST, number(256), true));
       var effects = on(failure);
       assertThat(effects).contains(new ReportGap(number(256), number(5000)));
       assertThat(effects).noneMatch(Announce.class::isInstance);
       on(new PeerJoined(HONEST));
       on(new TimerFired(timer(effects).timer()));
-      assertThat(on(new HeadAnswered(HONEST, number(5000))))
-          .contains(new AskPage(HONEST, number(241)));
+      assertThat(on(new HeadReceived(HONEST, number(5000))))
+          .contains(new RequestPage(HONEST, number(241)));
     }
   }
 
@@ -177,7 +181,7 @@ class CatchUpTest {
     on(new ExecutionSynced(number(0)));
     var last = new ArrayList<HeadSyncStatus>();
     for (var i = 0; i < 12; i++) {
-      var effects = new ArrayList<>(on(new HeadAnswered(LIAR, number(1000))));
+      var effects = new ArrayList<>(on(new HeadReceived(LIAR, number(1000))));
       var failed = on(new PageFailed(LIAR, number(0)));
       effects.addAll(failed);
       effects.addAll(on(new TimerFired(timer(failed).timer())));
@@ -196,19 +200,19 @@ class CatchUpTest {
   /** Gossip goes on meanwhile, which is no merit of whoever was asked. */
   @Test
   void noMoreDoesOneWhoSendsEmptyPagesOrNoneWhileGossipGoesOn() {
-    for (var answers : List.of(true, false)) {
+    for (var responses : List.of(true, false)) {
       state = new CatchUp(new SdkConfig.Builder().timeouts);
       join(HONEST, LIAR);
       on(new ExecutionSynced(number(5)));
       var last = new ArrayList<HeadSyncStatus>();
       for (var head = 5; head < 65; head += 5) {
-        var effects = new ArrayList<>(on(new HeadAnswered(HONEST, number(head))));
-        effects.addAll(on(new HeadAnswered(LIAR, number(1_000_000))));
+        var effects = new ArrayList<>(on(new HeadReceived(HONEST, number(head))));
+        effects.addAll(on(new HeadReceived(LIAR, number(1_000_000))));
         assertThat(asked()).isEqualTo(LIAR);
         var ended =
             on(
-                answers
-                    ? new PageJudged(LIAR, number(head + 2), false)
+                responses
+                    ? new PageValidated(LIAR, number(head + 2), false)
                     : new PageFailed(LIAR, number(head + 2)));
         effects.addAll(ended);
         on(new LocalAdvanced(number(head + 5)));
@@ -227,10 +231,10 @@ class CatchUpTest {
   void staysLiveThoughNobodyAnswersWhetherAnythingIsMissing() {
     join(HONEST);
     on(new ExecutionSynced(number(5)));
-    var effects = on(new HeadAnswered(HONEST, number(5)));
+    var effects = on(new HeadReceived(HONEST, number(5)));
     for (var i = 0; i < 3; i++) {
       effects = on(new TimerFired(timer(effects).timer()));
-      assertThat(effects).contains(new AskHead(HONEST)).noneMatch(Announce.class::isInstance);
+      assertThat(effects).contains(new RequestHead(HONEST)).noneMatch(Announce.class::isInstance);
       on(new HeadFailed(HONEST));
     }
   }
@@ -239,12 +243,12 @@ class CatchUpTest {
   void staysLiveWhileItAsksWhetherAnythingIsMissing() {
     join(HONEST, LIAR);
     on(new ExecutionSynced(number(5)));
-    on(new HeadAnswered(LIAR, number(5)));
-    var timer = timer(on(new HeadAnswered(HONEST, number(5))));
+    on(new HeadReceived(LIAR, number(5)));
+    var timer = timer(on(new HeadReceived(HONEST, number(5))));
     var effects = on(new TimerFired(timer.timer()));
-    assertThat(effects).contains(new AskHead(HONEST), new AskHead(LIAR));
+    assertThat(effects).contains(new RequestHead(HONEST), new RequestHead(LIAR));
     assertThat(effects).noneMatch(Announce.class::isInstance);
-    on(new HeadAnswered(HONEST, number(5)));
+    on(new HeadReceived(HONEST, number(5)));
     assertThat(on(new HeadFailed(LIAR))).contains(live(5));
   }
 
@@ -252,8 +256,8 @@ class CatchUpTest {
   void backsOffAndAsksAnotherPeerWhenThereIsNoProgress() {
     join(HONEST, LIAR);
     on(new ExecutionSynced(number(0)));
-    on(new HeadAnswered(LIAR, number(10)));
-    on(new HeadAnswered(HONEST, number(10)));
+    on(new HeadReceived(LIAR, number(10)));
+    on(new HeadReceived(HONEST, number(10)));
     var first = asked();
     var timer = timer(on(new PageFailed(first, number(0))));
     assertThat(timer.delay()).isEqualTo(Duration.ofMillis(500));
@@ -268,8 +272,8 @@ class CatchUpTest {
     var delays = new ArrayList<Duration>();
     on(new ExecutionSynced(number(0)));
     for (var i = 0; i < 9; i++) {
-      on(new HeadAnswered(LIAR, number(10)));
-      var again = timer(on(new PageJudged(LIAR, number(0), true)));
+      on(new HeadReceived(LIAR, number(10)));
+      var again = timer(on(new PageValidated(LIAR, number(0), true)));
       delays.add(again.delay());
       on(new TimerFired(again.timer()));
     }
@@ -283,27 +287,27 @@ class CatchUpTest {
   void looksFurtherBackAfterAFailure() {
     join(HONEST, LIAR);
     on(new ExecutionSynced(number(100)));
-    on(new HeadAnswered(LIAR, number(110)));
-    on(new HeadAnswered(HONEST, number(110)));
-    var timer = timer(on(new PageJudged(asked(), number(100), true)));
+    on(new HeadReceived(LIAR, number(110)));
+    on(new HeadReceived(HONEST, number(110)));
+    var timer = timer(on(new PageValidated(asked(), number(100), true)));
     assertThat(on(new TimerFired(timer.timer())))
-        .anyMatch(effect -> effect instanceof AskPage page && page.start().equals(number(85)));
+        .anyMatch(effect -> effect instanceof RequestPage page && page.start().equals(number(85)));
   }
 
   @Test
   void doesNotBlameAPeerForItsOwnStorage() {
     join(HONEST);
     on(new ExecutionSynced(number(0)));
-    on(new HeadAnswered(HONEST, number(10)));
-    var timer = timer(on(new PageNotJudged(HONEST, number(3))));
-    assertThat(on(new TimerFired(timer.timer()))).contains(new AskPage(HONEST, number(4)));
+    on(new HeadReceived(HONEST, number(10)));
+    var timer = timer(on(new PageNotValidated(HONEST, number(3))));
+    assertThat(on(new TimerFired(timer.timer()))).contains(new RequestPage(HONEST, number(4)));
   }
 
   @Test
   void whatGossipBroughtMeanwhileIsNoGap() {
     join(HONEST);
     on(new ExecutionSynced(number(0)));
-    on(new HeadAnswered(HONEST, number(10)));
+    on(new HeadReceived(HONEST, number(10)));
     assertThat(on(new PageFailed(HONEST, number(10)))).contains(live(10));
   }
 
@@ -316,7 +320,7 @@ class CatchUpTest {
     var effects = on(new ExecutionSynced(number(0)));
     for (var round = 0; round < 3; round++) {
       for (var effect : effects) {
-        if (effect instanceof AskHead ask) {
+        if (effect instanceof RequestHead ask) {
           asked.add(ask.peer());
         }
       }
@@ -329,18 +333,19 @@ class CatchUpTest {
   void isLiveAtOnceWhereNothingIsMissing() {
     join(HONEST);
     on(new ExecutionSynced(number(7)));
-    assertThat(on(new HeadAnswered(HONEST, number(7)))).contains(live(7));
-    assertThat(on(new PeerJoined(LIAR))).containsExactly(new AskHead(LIAR));
-    assertThat(on(new HeadAnswered(LIAR, number(9)))).contains(new AskPage(LIAR, number(8)));
+    assertThat(on(new HeadReceived(HONEST, number(7)))).contains(live(7));
+    assertThat(on(new PeerJoined(LIAR))).containsExactly(new RequestHead(LIAR));
+    assertThat(on(new HeadReceived(LIAR, number(9)))).contains(new RequestPage(LIAR, number(8)));
   }
 
   @Test
   void beginsAgainAfterAReorganisation() {
     join(HONEST);
     on(new ExecutionSynced(number(7)));
-    on(new HeadAnswered(HONEST, number(7)));
-    assertThat(on(new Reorganised(number(4)))).contains(new AskHead(HONEST));
-    assertThat(on(new HeadAnswered(HONEST, number(7)))).contains(new AskPage(HONEST, number(5)));
+    on(new HeadReceived(HONEST, number(7)));
+    assertThat(on(new Reorganised(number(4)))).contains(new RequestHead(HONEST));
+    assertThat(on(new HeadReceived(HONEST, number(7))))
+        .contains(new RequestPage(HONEST, number(5)));
   }
 
   @ParameterizedTest
@@ -356,13 +361,13 @@ class CatchUpTest {
           switch (random.nextInt(9)) {
             case 0 -> new PeerJoined(some);
             case 1 -> new PeerLeft(some);
-            case 2 -> new HeadAnswered(some, height);
+            case 2 -> new HeadReceived(some, height);
             case 3 -> new HeadFailed(some);
-            case 4 -> new PageJudged(some, height, true);
+            case 4 -> new PageValidated(some, height, true);
             case 5 ->
                 random.nextBoolean()
                     ? new PageFailed(some, height)
-                    : new PageNotJudged(some, height);
+                    : new PageNotValidated(some, height);
             case 6 -> new LocalAdvanced(height);
             case 7 -> new Reorganised(height);
             default -> new TimerFired(random.nextLong(history.size() + 2L));
@@ -377,7 +382,7 @@ class CatchUpTest {
               : new PageFailed(asked(), height);
       assertThat(on(wakeUp))
           .as("the last timer or page wakes it")
-          .anyMatch(it -> it instanceof AskPage || it instanceof StartTimer);
+          .anyMatch(it -> it instanceof RequestPage || it instanceof StartTimer);
     }
   }
 
@@ -394,12 +399,12 @@ class CatchUpTest {
   }
 
   private PeerId asked() {
-    return ((AskPage) awaited()).peer();
+    return ((RequestPage) awaited()).peer();
   }
 
   private CatchUpEffect awaited() {
     return history.reversed().stream()
-        .filter(it -> it instanceof AskPage || it instanceof StartTimer)
+        .filter(it -> it instanceof RequestPage || it instanceof StartTimer)
         .findFirst()
         .orElseThrow();
   }

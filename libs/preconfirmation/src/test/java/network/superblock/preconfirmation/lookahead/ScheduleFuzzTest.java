@@ -25,7 +25,7 @@ class ScheduleFuzzTest {
     Mutations.fuzz(
         bytes -> {
           try {
-            ScheduleDocument.parse(new String(bytes, UTF_8)).tell(new ScheduledLookahead(10));
+            ScheduleDocument.parse(new String(bytes, UTF_8)).applyTo(new ScheduledLookahead(10));
           } catch (IllegalArgumentException e) {
             throw new ProtocolViolation(String.valueOf(e.getMessage()));
           }

@@ -84,11 +84,11 @@ public final class Faults {
       throw failure(method);
     }
     try {
-      var answer = method.invoke(storage, arguments);
+      var response = method.invoke(storage, arguments);
       if (fate == Fate.DONE_UNHEARD) {
         throw failure(method);
       }
-      return answer;
+      return response;
     } catch (InvocationTargetException e) {
       throw e.getCause();
     }

@@ -47,11 +47,11 @@ public abstract class StorageContract {
     var blocks = known(chain(5));
     for (var block : blocks) {
       var head = PreconfHead.of(block.preconfirmation());
-      assertThat(storage.storeCommitment(block)).isEqualTo(new CommitmentWrite.Kept(head, false));
+      assertThat(storage.storeCommitment(block)).isEqualTo(new CommitmentWrite.Stored(head, false));
       assertThat(storage.head()).isEqualTo(head);
     }
     assertThat(storage.storeCommitment(blocks.getFirst()))
-        .isEqualTo(new CommitmentWrite.KeptBefore(false));
+        .isEqualTo(new CommitmentWrite.AlreadyStored(false));
     assertThat(storage.commitment(blocks.get(2).hash())).contains(blocks.get(2));
     assertThat(storage.commitment(hash(1))).isEmpty();
     assertThat(storage.commitments(UInt256.of(2), 2)).containsExactly(blocks.get(1), blocks.get(2));
@@ -80,7 +80,7 @@ public abstract class StorageContract {
     var second = Samples.WINDOW_END + 12;
     var anew = rebuilt(2, old.get(0), second);
     assertThat(storage.storeCommitment(anew))
-        .isEqualTo(new CommitmentWrite.Kept(PreconfHead.of(anew.preconfirmation()), false));
+        .isEqualTo(new CommitmentWrite.Stored(PreconfHead.of(anew.preconfirmation()), false));
     assertThat(storage.head()).isEqualTo(PreconfHead.of(anew.preconfirmation()));
     assertThat(storage.commitments(UInt256.ZERO, 10)).containsExactly(old.get(0), anew);
     assertThat(storage.commitments(UInt256.of(3), 10)).as("of no chain any more").isEmpty();
@@ -108,8 +108,8 @@ public abstract class StorageContract {
     storage.storeCommitment(first);
     storage.storeCommitment(other);
     assertThat(storage.missingTxLists(10)).containsExactly(txList(1).hash());
-    assertThat(storage.storeTxList(txList(1), NOW)).isEqualTo(TxListWrite.KEPT);
-    assertThat(storage.storeTxList(txList(1), NOW)).isEqualTo(TxListWrite.KEPT_BEFORE);
+    assertThat(storage.storeTxList(txList(1), NOW)).isEqualTo(TxListWrite.STORED);
+    assertThat(storage.storeTxList(txList(1), NOW)).isEqualTo(TxListWrite.ALREADY_STORED);
     assertThat(storage.missingTxLists(10)).isEmpty();
     assertThat(storage.allFrom(UInt256.of(1))).containsExactly(first, other);
     var both = Set.of(first.hash(), other.hash());
@@ -140,20 +140,20 @@ public abstract class StorageContract {
     var half = RawTxList.MAX_TXLIST / 2;
     var unnamed = RawTxList.of(ByteString.copyFrom(filled(half, 1)));
     var named = RawTxList.of(ByteString.copyFrom(filled(half, 2)));
-    assertThat(storage.storeTxList(unnamed, NOW)).isEqualTo(TxListWrite.KEPT);
+    assertThat(storage.storeTxList(unnamed, NOW)).isEqualTo(TxListWrite.STORED);
     storage.storeCommitment(naming(1, named));
-    assertThat(storage.storeTxList(named, NOW)).isEqualTo(TxListWrite.KEPT);
+    assertThat(storage.storeTxList(named, NOW)).isEqualTo(TxListWrite.STORED);
     var third = RawTxList.of(ByteString.copyFrom(filled(half, 3)));
     storage.storeCommitment(naming(2, third));
-    assertThat(storage.storeTxList(third, NOW)).isEqualTo(TxListWrite.KEPT);
+    assertThat(storage.storeTxList(third, NOW)).isEqualTo(TxListWrite.STORED);
     assertThat(storage.txList(unnamed.hash())).isEmpty();
     var fourth = RawTxList.of(ByteString.copyFrom(filled(half, 4)));
     storage.storeCommitment(naming(3, fourth));
-    assertThat(storage.storeTxList(fourth, NOW)).isEqualTo(TxListWrite.NO_ROOM);
+    assertThat(storage.storeTxList(fourth, NOW)).isEqualTo(TxListWrite.STORAGE_FULL);
     assertThat(storage.size().txListBytes()).isEqualTo(ROOM);
     assertThat(storage.missingTxLists(10)).containsExactly(fourth.hash());
     storage.prune(UInt256.of(2), NOW);
-    assertThat(storage.storeTxList(fourth, NOW)).isEqualTo(TxListWrite.KEPT);
+    assertThat(storage.storeTxList(fourth, NOW)).isEqualTo(TxListWrite.STORED);
   }
 
   @Test
@@ -164,7 +164,7 @@ public abstract class StorageContract {
     }
     assertThat(storage.size()).isEqualTo(new StorageSize(0, 3, 3 * (1 + LIST_OVERHEAD), 0));
     var largest = RawTxList.of(ByteString.copyFrom(filled(RawTxList.MAX_TXLIST, 4)));
-    assertThat(storage.storeTxList(largest, NOW)).isEqualTo(TxListWrite.KEPT);
+    assertThat(storage.storeTxList(largest, NOW)).isEqualTo(TxListWrite.STORED);
     assertThat(storage.size())
         .isEqualTo(new StorageSize(0, 1, RawTxList.MAX_TXLIST + LIST_OVERHEAD, 0));
   }
@@ -276,7 +276,7 @@ public abstract class StorageContract {
     storage.prune(UInt256.of(9), Instant.ofEpochSecond(Samples.WINDOW_END - 1));
     assertThat(storage.storeCommitment(two)).isInstanceOf(CommitmentWrite.Contradicts.class);
     storage.prune(UInt256.of(9), Instant.ofEpochSecond(Samples.WINDOW_END));
-    assertThat(storage.storeCommitment(two)).isInstanceOf(CommitmentWrite.Kept.class);
+    assertThat(storage.storeCommitment(two)).isInstanceOf(CommitmentWrite.Stored.class);
     var proof = new Equivocation(one.promise(), one.signed(), two.signed());
     storage.addEvidence(proof);
     storage.addEvidence(proof);
@@ -289,19 +289,19 @@ public abstract class StorageContract {
     var full = RawTxList.of(ByteString.copyFrom(filled(RawTxList.MAX_TXLIST - 100, 1)));
     var first = naming(1, full);
     assertThat(storage.storeCommitment(first, Optional.of(full)))
-        .isEqualTo(new CommitmentWrite.Kept(PreconfHead.of(first.preconfirmation()), true));
+        .isEqualTo(new CommitmentWrite.Stored(PreconfHead.of(first.preconfirmation()), true));
     assertThat(storage.storeCommitment(first, Optional.of(full)))
-        .isEqualTo(new CommitmentWrite.KeptBefore(false));
+        .isEqualTo(new CommitmentWrite.AlreadyStored(false));
     assertThat(storage.txList(full.hash())).contains(full.txList());
     assertThat(storage.size())
         .isEqualTo(new StorageSize(1, 1, full.txList().size() + LIST_OVERHEAD, 0));
     var large = RawTxList.of(ByteString.copyFrom(filled(200, 2)));
     assertThat(storage.storeCommitment(naming(2, large), Optional.of(large)))
-        .isEqualTo(new CommitmentWrite.NoRoom());
+        .isEqualTo(new CommitmentWrite.StorageFull());
     assertThat(storage.allFrom(UInt256.ZERO)).containsExactly(first);
     assertThat(storage.missingTxLists(10)).isEmpty();
     assertThat(storage.storeCommitment(naming(3, txList(1)), Optional.of(txList(1))))
-        .isInstanceOf(CommitmentWrite.Kept.class);
+        .isInstanceOf(CommitmentWrite.Stored.class);
     assertThat(storage.missingTxLists(10)).isEmpty();
   }
 

@@ -63,9 +63,9 @@ final class BindingReader {
     for (var leg : legs) {
       for (var i = 0; i < leg.bound().size(); i++) {
         var signed = leg.transactions().get(i);
-        var flaw = flawOf(signed.body(), leg.mailbox());
-        if (flaw.isPresent()) {
-          return refused(Fault.UNBOUND, leg.chain(), i, flaw.get());
+        var formatError = formatErrorOf(signed.body(), leg.mailbox());
+        if (formatError.isPresent()) {
+          return refused(Fault.UNBOUND, leg.chain(), i, formatError.get());
         }
         var entries = signed.body().accessList();
         var body = signed.body().withAccessList(entries.subList(0, entries.size() - 1));
@@ -102,7 +102,7 @@ final class BindingReader {
   }
 
   /** Returns the format error in a transaction's binding entry, if any. */
-  private static Optional<String> flawOf(Transaction body, Address mailbox) {
+  private static Optional<String> formatErrorOf(Transaction body, Address mailbox) {
     if (body.type() == Transaction.Type.LEGACY) {
       return Optional.of(" is a legacy transaction, which cannot carry the xT's binding");
     }

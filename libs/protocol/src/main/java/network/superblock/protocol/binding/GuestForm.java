@@ -80,8 +80,8 @@ public final class GuestForm {
               i,
               "call the router, with type 2, no value, and only the binding in its access list");
         }
-        var answers = i == 0 && calls(ANSWER, body.data());
-        if (!isHome && !answers && !(i == count - 1 && servesOneRollup(body.data()))) {
+        var responses = i == 0 && calls(ANSWER, body.data());
+        if (!isHome && !responses && !(i == count - 1 && servesOneRollup(body.data()))) {
           return refused(leg, i, "be a first answer, or a last serve that names only one rollup");
         }
         if (!isHome && body.gasLimit() != gas) {
@@ -125,12 +125,12 @@ public final class GuestForm {
     return Bytes.of(Keccak256.hash(signature.getBytes(US_ASCII))).slice(0, 4);
   }
 
-  private static Optional<Refused> refused(BoundLeg leg, int index, String duty) {
+  private static Optional<Refused> refused(BoundLeg leg, int index, String requirement) {
     return Optional.of(
         BindingReader.refused(
             Fault.UNBOUND,
             leg.chain(),
             index,
-            " accompanies a sponsored transaction, so it must " + duty));
+            " accompanies a sponsored transaction, so it must " + requirement));
   }
 }

@@ -9,13 +9,13 @@ import java.util.Optional;
 public final class BlockLimits {
 
   /** The minimum gas per transaction byte: the cost of a zero calldata byte (EIP-7623). */
-  private static final int GAS_OF_A_BYTE = 10;
+  private static final int MIN_GAS_PER_BYTE = 10;
 
   /** The highest block gas limit with which a rollup can take part in xTs. */
   public static final long MAX_GAS_LIMIT = 160_000_000;
 
   /** The maximum size of a block, including its execution requests and receipts. */
-  public static final long MAX_BYTES = MAX_GAS_LIMIT / GAS_OF_A_BYTE + (1 << 19);
+  public static final long MAX_BYTES = MAX_GAS_LIMIT / MIN_GAS_PER_BYTE + (1 << 19);
 
   /**
    * The maximum size of a Kafka record, rounded up to whole MiB. Fits the largest block and half a
@@ -32,7 +32,7 @@ public final class BlockLimits {
   private BlockLimits() {}
 
   /** Returns an error message if the gas limit is too high for the rollup to take part in xTs. */
-  public static Optional<String> objection(long gasLimit) {
+  public static Optional<String> checkGasLimit(long gasLimit) {
     return gasLimit <= MAX_GAS_LIMIT
         ? Optional.empty()
         : Optional.of(

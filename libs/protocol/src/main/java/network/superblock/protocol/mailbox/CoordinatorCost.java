@@ -74,12 +74,12 @@ public final class CoordinatorCost {
 
   /** Returns a gas limit for {@code begin}, with a margin for chains with other gas schedules. */
   public static long beginGasLimit(int partners, List<MailboxMessage> inbox) {
-    return withRoom(beginGas(partners, inbox)) + NEW_PARTNER_GAS * partners;
+    return withMargin(beginGas(partners, inbox)) + NEW_PARTNER_GAS * partners;
   }
 
   /** Returns a gas limit for {@code end}, with a margin for chains with other gas schedules. */
   public static long endGasLimit() {
-    return withRoom(END_GAS);
+    return withMargin(END_GAS);
   }
 
   /**
@@ -90,7 +90,7 @@ public final class CoordinatorCost {
     return new Wei(baseFee.amount().max(BigInteger.ONE));
   }
 
-  private static long withRoom(long gas) {
+  private static long withMargin(long gas) {
     return gas + gas / 2 + 50_000;
   }
 

@@ -31,28 +31,29 @@ public record Digests(SortedMap<ChainId, List<MailboxDigest>> byPeer) {
   /** Computes the digests from the mailbox reads and writes of each xT of a bundle. */
   public static Digests of(List<List<MailboxAccess>> xts) {
     var byPeer = new TreeMap<ChainId, List<MailboxDigest>>();
-    for (var place = 0; place < xts.size(); place++) {
-      for (var access : xts.get(place)) {
+    for (var position = 0; position < xts.size(); position++) {
+      for (var access : xts.get(position)) {
         var digests =
             byPeer.computeIfAbsent(
                 access.peer(),
                 _ -> new ArrayList<>(Collections.nCopies(xts.size(), MailboxDigest.NONE)));
-        digests.set(place, digests.get(place).with(access));
+        digests.set(position, digests.get(position).with(access));
       }
     }
     return new Digests(byPeer);
   }
 
   /** Returns the digest of the messages exchanged with {@code peer} by the xT at this index. */
-  public MailboxDigest towards(ChainId peer, int place) {
+  public MailboxDigest towards(ChainId peer, int position) {
     var digests = byPeer.getOrDefault(peer, List.of());
-    return place < digests.size() ? digests.get(place) : MailboxDigest.NONE;
+    return position < digests.size() ? digests.get(position) : MailboxDigest.NONE;
   }
 
   /** Returns the message digests of only the xTs at the given positions in the bundle. */
-  public Digests at(List<Integer> places) {
+  public Digests at(List<Integer> positions) {
     var kept = new TreeMap<>(byPeer);
-    kept.replaceAll((peer, _) -> places.stream().map(place -> towards(peer, place)).toList());
+    kept.replaceAll(
+        (peer, _) -> positions.stream().map(position -> towards(peer, position)).toList());
     return new Digests(kept);
   }
 }

@@ -17,9 +17,9 @@ public record MailboxDigest(Hash32 sent, Hash32 received) {
   MailboxDigest with(MailboxAccess access) {
     return switch (access) {
       case MailboxAccess.Written(var message) ->
-          new MailboxDigest(MailboxFold.fold(sent, message), received);
+          new MailboxDigest(MailboxHashChain.append(sent, message), received);
       case MailboxAccess.Consumed(var message) ->
-          new MailboxDigest(sent, MailboxFold.fold(received, message));
+          new MailboxDigest(sent, MailboxHashChain.append(received, message));
     };
   }
 }

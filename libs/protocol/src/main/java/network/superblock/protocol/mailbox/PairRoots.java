@@ -10,16 +10,16 @@ public record PairRoots(Hash32 inbox, Hash32 outbox) {
 
   /** Returns the roots after the {@code begin} of an xT in which the other chain takes part. */
   public PairRoots begun(XtId xt) {
-    return new PairRoots(MailboxFold.fold(inbox, xt), MailboxFold.fold(outbox, xt));
+    return new PairRoots(MailboxHashChain.append(inbox, xt), MailboxHashChain.append(outbox, xt));
   }
 
   /** Returns the roots after a message to or from the other chain. */
   public PairRoots after(MailboxAccess access) {
     return switch (access) {
       case MailboxAccess.Written(var message) ->
-          new PairRoots(inbox, MailboxFold.fold(outbox, message));
+          new PairRoots(inbox, MailboxHashChain.append(outbox, message));
       case MailboxAccess.Consumed(var message) ->
-          new PairRoots(MailboxFold.fold(inbox, message), outbox);
+          new PairRoots(MailboxHashChain.append(inbox, message), outbox);
     };
   }
 

@@ -11,7 +11,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.mailbox.MailboxFold;
+import network.superblock.protocol.mailbox.MailboxHashChain;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
@@ -94,8 +94,8 @@ public record Bundle(
   }
 
   /** Lists the messages that {@code begin} delivers on a rollup to the xT at this index. */
-  public List<MailboxMessage> inboxOf(int place, ChainId chain) {
-    return messages.get(place).stream()
+  public List<MailboxMessage> inboxOf(int position, ChainId chain) {
+    return messages.get(position).stream()
         .filter(message -> message.header().destination().equals(chain))
         .toList();
   }
@@ -120,10 +120,10 @@ public record Bundle(
    */
   public Hash32 planHash() {
     var hash = Hash32.ZERO;
-    for (var place = 0; place < messages.size(); place++) {
-      for (var message : messages.get(place)) {
-        var placed = Keccak256.hash(hash.bytes().concat(AbiWord.of(place).bytes()));
-        hash = MailboxFold.fold(placed, message);
+    for (var position = 0; position < messages.size(); position++) {
+      for (var message : messages.get(position)) {
+        var withPosition = Keccak256.hash(hash.bytes().concat(AbiWord.of(position).bytes()));
+        hash = MailboxHashChain.append(withPosition, message);
       }
     }
     return hash;

@@ -84,7 +84,7 @@ public record L2Block(
   }
 
   /** Returns a copy that lists the committed xTs which the rollup abandons. */
-  public L2Block givingUp(List<BrokenXt> xts) {
+  public L2Block withBroken(List<BrokenXt> xts) {
     return new L2Block(
         slot, chain, number, hash, parentHash, includedXts, block, requests, evidence, xts, head);
   }

@@ -89,7 +89,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
      * Returns true if the xTs are simply retried. An abort counts against an xT only if it ran
      * alone, on the state for which it was planned, and its execution did not time out.
      */
-    public boolean putsOff() {
+    public boolean defersXts() {
       return decision instanceof Decision.Abort abort
           && (xts.size() > 1 || abort.isForStalePlan() || abort.isForSlowTrial());
     }

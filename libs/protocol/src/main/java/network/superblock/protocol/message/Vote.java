@@ -37,7 +37,7 @@ public record Vote(
   }
 
   /** Returns a copy with the lifetime, clamped to the wire format's range of 1 ms to 24 days. */
-  public Vote lasting(Duration time) {
+  public Vote withLifetime(Duration time) {
     var limit = Duration.ofMillis(Math.clamp(time.toMillis(), 1, Integer.MAX_VALUE));
     return new Vote(instance, xt, from, number, ballot, Optional.of(limit));
   }

@@ -100,7 +100,7 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
                 .withTransaction(index, raw));
       }
       if (TransactionDecoder.tipOf(raw, baseFee).compareTo(minTip) < 0) {
-        return forNow("each transaction needs a tip of %s wei per gas".formatted(minTip));
+        return temporaryRefusal("each transaction needs a tip of %s wei per gas".formatted(minTip));
       }
     }
     return objectionTo(Size.of(partners, inbox, leg), gasLimit);
@@ -128,10 +128,10 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
   /** Refuses a leg that is too large even for a block without other xTs. */
   public Optional<VoteRefusal> objectionTo(Size leg, long gasLimit) {
     if (leg.gas() + CoordinatorCost.END_GAS > gasOfXts(gasLimit)) {
-      return forNow("xTs may have %d gas of a block".formatted(gasOfXts(gasLimit)));
+      return temporaryRefusal("xTs may have %d gas of a block".formatted(gasOfXts(gasLimit)));
     }
     if (Collections.max(leg.bytes()) > throttle.transactionBytes()) {
-      return forNow(
+      return temporaryRefusal(
           "its batcher allows %d bytes in a transaction".formatted(throttle.transactionBytes()));
     }
     return objectionToBytes(leg.totalBytes());
@@ -140,7 +140,8 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
   /** Rejects legs whose total size exceeds the batcher's limit for a block. */
   public Optional<VoteRefusal> objectionToBytes(long bytes) {
     return bytes > bytesOfXts()
-        ? forNow("its batcher allows %d bytes in a block".formatted(throttle.blockBytes()))
+        ? temporaryRefusal(
+            "its batcher allows %d bytes in a block".formatted(throttle.blockBytes()))
         : Optional.empty();
   }
 
@@ -154,7 +155,7 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
         .anyMatch(it -> it.account().equals(INTEROP_INBOX));
   }
 
-  private static Optional<VoteRefusal> forNow(String rule) {
+  private static Optional<VoteRefusal> temporaryRefusal(String rule) {
     return Optional.of(new VoteRefusal(VoteRefusal.Cause.OPERATOR_POLICY, rule));
   }
 }

@@ -3,7 +3,7 @@ package network.superblock.protocol.planning;
 import java.util.List;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.ContractLog;
-import network.superblock.protocol.block.ResultRoom;
+import network.superblock.protocol.block.ResultBudget;
 import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
@@ -22,7 +22,7 @@ public record SimulatedLeg(
   public static final int RESULT_BYTES = 32 << 10;
 
   /** A transaction costs 21,000 gas, and refunds give less than half of that back. */
-  private static final long LEAST_GAS = 10_000;
+  private static final long MIN_GAS = 10_000;
 
   /**
    * The result of one transaction.
@@ -37,16 +37,20 @@ public record SimulatedLeg(
 
     public CallResult {
       logs = List.copyOf(logs);
-      if (gasUsed < LEAST_GAS || gasUsed > LegBudget.GAS_LIMITS) {
+      if (gasUsed < MIN_GAS || gasUsed > LegBudget.GAS_LIMITS) {
         throw new IllegalArgumentException("no transaction uses " + gasUsed + " gas");
       }
     }
 
     /** Creates a result, truncating return data and logs to the remaining byte budget. */
     public static CallResult within(
-        ResultRoom room, long gasUsed, boolean usedMailbox, Bytes output, List<ContractLog> logs) {
-      var returned = room.take(output.size()) ? output : Bytes.EMPTY;
-      var kept = room.takeFirst(logs);
+        ResultBudget budget,
+        long gasUsed,
+        boolean usedMailbox,
+        Bytes output,
+        List<ContractLog> logs) {
+      var returned = budget.take(output.size()) ? output : Bytes.EMPTY;
+      var kept = budget.takeFirst(logs);
       var isCut = returned.size() < output.size() || kept.size() < logs.size();
       return new CallResult(gasUsed, usedMailbox, returned, kept, isCut);
     }
@@ -64,10 +68,10 @@ public record SimulatedLeg(
    */
   public SimulatedLeg {
     transactions = List.copyOf(transactions);
-    var room = new ResultRoom(RESULT_BYTES);
+    var budget = new ResultBudget(RESULT_BYTES);
     for (var each : transactions) {
-      if (!room.take(each.returnData().size())
-          || room.takeFirst(each.logs()).size() < each.logs().size()) {
+      if (!budget.take(each.returnData().size())
+          || budget.takeFirst(each.logs()).size() < each.logs().size()) {
         throw new IllegalArgumentException("the results exceed " + RESULT_BYTES + " bytes");
       }
     }

@@ -63,19 +63,19 @@ public final class LegBudget {
   }
 
   /** Rejects a leg whose total gas limit exceeds the budget, before it is executed. */
-  public static Optional<VoteRefusal> toGasLimits(long sum) {
+  public static Optional<VoteRefusal> checkGasLimits(long sum) {
     return over(sum, GAS_LIMITS, "its gas limits add up to %s; a leg may have %s");
   }
 
   /** Rejects a leg whose execution exceeded the budget of gas, calls or bytes. */
-  public static Optional<VoteRefusal> toWork(long gasUsed, long calls, long bytes) {
+  public static Optional<VoteRefusal> checkWork(long gasUsed, long calls, long bytes) {
     return over(gasUsed, GAS_USED, "it uses at least %s gas; a leg may use %s")
         .or(() -> over(calls, CALLS, "it makes at least %s calls; a leg may make %s"))
         .or(() -> over(bytes, BYTES, "its calls pass at least %s bytes; a leg may pass %s"));
   }
 
   /** Rejects a leg that needs more traces than the budget allows. */
-  public static Optional<VoteRefusal> toTraces(int count) {
+  public static Optional<VoteRefusal> checkTraces(int count) {
     return over(count, TRACES, "%s of its transactions need a trace; a leg may have %s");
   }
 
@@ -87,10 +87,10 @@ public final class LegBudget {
             .formatted(CALLS, BYTES));
   }
 
-  private static Optional<VoteRefusal> over(long amount, long limit, String words) {
+  private static Optional<VoteRefusal> over(long amount, long limit, String format) {
     return amount > limit
         ? Optional.of(
-            new VoteRefusal(VoteRefusal.Cause.OVER_BUDGET, words.formatted(amount, limit)))
+            new VoteRefusal(VoteRefusal.Cause.OVER_BUDGET, format.formatted(amount, limit)))
         : Optional.empty();
   }
 }

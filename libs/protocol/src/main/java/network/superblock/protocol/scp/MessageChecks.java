@@ -31,13 +31,13 @@ public final class MessageChecks {
   private MessageChecks() {}
 
   /** Refuses a leg whose messages cannot reach its {@code peers}, the xT's other rollups. */
-  public static Optional<VoteRefusal> toWrites(
+  public static Optional<VoteRefusal> checkWrites(
       ChainId chain, Set<ChainId> peers, List<MailboxMessage> written) {
-    return toSize(written)
-        .or(() -> toRepeats(written))
+    return checkSize(written)
+        .or(() -> checkDuplicates(written))
         .or(() ->
             written.stream()
-                .flatMap(message -> toWrite(chain, peers, message.header()).stream())
+                .flatMap(message -> checkWrite(chain, peers, message.header()).stream())
                 .findFirst());
   }
 
@@ -45,7 +45,7 @@ public final class MessageChecks {
    * Refuses a leg that writes more to a peer than an inbox may hold, because the peer would have to
    * read all of it.
    */
-  private static Optional<VoteRefusal> toSize(List<MailboxMessage> written) {
+  private static Optional<VoteRefusal> checkSize(List<MailboxMessage> written) {
     var byPeer = written.stream().collect(groupingBy(message -> message.header().destination()));
     return byPeer.values().stream().allMatch(InboxLimits::allow)
         ? Optional.empty()
@@ -56,7 +56,7 @@ public final class MessageChecks {
    * Rejects a leg that writes the same header twice. The mailbox prevents that, but a contract can
    * forge a missing-message error that lists a duplicate.
    */
-  private static Optional<VoteRefusal> toRepeats(List<MailboxMessage> written) {
+  private static Optional<VoteRefusal> checkDuplicates(List<MailboxMessage> written) {
     var headers = new HashSet<MailboxHeader>();
     for (var message : written) {
       if (!headers.add(message.header())) {
@@ -66,7 +66,7 @@ public final class MessageChecks {
     return Optional.empty();
   }
 
-  private static Optional<VoteRefusal> toWrite(
+  private static Optional<VoteRefusal> checkWrite(
       ChainId chain, Set<ChainId> peers, MailboxHeader header) {
     if (!header.source().equals(chain)) {
       return refusal(EXECUTION_FAILED, "it cannot write " + header.text());
@@ -80,7 +80,7 @@ public final class MessageChecks {
   }
 
   /** Refuses a leg that has read a message which its {@code begin} did not deliver. */
-  public static Optional<VoteRefusal> toReads(
+  public static Optional<VoteRefusal> checkReads(
       List<MailboxMessage> delivered, List<MailboxMessage> consumed) {
     return consumed.stream()
         .filter(message -> !delivered.contains(message))
@@ -89,17 +89,18 @@ public final class MessageChecks {
   }
 
   /** Rejects a leg that waits for a message that cannot arrive or was already delivered. */
-  public static Optional<VoteRefusal> toMiss(
+  public static Optional<VoteRefusal> checkMissingMessage(
       ChainId chain, Set<ChainId> peers, List<MailboxMessage> delivered, MailboxHeader header) {
     if (!header.destination().equals(chain) || !peers.contains(header.source())) {
-      return miss(EXECUTION_FAILED, header, ", which no other participant can send");
+      return missingMessageRefusal(
+          EXECUTION_FAILED, header, ", which no other participant can send");
     }
     if (!isUtf8(header.label())) {
-      return miss(LABEL_NOT_UTF8, header, "");
+      return missingMessageRefusal(LABEL_NOT_UTF8, header, "");
     }
     // Reject a delivered message reported as missing, or a contract could force endless retries.
     return delivered.stream().anyMatch(message -> message.header().equals(header))
-        ? miss(EXECUTION_FAILED, header, " although that was delivered")
+        ? missingMessageRefusal(EXECUTION_FAILED, header, " although that was delivered")
         : Optional.empty();
   }
 
@@ -116,7 +117,7 @@ public final class MessageChecks {
     return Optional.of(new VoteRefusal(cause, detail));
   }
 
-  private static Optional<VoteRefusal> miss(
+  private static Optional<VoteRefusal> missingMessageRefusal(
       VoteRefusal.Cause cause, MailboxHeader header, String remark) {
     return refusal(cause, "it asks for " + header.text() + remark)
         .map(refusal -> refusal.withMissingMessage(header));

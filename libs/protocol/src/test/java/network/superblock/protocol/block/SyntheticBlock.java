@@ -36,7 +36,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.MailboxAccess.Written;
 import network.superblock.protocol.mailbox.MailboxEvent;
-import network.superblock.protocol.mailbox.MailboxFold;
+import network.superblock.protocol.mailbox.MailboxHashChain;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.MailboxMessage;
@@ -176,13 +176,13 @@ public final class SyntheticBlock {
     if (access instanceof Written) {
       mailbox.merge(
           header.destination(),
-          new PairRoots(Hash32.ZERO, MailboxFold.fold(Hash32.ZERO, message)),
-          (old, _) -> new PairRoots(old.inbox(), MailboxFold.fold(old.outbox(), message)));
+          new PairRoots(Hash32.ZERO, MailboxHashChain.append(Hash32.ZERO, message)),
+          (old, _) -> new PairRoots(old.inbox(), MailboxHashChain.append(old.outbox(), message)));
     } else {
       mailbox.merge(
           header.source(),
-          new PairRoots(MailboxFold.fold(Hash32.ZERO, message), Hash32.ZERO),
-          (old, _) -> new PairRoots(MailboxFold.fold(old.inbox(), message), old.outbox()));
+          new PairRoots(MailboxHashChain.append(Hash32.ZERO, message), Hash32.ZERO),
+          (old, _) -> new PairRoots(MailboxHashChain.append(old.inbox(), message), old.outbox()));
     }
   }
 

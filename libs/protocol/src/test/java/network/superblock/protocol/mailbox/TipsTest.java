@@ -27,7 +27,7 @@ class TipsTest {
     assertThat(check(signed(Transaction.Type.DYNAMIC_FEE, 1_000, 0)))
         .hasValueSatisfying(refusal -> {
           assertThat(refusal.missingTip()).isEqualTo(OWED).isGreaterThan(BASE_FEE.times(42_000));
-          assertThat(refusal.isForNow()).isFalse();
+          assertThat(refusal.isTransient()).isFalse();
         });
   }
 

@@ -33,11 +33,11 @@ class DecisionTest {
   void anAbortCountsOnlyAgainstAnXtThatRanAloneOnItsPlansState() {
     var stale = new VoteRefusal(VoteRefusal.Cause.STALE_PLAN, "");
 
-    assertThat(votedDown(Fixtures.REVERTED, Bundle.of(XT)).putsOff()).isFalse();
-    assertThat(votedDown(stale, Bundle.of(XT)).putsOff()).isTrue();
-    assertThat(votedDown(Fixtures.REVERTED, Bundle.of(XT, Fixtures.xt("second", A, B))).putsOff())
+    assertThat(votedDown(Fixtures.REVERTED, Bundle.of(XT)).defersXts()).isFalse();
+    assertThat(votedDown(stale, Bundle.of(XT)).defersXts()).isTrue();
+    assertThat(votedDown(Fixtures.REVERTED, Bundle.of(XT, Fixtures.xt("second", A, B))).defersXts())
         .isTrue();
-    assertThat(Fixtures.commits(INSTANCE, XT).putsOff()).isFalse();
+    assertThat(Fixtures.commits(INSTANCE, XT).defersXts()).isFalse();
   }
 
   @Test

@@ -40,7 +40,7 @@ public final class Failpoints {
   /** Halts or pauses the process if a test armed this failpoint. */
   public static void reach(String point) {
     if (ARMED != null) {
-      obey(Path.of(ARMED, point));
+      trigger(Path.of(ARMED, point));
     }
     if (observer != null) {
       observer.accept(point);
@@ -69,7 +69,7 @@ public final class Failpoints {
     }
   }
 
-  private static void obey(Path armed) {
+  private static void trigger(Path armed) {
     if (!Files.exists(armed)) {
       return;
     }

@@ -61,8 +61,9 @@ public final class EventStreams {
    *
    * @return fails before anything is sent if the first read of the history fails
    */
-  public <T> Flux<ServerSentEvent<T>> after(long id, EventHistory<T> history, NewEventSignal news) {
-    return serve(chunks(id, history, news));
+  public <T> Flux<ServerSentEvent<T>> after(
+      long id, EventHistory<T> history, NewEventSignal updates) {
+    return serve(chunks(id, history, updates));
   }
 
   private <T> Flux<ServerSentEvent<T>> serve(Flux<List<StreamEvent<T>>> chunks) {
@@ -98,11 +99,11 @@ public final class EventStreams {
       EventHistory<R> all,
       Function<R, S> subjectOf,
       Function<R, T> convert,
-      NewEventSignal news) {
+      NewEventSignal updates) {
     var changes =
         newest
             .flatMapMany(id ->
-                chunks(id, all, news)
+                chunks(id, all, updates)
                     .filter(chunk -> !chunk.isEmpty())
                     .map(chunk ->
                         chunk.stream().collect(groupingBy(it -> subjectOf.apply(it.data()))))
@@ -125,30 +126,30 @@ public final class EventStreams {
   }
 
   private <T> Flux<List<StreamEvent<T>>> chunks(
-      long id, EventHistory<T> history, NewEventSignal news) {
-    var ticks = news.ticks().map(_ -> List.<StreamEvent<T>>of());
+      long id, EventHistory<T> history, NewEventSignal updates) {
+    var ticks = updates.ticks().map(_ -> List.<StreamEvent<T>>of());
     return follow(id, history, withReads(ticks).onBackpressureLatest());
   }
 
   /** Adds triggers for the initial and periodic history reads. Subscribes first, to avoid gaps. */
-  private <T> Flux<List<T>> withReads(Flux<List<T>> news) {
+  private <T> Flux<List<T>> withReads(Flux<List<T>> updates) {
     var reads = Flux.interval(keepAlive).onBackpressureDrop().startWith(0L);
-    return news.mergeWith(reads.map(_ -> List.of()));
+    return updates.mergeWith(reads.map(_ -> List.of()));
   }
 
   /**
    * Emits each event after {@code id} once, in chunks.
    *
-   * @param news brings the next events, or an empty list if the history must be read for them
+   * @param updates brings the next events, or an empty list if the history must be read for them
    */
   private static <T> Flux<List<StreamEvent<T>>> follow(
-      long id, EventHistory<T> history, Flux<List<StreamEvent<T>>> news) {
+      long id, EventHistory<T> history, Flux<List<StreamEvent<T>>> updates) {
     return Flux.defer(() -> {
       var seen = new AtomicLong(id);
       var hasRead = new AtomicBoolean();
       Consumer<List<StreamEvent<T>>> note = chunk -> chunk.forEach(event -> seen.set(event.id()));
       var next = Mono.defer(() -> history.after(seen.get(), CHUNK).collectList()).doOnNext(note);
-      return news.concatMap(
+      return updates.concatMap(
           events ->
               !hasRead.getAndSet(true) || events.isEmpty()
                   ? next.expand(chunk -> chunk.size() < CHUNK ? Mono.empty() : next)

@@ -12,7 +12,7 @@ public final class NewEventSignal {
    * Wakes the streams, and never blocks. Call it once {@link EventHistory#after} can find the
    * event.
    */
-  public void tell() {
+  public void signal() {
     // Retry on contention: a concurrent signal may be handled before this event is visible.
     while (sink.tryEmitNext(true) == Sinks.EmitResult.FAIL_NON_SERIALIZED) {
       Thread.onSpinWait();

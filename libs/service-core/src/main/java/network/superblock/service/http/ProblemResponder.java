@@ -32,7 +32,7 @@ final class ProblemResponder implements WebExceptionHandler {
   private static final Logger log = LoggerFactory.getLogger(ProblemResponder.class);
 
   private final JsonMapper json;
-  private final RetryPauses pauses = new RetryPauses(System.nanoTime());
+  private final RetryAfterSchedule pauses = new RetryAfterSchedule(System.nanoTime());
   private final OutageLog outage = new OutageLog(log, "no request has failed for a minute");
   private final Disposable.Swap allClear = Disposables.swap();
 
@@ -56,7 +56,7 @@ final class ProblemResponder implements WebExceptionHandler {
     response.setStatusCode(HttpStatusCode.valueOf(problem.getStatus()));
     var headers = response.getHeaders();
     headers.setContentType(MediaType.APPLICATION_PROBLEM_JSON);
-    if (mayPass(problem) && !headers.containsHeader(HttpHeaders.RETRY_AFTER)) {
+    if (isRetryable(problem) && !headers.containsHeader(HttpHeaders.RETRY_AFTER)) {
       var seconds =
           ProblemType.OVERLOADED.uri().equals(problem.getType())
               ? pauses.nextSeconds(System.nanoTime())
@@ -79,7 +79,7 @@ final class ProblemResponder implements WebExceptionHandler {
     outage.failed("a request cannot be served: " + Failures.describe(failure));
   }
 
-  private static boolean mayPass(ProblemDetail problem) {
+  private static boolean isRetryable(ProblemDetail problem) {
     return problem.getStatus() == HttpStatus.SERVICE_UNAVAILABLE.value()
         || problem.getStatus() == HttpStatus.TOO_MANY_REQUESTS.value();
   }

@@ -76,15 +76,15 @@ final class Problems {
 
   private static String explain(JacksonException failure) {
     var at = failure.getLocation();
-    var place =
+    var location =
         at == null || at.getLineNr() < 1
             ? ""
             : " (line " + at.getLineNr() + ", column " + at.getColumnNr() + ")";
     if (failure instanceof StreamReadException) {
-      return "The body is not JSON" + place;
+      return "The body is not JSON" + location;
     }
     if (!(failure instanceof DatabindException)) {
-      return "The body cannot be read" + place;
+      return "The body cannot be read" + location;
     }
     var path = new StringBuilder();
     for (var step : failure.getPath()) {
@@ -100,7 +100,7 @@ final class Problems {
       return "The field %s is unknown; the fields there are %s"
           .formatted(path, String.join(", ", known));
     }
-    return subject + whyInvalid(failure).orElse(" is missing or of a wrong kind" + place);
+    return subject + whyInvalid(failure).orElse(" is missing or of a wrong kind" + location);
   }
 
   /** Returns a constructor's validation message, unless it would leak a Java class name. */

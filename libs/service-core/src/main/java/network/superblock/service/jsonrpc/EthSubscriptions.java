@@ -66,10 +66,10 @@ final class EthSubscriptions {
     var kind = parameters.path(0).isString() ? parameters.remove(0).stringValue() : "";
     var filter =
         switch (kind) {
-          case HEADS -> ask("eth_newBlockFilter");
+          case HEADS -> request("eth_newBlockFilter");
           case PENDING -> methods.call(caller, "eth_newPendingTransactionFilter", parameters);
           case "logs" ->
-              ask(
+              request(
                   "eth_newFilter",
                   parameters.hasNonNull(0) ? parameters.get(0) : NODES.objectNode());
           default ->
@@ -98,7 +98,7 @@ final class EthSubscriptions {
 
   private void uninstall(JsonNode id) {
     // Ignore a failed uninstall: the execution client expires unused filters.
-    var _ = ask("eth_uninstallFilter", id).onErrorComplete().subscribe();
+    var _ = request("eth_uninstallFilter", id).onErrorComplete().subscribe();
   }
 
   /**
@@ -111,14 +111,14 @@ final class EthSubscriptions {
         // Poll blocks and logs only on a new head, and the mempool twice a second.
         .distinctUntilChanged(tick -> kind.equals(PENDING) ? tick / 5 : head.get())
         .onBackpressureLatest()
-        .concatMap(_ -> ask("eth_getFilterChanges", id).flatMapIterable(JsonNode::values), 0)
+        .concatMap(_ -> request("eth_getFilterChanges", id).flatMapIterable(JsonNode::values), 0)
         .concatMap(change -> kind.equals(HEADS) ? header(change) : Mono.just(change))
         .map(result -> notification(id, result))
         .onErrorComplete(_ -> !ids.contains(id));
   }
 
   private Mono<JsonNode> header(JsonNode hash) {
-    return ask("eth_getBlockByHash", hash, NODES.booleanNode(false))
+    return request("eth_getBlockByHash", hash, NODES.booleanNode(false))
         .ofType(ObjectNode.class)
         .map(block -> block.remove(List.of("transactions", "uncles", "withdrawals")));
   }
@@ -129,7 +129,7 @@ final class EthSubscriptions {
     return message;
   }
 
-  private Mono<JsonNode> ask(String method, JsonNode... parameters) {
+  private Mono<JsonNode> request(String method, JsonNode... parameters) {
     return Mono.defer(
         () -> methods.call(caller, method, NODES.arrayNode().addAll(List.of(parameters))));
   }

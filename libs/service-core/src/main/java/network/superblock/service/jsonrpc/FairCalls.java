@@ -36,17 +36,17 @@ public final class FairCalls {
    * @param reserved the number of permits reserved for callers with no running call
    * @param target a call is rejected if a call ahead of it has waited longer than this
    */
-  private record Line(int length, int reserved, Duration target) {
-    static final Line LONG = new Line(WAITING, 0, FOREVER);
+  private record QueueLimits(int length, int reserved, Duration target) {
+    static final QueueLimits LONG = new QueueLimits(WAITING, 0, FOREVER);
   }
 
   private record Call(Runnable task, long sinceNanos) {}
 
-  private final int atATime;
+  private final int maxConcurrent;
   private final int perCaller;
   private final Duration slow;
   private final int pause;
-  private final Line line;
+  private final QueueLimits limits;
   private final ThreadFactory threads;
 
   /** The waiting calls by caller, in round-robin order. */
@@ -60,18 +60,19 @@ public final class FairCalls {
    * Creates an empty queue.
    *
    * @param name names the threads
-   * @param atATime the maximum of concurrent calls
+   * @param maxConcurrent the maximum of concurrent calls
    * @param perCaller the maximum of concurrent calls per caller
    * @param slow a longer call counts against its caller's limit for twice its duration
    */
-  public FairCalls(String name, int atATime, int perCaller, Duration slow) {
-    this(name, atATime, perCaller, slow, 0, Line.LONG);
+  public FairCalls(String name, int maxConcurrent, int perCaller, Duration slow) {
+    this(name, maxConcurrent, perCaller, slow, 0, QueueLimits.LONG);
   }
 
-  private FairCalls(String name, int atATime, int perCaller, Duration slow, int pause, Line line) {
-    this.line = line;
+  private FairCalls(
+      String name, int maxConcurrent, int perCaller, Duration slow, int pause, QueueLimits limits) {
+    this.limits = limits;
     this.pause = pause;
-    this.atATime = atATime;
+    this.maxConcurrent = maxConcurrent;
     this.perCaller = perCaller;
     this.slow = slow;
     this.threads = Thread.ofVirtual().name(name).factory();
@@ -82,8 +83,8 @@ public final class FairCalls {
    * across all callers. A caller runs one call at a time, and after a slow call waits at least five
    * times its duration.
    */
-  public static FairCalls paced(String name, int places, Duration slow) {
-    return new FairCalls(name, places, 1, slow, PARTS * places - 1, Line.LONG);
+  public static FairCalls paced(String name, int permits, Duration slow) {
+    return new FairCalls(name, permits, 1, slow, PARTS * permits - 1, QueueLimits.LONG);
   }
 
   /**
@@ -94,9 +95,15 @@ public final class FairCalls {
    * @param maxWaiting above this queue length, only callers with no waiting call are admitted
    * @param target a call is rejected if a call ahead of it has waited longer than this
    */
-  public static FairCalls withShortLine(String name, int atATime, int maxWaiting, Duration target) {
+  public static FairCalls withShortQueue(
+      String name, int maxConcurrent, int maxWaiting, Duration target) {
     return new FairCalls(
-        name, atATime, atATime, FOREVER, 0, new Line(maxWaiting, atATime / 2, target));
+        name,
+        maxConcurrent,
+        maxConcurrent,
+        FOREVER,
+        0,
+        new QueueLimits(maxWaiting, maxConcurrent / 2, target));
   }
 
   /**
@@ -128,10 +135,10 @@ public final class FairCalls {
 
   private synchronized boolean add(String caller, Call task) {
     var own = waiting.get(caller);
-    if (own != null && (own.size() >= WAITING_PER_CALLER || allWaiting >= line.length())) {
+    if (own != null && (own.size() >= WAITING_PER_CALLER || allWaiting >= limits.length())) {
       return false;
     }
-    if (!line.target().equals(FOREVER) && isBehindLateCall(caller)) {
+    if (!limits.target().equals(FOREVER) && isBehindLateCall(caller)) {
       return false;
     }
     waiting.computeIfAbsent(caller, _ -> new ArrayDeque<>()).add(task);
@@ -144,7 +151,7 @@ public final class FairCalls {
    * Checks for an overdue call queued ahead: the caller's own, or one of a caller with no permit.
    */
   private boolean isBehindLateCall(String caller) {
-    var limit = System.nanoTime() - line.target().toNanos();
+    var limit = System.nanoTime() - limits.target().toNanos();
     return waiting.entrySet().stream()
         .filter(each -> each.getKey().equals(caller) || !running.containsKey(each.getKey()))
         .anyMatch(each -> each.getValue().element().sinceNanos() - limit < 0);
@@ -161,8 +168,8 @@ public final class FairCalls {
   }
 
   private void startNext() {
-    if (allRunning < atATime) {
-      var share = allRunning < atATime - line.reserved() ? perCaller : 1;
+    if (allRunning < maxConcurrent) {
+      var share = allRunning < maxConcurrent - limits.reserved() ? perCaller : 1;
       waiting.keySet().stream()
           .filter(caller -> running.getOrDefault(caller, 0) < share)
           .findFirst()
@@ -192,11 +199,11 @@ public final class FairCalls {
       task.run();
     } finally {
       var took = Duration.ofNanos(System.nanoTime() - start);
-      var rest = took.compareTo(slow) > 0 ? took.toNanos() : 0;
-      sleep(rest * pause);
+      var cooldown = took.compareTo(slow) > 0 ? took.toNanos() : 0;
+      sleep(cooldown * pause);
       ended(caller);
-      sleep(rest * Math.ceilDiv(pause + 1, atATime));
-      rested(caller);
+      sleep(cooldown * Math.ceilDiv(pause + 1, maxConcurrent));
+      endCooldown(caller);
     }
   }
 
@@ -217,7 +224,7 @@ public final class FairCalls {
     startNext();
   }
 
-  private synchronized void rested(String caller) {
+  private synchronized void endCooldown(String caller) {
     running.computeIfPresent(caller, (_, count) -> count == 1 ? null : count - 1);
     startNext();
   }

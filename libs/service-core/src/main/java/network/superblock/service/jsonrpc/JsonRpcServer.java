@@ -44,7 +44,7 @@ public final class JsonRpcServer {
   private static final int INVALID_REQUEST = -32600;
 
   /** geth's limit on the size of a batch response, in bytes. */
-  private static final int LARGEST_ANSWER = 25_000_000;
+  private static final int MAX_RESPONSE_BYTES = 25_000_000;
 
   /** The approximate heap size of a parsed JSON value, however short its text is. */
   private static final int BYTES_PER_VALUE = 64;
@@ -81,16 +81,16 @@ public final class JsonRpcServer {
   /** Handles an HTTP request whose body has at most {@code maxBytes}. */
   public Mono<Void> serve(ServerWebExchange exchange, int maxBytes) {
     var response = exchange.getResponse();
-    return answer(exchange.getRequest().getBody(), maxBytes, Caller.of(exchange))
+    return reply(exchange.getRequest().getBody(), maxBytes, Caller.of(exchange))
         .singleOptional()
-        .flatMap(answer -> {
-          if (answer.isEmpty()) {
+        .flatMap(reply -> {
+          if (reply.isEmpty()) {
             response.setStatusCode(HttpStatus.NO_CONTENT);
             return response.setComplete();
           }
           response.getHeaders().setContentType(MediaType.APPLICATION_JSON);
-          response.getHeaders().setContentLength(answer.get().length);
-          return response.writeWith(Mono.just(response.bufferFactory().wrap(answer.get())));
+          response.getHeaders().setContentLength(reply.get().length);
+          return response.writeWith(Mono.just(response.bufferFactory().wrap(reply.get())));
         });
   }
 
@@ -101,7 +101,7 @@ public final class JsonRpcServer {
    * @param maxBytes a longer body fails with a {@code DataBufferLimitException}
    * @param caller a batch's further calls and costly methods take extra permits of its limiter
    */
-  public Mono<byte[]> answer(Flux<DataBuffer> body, int maxBytes, Caller caller) {
+  public Mono<byte[]> reply(Flux<DataBuffer> body, int maxBytes, Caller caller) {
     return Mono.using(
         () -> memory.lease(caller.name().value()),
         lease ->
@@ -109,7 +109,7 @@ public final class JsonRpcServer {
                 .map(JsonRpcServer::bytesOf)
                 .defaultIfEmpty(new byte[0])
                 .timeout(TIME_TO_SEND, Mono.error(JsonRpcServer::bodyIsLate))
-                .flatMap(bytes -> answer(bytes, caller, lease))
+                .flatMap(bytes -> reply(bytes, caller, lease))
                 .onErrorResume(JsonRpcException.class, e -> written(error(JSON.missingNode(), e))),
         Lease::end);
   }
@@ -127,7 +127,7 @@ public final class JsonRpcServer {
     return bytes;
   }
 
-  private Mono<byte[]> answer(byte[] body, Caller caller, Lease lease) {
+  private Mono<byte[]> reply(byte[] body, Caller caller, Lease lease) {
     if (!lease.grow(BYTES_PER_VALUE * valuesIn(body))) {
       throw noMemory();
     }
@@ -170,30 +170,30 @@ public final class JsonRpcServer {
           var call = calls.get(index);
           var tooLarge =
               Mono.defer(() -> {
-                size.set(LARGEST_ANSWER);
+                size.set(MAX_RESPONSE_BYTES);
                 return isNotification(call)
                     ? Mono.<byte[]>empty()
                     : refuse(call, INVALID_REQUEST, "response too large");
               });
-          return size.get() >= LARGEST_ANSWER
+          return size.get() >= MAX_RESPONSE_BYTES
               ? tooLarge
               : single(call, caller, index == 0 ? 0 : 1)
-                  .flatMap(answer ->
-                      size.addAndGet(answer.length) <= LARGEST_ANSWER && lease.grow(answer.length)
-                          ? Mono.just(answer)
+                  .flatMap(reply ->
+                      size.addAndGet(reply.length) <= MAX_RESPONSE_BYTES && lease.grow(reply.length)
+                          ? Mono.just(reply)
                           : tooLarge);
         })
         .collectList()
-        .filter(answers -> !answers.isEmpty())
+        .filter(responses -> !responses.isEmpty())
         .map(JsonRpcServer::array);
   }
 
-  private static byte[] array(List<byte[]> answers) {
-    var size = answers.stream().mapToInt(answer -> answer.length + 1).sum() + 1;
+  private static byte[] array(List<byte[]> responses) {
+    var size = responses.stream().mapToInt(reply -> reply.length + 1).sum() + 1;
     var text = new ByteArrayOutputStream(size);
-    for (var answer : answers) {
+    for (var reply : responses) {
       text.write(text.size() == 0 ? '[' : ',');
-      text.writeBytes(answer);
+      text.writeBytes(reply);
     }
     text.writeBytes("]".getBytes(UTF_8));
     return text.toByteArray();
@@ -209,7 +209,7 @@ public final class JsonRpcServer {
             permits > 0 && !caller.limiter().acquirePermission(permits)
                 ? Mono.<JsonNode>error(tooManyRequests())
                 : methods.call(caller, method.stringValue(), parametersOf(request)))
-        .<JsonNode>map(result -> answerTo(request).set("result", result))
+        .<JsonNode>map(result -> responseTo(request).set("result", result))
         .onErrorResume(failure -> Mono.just(error(request, explained(failure))))
         .filter(_ -> !isNotification(request))
         .map(JSON::writeValueAsBytes);
@@ -260,22 +260,22 @@ public final class JsonRpcServer {
     return written(error(request, JsonRpcException.own(code, message)));
   }
 
-  private static Mono<byte[]> written(JsonNode answer) {
-    return Mono.just(JSON.writeValueAsBytes(answer));
+  private static Mono<byte[]> written(JsonNode reply) {
+    return Mono.just(JSON.writeValueAsBytes(reply));
   }
 
   private static JsonNode error(JsonNode request, JsonRpcException failure) {
-    var answer = answerTo(request);
+    var reply = responseTo(request);
     var error =
-        answer.putObject("error").put("code", failure.code()).put("message", failure.nodeMessage());
+        reply.putObject("error").put("code", failure.code()).put("message", failure.nodeMessage());
     // Wallets decode a contract's custom error from the data.
     if (failure.data() != null) {
       error.put("data", failure.data());
     }
-    return answer;
+    return reply;
   }
 
-  private static ObjectNode answerTo(JsonNode request) {
+  private static ObjectNode responseTo(JsonNode request) {
     var id = request.path("id");
     return JSON.createObjectNode()
         .put("jsonrpc", "2.0")

@@ -109,7 +109,7 @@ public final class JsonRpcSockets {
     var subscriptions = new EthSubscriptions(server.methods(), caller, head);
     var serving = server.with((_, method, parameters) -> subscriptions.call(method, parameters));
     var refusing = server.with((_, _, _) -> Mono.error(JsonRpcServer.tooManyRequests()));
-    var answers =
+    var responses =
         session
             .receive()
             .filter(message -> message.getType() != WebSocketMessage.Type.PONG)
@@ -117,11 +117,11 @@ public final class JsonRpcSockets {
             .concatMap(
                 text ->
                     (caller.limiter().acquirePermission() ? serving : refusing)
-                        .answer(
+                        .reply(
                             Flux.just(DefaultDataBufferFactory.sharedInstance.wrap(text)),
                             text.length,
                             caller)
-                        .doOnNext(answer -> write(channel, answer))
+                        .doOnNext(response -> write(channel, response))
                         .then(Mono.fromSupplier(subscriptions::newNotifications)),
                 0)
             .doFinally(_ -> subscriptions.close())
@@ -129,7 +129,7 @@ public final class JsonRpcSockets {
             .doOnNext(notification -> write(channel, notification))
             .then();
     return Mono.firstWithSignal(
-            answers, pings(session), stopped.asMono(), session.closeStatus().then())
+            responses, pings(session), stopped.asMono(), session.closeStatus().then())
         .onErrorResume(_ -> session.close(CloseStatus.SERVER_ERROR));
   }
 

@@ -58,7 +58,7 @@ final class RemoteSigner implements Signer {
   @Override
   public Signature signHashOf(Bytes content) {
     var signed = Hash32.of(Keccak256.hash(content.toArray()));
-    var rsv = ask(content);
+    var rsv = requestSignature(content);
     for (var odd : new boolean[] {false, true}) {
       var signature = Signature.ofParts(Arrays.copyOf(rsv, Signature.SIZE), odd);
       if (signature.signerOf(signed).filter(address::equals).isPresent()) {
@@ -68,7 +68,7 @@ final class RemoteSigner implements Signer {
     throw unavailable("signs with another key than " + address);
   }
 
-  private byte[] ask(Bytes content) {
+  private byte[] requestSignature(Bytes content) {
     var request =
         HttpRequest.newBuilder(endpoint)
             .header("Content-Type", "application/json")
@@ -77,14 +77,14 @@ final class RemoteSigner implements Signer {
     // Time out on the future: HttpRequest's timeout covers only the response headers.
     var call = http.sendAsync(request, BodyHandlers.ofString());
     try {
-      var answer = call.get(properties.timeout().toNanos(), TimeUnit.NANOSECONDS);
-      if (answer.statusCode() == 404) {
+      var response = call.get(properties.timeout().toNanos(), TimeUnit.NANOSECONDS);
+      if (response.statusCode() == 404) {
         throw unavailable("has no key of " + address);
       }
-      if (answer.statusCode() != 200) {
-        throw unavailable("responded with " + answer.statusCode() + " instead of a signature");
+      if (response.statusCode() != 200) {
+        throw unavailable("responded with " + response.statusCode() + " instead of a signature");
       }
-      var text = answer.body().strip().replace("\"", "");
+      var text = response.body().strip().replace("\"", "");
       var bytes = Bytes.fromHex(text.startsWith("0x") ? text.substring(2) : text).toArray();
       if (bytes.length == SIGNATURE) {
         return bytes;

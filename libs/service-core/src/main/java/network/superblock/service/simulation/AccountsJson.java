@@ -37,7 +37,7 @@ public final class AccountsJson {
 
   private AccountsJson() {}
 
-  public static JsonNode question(List<Address> accounts) {
+  public static JsonNode request(List<Address> accounts) {
     var list = JsonNodeFactory.instance.arrayNode();
     accounts.forEach(account -> list.add(account.toString()));
     return list;
@@ -48,35 +48,35 @@ public final class AccountsJson {
    *
    * @throws IllegalArgumentException if it is no list of addresses, or too long
    */
-  public static List<Address> addresses(JsonNode question) {
-    if (!question.isArray() || question.size() > MAX_ACCOUNTS) {
+  public static List<Address> addresses(JsonNode request) {
+    if (!request.isArray() || request.size() > MAX_ACCOUNTS) {
       throw new IllegalArgumentException("expected at most " + MAX_ACCOUNTS + " addresses");
     }
-    return question.valueStream().map(each -> Address.fromHex(text(each))).toList();
+    return request.valueStream().map(each -> Address.fromHex(text(each))).toList();
   }
 
   /** Encodes the response. {@code states} must hold exactly one chain, and all the accounts. */
-  public static JsonNode answer(List<Address> accounts, AccountStates states) {
+  public static JsonNode response(List<Address> accounts, AccountStates states) {
     var chain = states.prices().entrySet().iterator().next();
     var prices = chain.getValue();
-    var answer =
+    var response =
         JsonNodeFactory.instance
             .objectNode()
             .put("baseFee", hex(prices.baseFee()))
             .put("minTip", hex(prices.minTip()));
-    answer
+    response
         .putObject("l1Fees")
         .put("perMillionBytes", hex(prices.l1Fees().perMillionBytes()))
         .put("perMillionGas", hex(prices.l1Fees().perMillionGas()))
         .put("perTransaction", hex(prices.l1Fees().perTransaction()));
-    var list = answer.putArray("accounts");
+    var list = response.putArray("accounts");
     for (var account : accounts) {
       var state = states.stateOf(new Account(chain.getKey(), account)).orElseThrow();
       list.addObject()
           .put("nonce", "0x" + Long.toHexString(state.nonce()))
           .put("balance", hex(state.balance()));
     }
-    return answer;
+    return response;
   }
 
   /**
@@ -84,8 +84,8 @@ public final class AccountsJson {
    *
    * @throws IllegalArgumentException if it is malformed or does not match these accounts
    */
-  public static AccountStates states(ChainId chain, List<Address> accounts, JsonNode answer) {
-    var list = answer.path("accounts");
+  public static AccountStates states(ChainId chain, List<Address> accounts, JsonNode response) {
+    var list = response.path("accounts");
     if (!list.isArray() || list.size() != accounts.size()) {
       throw new IllegalArgumentException("the response is about other accounts");
     }
@@ -99,11 +99,11 @@ public final class AccountsJson {
       states.put(
           new Account(chain, accounts.get(i)), new AccountStates.State(nonce.longValue(), balance));
     }
-    var l1 = answer.path("l1Fees");
+    var l1 = response.path("l1Fees");
     var prices =
         new AccountStates.Prices(
-            new Wei(quantity(answer.path("baseFee"))),
-            price(answer, "minTip"),
+            new Wei(quantity(response.path("baseFee"))),
+            price(response, "minTip"),
             new L1Fees(
                 price(l1, "perMillionBytes"),
                 price(l1, "perMillionGas"),

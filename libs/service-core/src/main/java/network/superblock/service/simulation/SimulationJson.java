@@ -62,8 +62,8 @@ public final class SimulationJson {
   private interface Accesses {}
 
   /** The response to a bundle simulation. It has no legs if the sequencer refused the request. */
-  private record BundleAnswer(boolean refused, List<SimulatedLeg> legs) {
-    BundleAnswer {
+  private record BundleResponse(boolean refused, List<SimulatedLeg> legs) {
+    BundleResponse {
       legs = List.copyOf(legs);
     }
   }
@@ -78,16 +78,16 @@ public final class SimulationJson {
   }
 
   /** Encodes a bundle simulation's response. An empty {@code legs} means a refusal. */
-  public static JsonNode writeBundleAnswer(Optional<List<SimulatedLeg>> legs) {
-    return JSON.valueToTree(new BundleAnswer(legs.isEmpty(), legs.orElse(List.of())));
+  public static JsonNode writeBundleResponse(Optional<List<SimulatedLeg>> legs) {
+    return JSON.valueToTree(new BundleResponse(legs.isEmpty(), legs.orElse(List.of())));
   }
 
-  public static JsonNode write(SimulateLegRequest question) {
-    return JSON.valueToTree(question);
+  public static JsonNode write(SimulateLegRequest request) {
+    return JSON.valueToTree(request);
   }
 
-  public static JsonNode write(SimulatedLeg answer) {
-    return JSON.valueToTree(answer);
+  public static JsonNode write(SimulatedLeg response) {
+    return JSON.valueToTree(response);
   }
 
   public static JsonNode write(AnnouncedBlock block) {
@@ -141,23 +141,23 @@ public final class SimulationJson {
    * @return one result for each leg; empty if the rollup has refused the round
    * @throws IllegalArgumentException if it is malformed, or does not fit the round
    */
-  public static Optional<List<SimulatedLeg>> bundleAnswer(JsonNode json, BundleRound round) {
-    var answer = read(json, BundleAnswer.class);
-    if (answer.refused()) {
+  public static Optional<List<SimulatedLeg>> bundleResponse(JsonNode json, BundleRound round) {
+    var response = read(json, BundleResponse.class);
+    if (response.refused()) {
       return Optional.empty();
     }
-    if (answer.legs().size() != round.legs().size()) {
+    if (response.legs().size() != round.legs().size()) {
       throw new IllegalArgumentException("the results do not fit the round");
     }
-    for (var place = 0; place < answer.legs().size(); place++) {
-      var leg = answer.legs().get(place);
-      requireFit(leg, round.legs().get(place).transactions().size());
+    for (var index = 0; index < response.legs().size(); index++) {
+      var leg = response.legs().get(index);
+      requireFit(leg, round.legs().get(index).transactions().size());
       if (leg.transactions().stream()
           .anyMatch(it -> !it.returnData().isEmpty() || !it.logs().isEmpty())) {
         throw new IllegalArgumentException("a bundle's results have no return data and no logs");
       }
     }
-    return Optional.of(answer.legs());
+    return Optional.of(response.legs());
   }
 
   /**
@@ -165,9 +165,9 @@ public final class SimulationJson {
    *
    * @throws IllegalArgumentException if it does not
    */
-  public static void requireFit(SimulatedLeg answer, int transactions) {
-    var expected = answer.result() instanceof SimulationResult.Succeeded ? transactions : 0;
-    if (answer.transactions().size() != expected) {
+  public static void requireFit(SimulatedLeg response, int transactions) {
+    var expected = response.result() instanceof SimulationResult.Succeeded ? transactions : 0;
+    if (response.transactions().size() != expected) {
       throw new IllegalArgumentException("the results do not fit the leg");
     }
   }
@@ -177,7 +177,7 @@ public final class SimulationJson {
    *
    * @throws IllegalArgumentException if it is malformed, or asks for too much
    */
-  public static SimulateLegRequest question(JsonNode json) {
+  public static SimulateLegRequest request(JsonNode json) {
     return read(json, SimulateLegRequest.class);
   }
 
@@ -186,7 +186,7 @@ public final class SimulationJson {
    *
    * @throws IllegalArgumentException if it is malformed
    */
-  public static SimulatedLeg answer(JsonNode json) {
+  public static SimulatedLeg response(JsonNode json) {
     return read(json, SimulatedLeg.class);
   }
 

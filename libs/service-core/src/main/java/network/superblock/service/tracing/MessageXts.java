@@ -43,7 +43,7 @@ final class MessageXts {
   private static final int REMEMBERED = 1024;
 
   // FIFO eviction: a full Caffeine cache would drop new blocks before their verdicts arrive.
-  private final Map<Hash32, List<XtId>> behind =
+  private final Map<Hash32, List<XtId>> xtsByHash =
       new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<Hash32, List<XtId>> eldest) {
@@ -86,12 +86,12 @@ final class MessageXts {
 
   private synchronized List<XtId> remembered(Hash32 hash, List<XtId> xts) {
     if (!xts.isEmpty()) {
-      behind.put(hash, xts);
+      xtsByHash.put(hash, xts);
     }
     return xts;
   }
 
   private synchronized List<XtId> recall(Hash32 hash) {
-    return behind.getOrDefault(hash, List.of());
+    return xtsByHash.getOrDefault(hash, List.of());
   }
 }

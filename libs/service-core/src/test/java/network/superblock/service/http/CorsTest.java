@@ -93,11 +93,11 @@ class CorsTest {
               .header("Access-Control-Request-Headers", "content-type,last-event-id")
               .method("OPTIONS", HttpRequest.BodyPublishers.noBody())
               .build();
-      var answer = client.send(preflight, BodyHandlers.ofString());
-      assertThat(answer.statusCode()).isEqualTo(200);
-      assertThat(answer.headers().firstValue("access-control-allow-methods").orElse(""))
+      var response = client.send(preflight, BodyHandlers.ofString());
+      assertThat(response.statusCode()).isEqualTo(200);
+      assertThat(response.headers().firstValue("access-control-allow-methods").orElse(""))
           .contains("POST");
-      assertThat(answer.headers().firstValue("access-control-allow-headers").orElse(""))
+      assertThat(response.headers().firstValue("access-control-allow-headers").orElse(""))
           .containsIgnoringCase("content-type");
     }
   }

@@ -113,6 +113,6 @@ class EventStreamsTest {
 
   private void add(long id) {
     events.add(new StreamEvent<>(id, "made", id));
-    news.tell();
+    news.signal();
   }
 }

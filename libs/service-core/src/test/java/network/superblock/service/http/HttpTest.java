@@ -135,9 +135,9 @@ class HttpTest {
   @Test
   void readsAndWritesTheProtocolsValues() throws Exception {
     var body = "{\"transactions\":[{\"chainId\":77777,\"rawTransactions\":[\"0x02ff\"]}]}";
-    var answer = post("application/json", body);
-    assertThat(answer.statusCode()).isEqualTo(200);
-    assertThat(answer.body()).isEqualTo(body);
+    var response = post("application/json", body);
+    assertThat(response.statusCode()).isEqualTo(200);
+    assertThat(response.body()).isEqualTo(body);
   }
 
   @ParameterizedTest
@@ -166,8 +166,8 @@ class HttpTest {
   @Test
   void refusesABodyOverTheLimitBeforeReadingIt() throws Exception {
     var request = request("/orders").header("content-type", "application/json");
-    var answer = send(request.POST(ofByteArray(new byte[10 << 20])).build());
-    assertThat(problem(answer, 413).get("type").asString()).endsWith(":body-too-large");
+    var response = send(request.POST(ofByteArray(new byte[10 << 20])).build());
+    assertThat(problem(response, 413).get("type").asString()).endsWith(":body-too-large");
   }
 
   @Test
@@ -195,9 +195,11 @@ class HttpTest {
 
   @Test
   void hidesItsOwnFaultsBehindAReference() throws Exception {
-    var answer = get("/broken");
-    assertThat(type(answer, 500)).isEqualTo("internal");
-    assertThat(answer.body()).contains("reference").doesNotContain("secret", "Exception", "\tat ");
+    var response = get("/broken");
+    assertThat(type(response, 500)).isEqualTo("internal");
+    assertThat(response.body())
+        .contains("reference")
+        .doesNotContain("secret", "Exception", "\tat ");
   }
 
   @Test
@@ -277,7 +279,7 @@ class HttpTest {
       assertThat(List.of(each.next(), each.next(), each.next()))
           .containsExactlyInAnyOrder("id:2", "event:made", "data:two");
       api.events.add(new StreamEvent<>(3, "made", "three"));
-      api.news.tell();
+      api.news.signal();
       assertThat(List.of(each.next(), each.next(), each.next()))
           .containsExactlyInAnyOrder("id:3", "event:made", "data:three");
     }
@@ -287,18 +289,18 @@ class HttpTest {
     assertThat(send(gone).body()).contains("events-gone");
   }
 
-  private static String type(HttpResponse<String> answer, int status) {
-    return problem(answer, status).get("type").asString().replace("urn:superblock:problem:", "");
+  private static String type(HttpResponse<String> response, int status) {
+    return problem(response, status).get("type").asString().replace("urn:superblock:problem:", "");
   }
 
-  private static JsonNode problem(HttpResponse<String> answer, int status) {
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-    assertThat(answer.headers().firstValue("content-type")).contains("application/problem+json");
-    return json(answer);
+  private static JsonNode problem(HttpResponse<String> response, int status) {
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+    assertThat(response.headers().firstValue("content-type")).contains("application/problem+json");
+    return json(response);
   }
 
-  private static JsonNode json(HttpResponse<String> answer) {
-    return JsonMapper.shared().readTree(answer.body());
+  private static JsonNode json(HttpResponse<String> response) {
+    return JsonMapper.shared().readTree(response.body());
   }
 
   private static HttpResponse<String> post(String type, String body) throws Exception {

@@ -52,7 +52,7 @@ class FairCallsTest {
 
   @Test
   void aShortLineTakesOnlyNewCallersOnceItIsFull() {
-    var calls = FairCalls.withShortLine("test", 1, 2, NEVER);
+    var calls = FairCalls.withShortQueue("test", 1, 2, NEVER);
     for (var i = 0; i < 1 + 2; i++) {
       var _ = call(calls, "hog");
     }
@@ -63,7 +63,7 @@ class FairCallsTest {
 
   @Test
   void aFewSlowCallersNeitherHoldAllPlacesOfAShortLineNorShutIt() {
-    var calls = FairCalls.withShortLine("test", 12, 64, Duration.ZERO);
+    var calls = FairCalls.withShortQueue("test", 12, 64, Duration.ZERO);
     for (var hog = 0; hog < 4; hog++) {
       for (var i = 0; i < 12; i++) {
         var _ = call(calls, "hog " + hog);
@@ -76,7 +76,7 @@ class FairCallsTest {
 
   @Test
   void aShortLineRefusesAtOnceWhileEvenAFirstCallWaitsTooLong() {
-    var calls = FairCalls.withShortLine("test", 1, 64, Duration.ZERO);
+    var calls = FairCalls.withShortQueue("test", 1, 64, Duration.ZERO);
     var _ = call(calls, "running");
     var late = call(calls, "late");
 

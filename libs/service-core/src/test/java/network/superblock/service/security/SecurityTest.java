@@ -216,10 +216,10 @@ class SecurityTest {
             assertThat(post(context, "/admission/pause", key).statusCode()).isEqualTo(status));
   }
 
-  private static JsonNode problem(HttpResponse<String> answer, int status, String type) {
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-    assertThat(answer.headers().firstValue("content-type")).contains("application/problem+json");
-    var problem = JsonMapper.shared().readTree(answer.body());
+  private static JsonNode problem(HttpResponse<String> response, int status, String type) {
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+    assertThat(response.headers().firstValue("content-type")).contains("application/problem+json");
+    var problem = JsonMapper.shared().readTree(response.body());
     assertThat(problem.path("type").asString()).isEqualTo("urn:superblock:problem:" + type);
     return problem;
   }

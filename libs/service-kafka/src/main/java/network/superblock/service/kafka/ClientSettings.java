@@ -26,7 +26,7 @@ final class ClientSettings {
    * A Kafka client replaces a connection that is unresponsive for this long. A rollup that has
    * voted may delay its block meanwhile. See docs/operators/faults.md, "Keep the wait short".
    */
-  private static final int SILENCE_MILLIS = 3_000;
+  private static final int CONNECTION_TIMEOUT_MILLIS = 3_000;
 
   /** A longer request timeout, so that a rollup far from Kafka can send its largest block. */
   private static final int FAR_REQUEST_MILLIS = 10_000;
@@ -77,7 +77,7 @@ final class ClientSettings {
     var mayBeFar = sender.role() == Role.SEQUENCER || sender.role() == Role.P2P_GATEWAY;
     settings.put(
         ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG,
-        Math.min(timeout, mayBeFar ? FAR_REQUEST_MILLIS : SILENCE_MILLIS));
+        Math.min(timeout, mayBeFar ? FAR_REQUEST_MILLIS : CONNECTION_TIMEOUT_MILLIS));
     return settings;
   }
 
@@ -89,7 +89,7 @@ final class ClientSettings {
     settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
     settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MILLIS);
     // An idle timeout, unlike a request timeout, tolerates a large record on a slow link.
-    settings.putIfAbsent(ConsumerConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG, SILENCE_MILLIS);
+    settings.putIfAbsent(ConsumerConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG, CONNECTION_TIMEOUT_MILLIS);
     settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 2 * LARGEST_RECORD);
     settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, LARGEST_RECORD);
     return settings;
@@ -101,7 +101,8 @@ final class ClientSettings {
     settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 3000);
     // Despite its timeouts, the admin client can hang on a connection opened in a network
     // partition.
-    settings.putIfAbsent(AdminClientConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG, SILENCE_MILLIS);
+    settings.putIfAbsent(
+        AdminClientConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG, CONNECTION_TIMEOUT_MILLIS);
     return settings;
   }
 
@@ -113,9 +114,10 @@ final class ClientSettings {
     settings.put(CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, 1000L);
     settings.putIfAbsent(CommonClientConfigs.RETRY_BACKOFF_MAX_MS_CONFIG, LONGEST_BACK_OFF_MILLIS);
     settings.putIfAbsent(
-        CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, SILENCE_MILLIS);
+        CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, CONNECTION_TIMEOUT_MILLIS);
     settings.putIfAbsent(
-        CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, SILENCE_MILLIS);
+        CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG,
+        CONNECTION_TIMEOUT_MILLIS);
     return settings;
   }
 }

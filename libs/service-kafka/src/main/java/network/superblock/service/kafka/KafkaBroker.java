@@ -88,7 +88,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
   List<TopicPartition> partitionsOf(Collection<Topic> wanted) {
     var names = wanted.stream().map(Topic::topicName).toList();
     var partitions = new ArrayList<TopicPartition>();
-    for (var topic : ask(kafka -> kafka.describeTopics(names).allTopicNames()).values()) {
+    for (var topic : callAdmin(kafka -> kafka.describeTopics(names).allTopicNames()).values()) {
       for (var each : topic.partitions()) {
         partitions.add(new TopicPartition(topic.name(), each.partition()));
       }
@@ -100,7 +100,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
   SortedMap<String, Long> offsets(List<TopicPartition> partitions, OffsetSpec spec) {
     var query = partitions.stream().collect(toMap(partition -> partition, _ -> spec));
     var offsets = new TreeMap<String, Long>();
-    ask(kafka -> kafka.listOffsets(query).all())
+    callAdmin(kafka -> kafka.listOffsets(query).all())
         .forEach((each, at) -> offsets.put(each.topic() + "-" + each.partition(), at.offset()));
     return offsets;
   }
@@ -169,9 +169,9 @@ final class KafkaBroker implements Dependency, AutoCloseable {
     log.info("created {} topics", missing.size());
   }
 
-  private <T> T ask(Function<Admin, KafkaFuture<T>> question) {
+  private <T> T callAdmin(Function<Admin, KafkaFuture<T>> request) {
     try {
-      return question.apply(admin()).get();
+      return request.apply(admin()).get();
     } catch (InterruptedException | ExecutionException | RuntimeException e) {
       if (e instanceof InterruptedException) {
         Thread.currentThread().interrupt();

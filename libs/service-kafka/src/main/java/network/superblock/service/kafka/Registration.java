@@ -28,13 +28,13 @@ public final class Registration implements HealthIndicator, SmartLifecycle {
 
   private static final Logger log = LoggerFactory.getLogger(Registration.class);
 
-  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final OutageLog outage = new OutageLog(log, "the registry holds this service's key now");
   private final Sender sender;
   private final Signer signer;
   private final KeyRing registry;
-  private volatile Disposable looking = Disposables.disposed();
+  private volatile Disposable polling = Disposables.disposed();
 
   Registration(Sender sender, Signer signer, KeyRing registry) {
     this.sender = sender;
@@ -89,19 +89,19 @@ public final class Registration implements HealthIndicator, SmartLifecycle {
 
   @Override
   public void start() {
-    looking =
-        Flux.interval(BETWEEN_LOOKS)
+    polling =
+        Flux.interval(POLL_INTERVAL)
             .subscribe(_ -> fault().ifPresentOrElse(outage::failed, outage::worked));
   }
 
   @Override
   public void stop() {
-    looking.dispose();
+    polling.dispose();
   }
 
   @Override
   public boolean isRunning() {
-    return !looking.isDisposed();
+    return !polling.isDisposed();
   }
 
   @Override

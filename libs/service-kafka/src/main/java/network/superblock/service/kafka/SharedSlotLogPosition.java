@@ -73,10 +73,10 @@ public final class SharedSlotLogPosition {
    *
    * @param read the offset after the last record that was read, which reveals lost records
    */
-  public void keep(SlotLogPosition place, long read) {
-    var leader = place.leader().orElseThrow();
-    var metadata = read + " " + leader.term() + " " + place.l1Block() + " " + leader.replica();
-    var offsets = Map.of(KafkaBroker.SLOTS, new OffsetAndMetadata(place.next(), metadata));
+  public void store(SlotLogPosition position, long read) {
+    var leader = position.leader().orElseThrow();
+    var metadata = read + " " + leader.term() + " " + position.l1Block() + " " + leader.replica();
+    var offsets = Map.of(KafkaBroker.SLOTS, new OffsetAndMetadata(position.next(), metadata));
     var stored = broker.admin().alterConsumerGroupOffsets(group, offsets).all();
     var _ =
         stored.whenComplete((_, e) -> {

@@ -182,7 +182,7 @@ public final class TopicClients {
   }
 
   /** Returns the store of the slot topic position at which this service's replicas resume. */
-  public SharedSlotLogPosition sharedSlotPlace(String purpose) {
+  public SharedSlotLogPosition sharedSlotPosition(String purpose) {
     var owner =
         switch (signer.sender()) {
           case Sender.Sequencer sequencer -> sequencer.id().replace('/', '-');

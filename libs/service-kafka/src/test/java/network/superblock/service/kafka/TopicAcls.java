@@ -1,7 +1,7 @@
 package network.superblock.service.kafka;
 
 import java.util.List;
-import network.superblock.messages.KafkaRight;
+import network.superblock.messages.KafkaAcl;
 import network.superblock.messages.Role;
 import network.superblock.protocol.NetworkId;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -18,10 +18,10 @@ final class TopicAcls {
   private TopicAcls() {}
 
   static List<AclBinding> of(Role role, String user, NetworkId network) {
-    return KafkaRight.of(role, user, network).stream().map(right -> acl(user, right)).toList();
+    return KafkaAcl.of(role, user, network).stream().map(right -> acl(user, right)).toList();
   }
 
-  private static AclBinding acl(String user, KafkaRight right) {
+  private static AclBinding acl(String user, KafkaAcl right) {
     var type = ResourceType.valueOf(right.resource().name());
     var pattern = type == ResourceType.GROUP ? PatternType.PREFIXED : PatternType.LITERAL;
     var operation = AclOperation.valueOf(right.operation().name());

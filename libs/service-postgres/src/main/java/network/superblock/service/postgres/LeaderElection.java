@@ -56,25 +56,25 @@ public final class LeaderElection implements ServiceTask {
 
   private final ConnectionFactory connections;
   private final ObjectProvider<LeaderLoop<?>> loops;
-  private final NewEventSignal news;
+  private final NewEventSignal newEvents;
   private final InstantSource clock;
   private final Inboxes inboxes;
   private final ServiceStop serviceStop;
   private final OutageLog outage = new OutageLog(log, "this replica works again");
-  private final CountDownLatch atWork = new CountDownLatch(1);
+  private final CountDownLatch ready = new CountDownLatch(1);
   private volatile @Nullable Thread thread;
   private volatile @Nullable LeaderLoop<?> leader;
 
   LeaderElection(
       ConnectionFactory connections,
       ObjectProvider<LeaderLoop<?>> loops,
-      NewEventSignal news,
+      NewEventSignal newEvents,
       InstantSource clock,
       Inboxes inboxes,
       ServiceStop serviceStop) {
     this.connections = connections instanceof ConnectionPool pool ? pool.unwrap() : connections;
     this.loops = loops;
-    this.news = news;
+    this.newEvents = newEvents;
     this.clock = clock;
     this.inboxes = inboxes;
     this.serviceStop = serviceStop;
@@ -93,7 +93,7 @@ public final class LeaderElection implements ServiceTask {
     var starting = Thread.ofPlatform().daemon().name("leader-election").unstarted(this::run);
     thread = starting;
     starting.start();
-    if (!atWork.await(LONGEST_START.toMillis(), TimeUnit.MILLISECONDS)) {
+    if (!ready.await(LONGEST_START.toMillis(), TimeUnit.MILLISECONDS)) {
       log.warn("this replica serves its API, but has not caught up yet");
     }
   }
@@ -130,9 +130,9 @@ public final class LeaderElection implements ServiceTask {
   private Void holdSession() throws InterruptedException {
     try (var session = new LockSession()) {
       session.listen();
-      while (!session.ask(TRY_LOCK)) {
+      while (!session.query(TRY_LOCK)) {
         outage.worked();
-        atWork.countDown();
+        ready.countDown();
         Thread.sleep(BETWEEN_ATTEMPTS);
       }
       throw Exceptions.propagate(lead(session));
@@ -147,13 +147,13 @@ public final class LeaderElection implements ServiceTask {
       loop.inbox().ended().thenAccept(failure -> failure.ifPresent(session.failures::add));
       loop.open();
       log.info("this replica leads");
-      loop.caughtUp().thenRun(atWork::countDown);
+      loop.caughtUp().thenRun(ready::countDown);
       while (true) {
         var failure = session.failures.poll(BETWEEN_PINGS.toMillis(), TimeUnit.MILLISECONDS);
         if (failure != null) {
           return failure;
         }
-        session.ask("SELECT true");
+        session.query("SELECT true");
         outage.worked();
       }
     } finally {
@@ -175,7 +175,7 @@ public final class LeaderElection implements ServiceTask {
   }
 
   private void storeChanged() {
-    news.tell();
+    newEvents.signal();
     var loop = leader;
     if (loop != null) {
       loop.storeChanged();
@@ -187,20 +187,20 @@ public final class LeaderElection implements ServiceTask {
 
     final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
     private final PostgresqlConnection connection =
-        (PostgresqlConnection) answer(Mono.from(connections.create()));
+        (PostgresqlConnection) await(Mono.from(connections.create()));
 
     void listen() {
       connection
           .getNotifications()
           .subscribe(it -> notified(it.getParameter()), failure -> failures.add(lost(failure)));
-      ask(LISTEN);
+      query(LISTEN);
       // Events may have been stored while this replica did not listen.
       storeChanged();
     }
 
-    boolean ask(String sql) {
+    boolean query(String sql) {
       var results = connection.createStatement(sql).execute();
-      return answer(
+      return await(
           results
               .flatMap(result -> result.map(row -> Boolean.TRUE.equals(row.get(0))))
               .last(false));
@@ -211,7 +211,7 @@ public final class LeaderElection implements ServiceTask {
       connection.close().timeout(TIMEOUT).onErrorComplete().subscribe();
     }
 
-    private static <T> T answer(Mono<T> call) {
+    private static <T> T await(Mono<T> call) {
       return requireNonNull(call.timeout(TIMEOUT).onErrorMap(LockSession::lost).block());
     }
 

@@ -28,12 +28,12 @@ final class PooledSessions {
   private static final Logger log = LoggerFactory.getLogger(PooledSessions.class);
 
   /** A busy connection is checked only this often, which saves a round trip for most statements. */
-  private static final Duration TRUSTED = Duration.ofSeconds(1);
+  private static final Duration VALIDATION_INTERVAL = Duration.ofSeconds(1);
 
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
 
   /** The inactivity after which client or server treats a connection in use as possibly dead. */
-  private static final Duration SILENCE = Duration.ofSeconds(10);
+  private static final Duration INACTIVITY_TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * Session timeouts that make Postgres free the locks and connection of an unresponsive service.
@@ -43,7 +43,7 @@ final class PooledSessions {
       SET idle_in_transaction_session_timeout = %1$d; SET tcp_user_timeout = %1$d;
       SET tcp_keepalives_idle = 5; SET tcp_keepalives_interval = 5;
       """
-          .formatted(SILENCE.toMillis());
+          .formatted(INACTIVITY_TIMEOUT.toMillis());
 
   /**
    * Identifies a session by process id and server start time, as another server may reuse the id.
@@ -75,7 +75,7 @@ final class PooledSessions {
   Mono<Void> lend(Connection connection) {
     var known = sessions.get(connection);
     var session =
-        known != null && !isOlder(known.checkedAtNanos(), TRUSTED)
+        known != null && !isOlder(known.checkedAtNanos(), VALIDATION_INTERVAL)
             ? Mono.just(known)
             : check(connection, known == null ? SETTINGS + CHECK : CHECK);
     return session
@@ -85,7 +85,7 @@ final class PooledSessions {
 
   /**
    * Records a connection's return to the pool. The pool skips this for a connection that fails
-   * validation, whose entry {@link #closeSilent} removes instead.
+   * validation, whose entry {@link #closeUnresponsive} removes instead.
    */
   Mono<Void> takeBack(Connection connection) {
     loans.remove(connection);
@@ -115,9 +115,9 @@ final class PooledSessions {
    *
    * @param server opens a new connection for each statement
    */
-  Mono<Void> closeSilent(DatabaseClient server) {
+  Mono<Void> closeUnresponsive(DatabaseClient server) {
     var suspects = new HashMap<>(loans);
-    suspects.values().removeIf(loan -> !isOlder(loan.sinceNanos(), SILENCE));
+    suspects.values().removeIf(loan -> !isOlder(loan.sinceNanos(), INACTIVITY_TIMEOUT));
     if (suspects.isEmpty()) {
       return Mono.empty();
     }

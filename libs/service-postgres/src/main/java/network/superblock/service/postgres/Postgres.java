@@ -22,14 +22,14 @@ final class Postgres implements Dependency {
 
   private final Flyway flyway;
   private final DatabaseClient database;
-  private final DatabaseClient pastThePool;
+  private final DatabaseClient unpooled;
   private final PooledSessions sessions;
 
   record SessionStatus(int id, boolean readOnly) {}
 
   Postgres(Flyway flyway, ConnectionPool connections, PooledSessions sessions) {
     this.sessions = sessions;
-    this.pastThePool = DatabaseClient.create(connections.unwrap());
+    this.unpooled = DatabaseClient.create(connections.unwrap());
     this.flyway = flyway;
     this.database = DatabaseClient.create(connections);
   }
@@ -66,7 +66,7 @@ final class Postgres implements Dependency {
    */
   @Override
   public void probe() {
-    sessions.closeSilent(pastThePool).block(PROBE_TIMEOUT);
+    sessions.closeUnresponsive(unpooled).block(PROBE_TIMEOUT);
     var session =
         database
             .sql(

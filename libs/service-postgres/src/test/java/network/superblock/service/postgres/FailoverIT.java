@@ -45,7 +45,7 @@ class FailoverIT {
   @AutoClose private final TcpProxy line = TcpProxy.cutOffFrom(PRIMARY.port().number());
 
   FailoverIT() {
-    line.mend();
+    line.heal();
   }
 
   @Test
@@ -57,7 +57,7 @@ class FailoverIT {
       fillPool(service);
       var inTransaction =
           sql(service, LOCK)
-              .then(Mono.fromRunnable(line::silence))
+              .then(Mono.fromRunnable(line::blackhole))
               .then(sql(service, "SELECT 1"))
               .as(service.getBean(TransactionalOperator.class)::transactional)
               .toFuture();
@@ -83,8 +83,8 @@ class FailoverIT {
   void migratesAlthoughItsFirstConnectionGoesSilent() {
     var isFirst = new AtomicBoolean(true);
     line.holding(
-        answer ->
-            new String(answer, ISO_8859_1).contains("pg_is_in_recovery")
+        response ->
+            new String(response, ISO_8859_1).contains("pg_is_in_recovery")
                 && isFirst.getAndSet(false),
         () -> {
           try (var service = start(line.port(), "")) {
@@ -100,13 +100,13 @@ class FailoverIT {
     Files.createFile(folder.resolve("data/standby.signal"));
     try (var standby = EmbeddedPostgres.start(PostgresOptions.keptIn(folder));
         var service = opened(line.port(), "")) {
-      line.leadTo(standby.port().number());
+      line.routeTo(standby.port().number());
       line.cut();
-      line.mend();
+      line.heal();
       await().atMost(PROMISED).until(() -> troubleOf(service).contains("standby"));
       var advice = troubleOf(service);
 
-      line.leadTo(PRIMARY.port().number());
+      line.routeTo(PRIMARY.port().number());
 
       await().atMost(PROMISED).until(() -> troubleOf(service).isEmpty());
       assertThat(isTrue(service, "SELECT pg_is_in_recovery()")).isFalse();

@@ -34,12 +34,12 @@ public record RestartNote(boolean isOpen, List<Hash32> own) {
   }
 
   /** Records the block returned by getPayload, regardless of who built it. */
-  public RestartNote handingOut(Hash32 parent, Hash32 block) {
+  public RestartNote withPayload(Hash32 parent, Hash32 block) {
     return new RestartNote(isOpen, own.contains(parent) ? List.of(parent, block) : List.of(block));
   }
 
   /** Records op-node's head. A rewind or another sequencer's block marks the note open. */
-  public RestartNote choosing(Hash32 head) {
+  public RestartNote withHead(Hash32 head) {
     return own.contains(head)
         ? new RestartNote(isOpen, own.subList(own.indexOf(head), own.size()))
         : withOpen(true);

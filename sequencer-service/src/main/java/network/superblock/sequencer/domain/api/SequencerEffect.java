@@ -14,7 +14,7 @@ public sealed interface SequencerEffect {
    * Issue the command to the execution client. It supersedes any pending command, whose response is
    * then ignored.
    */
-  record GiveCommand(long number, ClientCommand command) implements SequencerEffect {}
+  record IssueCommand(long number, ClientCommand command) implements SequencerEffect {}
 
   /**
    * Write the message to its topic with this term in its envelope. Writes to a topic keep their
@@ -33,7 +33,7 @@ public sealed interface SequencerEffect {
   record HeadMoved(BlockRef head, Instant timestamp) implements SequencerEffect {}
 
   /** Respond to the getPayload call of a {@link SequencerInput.PayloadRequested}. */
-  record AnswerPayload(long request, PayloadAnswer answer) implements SequencerEffect {}
+  record ReturnPayload(long request, PayloadResponse response) implements SequencerEffect {}
 
   /**
    * Open or close an OP rollup's {@link RestartNote}. An open note must be on the disk before the

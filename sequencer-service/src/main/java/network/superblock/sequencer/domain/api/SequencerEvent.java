@@ -8,9 +8,9 @@ import network.superblock.sequencer.domain.api.SequencerInput.LeavingChanged;
 import network.superblock.sequencer.domain.api.SequencerInput.SlotRecordRead;
 import network.superblock.sequencer.domain.api.SequencerInput.Ticked;
 import network.superblock.sequencer.domain.api.SequencerInput.VerdictRead;
-import network.superblock.sequencer.domain.client.ClientAnswer.Built;
-import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
+import network.superblock.sequencer.domain.client.CommandResponse.Built;
+import network.superblock.sequencer.domain.client.CommandResponse.TopRefused;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Inherited;
 import network.superblock.sequencer.domain.voting.VotingTime;
 
@@ -49,7 +49,7 @@ public sealed interface SequencerEvent
   record TrialExecuted(Build trial, Built built) implements SequencerEvent {}
 
   /** The client refuses a transaction of the running bundle, or of the draft. */
-  record TrialRefused(Build trial, TopRefused answer) implements SequencerEvent {}
+  record TrialRefused(Build trial, TopRefused response) implements SequencerEvent {}
 
   /** The bundle's trial build cannot finish before voting for the next block ends. */
   record TrialTimedOut(Build trial, Instant begunAt, VotingTime time) implements SequencerEvent {}

@@ -11,7 +11,7 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.protocol.message.SlotRecord;
-import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.CommandResponse;
 
 /** An input of the sequencer. */
 public sealed interface SequencerInput {
@@ -69,7 +69,7 @@ public sealed interface SequencerInput {
       implements SequencerInput {}
 
   /**
-   * op-node calls getPayload. Each request gets exactly one {@link SequencerEffect.AnswerPayload}.
+   * op-node calls getPayload. Each request gets exactly one {@link SequencerEffect.ReturnPayload}.
    *
    * @param request any number that differs from those of earlier requests
    * @param job the attributes for which the client gave out the payload id
@@ -88,7 +88,7 @@ public sealed interface SequencerInput {
   record Stopping() implements SequencerInput {}
 
   /** The execution client responded to the command with this number. */
-  record ClientAnswered(long command, ClientAnswer answer) implements SequencerInput {}
+  record ClientResponded(long command, CommandResponse response) implements SequencerInput {}
 
   /** Time has passed; see {@code Sequencer.wakeAt()}. */
   record Ticked() implements SequencerInput, SequencerEvent {}

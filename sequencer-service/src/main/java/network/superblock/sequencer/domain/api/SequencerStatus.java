@@ -19,7 +19,7 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
  * @param maxBlockDelay the operator's timeout for a decision, if any
  * @param outstanding committed xTs that are in no accepted block of the rollup yet
  * @param keptBack blocks that the client has adopted but that are not sent, for any reason
- * @param unjudged sent blocks without a verdict
+ * @param awaitingVerdict sent blocks without a verdict
  * @param rejection the verdict that stops block sending until an operator fixes its cause (Q9)
  * @param waiting the first local transactions that stay in the mempool while a vote is in doubt
  */
@@ -32,7 +32,7 @@ public record SequencerStatus(
     Optional<Duration> maxBlockDelay,
     List<XtId> outstanding,
     long keptBack,
-    int unjudged,
+    int awaitingVerdict,
     Optional<Rejected> rejection,
     List<WaitingTransaction> waiting) {
 

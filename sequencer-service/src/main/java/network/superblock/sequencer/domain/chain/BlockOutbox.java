@@ -18,8 +18,8 @@ import network.superblock.protocol.message.L2Block;
  * Tracks which blocks are sent and accepted. It buffers a few unsent blocks, and all that contain
  * xTs. Other blocks are read from the execution client just before they are sent.
  *
- * <p>Invariant: once the rollup has joined, {@code unjudged} contains only blocks above {@code
- * accepted} and up to {@code sent}. Before that it collects the blocks of earlier processes.
+ * <p>Invariant: once the rollup has joined, {@code awaitingVerdict} contains only blocks above
+ * {@code accepted} and up to {@code sent}. Before that it collects the blocks of earlier processes.
  *
  * <p>{@link Flow} limits how many blocks may be sent (Q9). {@link Probe} and {@link Gap} detect and
  * repair the loss of a sent block (Q10) in any flow state.
@@ -69,10 +69,10 @@ public final class BlockOutbox {
   private BlockRef sent;
 
   /** These blocks are sent and have no verdict yet. */
-  private final TreeMap<BlockNumber, L2Block> unjudged = new TreeMap<>();
+  private final TreeMap<BlockNumber, L2Block> awaitingVerdict = new TreeMap<>();
 
   private final TreeMap<BlockNumber, L2Block> unsent = new TreeMap<>();
-  private final Set<BlockRef> disowned = new HashSet<>();
+  private final Set<BlockRef> rejectedEarlier = new HashSet<>();
 
   private Flow flow = new Flow.Streaming();
   private Probe probe = new Probe.Idle();
@@ -82,7 +82,7 @@ public final class BlockOutbox {
    * Blocks with xTs that were taken back after a rejection, kept because the execution client does
    * not know their xT ids. Each is resent only if it is still in the client's chain.
    */
-  private final TreeMap<BlockNumber, L2Block> disputed = new TreeMap<>();
+  private final TreeMap<BlockNumber, L2Block> retained = new TreeMap<>();
 
   public BlockOutbox(BlockRef head) {
     this.accepted = new BlockRef(new BlockNumber(0), head.hash());
@@ -102,13 +102,13 @@ public final class BlockOutbox {
   }
 
   /** Lists the blocks that are sent and have no verdict yet, in order. */
-  public List<L2Block> unjudged() {
-    return List.copyOf(unjudged.values());
+  public List<L2Block> awaitingVerdict() {
+    return List.copyOf(awaitingVerdict.values());
   }
 
   /** Returns the block if it is still in the outbox. */
   public Optional<L2Block> held(BlockRef block) {
-    return Stream.of(unsent, unjudged, disputed)
+    return Stream.of(unsent, awaitingVerdict, retained)
         .flatMap(blocks -> Stream.ofNullable(blocks.get(block.number())))
         .filter(it -> it.ref().equals(block))
         .findFirst();
@@ -119,8 +119,8 @@ public final class BlockOutbox {
     return Math.max(0, head.number().value() - sent.number().value());
   }
 
-  public int countUnjudged() {
-    return unjudged.size();
+  public int countAwaitingVerdict() {
+    return awaitingVerdict.size();
   }
 
   /** Returns the rejection that stalls block sending, if any. */
@@ -138,19 +138,19 @@ public final class BlockOutbox {
       return;
     }
     history.inherit(block);
-    unjudged.put(block.number(), block);
+    awaitingVerdict.put(block.number(), block);
   }
 
   /** Records that a block of an earlier process was rejected. */
-  public void disown(BlockRef block) {
-    disowned.add(block);
+  public void markRejected(BlockRef block) {
+    rejectedEarlier.add(block);
   }
 
   /** Records an accepted block, which any process may have sent. */
   public void start(BlockRef block) {
     if (block.number().compareTo(accepted.number()) >= 0) {
       accepted = block;
-      unjudged.headMap(block.number(), true).clear();
+      awaitingVerdict.headMap(block.number(), true).clear();
     }
   }
 
@@ -158,14 +158,16 @@ public final class BlockOutbox {
   public void join(BlockRef named) {
     start(named);
     sent = accepted;
-    for (var next : unjudged.tailMap(accepted.number(), false).values()) {
-      if (next.parentHash().equals(sent.hash()) && !disowned.contains(next.ref())) {
+    for (var next : awaitingVerdict.tailMap(accepted.number(), false).values()) {
+      if (next.parentHash().equals(sent.hash()) && !rejectedEarlier.contains(next.ref())) {
         sent = next.ref();
       }
     }
-    unjudged.headMap(accepted.number(), true).clear();
-    unjudged.values().stream().filter(it -> disowned.contains(it.ref())).forEach(this::dispute);
-    unjudged.tailMap(sent.number(), false).clear();
+    awaitingVerdict.headMap(accepted.number(), true).clear();
+    awaitingVerdict.values().stream()
+        .filter(it -> rejectedEarlier.contains(it.ref()))
+        .forEach(this::retainForRetry);
+    awaitingVerdict.tailMap(sent.number(), false).clear();
     unsent.headMap(sent.number(), true).clear();
   }
 
@@ -173,18 +175,18 @@ public final class BlockOutbox {
   public boolean holds(BlockRef block) {
     return block.number().compareTo(accepted.number()) < 0
         || block.equals(accepted)
-        || isUnjudged(block);
+        || awaitsVerdict(block);
   }
 
-  private boolean isUnjudged(BlockRef block) {
-    var sent = unjudged.get(block.number());
+  private boolean awaitsVerdict(BlockRef block) {
+    var sent = awaitingVerdict.get(block.number());
     return sent != null && sent.ref().equals(block);
   }
 
   /** Records the client's new head, and queues it unless its number was sent already. */
   public void add(L2Block block) {
     unsent.tailMap(block.number(), true).clear();
-    disputed.tailMap(block.number(), true).clear();
+    retained.tailMap(block.number(), true).clear();
     if (block.number().compareTo(sent.number()) <= 0) {
       return;
     }
@@ -195,7 +197,7 @@ public final class BlockOutbox {
 
   /** Queues a block that was read from the client. */
   public void fill(L2Block block) {
-    var withXts = Optional.ofNullable(disputed.remove(block.number()));
+    var withXts = Optional.ofNullable(retained.remove(block.number()));
     unsent.put(block.number(), withXts.filter(it -> it.ref().equals(block.ref())).orElse(block));
   }
 
@@ -212,9 +214,9 @@ public final class BlockOutbox {
 
   private boolean isFull() {
     return switch (flow) {
-      case Flow.Streaming _ -> fillsWindow(unjudged);
+      case Flow.Streaming _ -> fillsWindow(awaitingVerdict);
       case Flow.KeptBack _ -> true;
-      case Flow.Retrying _ -> !unjudged.isEmpty();
+      case Flow.Retrying _ -> !awaitingVerdict.isEmpty();
     };
   }
 
@@ -225,7 +227,7 @@ public final class BlockOutbox {
 
   /** Returns whether the unsent block of this number holds the xT. */
   public boolean hasUnsent(BlockNumber number, XtId xt) {
-    var block = unsent.getOrDefault(number, disputed.get(number));
+    var block = unsent.getOrDefault(number, retained.get(number));
     return block != null && block.includedXts().contains(xt);
   }
 
@@ -238,7 +240,7 @@ public final class BlockOutbox {
   public L2Block send(L2Block block) {
     var counted = history.send(block);
     sent = block.ref();
-    unjudged.put(sent.number(), counted);
+    awaitingVerdict.put(sent.number(), counted);
     unsent.remove(sent.number());
     return counted;
   }
@@ -251,7 +253,7 @@ public final class BlockOutbox {
     if (flow instanceof Flow.KeptBack(var verdict)) {
       flow = new Flow.Retrying(verdict);
     }
-    var first = unjudged.values().stream().findFirst();
+    var first = awaitingVerdict.values().stream().findFirst();
     var overdue = first.filter(block -> probe.equals(new Probe.Watching(block)));
     probe = first.<Probe>map(Probe.Watching::new).orElseGet(Probe.Idle::new);
     return overdue;
@@ -264,13 +266,13 @@ public final class BlockOutbox {
 
   /** Records an accepted block. Returns the later blocks to resend if a parent was missing. */
   public List<L2Block> accept(BlockRef block) {
-    if (!isUnjudged(block)) {
+    if (!awaitsVerdict(block)) {
       return List.of();
     }
     accepted = block;
     flow = new Flow.Streaming();
-    unjudged.headMap(block.number(), true).clear();
-    List<L2Block> again = gap == Gap.OPEN ? List.copyOf(unjudged.values()) : List.of();
+    awaitingVerdict.headMap(block.number(), true).clear();
+    List<L2Block> again = gap == Gap.OPEN ? List.copyOf(awaitingVerdict.values()) : List.of();
     gap = Gap.CLOSED;
     return again;
   }
@@ -283,9 +285,9 @@ public final class BlockOutbox {
     accepted = block;
     sent = block;
     flow = new Flow.Streaming();
-    unjudged.clear();
+    awaitingVerdict.clear();
     unsent.headMap(block.number(), true).clear();
-    disputed.headMap(block.number(), true).clear();
+    retained.headMap(block.number(), true).clear();
   }
 
   /**
@@ -293,7 +295,7 @@ public final class BlockOutbox {
    * Verdicts arrive in order, so the blocks between the two were rejected too.
    */
   public Optional<BlockRef> parentOfRejected(BlockRef block) {
-    return isUnjudged(block) ? Optional.of(accepted) : Optional.empty();
+    return awaitsVerdict(block) ? Optional.of(accepted) : Optional.empty();
   }
 
   /**
@@ -301,18 +303,18 @@ public final class BlockOutbox {
    * again, so they get fresh receipts and proofs, and an operator may rewind the client meanwhile.
    */
   public void keepBack(Rejected verdict) {
-    unjudged.values().forEach(this::dispute);
-    unsent.values().forEach(this::dispute);
-    unjudged.clear();
+    awaitingVerdict.values().forEach(this::retainForRetry);
+    unsent.values().forEach(this::retainForRetry);
+    awaitingVerdict.clear();
     unsent.clear();
     sent = accepted;
     probe = new Probe.Idle();
     flow = new Flow.KeptBack(verdict);
   }
 
-  private void dispute(L2Block block) {
+  private void retainForRetry(L2Block block) {
     if (concernsXts(block)) {
-      disputed.put(block.number(), block);
+      retained.put(block.number(), block);
     }
   }
 
@@ -320,11 +322,11 @@ public final class BlockOutbox {
   public void restartAfter(BlockRef block) {
     if (!holds(block) || block.number().compareTo(accepted.number()) < 0) {
       accepted = block;
-      unjudged.clear();
+      awaitingVerdict.clear();
     }
-    unjudged.tailMap(block.number(), false).clear();
+    awaitingVerdict.tailMap(block.number(), false).clear();
     unsent.clear();
-    disputed.clear();
+    retained.clear();
     flow = new Flow.Streaming();
     sent = block;
   }
@@ -334,7 +336,7 @@ public final class BlockOutbox {
     if (common.number().compareTo(accepted.number()) < 0) {
       accepted = common;
     }
-    unjudged.tailMap(common.number(), false).clear();
+    awaitingVerdict.tailMap(common.number(), false).clear();
     flow = new Flow.Streaming();
     sent = common;
   }

@@ -90,7 +90,7 @@ public final class NextBlock {
   }
 
   /** Returns whether the head has moved since the last call, and resets that flag. */
-  public boolean takeMove() {
+  public boolean pollHeadMoved() {
     var moved = hasMoved;
     hasMoved = false;
     return moved;
@@ -149,7 +149,7 @@ public final class NextBlock {
     return dueAt().map(due -> new VotingTime(timestamp, due.minus(VotingTime.MARGIN)));
   }
 
-  public boolean takesVotes(Instant now) {
+  public boolean acceptsVotes(Instant now) {
     return votingTime().filter(time -> now.isBefore(time.end())).isPresent();
   }
 
@@ -161,7 +161,7 @@ public final class NextBlock {
     var block = trial.attributes();
     var ofUsers = block.op().stream().flatMap(op -> op.deposits().stream().skip(1));
     var once = LegBudget.longestExecution(ofUsers.mapToLong(NextBlock::gasLimitOf).sum());
-    return takesVotes(now) && !now.plus(once.multipliedBy(2)).isAfter(block.timestamp());
+    return acceptsVotes(now) && !now.plus(once.multipliedBy(2)).isAfter(block.timestamp());
   }
 
   private static long gasLimitOf(Bytes deposit) {

@@ -22,7 +22,7 @@ public interface OpNodeBlocks {
   void plan(BlockAttributes attributes, Instant now);
 
   /** Follows op-node's fork choice. */
-  void choose(HeadChosen choice);
+  void onForkChoice(HeadChosen choice);
 
   /** Handles op-node's getPayload request. */
   void request(PayloadRequested call, Instant now);
@@ -46,7 +46,7 @@ public interface OpNodeBlocks {
    * Resumes block production once this process knows which committed xTs it must include. Call it
    * only after all votes of other processes have been read.
    */
-  void learn(SequencerState state, Instant now);
+  void finishRecovery(SequencerState state, Instant now);
 
   /** Returns the pending update to the restart note, if any. Each update is returned once. */
   Optional<WriteNote> noteToWrite(SequencerState state);

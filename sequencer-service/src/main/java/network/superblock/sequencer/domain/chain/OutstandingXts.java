@@ -56,7 +56,7 @@ public final class OutstandingXts {
     }
   }
 
-  private static final int JUDGED_INSTANCES = 4096;
+  private static final int MAX_VERDICTS = 4096;
   private static final CommitProof NO_VOTES = new CommitProof(Collections.emptySortedMap());
 
   private final ChainId chain;
@@ -69,7 +69,7 @@ public final class OutstandingXts {
    * The block store's latest verdict per recent instance; empty means no longer outstanding. The
    * log and the verdicts are consumed in parallel, so an older log record must not override these.
    */
-  private final SequencedMap<InstanceId, Optional<Outstanding>> judged = new LinkedHashMap<>();
+  private final SequencedMap<InstanceId, Optional<Outstanding>> verdicts = new LinkedHashMap<>();
 
   private InstanceId decided = new InstanceId(new Slot(0), new SequenceNumber(0));
   private Slot sealed = new Slot(0);
@@ -88,15 +88,16 @@ public final class OutstandingXts {
     if (rollup == null) {
       return;
     }
-    var lost = believable(rollup.rewinds().lost());
+    var lost = plausible(rollup.rewinds().lost());
     for (var instance : rollup.outstanding().keySet()) {
       var bundle = slot.ledger().unsettled().get(instance);
       if (bundle != null && !lost.containsKey(instance)) {
-        owe(instance, bundle.ids(), slot.ledger().commits().getOrDefault(instance, NO_VOTES));
+        addIfProven(
+            instance, bundle.ids(), slot.ledger().commits().getOrDefault(instance, NO_VOTES));
       }
     }
     lost.forEach((instance, bundle) -> xts.put(instance, new Outstanding(bundle)));
-    judged.forEach(this::apply);
+    verdicts.forEach(this::apply);
   }
 
   /** Returns whether the instance is undecided in the part of the log read so far. */
@@ -120,7 +121,7 @@ public final class OutstandingXts {
   public boolean read(Decided end) {
     var isProven =
         end.decision() instanceof Decision.Commit commit
-            && owe(end.instance(), end.xts(), CommitProof.of(commit));
+            && addIfProven(end.instance(), end.xts(), CommitProof.of(commit));
     // A forged commit with a high instance id must not mark all earlier instances as decided.
     if (isProven || !end.decision().isCommit()) {
       decided = end.instance();
@@ -128,10 +129,10 @@ public final class OutstandingXts {
     return isProven;
   }
 
-  private boolean owe(InstanceId instance, List<XtId> ids, CommitProof proof) {
+  private boolean addIfProven(InstanceId instance, List<XtId> ids, CommitProof proof) {
     var fault = check.fault(instance, ids, proof);
     fault.ifPresent(reason -> alerts.accept(new SequencerAlert.CommitRefused(instance, reason)));
-    if (fault.isEmpty() && !judged.containsKey(instance)) {
+    if (fault.isEmpty() && !verdicts.containsKey(instance)) {
       xts.put(instance, new Outstanding(ids, requireNonNull(proof.votes().get(chain)).candidate()));
     }
     return fault.isEmpty();
@@ -145,35 +146,35 @@ public final class OutstandingXts {
 
   /** Removes the instances whose xTs an accepted block includes. */
   void accept(Collection<InstanceId> accepted) {
-    accepted.forEach(instance -> judge(instance, Optional.empty()));
+    accepted.forEach(instance -> recordVerdict(instance, Optional.empty()));
   }
 
   /** Makes the bundles that a rewind has lost outstanding again. */
   void lose(SortedMap<InstanceId, LostBundle> bundles) {
-    believable(bundles)
-        .forEach((instance, lost) -> judge(instance, Optional.of(new Outstanding(lost))));
+    plausible(bundles)
+        .forEach((instance, lost) -> recordVerdict(instance, Optional.of(new Outstanding(lost))));
   }
 
   /**
    * Filters out implausible reports of lost bundles. A loss has no proof, but only an OP rollup can
    * lose bundles, and no bundle is empty.
    */
-  private SortedMap<InstanceId, LostBundle> believable(SortedMap<InstanceId, LostBundle> bundles) {
-    var believable = new TreeMap<>(bundles);
-    believable.values().removeIf(lost -> !canRewind || lost.xts().isEmpty());
-    return believable;
+  private SortedMap<InstanceId, LostBundle> plausible(SortedMap<InstanceId, LostBundle> bundles) {
+    var plausible = new TreeMap<>(bundles);
+    plausible.values().removeIf(lost -> !canRewind || lost.xts().isEmpty());
+    return plausible;
   }
 
-  private void judge(InstanceId instance, Optional<Outstanding> word) {
-    judged.putLast(instance, word);
-    if (judged.size() > JUDGED_INSTANCES) {
-      judged.pollFirstEntry();
+  private void recordVerdict(InstanceId instance, Optional<Outstanding> verdict) {
+    verdicts.putLast(instance, verdict);
+    if (verdicts.size() > MAX_VERDICTS) {
+      verdicts.pollFirstEntry();
     }
-    apply(instance, word);
+    apply(instance, verdict);
   }
 
-  private void apply(InstanceId instance, Optional<Outstanding> word) {
-    word.ifPresentOrElse(bundle -> xts.put(instance, bundle), () -> xts.remove(instance));
+  private void apply(InstanceId instance, Optional<Outstanding> verdict) {
+    verdict.ifPresentOrElse(bundle -> xts.put(instance, bundle), () -> xts.remove(instance));
   }
 
   /** Lists the bundles in the order of the log. */
@@ -186,7 +187,7 @@ public final class OutstandingXts {
   }
 
   /** Returns whether a proven commit was voted on with this candidate block. */
-  public boolean restsOn(BlockRef block) {
+  public boolean isCommittedCandidate(BlockRef block) {
     return xts.values().stream().anyMatch(it -> !it.wasDropped() && it.candidate().equals(block));
   }
 

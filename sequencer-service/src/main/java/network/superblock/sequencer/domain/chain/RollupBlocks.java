@@ -16,10 +16,10 @@ import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.sequencer.domain.api.SequencerState;
 import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
 import network.superblock.sequencer.domain.api.SequencerState.WaitReason;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
-import network.superblock.sequencer.domain.voting.BundleParticipation.Unanswered;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.voting.BundleParticipation.PendingWithdrawal;
 
 /**
  * Produces the rollup's blocks and sends those that the execution client has adopted. A standalone
@@ -39,7 +39,7 @@ public interface RollupBlocks {
   boolean isJoined();
 
   /** Returns why the chain cannot include xTs, if that will last longer than a block or two. */
-  Optional<WaitReason> objection(Instant now);
+  Optional<WaitReason> waitReason(Instant now);
 
   /**
    * Returns true if the head was sent and the draft holds all committed xTs, as a vote requires.
@@ -49,10 +49,10 @@ public interface RollupBlocks {
   /**
    * Returns true if the next block can include a bundle that committed despite a withdrawn vote.
    */
-  boolean takesLate(Decided commit);
+  boolean acceptsLateCommit(Decided commit);
 
   /** Caches a block that was fetched from the block store. Its content must match its hash. */
-  void know(L2Block block);
+  void onBlockFetched(L2Block block);
 
   /** Stores the candidate block on which this process or an earlier one has voted. */
   void votedWith(CandidateBlock candidate);
@@ -68,7 +68,7 @@ public interface RollupBlocks {
    *
    * @param rewinds how many of the block store's rewinds the opening reflects
    */
-  void hold(BlockRef accepted, long rewinds);
+  void reconcile(BlockRef accepted, long rewinds);
 
   void accept(BlockRef block);
 
@@ -98,16 +98,16 @@ public interface RollupBlocks {
    *
    * @return why the command failed; empty if it succeeded
    */
-  Optional<String> answered(ClientCommand command, ClientAnswer answer, Instant now);
+  Optional<String> onResponse(ClientCommand command, CommandResponse response, Instant now);
 
   /** Returns the times at which {@link #advance} must run. Some may have passed. */
-  Stream<Instant> alarms();
+  Stream<Instant> wakeTimes();
 
   /**
    * Returns true if blocks may be sent. Q8 withholds them until the leader responds to a withdrawn
    * vote, because the next accepted block may still have to include the xT.
    */
   default boolean maySend(SequencerState state) {
-    return isJoined() && !(state instanceof BuildingLocked(Unanswered _));
+    return isJoined() && !(state instanceof BuildingLocked(PendingWithdrawal _));
   }
 }

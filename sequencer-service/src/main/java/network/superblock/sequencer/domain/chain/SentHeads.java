@@ -26,7 +26,7 @@ public final class SentHeads {
   private final Map<Hash32, BlockNumber> candidates = new HashMap<>();
 
   /** The sent blocks loaded from disk at startup. */
-  private RecentHeads recalled = RecentHeads.NONE;
+  private RecentHeads persisted = RecentHeads.NONE;
 
   /** The rewind count in the block topic for each block that is both there and on disk. */
   private final Map<BlockNumber, Long> confirmed = new HashMap<>();
@@ -67,8 +67,8 @@ public final class SentHeads {
   }
 
   /** Loads the state that an earlier process persisted. Call before reading any topic. */
-  public void recall(RecentHeads stored) {
-    recalled = stored;
+  public void load(RecentHeads stored) {
+    persisted = stored;
     rewinds = stored.rewinds();
     hashes.putAll(stored.hashes());
   }
@@ -79,16 +79,16 @@ public final class SentHeads {
    */
   boolean isForged(L2Block block) {
     var count = confirmed.get(block.number());
-    return count != null && count == block.head().rewinds() && !isRecalled(block);
+    return count != null && count == block.head().rewinds() && !isPersisted(block);
   }
 
-  private boolean isRecalled(L2Block block) {
-    return block.hash().equals(recalled.hashes().get(block.number()));
+  private boolean isPersisted(L2Block block) {
+    return block.hash().equals(persisted.hashes().get(block.number()));
   }
 
   /** Records a block that an earlier process has sent. */
   void inherit(L2Block block) {
-    if (isRecalled(block)) {
+    if (isPersisted(block)) {
       confirmed.put(block.number(), block.head().rewinds());
     }
     // The persisted heads are stale: a process on another machine has rewound the chain.

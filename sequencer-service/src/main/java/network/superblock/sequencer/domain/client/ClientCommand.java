@@ -48,10 +48,10 @@ public sealed interface ClientCommand {
      * The client fills the block from its mempool. It skips the coordinator's transactions and
      * {@code withheld}, the legs of undecided xTs.
      *
-     * @param isLight whether total gas must be so low that no code can make the block slow. OP
+     * @param isLowGas whether total gas must be so low that no code can make the block slow. OP
      *     rollups only
      */
-    record Mempool(SortedSet<Bytes> withheld, boolean isLight) implements Pool {
+    record Mempool(SortedSet<Bytes> withheld, boolean isLowGas) implements Pool {
       public Mempool {
         withheld = Collections.unmodifiableSortedSet(new TreeSet<>(withheld));
       }
@@ -99,7 +99,7 @@ public sealed interface ClientCommand {
     }
 
     /** All transactions of this block, which has the same attributes, come before the top. */
-    record Behind(L2Block block) implements Around {}
+    record After(L2Block block) implements Around {}
   }
 
   /** Trace the state accesses of each transaction in a block on op-node's head. Returns Traced. */

@@ -25,18 +25,18 @@ final class BlockFetcher {
   private sealed interface Fetching extends State {
     BlockRef block();
 
-    Instant againAt();
+    Instant retryAt();
   }
 
   /** Fetching a block whose xTs must be restored. */
-  private record FetchingOwed(BlockRef block, Instant againAt) implements Fetching {}
+  private record FetchingOwed(BlockRef block, Instant retryAt) implements Fetching {}
 
   /**
    * Fetching a reorged-out block that the search for the common ancestor needs.
    *
    * @param since since when the search has waited without an alert, including for other blocks
    */
-  private record FetchingTip(BlockRef block, Instant againAt, Instant since) implements Fetching {}
+  private record FetchingTip(BlockRef block, Instant retryAt, Instant since) implements Fetching {}
 
   private final SequencerRules rules;
   private final Consumer<ProtocolMessage> topics;
@@ -59,29 +59,29 @@ final class BlockFetcher {
    * missing. The publisher may have named a block that the rollup never had.
    */
   void fetchTip(BlockRef tip, Instant now) {
-    var againAt = request(tip, now);
+    var retryAt = request(tip, now);
     var since = state instanceof FetchingTip waiting ? waiting.since() : now;
     if (now.isAfter(since.plus(rules.schedule().duration()))) {
       alerts.accept(new SequencerAlert.HeadRefused(tip, "the block store does not return it"));
       since = now;
     }
-    state = new FetchingTip(tip, againAt, since);
+    state = new FetchingTip(tip, retryAt, since);
   }
 
   void stop() {
     state = new Idle();
   }
 
-  Stream<Instant> alarms() {
-    return state instanceof Fetching open ? Stream.of(open.againAt()) : Stream.empty();
+  Stream<Instant> wakeTimes() {
+    return state instanceof Fetching open ? Stream.of(open.retryAt()) : Stream.empty();
   }
 
   /** Sends a request if one is due, and returns the time of the next. */
   private Instant request(BlockRef block, Instant now) {
     if (state instanceof Fetching open
         && open.block().equals(block)
-        && now.isBefore(open.againAt())) {
-      return open.againAt();
+        && now.isBefore(open.retryAt())) {
+      return open.retryAt();
     }
     topics.accept(new BlockRequest(rules.chain(), block));
     return now.plus(PATIENCE);

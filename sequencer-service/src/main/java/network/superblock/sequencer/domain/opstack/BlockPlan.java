@@ -22,7 +22,7 @@ sealed interface BlockPlan {
   record WithDraft(BlockAttributes attributes, List<TopXt> draft) implements BlockPlan {}
 
   /** Like WithDraft, but without mempool transactions that conflict with the bundle in doubt. */
-  record InDoubt(WithDraft block, Doubt doubt) implements BlockPlan {}
+  record InDoubt(WithDraft block, InDoubtBundle doubt) implements BlockPlan {}
 
   /** The block is the committed candidate block, which has no mempool section. */
   record Candidate(L2Block block) implements Fallback {}

@@ -23,12 +23,12 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.sequencer.domain.api.OpRules;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerEffect;
-import network.superblock.sequencer.domain.api.SequencerEffect.AnswerPayload;
 import network.superblock.sequencer.domain.api.SequencerEffect.HeadMoved;
 import network.superblock.sequencer.domain.api.SequencerEffect.Report;
+import network.superblock.sequencer.domain.api.SequencerEffect.ReturnPayload;
 import network.superblock.sequencer.domain.api.SequencerEffect.WriteNote;
 import network.superblock.sequencer.domain.api.SequencerEvent;
 import network.superblock.sequencer.domain.api.SequencerEvent.NewHead;
@@ -44,13 +44,13 @@ import network.superblock.sequencer.domain.chain.NextBlock;
 import network.superblock.sequencer.domain.chain.OpNodeBlocks;
 import network.superblock.sequencer.domain.chain.OutstandingXts;
 import network.superblock.sequencer.domain.chain.RollupBlocks;
-import network.superblock.sequencer.domain.client.ClientAnswer;
-import network.superblock.sequencer.domain.client.ClientAnswer.BlockRead;
-import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
 import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.BlockRead;
+import network.superblock.sequencer.domain.client.CommandResponse.TopRefused;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Inherited;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 
@@ -75,7 +75,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   private record Request(PayloadRequested call, Instant at) {}
 
-  private record Offer(L2Block block, Optional<Repeat> repeat) {}
+  private record ReturnedPayload(L2Block block, Optional<Repeat> repeat) {}
 
   private final OpRules limits;
   private final Consumer<SequencerEffect> effects;
@@ -91,10 +91,10 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   private Optional<Request> request = Optional.empty();
 
   /** The blocks returned by getPayload since the head last moved. */
-  private final Map<BlockRef, Offer> offers = new HashMap<>();
+  private final Map<BlockRef, ReturnedPayload> returnedPayloads = new HashMap<>();
 
   /** Whether op-node has its payload. The head is about to move, so another build would fail. */
-  private boolean isJobAnswered;
+  private boolean isPayloadReturned;
 
   private boolean hasVotedOnHead;
   private Duration safeLag = Duration.ZERO;
@@ -102,7 +102,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   /** When the L1 origin of op-node's latest build job reaches the required depth. */
   private Instant shallowUntil = Instant.MIN;
 
-  private Knowledge knowledge = Knowledge.atStart();
+  private OpRecoveryState recovery = OpRecoveryState.atStart();
 
   /** The last restart note write for this head. A head change can also open the note. */
   private Optional<WriteNote> written = Optional.empty();
@@ -131,12 +131,12 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   // op-node's calls
 
   @Override
-  public void choose(HeadChosen choice) {
+  public void onForkChoice(HeadChosen choice) {
     safeLag = Duration.between(choice.safeTimestamp(), choice.timestamp());
     chain.finalized(choice.finalized());
     var hasMoved = !choice.head().equals(head());
-    if (hasMoved || knowledge instanceof Knowledge.NoForkChoice) {
-      knowledge = knowledge.after(choice, moveOf(choice));
+    if (hasMoved || recovery instanceof OpRecoveryState.NoForkChoice) {
+      recovery = recovery.after(choice, moveOf(choice));
       written = Optional.empty();
     }
     if (hasMoved) {
@@ -148,27 +148,27 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
    * Classifies op-node's new head as own, followed or foreign. A block that op-node derived from L1
    * may come from another sequencer of the cluster.
    */
-  private Knowledge.Move moveOf(HeadChosen choice) {
+  private OpRecoveryState.Move moveOf(HeadChosen choice) {
     var isDerived = job.isPresent() && !isSequencing();
     if (isOwn(choice) && !isDerived) {
-      return Knowledge.Move.OWN;
+      return OpRecoveryState.Move.OWN;
     }
     return isJoined() && !isMadeByAnother(choice)
-        ? Knowledge.Move.FOLLOWED
-        : Knowledge.Move.FOREIGN;
+        ? OpRecoveryState.Move.FOLLOWED
+        : OpRecoveryState.Move.FOREIGN;
   }
 
   private void moveTo(HeadChosen choice) {
-    var ours = Optional.ofNullable(offers.get(choice.head()));
-    chain.moveTo(choice, ours.map(Offer::block), ours.flatMap(Offer::repeat));
+    var ours = Optional.ofNullable(returnedPayloads.get(choice.head()));
+    chain.moveTo(choice, ours.map(ReturnedPayload::block), ours.flatMap(ReturnedPayload::repeat));
     next.moveTo(choice.head(), choice.timestamp());
     production.reset();
     job = Optional.empty();
-    offers.clear();
+    returnedPayloads.clear();
     hold.blockMade(hasVotedOnHead);
     hasVotedOnHead = false;
     effects.accept(new HeadMoved(choice.head(), choice.timestamp()));
-    answer(new PayloadAnswer.UnknownPayload());
+    respond(new PayloadResponse.UnknownPayload());
   }
 
   /**
@@ -184,8 +184,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
       awaitedSince = Optional.of(now);
     }
     job = Optional.of(attributes);
-    isJobAnswered = false;
-    if (!isOpenToUs(attributes)) {
+    isPayloadReturned = false;
+    if (!allowsTransactions(attributes)) {
       return;
     }
     if (!hasVotedOnHead && next.attributes().filter(old -> !old.equals(attributes)).isPresent()) {
@@ -208,15 +208,15 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   @Override
   public void request(PayloadRequested call, Instant now) {
     // op-node makes one call at a time, so it has abandoned any earlier getPayload.
-    answer(new PayloadAnswer.UnknownPayload());
+    respond(new PayloadResponse.UnknownPayload());
     request = Optional.of(new Request(call, now));
-    if (!isOpenToUs(call.job())) {
-      answer(new PayloadAnswer.ClientsOwn());
+    if (!allowsTransactions(call.job())) {
+      respond(new PayloadResponse.ClientsOwn());
     } else if (call.job().parent().equals(head())) {
       plan(call.job(), now);
     } else {
       // A getPayload for an old parent is only op-node cancelling that build job.
-      answer(new PayloadAnswer.UnknownPayload());
+      respond(new PayloadResponse.UnknownPayload());
     }
   }
 
@@ -224,18 +224,18 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
    * Returns whether we may add transactions to the block. noTxPool forbids it; op-node sets that
    * flag to derive a block from L1 or to activate a fork.
    */
-  private static boolean isOpenToUs(BlockAttributes attributes) {
+  private static boolean allowsTransactions(BlockAttributes attributes) {
     return attributes.op().filter(OpAttributes::noTxPool).isEmpty();
   }
 
   @Override
   public boolean isSequencing() {
-    return job.filter(OpBlocks::isOpenToUs).isPresent();
+    return job.filter(OpBlocks::allowsTransactions).isPresent();
   }
 
   @Override
   public void raiseEvents(Consumer<SequencerEvent> table, Instant now) {
-    if (next.takeMove()) {
+    if (next.pollHeadMoved()) {
       table.accept(new NewHead());
     }
     // While catching up, op-node requests a block before the block is due.
@@ -254,7 +254,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   @Override
   public void noteClaimOfAnother() {
-    knowledge = knowledge.afterClaimOfAnother();
+    recovery = recovery.afterClaimOfAnother();
   }
 
   private static boolean isOwn(HeadChosen choice) {
@@ -276,11 +276,11 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   @Override
-  public void learn(SequencerState state, Instant now) {
+  public void finishRecovery(SequencerState state, Instant now) {
     if (withholdsBlocks()
         && !(state instanceof BuildingLocked(Inherited _))
         && !chain.lacksCandidateOn(head())) {
-      knowledge = new Knowledge.Complete(0);
+      recovery = new OpRecoveryState.Complete(0);
       // Restart the getPayload timeout, so that recovery does not use up the build time.
       request = request.map(open -> new Request(open.call(), now));
     }
@@ -288,7 +288,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   /** Returns whether op-node's block request is stalled until the outstanding xTs are known. */
   private boolean withholdsBlocks() {
-    return isSequencing() && knowledge instanceof Knowledge.Missing;
+    return isSequencing() && recovery instanceof OpRecoveryState.Missing;
   }
 
   @Override
@@ -313,11 +313,11 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     var wanted =
         Optional.of(
             new WriteNote(
-                !knowledge.allowsVote()
+                !recovery.allowsVote()
                     || hasVotedOnHead
                     || state instanceof BuildingLocked(Withdrawn _)
                     || planner.mayOweXts()));
-    if (knowledge instanceof Knowledge.NoForkChoice || wanted.equals(written)) {
+    if (recovery instanceof OpRecoveryState.NoForkChoice || wanted.equals(written)) {
       return Optional.empty();
     }
     written = wanted;
@@ -340,13 +340,13 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   public void advance(SequencerState state, Instant now) {
     chain.advance(maySend(state), now);
     if (state instanceof BuildingLocked(Withdrawn _)) {
-      hold.goOn(request.isPresent(), now);
+      hold.update(request.isPresent(), now);
     } else {
       hold.end(now);
     }
     planner.advance(state, hold.isInDoubt(now), now);
     reportIfLate(state, now);
-    var open = job.filter(OpBlocks::isOpenToUs);
+    var open = job.filter(OpBlocks::allowsTransactions);
     if (open.isEmpty() || withholdsBlocks()) {
       production.reset();
       return;
@@ -358,16 +358,16 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
         state.withheld(),
         now);
     if (request.isPresent() && !hold.holds(now)) {
-      production.answer(request.get().at(), now).ifPresent(this::offer);
+      production.response(request.get().at(), now).ifPresent(this::returnPayload);
     }
   }
 
-  private void offer(PayloadAnswer answer) {
-    isJobAnswered = true;
-    if (answer instanceof PayloadAnswer.Block(var block)) {
-      offers.put(block.ref(), new Offer(block, production.repeat()));
+  private void returnPayload(PayloadResponse respond) {
+    isPayloadReturned = true;
+    if (respond instanceof PayloadResponse.Block(var block)) {
+      returnedPayloads.put(block.ref(), new ReturnedPayload(block, production.repeat()));
     }
-    answer(answer);
+    respond(respond);
   }
 
   /**
@@ -375,7 +375,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
    * catches up, each block gets a full block time from its first build job.
    */
   private Optional<Instant> lateAt() {
-    return job.filter(OpBlocks::isOpenToUs)
+    return job.filter(OpBlocks::allowsTransactions)
         .map(BlockAttributes::timestamp)
         .flatMap(due ->
             awaitedSince.map(since ->
@@ -393,8 +393,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     effects.accept(new Report(new SequencerAlert.BlockLate(head().number().next(), reason)));
   }
 
-  private void answer(PayloadAnswer answer) {
-    request.ifPresent(open -> effects.accept(new AnswerPayload(open.call().request(), answer)));
+  private void respond(PayloadResponse respond) {
+    request.ifPresent(open -> effects.accept(new ReturnPayload(open.call().request(), respond)));
     request = Optional.empty();
   }
 
@@ -402,7 +402,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   public Optional<ClientCommand> command(SequencerState state, Instant now) {
     return production
         .command(next.dueSince().isPresent())
-        .filter(_ -> !isJobAnswered)
+        .filter(_ -> !isPayloadReturned)
         .or(() -> chain.command(maySend(state)));
   }
 
@@ -412,29 +412,29 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   @Override
-  public Optional<String> answered(ClientCommand command, ClientAnswer answer, Instant now) {
-    var leadsOn =
+  public Optional<String> onResponse(ClientCommand command, CommandResponse respond, Instant now) {
+    var madeProgress =
         command instanceof ReadBlock
-            ? answer instanceof BlockRead read && chain.read(read, head())
+            ? respond instanceof BlockRead read && chain.read(read, head())
             : !(command instanceof Build build && build.isTrial())
-                && production.answered(command, answer);
-    if (leadsOn) {
+                && production.onResponse(command, respond);
+    if (madeProgress) {
       return Optional.empty();
     }
     return Optional.of(
-        switch (answer) {
-          case ClientAnswer.Failed(var why) -> why;
+        switch (respond) {
+          case CommandResponse.Failed(var why) -> why;
           case TopRefused refused -> refused.refusal().detail();
           default -> "its chain does not end with op-node's head " + head();
         });
   }
 
   @Override
-  public Stream<Instant> alarms() {
+  public Stream<Instant> wakeTimes() {
     var deadline = request.map(open -> production.deadline(open.at()));
     return Stream.of(
-            chain.alarms(),
-            hold.alarms(),
+            chain.wakeTimes(),
+            hold.wakeTimes(),
             next.dueAt().stream(),
             deadline.stream(),
             lateAt().stream())
@@ -459,7 +459,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   @Override
-  public Optional<WaitReason> objection(Instant now) {
+  public Optional<WaitReason> waitReason(Instant now) {
     if (planner.isRestoring()) {
       return Optional.of(WaitReason.RESTORING);
     }
@@ -475,15 +475,15 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   @Override
   public boolean canVote() {
     return isSequencing()
-        && knowledge.allowsVote()
+        && recovery.allowsVote()
         && chain.isRead()
         && outbox().sent().equals(head())
-        && !production.isForUsers(head().number().next())
+        && !production.isReservedForMempool(head().number().next())
         && planner.isDraftComplete();
   }
 
   @Override
-  public boolean takesLate(Decided commit) {
+  public boolean acceptsLateCommit(Decided commit) {
     return commit.decision().isCommit() && hasVotedOnHead;
   }
 
@@ -494,8 +494,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   @Override
-  public void know(L2Block block) {
-    chain.know(block);
+  public void onBlockFetched(L2Block block) {
+    chain.onBlockFetched(block);
   }
 
   @Override
@@ -517,8 +517,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   @Override
-  public void hold(BlockRef accepted, long rewinds) {
-    chain.hold(accepted, rewinds, head());
+  public void reconcile(BlockRef accepted, long rewinds) {
+    chain.reconcile(accepted, rewinds, head());
   }
 
   @Override

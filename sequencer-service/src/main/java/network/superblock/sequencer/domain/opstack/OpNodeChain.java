@@ -21,9 +21,9 @@ import network.superblock.sequencer.domain.api.SequencerRules;
 import network.superblock.sequencer.domain.chain.BlockOutbox;
 import network.superblock.sequencer.domain.chain.KnownBlocks;
 import network.superblock.sequencer.domain.chain.OutstandingXts;
-import network.superblock.sequencer.domain.client.ClientAnswer.BlockRead;
 import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
+import network.superblock.sequencer.domain.client.CommandResponse.BlockRead;
 
 /**
  * An OP rollup's chain as op-node chooses it. Sends each block, reports rewinds and finality, and
@@ -68,7 +68,7 @@ final class OpNodeChain {
      * accept all blocks up to {@code last}. Invariant: after each completed op-node rewind, {@code
      * last} is at or below the common ancestor.
      */
-    record TakenBack(BlockRef last) implements StoreRewind {}
+    record Revoked(BlockRef last) implements StoreRewind {}
   }
 
   private final SequencerRules rules;
@@ -158,7 +158,7 @@ final class OpNodeChain {
   Optional<L2Block> find(BlockRef block) {
     return candidates
         .find(block)
-        .filter(_ -> outstanding.restsOn(block))
+        .filter(_ -> outstanding.isCommittedCandidate(block))
         .or(() -> dropped.find(block))
         .or(() -> known.find(block));
   }
@@ -170,8 +170,8 @@ final class OpNodeChain {
   }
 
   /** Caches a fetched block if the rollup signed it, or it is a committed candidate block. */
-  void know(L2Block block) {
-    if (outstanding.restsOn(block.ref()) || rules.signatures().isSignedHead(block)) {
+  void onBlockFetched(L2Block block) {
+    if (outstanding.isCommittedCandidate(block.ref()) || rules.signatures().isSignedHead(block)) {
       known.add(block);
     }
   }
@@ -189,7 +189,7 @@ final class OpNodeChain {
     phase = new Phase.Following();
     outbox.join(storeRewinds > 0 ? outbox.accepted() : named);
     followed.startAt(outbox.accepted());
-    outbox.unjudged().forEach(followed::append);
+    outbox.awaitingVerdict().forEach(followed::append);
     highestSent = Collections.max(List.of(named.number(), outbox.sent().number()));
   }
 
@@ -199,7 +199,7 @@ final class OpNodeChain {
    *
    * @param rewinds the block store's rewind count according to the slot's opening record
    */
-  void hold(BlockRef accepted, long rewinds, BlockRef head) {
+  void reconcile(BlockRef accepted, long rewinds, BlockRef head) {
     if (rewinds >= storeRewinds) {
       accept(accepted);
     }
@@ -269,7 +269,7 @@ final class OpNodeChain {
       return;
     }
     var before = outbox.accepted();
-    if (storeRewind instanceof StoreRewind.TakenBack(var last) && !isAbove(block, last)) {
+    if (storeRewind instanceof StoreRewind.Revoked(var last) && !isAbove(block, last)) {
       outbox.skipTo(block);
     }
     outbox.accept(block).forEach(topics);
@@ -287,14 +287,14 @@ final class OpNodeChain {
       outbox.rewind(block);
       outbox.start(block);
     } else if (isAbove(outbox.accepted(), block)) {
-      storeRewind = new StoreRewind.TakenBack(furthestSent());
+      storeRewind = new StoreRewind.Revoked(furthestSent());
       outbox.rewind(block);
     }
   }
 
   /** Returns the highest block that the block store has, or may yet accept. */
   private BlockRef furthestSent() {
-    return storeRewind instanceof StoreRewind.TakenBack(var last) && isAbove(last, outbox.sent())
+    return storeRewind instanceof StoreRewind.Revoked(var last) && isAbove(last, outbox.sent())
         ? last
         : outbox.sent();
   }
@@ -309,7 +309,7 @@ final class OpNodeChain {
    */
   void reject(Rejected verdict) {
     if (!isJoined()) {
-      outbox.disown(verdict.block());
+      outbox.markRejected(verdict.block());
     } else if (outbox.parentOfRejected(verdict.block()).isPresent()) {
       outbox.keepBack(verdict);
     }
@@ -392,8 +392,8 @@ final class OpNodeChain {
     if (isAbove(outbox.sent(), common)) {
       outbox.rewind(common);
     }
-    if (storeRewind instanceof StoreRewind.TakenBack(var block) && isAbove(block, common)) {
-      storeRewind = new StoreRewind.TakenBack(common);
+    if (storeRewind instanceof StoreRewind.Revoked(var block) && isAbove(block, common)) {
+      storeRewind = new StoreRewind.Revoked(common);
     }
   }
 
@@ -421,8 +421,8 @@ final class OpNodeChain {
   }
 
   /** Handles a block read from the client. Returns false if the chain has changed meanwhile. */
-  boolean read(BlockRead answer, BlockRef head) {
-    var block = rules.blockWith(answer.block(), answer.xts());
+  boolean read(BlockRead response, BlockRef head) {
+    var block = rules.blockWith(response.block(), response.xts());
     if (phase instanceof Phase.CheckingAnchor(var anchor)
         && anchor.number().equals(block.number())) {
       checkAnchor(anchor, block.ref());
@@ -442,13 +442,13 @@ final class OpNodeChain {
 
   private void append(L2Block read, Optional<Repeat> repeat) {
     endRewind();
-    var block = owed.pass(read, repeat);
+    var block = owed.applyBlock(read, repeat);
     followed.append(block);
     known.add(block);
     outbox.add(block);
   }
 
-  Stream<Instant> alarms() {
-    return fetcher.alarms();
+  Stream<Instant> wakeTimes() {
+    return fetcher.wakeTimes();
   }
 }

@@ -24,7 +24,7 @@ final class OpPlanner {
   private final OpNodeChain chain;
   private List<OwedXts.Source> owed = List.of();
   private Optional<CandidateBlock> lastVote = Optional.empty();
-  private Optional<Doubt> doubt = Optional.empty();
+  private Optional<InDoubtBundle> doubt = Optional.empty();
   private Optional<Instant> restoringSince = Optional.empty();
   private Optional<Instant> joinedAt = Optional.empty();
 
@@ -45,7 +45,7 @@ final class OpPlanner {
     }
     // By now, verdicts on an earlier process's rewinds have arrived or are too late to help.
     if (!isRestoring() && isMaxRestoreOver(joinedAt, now)) {
-      chain.owed().stopBelieving();
+      chain.owed().stopTrustingPublisher();
     }
     owed = chain.owed().all();
     if (chain.isRewinding() || (chain.isRead() && !owed.isEmpty() && candidate().isEmpty())) {
@@ -77,19 +77,19 @@ final class OpPlanner {
    * Starts protecting the bundle of a withdrawn vote, if this process has its candidate block. That
    * block ends with the bundle in doubt; its earlier xTs have committed.
    */
-  private Optional<Doubt> doubtAbout(Withdrawn vote) {
+  private Optional<InDoubtBundle> doubtAbout(Withdrawn vote) {
     return lastVote
         .filter(last -> last.instance().equals(vote.instance()))
         .map(CandidateBlock::block)
         .map(block ->
-            new Doubt(
+            new InDoubtBundle(
                 rules,
                 block,
                 block.includedXts().stream().dropWhile(xt -> !xt.equals(vote.xt())).toList()));
   }
 
   List<WaitingTransaction> waiting() {
-    return doubt.filter(it -> !it.hasChanged()).map(Doubt::waiting).orElse(List.of());
+    return doubt.filter(it -> !it.hasChanged()).map(InDoubtBundle::waiting).orElse(List.of());
   }
 
   /** Returns the candidate block on the head that has exactly the outstanding xTs, if any. */

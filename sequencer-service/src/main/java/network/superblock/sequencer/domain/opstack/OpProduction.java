@@ -12,15 +12,15 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.domain.api.OpRules;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerRules;
-import network.superblock.sequencer.domain.client.ClientAnswer;
-import network.superblock.sequencer.domain.client.ClientAnswer.Built;
-import network.superblock.sequencer.domain.client.ClientAnswer.Unrepeatable;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.Built;
+import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
 
 /**
  * Executes the plan for an OP rollup's next block, and chooses the getPayload response. Invariant:
@@ -48,10 +48,10 @@ final class OpProduction {
   private boolean hasFailed;
 
   /** The client's last response to building the deposits-only fallback block. */
-  private Optional<ClientAnswer> deposits = Optional.empty();
+  private Optional<CommandResponse> deposits = Optional.empty();
 
   /** The number of the last block whose parent had no mempool section. */
-  private BlockNumber forUsers = new BlockNumber(0);
+  private BlockNumber reservedForMempool = new BlockNumber(0);
 
   OpProduction(SequencerRules rules, OwedXts owed) {
     this.rules = rules;
@@ -84,8 +84,8 @@ final class OpProduction {
   }
 
   /** Returns whether this block excludes xTs, so that the mempool is not skipped twice in a row. */
-  boolean isForUsers(BlockNumber block) {
-    return block.equals(forUsers);
+  boolean isReservedForMempool(BlockNumber block) {
+    return block.equals(reservedForMempool);
   }
 
   /** Returns the command that built the block, if the block restores xTs. */
@@ -120,34 +120,35 @@ final class OpProduction {
 
   /** Returns whether the fallback would be the second block in a row without the mempool. */
   private boolean isLastChance() {
-    return fallback instanceof BlockPlan.Empty(var attributes) && isForUsers(attributes.number());
+    return fallback instanceof BlockPlan.Empty(var attributes)
+        && isReservedForMempool(attributes.number());
   }
 
   /** Handles the response to {@link #command}, and returns whether it made progress. */
-  boolean answered(ClientCommand command, ClientAnswer answer) {
+  boolean onResponse(ClientCommand command, CommandResponse response) {
     if (command instanceof Build(_, _, Pool.Empty _)) {
-      deposits = Optional.of(answer);
-      return answer instanceof Built;
+      deposits = Optional.of(response);
+      return response instanceof Built;
     }
-    if (answer instanceof ClientAnswer.TooSlow) {
+    if (response instanceof CommandResponse.TooSlow) {
       hasFailed = true;
       return true;
     }
     switch (plan) {
       case BlockPlan.WithDraft block
-          when answer instanceof Built a
+          when response instanceof Built a
               && a.results().stream().allMatch(SimulationResult.Succeeded.class::isInstance) ->
           built = Optional.of(rules.block(a.block(), block.draft()));
       case BlockPlan.WithDraft _ -> hasFailed = true;
       case BlockPlan.InDoubt(var block, var doubt) -> {
-        hasFailed = !doubt.answered(build(block), isLastChance(), answer);
+        hasFailed = !doubt.onResponse(build(block), isLastChance(), response);
         built = doubt.block();
         return !hasFailed;
       }
-      case BlockPlan.PutBack(var repeat) when answer instanceof Built a ->
+      case BlockPlan.PutBack(var repeat) when response instanceof Built a ->
           built = Optional.of(rules.blockWith(a.block(), repeat.xts()));
       case BlockPlan.PutBack(var repeat)
-          when answer instanceof Unrepeatable a && repeat.xts().contains(a.xt()) -> {
+          when response instanceof Unrepeatable a && repeat.xts().contains(a.xt()) -> {
         owed.fail(a);
         return true;
       }
@@ -158,50 +159,50 @@ final class OpProduction {
   }
 
   /**
-   * Returns the response to a getPayload received at {@code askedAt}; empty if it must wait.
+   * Returns the response to a getPayload received at {@code requestedAt}; empty if it must wait.
    * op-node gets an error only if the client cannot even build a deposits-only block.
    */
-  Optional<PayloadAnswer> answer(Instant askedAt, Instant now) {
-    var isLate = !now.isBefore(deadline(askedAt));
+  Optional<PayloadResponse> response(Instant requestedAt, Instant now) {
+    var isLate = !now.isBefore(deadline(requestedAt));
     if (built.isEmpty() && !hasFailed && !isLate && !plan.equals(fallback)) {
       return Optional.empty();
     }
     if (plan instanceof BlockPlan.InDoubt(_, var doubt) && doubt.bestSoFar().isPresent()) {
       return doubt
           .bestSoFar()
-          .map(it -> doubt.hasEmptied() ? withoutPool(it) : new PayloadAnswer.Block(it));
+          .map(it -> doubt.hasEmptied() ? withoutPool(it) : new PayloadResponse.Block(it));
     }
     if (built.isPresent()) {
-      return built.map(PayloadAnswer.Block::new);
+      return built.map(PayloadResponse.Block::new);
     }
     return switch (fallback) {
-      case BlockPlan.ClientsOwn _ -> Optional.of(new PayloadAnswer.ClientsOwn());
+      case BlockPlan.ClientsOwn _ -> Optional.of(new PayloadResponse.ClientsOwn());
       case BlockPlan.Candidate(var block) -> Optional.of(withoutPool(block));
       case BlockPlan.Empty _ when deposits.orElse(null) instanceof Built a ->
           Optional.of(withoutPool(rules.blockWith(a.block(), List.of())));
       case BlockPlan.Empty _ ->
-          deposits.filter(_ -> isLate).map(_ -> new PayloadAnswer.UnknownPayload());
+          deposits.filter(_ -> isLate).map(_ -> new PayloadResponse.UnknownPayload());
     };
   }
 
-  private PayloadAnswer withoutPool(L2Block block) {
-    forUsers = block.number().next();
-    return new PayloadAnswer.Block(block);
+  private PayloadResponse withoutPool(L2Block block) {
+    reservedForMempool = block.number().next();
+    return new PayloadResponse.Block(block);
   }
 
-  /** Returns when a getPayload received at {@code askedAt} gets the fallback block instead. */
-  Instant deadline(Instant askedAt) {
-    var start = Collections.max(List.of(askedAt, plannedAt));
+  /** Returns when a getPayload received at {@code requestedAt} gets the fallback block instead. */
+  Instant deadline(Instant requestedAt) {
+    var start = Collections.max(List.of(requestedAt, plannedAt));
     if (plan instanceof BlockPlan.PutBack
         || (isLastChance() && !(plan instanceof BlockPlan.Unknown))) {
-      return askedAt.plus(LONG_PATIENCE);
+      return requestedAt.plus(LONG_PATIENCE);
     }
     // Cap the timeout, so that a late decision cannot delay the block beyond max-block-delay.
     var end = start.plus(POOL_PATIENCE);
     return rules
         .op()
         .flatMap(OpRules::maxBlockDelay)
-        .map(delay -> askedAt.plus(Collections.max(List.of(delay, POOL_PATIENCE))))
+        .map(delay -> requestedAt.plus(Collections.max(List.of(delay, POOL_PATIENCE))))
         .filter(end::isAfter)
         .orElse(end);
   }

@@ -19,9 +19,9 @@ import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.sequencer.domain.chain.OutstandingXts;
-import network.superblock.sequencer.domain.client.ClientAnswer.Unrepeatable;
 import network.superblock.sequencer.domain.client.ClientCommand.Around;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
+import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
 
 /**
  * The committed xTs that an OP rollup's chain lacks, in the order of the log, each with the block
@@ -58,7 +58,7 @@ final class OwedXts {
   private boolean hasExpired;
 
   /** Whether to trust the publisher about lost xTs, as a newly started process must. */
-  private boolean believesPublisher = true;
+  private boolean trustsPublisher = true;
 
   OwedXts(
       OutstandingXts outstanding,
@@ -85,7 +85,7 @@ final class OwedXts {
       if (bundle.xts().stream().anyMatch(chain::hasEnded)) {
         // The chain is past this bundle, so earlier bundles can no longer be included in order.
         later.clear();
-      } else if (bundle.xts().stream().noneMatch(known::contains) && isBelievable(bundle)) {
+      } else if (bundle.xts().stream().noneMatch(known::contains) && isTrusted(bundle)) {
         add(later, new Source(bundle.candidate(), bundle.xts()));
       }
     }
@@ -101,12 +101,12 @@ final class OwedXts {
    * Stops trusting the publisher about lost xTs. From now on, only losses that this process has
    * observed itself can exclude mempool transactions from a block.
    */
-  void stopBelieving() {
-    believesPublisher = false;
+  void stopTrustingPublisher() {
+    trustsPublisher = false;
   }
 
-  private boolean isBelievable(OutstandingXts.Outstanding bundle) {
-    return believesPublisher
+  private boolean isTrusted(OutstandingXts.Outstanding bundle) {
+    return trustsPublisher
         || (!bundle.wasDropped() && blocks.apply(bundle.candidate()).isPresent());
   }
 
@@ -183,8 +183,8 @@ final class OwedXts {
     return merged;
   }
 
-  void fail(Unrepeatable answer) {
-    failed.put(answer.xt(), new BrokenXt(answer.xt(), answer.detail()));
+  void fail(Unrepeatable response) {
+    failed.put(response.xt(), new BrokenXt(response.xt(), response.detail()));
   }
 
   void expire(boolean isOver) {
@@ -207,7 +207,7 @@ final class OwedXts {
    *
    * @param repeat the command that built the block, if it restores xTs
    */
-  L2Block pass(L2Block block, Optional<Repeat> repeat) {
+  L2Block applyBlock(L2Block block, Optional<Repeat> repeat) {
     var sources = all();
     var broken = new ArrayList<BrokenXt>();
     var held = new HashSet<>(block.includedXts());
@@ -232,21 +232,21 @@ final class OwedXts {
       }
       dropped.removeIf(source -> done.contains(source.block()));
     } else {
-      passForeign(block, held);
+      applyForeignBlock(block, held);
     }
     if (hasExpired || sources.isEmpty()) {
       dropped.clear();
       failed.clear();
     }
     hasExpired = false;
-    return block.givingUp(broken);
+    return block.withBroken(broken);
   }
 
   /**
    * Removes the dropped blocks and xTs that a block not built by us includes or skips. op-node may
    * reinstate a dropped block by itself, or derive another block with its xTs.
    */
-  private void passForeign(L2Block block, Set<XtId> held) {
+  private void applyForeignBlock(L2Block block, Set<XtId> held) {
     while (dropped.stream()
         .anyMatch(
             it -> it.block().equals(block.ref()) || it.xts().stream().anyMatch(held::contains))) {

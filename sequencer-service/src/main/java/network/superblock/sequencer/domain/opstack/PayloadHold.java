@@ -46,11 +46,11 @@ final class PayloadHold {
    * Starts or continues holding getPayload while the vote is undecided. The timer restarts after a
    * process pause, since the publisher's response may merely be unread.
    *
-   * @param isAsked whether op-node is waiting for a block
+   * @param isPayloadRequested whether op-node is waiting for a block
    */
-  void goOn(boolean isAsked, Instant now) {
+  void update(boolean isPayloadRequested, Instant now) {
     var wasPaused = holds(lastSeen) && now.isAfter(lastSeen.plus(LONG_HOLD.multipliedBy(2)));
-    if (wasPaused || (isAsked && since.isEmpty())) {
+    if (wasPaused || (isPayloadRequested && since.isEmpty())) {
       since = Optional.of(now);
     }
     lastSeen = now;
@@ -98,7 +98,7 @@ final class PayloadHold {
     return now.isBefore(pausedUntil);
   }
 
-  Stream<Instant> alarms() {
+  Stream<Instant> wakeTimes() {
     return Stream.concat(
         Stream.of(pausedUntil, holds(lastSeen) ? lastSeen.plus(LONG_HOLD) : Instant.MIN),
         endsAt().stream().flatMap(end -> Stream.of(end.minus(OpProduction.POOL_PATIENCE), end)));

@@ -10,14 +10,14 @@
  *   <li>{@link BlockFetcher} and {@link FinalityReporter}: when to request a block from the block
  *       store, and when to report finality.
  *   <li>{@link OwedXts}: which committed xTs the chain lacks, and in which order to restore them.
- *   <li>{@link Knowledge}: whether the process knows its outstanding xTs, and whether another
+ *   <li>{@link OpRecoveryState}: whether the process knows its outstanding xTs, and whether another
  *       process may have voted on the head.
  *   <li>{@link PayloadHold}: how long a block waits for a decision, and how long voting pauses
  *       afterwards.
  *   <li>{@link OpPlanner} and {@link OpProduction}: the next block's content, and the fallback if
  *       the client fails or is slow.
- *   <li>{@link Doubt} and {@link DependencyGraph}: which local transactions wait while a vote is in
- *       doubt.
+ *   <li>{@link InDoubtBundle} and {@link DependencyGraph}: which local transactions wait while a
+ *       vote is in doubt.
  *   <li>{@link ExecutedTop}: whether a re-executed xT has its original result. {@code OpCommands}
  *       supplies the receipts.
  * </ul>

@@ -16,7 +16,7 @@ import network.superblock.protocol.block.BlockAttributes;
 public record BlockClock(Duration blockTime, Address feeRecipient) {
 
   /** After a gap of up to this length, the rollup builds every block that it missed. */
-  private static final Duration MADE_UP = Duration.ofMinutes(1);
+  private static final Duration MAX_CATCH_UP = Duration.ofMinutes(1);
 
   public BlockClock {
     if (!blockTime.isPositive() || !blockTime.equals(blockTime.truncatedTo(SECONDS))) {
@@ -27,7 +27,7 @@ public record BlockClock(Duration blockTime, Address feeRecipient) {
   /** Returns the attributes of the block after {@code head}, which is due at their timestamp. */
   public BlockAttributes after(BlockRef head, Instant timestamp, Instant now) {
     var next = timestamp.plus(blockTime);
-    if (next.isBefore(now.minus(MADE_UP))) {
+    if (next.isBefore(now.minus(MAX_CATCH_UP))) {
       var missed = Duration.between(timestamp, now).dividedBy(blockTime);
       next = timestamp.plus(blockTime.multipliedBy(missed));
     }

@@ -14,11 +14,11 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.domain.api.SequencerRules;
 import network.superblock.sequencer.domain.chain.NextBlock;
-import network.superblock.sequencer.domain.client.ClientAnswer.Built;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Adopt;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
+import network.superblock.sequencer.domain.client.CommandResponse.Built;
 import network.superblock.sequencer.domain.voting.VotingTime;
 
 /**
@@ -49,7 +49,7 @@ final class BlockProduction {
   private Stage stage = new NotStarted();
 
   /** Whether the last block was built without mempool transactions because of a timeout. */
-  private boolean wasCutShort;
+  private boolean hadMempoolTimeout;
 
   BlockProduction(SequencerRules rules, NextBlock next) {
     this.rules = rules;
@@ -94,14 +94,14 @@ final class BlockProduction {
     };
   }
 
-  Stream<Instant> alarms() {
+  Stream<Instant> wakeTimes() {
     return Stream.concat(next.buildAt().stream(), poolDeadline().stream());
   }
 
   private Optional<Instant> poolDeadline() {
     return stage instanceof Building(var build, _)
             && build.pool() instanceof Pool.Mempool
-            && !wasCutShort
+            && !hadMempoolTimeout
         ? next.dueSince().map(since -> since.plus(POOL_PATIENCE))
         : Optional.empty();
   }
@@ -112,7 +112,7 @@ final class BlockProduction {
       return;
     }
     dropPool();
-    wasCutShort = true;
+    hadMempoolTimeout = true;
   }
 
   /** Returns whether {@code command} is the next block's final build, not a trial for a vote. */
@@ -131,7 +131,7 @@ final class BlockProduction {
       next.noteHeadStart(Collections.min(List.of(twice, VotingTime.MARGIN)));
     }
     if (build.pool() instanceof Pool.Mempool) {
-      wasCutShort = false;
+      hadMempoolTimeout = false;
     }
     if (built.results().stream().allMatch(SimulationResult.Succeeded.class::isInstance)) {
       stage = new Executed(rules.block(built.block(), build.top()));

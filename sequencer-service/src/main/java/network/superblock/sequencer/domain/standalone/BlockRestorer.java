@@ -19,7 +19,7 @@ import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
  */
 final class BlockRestorer {
 
-  private static final int LONGEST_WAY = 10_000;
+  private static final int MAX_PATH_LENGTH = 10_000;
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private final KnownBlocks known;
@@ -28,20 +28,20 @@ final class BlockRestorer {
   private Optional<BlockRef> unchecked = Optional.empty();
 
   /** The client must adopt these blocks. The newest comes first. */
-  private final Deque<BlockRef> way = new ArrayDeque<>();
+  private final Deque<BlockRef> path = new ArrayDeque<>();
 
-  private Instant askAt = Instant.MIN;
+  private Instant nextRequestAt = Instant.MIN;
 
   BlockRestorer(KnownBlocks known) {
     this.known = known;
   }
 
   boolean isIdle() {
-    return unchecked.isEmpty() && way.isEmpty();
+    return unchecked.isEmpty() && path.isEmpty();
   }
 
   /** Starts a check that the client's chain holds the block. */
-  void hold(BlockRef block) {
+  void verify(BlockRef block) {
     clear();
     unchecked = Optional.of(block);
   }
@@ -49,13 +49,13 @@ final class BlockRestorer {
   /** Starts making the block the client's head, importing it and its ancestors if needed. */
   void adopt(BlockRef block) {
     clear();
-    lead(block);
+    push(block);
   }
 
   void clear() {
     unchecked = Optional.empty();
 
-    way.clear();
+    path.clear();
   }
 
   /** Returns the client's next command; empty while a block is missing. */
@@ -67,7 +67,7 @@ final class BlockRestorer {
 
   /** Returns the next block to import, if it is cached. */
   Optional<L2Block> next() {
-    return Optional.ofNullable(way.peekLast()).flatMap(known::find);
+    return Optional.ofNullable(path.peekLast()).flatMap(known::find);
   }
 
   Optional<BlockRef> checking() {
@@ -80,18 +80,18 @@ final class BlockRestorer {
 
   void adopted(BlockRef block) {
     if (isAdopting(block)) {
-      way.removeLast();
+      path.removeLast();
     }
-    askAt = Instant.MIN;
+    nextRequestAt = Instant.MIN;
   }
 
   /** Returns whether this block is the final target of the restoration. */
   boolean leadsTo(BlockRef block) {
-    return block.equals(way.peekFirst());
+    return block.equals(path.peekFirst());
   }
 
   boolean isAdopting(BlockRef block) {
-    return block.equals(way.peekLast());
+    return block.equals(path.peekLast());
   }
 
   /** Adds the block's parent to the path, because the client lacks it. */
@@ -99,39 +99,39 @@ final class BlockRestorer {
     if (!isAdopting(block.ref())) {
       return;
     }
-    if (way.size() == LONGEST_WAY) {
-      var target = way.removeFirst();
-      way.removeFirst();
-      way.addFirst(target);
+    if (path.size() == MAX_PATH_LENGTH) {
+      var target = path.removeFirst();
+      path.removeFirst();
+      path.addFirst(target);
     }
-    lead(block.parent());
+    push(block.parent());
   }
 
-  private void lead(BlockRef block) {
-    way.addLast(block);
-    askAt = Instant.MIN;
+  private void push(BlockRef block) {
+    path.addLast(block);
+    nextRequestAt = Instant.MIN;
   }
 
   /** Returns the block to fetch now; empty if none is missing or a retry is not due yet. */
   Optional<BlockRef> request(Instant now) {
-    if (now.isBefore(askAt)) {
+    if (now.isBefore(nextRequestAt)) {
       return Optional.empty();
     }
     var missing = missing();
     if (missing.isPresent()) {
-      askAt = now.plus(PATIENCE);
+      nextRequestAt = now.plus(PATIENCE);
     }
     return missing;
   }
 
   /** Returns when to request the missing block again. */
   Optional<Instant> wakeAt() {
-    return missing().map(_ -> askAt);
+    return missing().map(_ -> nextRequestAt);
   }
 
   private Optional<BlockRef> missing() {
-    return way.isEmpty() || known.find(way.getLast()).isPresent()
+    return path.isEmpty() || known.find(path.getLast()).isPresent()
         ? Optional.empty()
-        : Optional.of(way.getLast());
+        : Optional.of(path.getLast());
   }
 }

@@ -30,20 +30,20 @@ import network.superblock.sequencer.domain.chain.NextBlock;
 import network.superblock.sequencer.domain.chain.OutstandingXts;
 import network.superblock.sequencer.domain.chain.OutstandingXts.Outstanding;
 import network.superblock.sequencer.domain.chain.RollupBlocks;
-import network.superblock.sequencer.domain.client.ClientAnswer;
-import network.superblock.sequencer.domain.client.ClientAnswer.BlockRead;
-import network.superblock.sequencer.domain.client.ClientAnswer.Built;
-import network.superblock.sequencer.domain.client.ClientAnswer.Failed;
-import network.superblock.sequencer.domain.client.ClientAnswer.HeadIs;
-import network.superblock.sequencer.domain.client.ClientAnswer.NoBlock;
-import network.superblock.sequencer.domain.client.ClientAnswer.ParentMissing;
-import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
-import network.superblock.sequencer.domain.client.ClientAnswer.Traced;
-import network.superblock.sequencer.domain.client.ClientAnswer.Unrepeatable;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Adopt;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
 import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.BlockRead;
+import network.superblock.sequencer.domain.client.CommandResponse.Built;
+import network.superblock.sequencer.domain.client.CommandResponse.Failed;
+import network.superblock.sequencer.domain.client.CommandResponse.HeadIs;
+import network.superblock.sequencer.domain.client.CommandResponse.NoBlock;
+import network.superblock.sequencer.domain.client.CommandResponse.ParentMissing;
+import network.superblock.sequencer.domain.client.CommandResponse.TopRefused;
+import network.superblock.sequencer.domain.client.CommandResponse.Traced;
+import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Voted;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 
@@ -60,7 +60,7 @@ public final class ClockBlocks implements RollupBlocks {
    * Limits how many blocks of an earlier process may be replaced. If the {@link RecentHeads} are
    * lost, only the untrusted brokers show that those blocks were never sent.
    */
-  private static final int MOST_INHERITED_REPLACED = 256;
+  private static final int MAX_INHERITED_REPLACED = 256;
 
   private enum Phase {
     /**
@@ -71,7 +71,7 @@ public final class ClockBlocks implements RollupBlocks {
 
     /**
      * Blocks may be sent. Invariant: the outbox continues from one of the rollup's own blocks, or
-     * from a block still being checked. If that check fails, the phase becomes {@link #ADRIFT}.
+     * from a block still being checked. If that check fails, the phase becomes {@link #DIVERGED}.
      */
     JOINED,
 
@@ -81,7 +81,7 @@ public final class ClockBlocks implements RollupBlocks {
      * phase ends once a head that the publisher reports is found in the client's chain or proven to
      * be ours.
      */
-    ADRIFT
+    DIVERGED
   }
 
   private final SequencerRules rules;
@@ -92,7 +92,7 @@ public final class ClockBlocks implements RollupBlocks {
   private final NextBlock next;
   private final BlockProduction production;
   private final BlockOutbox outbox;
-  private final HeadInquiry foreign;
+  private final ForeignHeadCheck foreign;
 
   private Phase phase = Phase.UNJOINED;
 
@@ -112,7 +112,7 @@ public final class ClockBlocks implements RollupBlocks {
     this.next = new NextBlock(head, timestamp, Duration.ZERO);
     this.production = new BlockProduction(rules, next);
     this.outbox = new BlockOutbox(head);
-    this.foreign = new HeadInquiry(rules, topics, alerts);
+    this.foreign = new ForeignHeadCheck(rules, topics, alerts);
     this.floor = head.number();
   }
 
@@ -132,8 +132,8 @@ public final class ClockBlocks implements RollupBlocks {
   }
 
   @Override
-  public Optional<WaitReason> objection(Instant now) {
-    return Optional.of(WaitReason.FOREIGN_HEAD).filter(_ -> foreign.isNamed());
+  public Optional<WaitReason> waitReason(Instant now) {
+    return Optional.of(WaitReason.FOREIGN_HEAD).filter(_ -> foreign.isActive());
   }
 
   @Override
@@ -146,12 +146,12 @@ public final class ClockBlocks implements RollupBlocks {
    * voted candidate block replaces it.
    */
   @Override
-  public boolean takesLate(Decided commit) {
+  public boolean acceptsLateCommit(Decided commit) {
     return false;
   }
 
   @Override
-  public void know(L2Block block) {
+  public void onBlockFetched(L2Block block) {
     known.add(block);
   }
 
@@ -171,19 +171,19 @@ public final class ClockBlocks implements RollupBlocks {
   public void join(BlockRef accepted) {
     phase = Phase.JOINED;
     outbox.join(accepted);
-    restoration.hold(outbox.sent());
+    restoration.verify(outbox.sent());
   }
 
   @Override
-  public void hold(BlockRef accepted, long rewinds) {
+  public void reconcile(BlockRef accepted, long rewinds) {
     accept(accepted);
     if (outbox.history().contradicts(accepted) && outbox.holds(accepted)) {
-      foreign.name(accepted);
+      foreign.start(accepted);
     } else if (outbox.holds(accepted) && phase == Phase.JOINED) {
       foreign.forget();
       outbox.probe().ifPresent(topics);
     } else if (restoration.isIdle()) {
-      restoration.hold(accepted);
+      restoration.verify(accepted);
     }
   }
 
@@ -203,7 +203,7 @@ public final class ClockBlocks implements RollupBlocks {
   @Override
   public void reject(Rejected verdict) {
     if (!isJoined()) {
-      outbox.disown(verdict.block());
+      outbox.markRejected(verdict.block());
       return;
     }
     outbox
@@ -213,7 +213,7 @@ public final class ClockBlocks implements RollupBlocks {
           // Do not restore rejected blocks to a client that lacks them: they may be
           // invalid.
           if (!restoration.isIdle()) {
-            restoration.hold(parent);
+            restoration.verify(parent);
           }
         });
   }
@@ -258,7 +258,7 @@ public final class ClockBlocks implements RollupBlocks {
         && !history.holds(outbox.sent())
         && parent.filter(history::contradicts).isPresent()) {
       restoration.clear();
-      phase = Phase.ADRIFT;
+      phase = Phase.DIVERGED;
       foreign.refuse(outbox.sent());
     }
   }
@@ -279,7 +279,7 @@ public final class ClockBlocks implements RollupBlocks {
     var inherited = floor.value() - owed.candidate().number().value() + 1;
     return owed.parentHash().equals(outbox.sent().hash())
         && (inherited <= 0
-            || (inherited <= MOST_INHERITED_REPLACED && outbox.history().isOpen(owed.candidate())));
+            || (inherited <= MAX_INHERITED_REPLACED && outbox.history().isOpen(owed.candidate())));
   }
 
   /** Returns the last committed bundle if it is in neither the draft nor a block. */
@@ -303,7 +303,7 @@ public final class ClockBlocks implements RollupBlocks {
       }
       if (!block.get().parentHash().equals(outbox.sent().hash())) {
         outbox.forgetUnsent();
-        restoration.hold(outbox.sent());
+        restoration.verify(outbox.sent());
         return;
       }
       var sent = outbox.send(block.get());
@@ -332,14 +332,14 @@ public final class ClockBlocks implements RollupBlocks {
   }
 
   @Override
-  public Stream<Instant> alarms() {
-    return Stream.of(restoration.wakeAt().stream(), production.alarms(), foreign.alarms())
+  public Stream<Instant> wakeTimes() {
+    return Stream.of(restoration.wakeAt().stream(), production.wakeTimes(), foreign.wakeTimes())
         .flatMap(alarms -> alarms);
   }
 
   @Override
-  public Optional<String> answered(ClientCommand command, ClientAnswer answer, Instant now) {
-    return switch (answer) {
+  public Optional<String> onResponse(ClientCommand command, CommandResponse response, Instant now) {
+    return switch (response) {
       case Built a -> {
         production.build(a, now);
         yield Optional.empty();
@@ -359,7 +359,7 @@ public final class ClockBlocks implements RollupBlocks {
         yield Optional.empty();
       }
       case NoBlock _ -> {
-        bringBack(restoration.checking().orElse(outbox.sent()));
+        restoreOrVerify(restoration.checking().orElse(outbox.sent()));
         yield Optional.empty();
       }
       case Failed a -> {
@@ -368,27 +368,27 @@ public final class ClockBlocks implements RollupBlocks {
         }
         yield Optional.of(a.detail());
       }
-      case ParentMissing _, Unrepeatable _, Traced _, ClientAnswer.TooSlow _ ->
-          throw new IllegalArgumentException(answer + " to " + command);
+      case ParentMissing _, Unrepeatable _, Traced _, CommandResponse.TooSlow _ ->
+          throw new IllegalArgumentException(response + " to " + command);
     };
   }
 
-  private Optional<String> adopted(L2Block block, HeadIs answer) {
-    if (!answer.head().equals(block.ref())) {
-      return Optional.of("its head is %s and not %s".formatted(answer.head(), block.ref()));
+  private Optional<String> adopted(L2Block block, HeadIs response) {
+    if (!response.head().equals(block.ref())) {
+      return Optional.of("its head is %s and not %s".formatted(response.head(), block.ref()));
     }
-    production.moveTo(answer.head(), answer.timestamp());
+    production.moveTo(response.head(), response.timestamp());
     outbox.add(block);
-    if (restoration.isAdopting(answer.head())) {
+    if (restoration.isAdopting(response.head())) {
       floor = block.number();
     }
-    restoration.adopted(answer.head());
+    restoration.adopted(response.head());
     return Optional.empty();
   }
 
-  private Optional<String> parentMissing(L2Block block, ParentMissing answer) {
-    if (!answer.head().equals(head())) {
-      moveTo(answer.head(), answer.timestamp());
+  private Optional<String> parentMissing(L2Block block, ParentMissing response) {
+    if (!response.head().equals(head())) {
+      moveTo(response.head(), response.timestamp());
     } else if (!restoration.isAdopting(block.ref())) {
       return Optional.of("the client is syncing, or lacks the parent of block " + block.ref());
     }
@@ -402,25 +402,25 @@ public final class ClockBlocks implements RollupBlocks {
     floor = head.number();
     outbox.forgetUnsent();
     if (isJoined() && restoration.isIdle()) {
-      restoration.hold(outbox.sent());
+      restoration.verify(outbox.sent());
     }
   }
 
-  private void read(BlockRead answer) {
-    var block = answer.block();
+  private void read(BlockRead response) {
+    var block = response.block();
     var checked = restoration.checking();
     if (checked.isEmpty()) {
-      outbox.fill(rules.blockWith(block, answer.xts()));
+      outbox.fill(rules.blockWith(block, response.xts()));
       lowerFloorIfLost(block.ref());
     } else if (checked.get().equals(block.ref())) {
       restoration.found();
       // Blocks up to a newly registered start block get no verdict: remove them from the send
       // window.
-      if (!outbox.holds(block.ref()) || phase == Phase.ADRIFT) {
+      if (!outbox.holds(block.ref()) || phase == Phase.DIVERGED) {
         continueAfter(block.ref());
       }
     } else {
-      bringBack(checked.get());
+      restoreOrVerify(checked.get());
     }
   }
 
@@ -430,7 +430,7 @@ public final class ClockBlocks implements RollupBlocks {
    */
   private void lowerFloorIfLost(BlockRef own) {
     var above = floor.value() - own.number().value();
-    if (outbox.history().contradicts(own) && above >= 0 && above < MOST_INHERITED_REPLACED) {
+    if (outbox.history().contradicts(own) && above >= 0 && above < MAX_INHERITED_REPLACED) {
       floor = new BlockNumber(own.number().value() - 1);
     }
   }
@@ -439,16 +439,16 @@ public final class ClockBlocks implements RollupBlocks {
    * Restores a block that the client's chain lacks, if the rollup sent it. Any other block is
    * verified first, because the client must import only blocks that the rollup has signed.
    */
-  private void bringBack(BlockRef block) {
+  private void restoreOrVerify(BlockRef block) {
     if (outbox.history().holds(block)) {
       restore(block);
       return;
     }
     restoration.clear();
     if (block.equals(outbox.sent())) {
-      phase = Phase.ADRIFT;
+      phase = Phase.DIVERGED;
     }
-    foreign.name(block);
+    foreign.start(block);
   }
 
   private void restore(BlockRef block) {

@@ -3,7 +3,7 @@
  * the time is passed as an argument.
  *
  * <p>{@link ClockBlocks} does not trust the head that the publisher reports. {@code CommitCheck}
- * verifies each commit's votes, {@code SentHeads} tracks the sent blocks, and {@link HeadInquiry}
- * verifies any other block that a slot's opening record names.
+ * verifies each commit's votes, {@code SentHeads} tracks the sent blocks, and {@link
+ * ForeignHeadCheck} verifies any other block that a slot's opening record names.
  */
 package network.superblock.sequencer.domain.standalone;

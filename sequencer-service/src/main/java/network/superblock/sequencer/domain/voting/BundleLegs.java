@@ -48,10 +48,10 @@ public record BundleLegs(
     var bundle = start.bundle();
     var top =
         IntStream.range(0, bundle.size())
-            .mapToObj(place ->
+            .mapToObj(index ->
                 new TopXt(
-                    Leg.of(start.instance(), chain, bundle.xts().get(place)),
-                    bundle.inboxOf(place, chain)))
+                    Leg.of(start.instance(), chain, bundle.xts().get(index)),
+                    bundle.inboxOf(index, chain)))
             .toList();
     var bindings = bundle.xts().stream().map(xt -> source.of(xt, chain)).toList();
     return new BundleLegs(bundle, top, bindings, now, now.plus(timer.dividedBy(2)), List.of());

@@ -31,7 +31,8 @@ public final class PlanChecks {
   private PlanChecks() {}
 
   /** Rejects a plan with misrouted, duplicate or too many messages for the xT's {@code chains}. */
-  public static Optional<VoteRefusal> toPlan(SortedSet<ChainId> chains, List<MailboxMessage> plan) {
+  public static Optional<VoteRefusal> checkPlan(
+      SortedSet<ChainId> chains, List<MailboxMessage> plan) {
     var headers = new HashSet<MailboxHeader>();
     for (var message : plan) {
       var header = message.header();
@@ -53,21 +54,21 @@ public final class PlanChecks {
   }
 
   /**
-   * Rejects a leg that failed or deviated from its plan, which must have passed {@link #toPlan}.
+   * Rejects a leg that failed or deviated from its plan, which must have passed {@link #checkPlan}.
    */
-  public static Optional<VoteRefusal> toResult(
+  public static Optional<VoteRefusal> checkResult(
       Leg leg, List<MailboxMessage> plan, SimulationResult result) {
     var inbox = to(leg.chain(), plan);
     return switch (result) {
       case Failed(var why) -> Optional.of(why);
       case MissingMessage(var header, _) ->
-          MessageChecks.toMiss(leg.chain(), leg.peers(), inbox, header)
+          MessageChecks.checkMissingMessage(leg.chain(), leg.peers(), inbox, header)
               .or(() -> Optional.of(VoteRefusal.waitingFor(header)));
       case Succeeded run ->
-          MessageChecks.toWrites(leg.chain(), leg.peers(), run.written())
-              .or(() -> MessageChecks.toReads(inbox, run.consumed()))
-              .or(() -> toEvents(leg, plan, run))
-              .or(() -> toOrder(plan, run.accesses()));
+          MessageChecks.checkWrites(leg.chain(), leg.peers(), run.written())
+              .or(() -> MessageChecks.checkReads(inbox, run.consumed()))
+              .or(() -> checkEvents(leg, plan, run))
+              .or(() -> checkOrder(plan, run.accesses()));
     };
   }
 
@@ -75,7 +76,8 @@ public final class PlanChecks {
    * Rejects a leg whose writes or reads differ from its plan. Order matters, because mailbox roots
    * are running hashes of the messages of each pair and direction.
    */
-  private static Optional<VoteRefusal> toEvents(Leg leg, List<MailboxMessage> plan, Succeeded run) {
+  private static Optional<VoteRefusal> checkEvents(
+      Leg leg, List<MailboxMessage> plan, Succeeded run) {
     var outbox = from(leg.chain(), plan);
     var inbox = to(leg.chain(), plan);
     for (var peer : leg.peers()) {
@@ -108,14 +110,14 @@ public final class PlanChecks {
    * than everything the leg read before it, or two forged messages could justify each other. A
    * stricter order would reject valid plans.
    */
-  private static Optional<VoteRefusal> toOrder(
+  private static Optional<VoteRefusal> checkOrder(
       List<MailboxMessage> plan, List<MailboxAccess> accesses) {
     var latestRead = -1;
     for (var access : accesses) {
-      var place = plan.indexOf(access.message());
+      var index = plan.indexOf(access.message());
       if (access instanceof MailboxAccess.Consumed) {
-        latestRead = Math.max(latestRead, place);
-      } else if (place < latestRead) {
+        latestRead = Math.max(latestRead, index);
+      } else if (index < latestRead) {
         return refusal(
             EXECUTION_FAILED,
             "it reads %s before it writes %s, against the order of its plan"

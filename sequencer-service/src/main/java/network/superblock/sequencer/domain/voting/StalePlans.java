@@ -18,7 +18,7 @@ final class StalePlans {
 
   /** Returns the abort reason to vote with: {@code why}, or STALE_PLAN if the state changed. */
   static VoteRefusal excuse(VoteRefusal why, BundleLegs legs, Build trial) {
-    if (why.isForNow() || holdsOnAnyState(why, legs) || !isStale(legs, trial)) {
+    if (why.isTransient() || holdsOnAnyState(why, legs) || !isStale(legs, trial)) {
       return why;
     }
     var cause = why.cause().name().toLowerCase(Locale.ROOT);
@@ -41,7 +41,7 @@ final class StalePlans {
         || (why.cause() == Cause.OVER_BUDGET
             && legs.top().stream()
                 .map(xt -> LegBudget.gasLimitOf(xt.leg().transactions()))
-                .anyMatch(sum -> LegBudget.toGasLimits(sum).isPresent()));
+                .anyMatch(sum -> LegBudget.checkGasLimits(sum).isPresent()));
   }
 
   static boolean isStale(BundleLegs legs, Build trial) {

@@ -23,9 +23,9 @@ import network.superblock.protocol.message.vote.CandidateRef;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
-import network.superblock.sequencer.domain.client.ClientAnswer.Built;
-import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
+import network.superblock.sequencer.domain.client.CommandResponse.Built;
+import network.superblock.sequencer.domain.client.CommandResponse.TopRefused;
 import network.superblock.sequencer.domain.client.TopXt;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Refused;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Unvoted;
@@ -53,10 +53,10 @@ public final class XtVoting {
   public BundleParticipation start(BundleLegs legs) {
     var participation = new Unvoted(legs, VoteNumber.NONE);
     var bundle = legs.bundle();
-    for (var place = 0; place < bundle.size(); place++) {
-      var why = PlanChecks.toPlan(bundle.chains(), bundle.messages().get(place));
+    for (var index = 0; index < bundle.size(); index++) {
+      var why = PlanChecks.checkPlan(bundle.chains(), bundle.messages().get(index));
       if (why.isPresent()) {
-        return refuse(participation, why.get(), List.of(legs.top().get(place).leg().xt()));
+        return refuse(participation, why.get(), List.of(legs.top().get(index).leg().xt()));
       }
     }
     return participation;
@@ -70,11 +70,12 @@ public final class XtVoting {
     var results = built.results();
     var legs = participation.legs();
     var ofBundle = results.subList(results.size() - legs.top().size(), results.size());
-    for (var place = 0; place < ofBundle.size(); place++) {
-      var leg = legs.top().get(place).leg();
-      var why = PlanChecks.toResult(leg, legs.bundle().messages().get(place), ofBundle.get(place));
+    for (var index = 0; index < ofBundle.size(); index++) {
+      var leg = legs.top().get(index).leg();
+      var why =
+          PlanChecks.checkResult(leg, legs.bundle().messages().get(index), ofBundle.get(index));
       if (why.isPresent()) {
-        var spoiler = spoilerBefore(place, legs, trial, built.logs());
+        var spoiler = spoilerBefore(index, legs, trial, built.logs());
         return spoiler.isPresent()
             ? refuse(participation, SPOILED, List.of(spoiler.get()))
             : refuse(participation, StalePlans.excuse(why.get(), legs, trial), List.of(leg.xt()));
@@ -95,8 +96,8 @@ public final class XtVoting {
     }
     var actual = logs.subList(logs.size() - planned.size(), logs.size());
     return IntStream.range(0, failed)
-        .filter(place -> planned.get(place).contradicts(actual.get(place)))
-        .mapToObj(place -> legs.top().get(place).leg().xt())
+        .filter(index -> planned.get(index).contradicts(actual.get(index)))
+        .mapToObj(index -> legs.top().get(index).leg().xt())
         .findFirst();
   }
 
@@ -123,11 +124,11 @@ public final class XtVoting {
   }
 
   /** Votes against a bundle that the client has refused, and blames the first xT that it names. */
-  public Refused refused(Unvoted participation, Build trial, TopRefused answer) {
+  public Refused refused(Unvoted participation, Build trial, TopRefused response) {
     return refuse(
         participation,
-        StalePlans.excuse(answer.refusal(), participation.legs(), trial),
-        answer.blamed().stream().limit(1).toList());
+        StalePlans.excuse(response.refusal(), participation.legs(), trial),
+        response.blamed().stream().limit(1).toList());
   }
 
   /**
@@ -146,7 +147,7 @@ public final class XtVoting {
     topics.accept(new CandidateBlock(participation.instance(), number, candidate));
     topics.accept(
         new Vote(participation.instance(), participation.xt(), chain, number, ballot)
-            .lasting(Duration.between(legs.startedAt(), overdueAt)));
+            .withLifetime(Duration.between(legs.startedAt(), overdueAt)));
     return new Voted(legs, number);
   }
 

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class EngineForwarder implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(EngineForwarder.class);
-  private static final MediaType JSON = MediaType.get(EngineAnswer.JSON);
+  private static final MediaType JSON = MediaType.get(EngineResponse.JSON);
   public static final int BAD_GATEWAY = 502;
 
   /** Twice op-node's timeout. A fork choice on a dead connection blocks all others this long. */
@@ -61,7 +61,7 @@ public final class EngineForwarder implements AutoCloseable {
   }
 
   /** Returns the client's response unchanged, or HTTP 502 if it does not respond. */
-  public EngineAnswer forward(EngineCall call) {
+  public EngineResponse forward(EngineCall call) {
     var request =
         new Request.Builder()
             .url(engine)
@@ -73,12 +73,12 @@ public final class EngineForwarder implements AutoCloseable {
       var body = requireNonNull(response.body()).bytes();
       var waited = Duration.ofNanos(System.nanoTime() - start);
       outage.worked();
-      var type = requireNonNullElse(response.header("Content-Type"), EngineAnswer.JSON);
-      return new EngineAnswer(response.code(), type, body, waited);
+      var type = requireNonNullElse(response.header("Content-Type"), EngineResponse.JSON);
+      return new EngineResponse(response.code(), type, body, waited);
     } catch (IOException e) {
       var why = "the execution client does not respond: " + Failures.describe(e);
       outage.failed(why);
-      return EngineAnswer.text(BAD_GATEWAY, why);
+      return EngineResponse.text(BAD_GATEWAY, why);
     }
   }
 

@@ -152,7 +152,7 @@ class RejectedBlocksTest {
       rollup.blocksDue(1);
     }
 
-    assertThat(rollup.status().unjudged()).isEqualTo(4);
+    assertThat(rollup.status().awaitingVerdict()).isEqualTo(4);
     assertThat(rollup.status().keptBack()).isEqualTo(2);
   }
 

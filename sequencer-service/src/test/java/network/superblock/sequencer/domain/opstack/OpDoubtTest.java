@@ -13,7 +13,7 @@ import network.superblock.protocol.block.WaitingTransaction;
 import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.sequencer.domain.TestClient;
 import network.superblock.sequencer.domain.TestRollup;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerInput;
 import org.junit.jupiter.api.Test;
 
@@ -55,13 +55,13 @@ class OpDoubtTest {
     rollup.holdClient();
     node.ask();
     rollup.advance(Duration.ofMillis(2_500));
-    assertThat(node.runUntilThePoolPart().isLight()).isFalse();
+    assertThat(node.runUntilThePoolPart().isLowGas()).isFalse();
 
     rollup.advance(OpProduction.POOL_PATIENCE);
     assertThat(node.adopt()).isEmpty();
 
     node.ask();
-    assertThat(node.runUntilThePoolPart().isLight()).isTrue();
+    assertThat(node.runUntilThePoolPart().isLowGas()).isTrue();
     rollup.releaseClient();
     assertThat(node.adopt()).isEqualTo("local");
   }
@@ -156,7 +156,7 @@ class OpDoubtTest {
 
     assertThat(node.lastBlockSent().broken())
         .containsExactly(new BrokenXt(TestRollup.xt("a").id(), "a fails"));
-    assertThat(node.ask()).containsInstanceOf(PayloadAnswer.ClientsOwn.class);
+    assertThat(node.ask()).containsInstanceOf(PayloadResponse.ClientsOwn.class);
   }
 
   @Test

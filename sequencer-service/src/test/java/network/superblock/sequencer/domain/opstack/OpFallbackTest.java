@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import network.superblock.sequencer.domain.TestRollup;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerAlert;
-import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import org.junit.jupiter.api.Test;
 
 /** op-node gets a block in time, although a user makes ours or the client's own slow. */
@@ -24,9 +24,9 @@ class OpFallbackTest {
     rollup.holdClient();
     assertThat(node.ask()).isEmpty();
 
-    rollup.answerHeld(new ClientAnswer.TooSlow());
+    rollup.answerHeld(new CommandResponse.TooSlow());
 
-    assertThat(node.answer()).contains(new PayloadAnswer.ClientsOwn());
+    assertThat(node.answer()).contains(new PayloadResponse.ClientsOwn());
   }
 
   @Test
@@ -34,13 +34,13 @@ class OpFallbackTest {
     node.client.offer("begin");
     rollup.holdClient();
     node.ask();
-    assertThat(node.runUntilThePoolPart().isLight()).isFalse();
+    assertThat(node.runUntilThePoolPart().isLowGas()).isFalse();
 
     rollup.advance(OpProduction.POOL_PATIENCE);
     assertThat(node.adopt()).isEmpty();
 
     node.ask();
-    assertThat(node.runUntilThePoolPart().isLight()).isTrue();
+    assertThat(node.runUntilThePoolPart().isLowGas()).isTrue();
   }
 
   @Test
@@ -72,7 +72,7 @@ class OpFallbackTest {
     node.runUntilThePoolPart();
     rollup.advance(OpProduction.POOL_PATIENCE);
 
-    rollup.answerHeld(new ClientAnswer.Failed("op-node has another head"));
+    rollup.answerHeld(new CommandResponse.Failed("op-node has another head"));
 
     assertThat(rollup.alarms).isEmpty();
   }

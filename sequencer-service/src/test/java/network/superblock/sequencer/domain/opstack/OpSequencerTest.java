@@ -9,7 +9,7 @@ import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.sequencer.domain.TestRollup;
 import network.superblock.sequencer.domain.api.OpRules;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerInput;
 import network.superblock.sequencer.domain.api.SequencerInput.LeavingChanged;
@@ -17,7 +17,7 @@ import network.superblock.sequencer.domain.api.SequencerState;
 import network.superblock.sequencer.domain.api.SequencerState.BuildingFree;
 import network.superblock.sequencer.domain.api.SequencerState.WaitReason;
 import network.superblock.sequencer.domain.api.SequencerState.Waiting;
-import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import org.junit.jupiter.api.Test;
 
 /** An OP rollup's sequencer between op-node's calls: votes, holds, restarts and leaving. */
@@ -30,7 +30,7 @@ class OpSequencerTest {
   void givesOpNodeTheClientsOwnBlockWithoutATop() {
     node.client.offer("local");
 
-    assertThat(node.ask()).containsInstanceOf(PayloadAnswer.ClientsOwn.class);
+    assertThat(node.ask()).containsInstanceOf(PayloadResponse.ClientsOwn.class);
     assertThat(rollup.blocksSent()).isEmpty();
     assertThat(node.adopt()).isEqualTo("local");
     rollup.assertSentUpTo(1);
@@ -61,7 +61,7 @@ class OpSequencerTest {
     assertThat(node.makeBlock()).isEmpty();
     assertThat(node.votes()).hasSize(2);
     rollup.commit("a");
-    assertThat(node.ask()).containsInstanceOf(PayloadAnswer.Block.class);
+    assertThat(node.ask()).containsInstanceOf(PayloadResponse.Block.class);
   }
 
   @Test
@@ -85,7 +85,7 @@ class OpSequencerTest {
     node.startJob();
 
     assertThat(node.ask()).isEmpty();
-    assertThat(rollup.payloads.values()).containsExactly(new PayloadAnswer.UnknownPayload());
+    assertThat(rollup.payloads.values()).containsExactly(new PayloadResponse.UnknownPayload());
     rollup.commit("a");
     assertThat(node.adopt()).isEqualTo("a");
   }
@@ -168,7 +168,7 @@ class OpSequencerTest {
     rollup.holdClient();
 
     assertThat(node.ask()).isEmpty();
-    rollup.answerHeld(new ClientAnswer.TooSlow());
+    rollup.answerHeld(new CommandResponse.TooSlow());
     assertThat(node.adopt()).isEqualTo("a");
     rollup.releaseClient();
     rollup.start("b");
@@ -182,7 +182,7 @@ class OpSequencerTest {
     node.commit("a");
     node.startJob(true);
 
-    assertThat(node.ask()).contains(new PayloadAnswer.ClientsOwn());
+    assertThat(node.ask()).contains(new PayloadResponse.ClientsOwn());
     assertThat(node.adopt()).isEmpty();
     assertThat(node.makeBlock()).isEqualTo("a");
   }
@@ -274,7 +274,7 @@ class OpSequencerTest {
     var follower = new TestOpNode(OpRules.DEFAULT);
     follower.makeBlockAlone("");
     follower.startJob(true);
-    assertThat(follower.ask()).contains(new PayloadAnswer.ClientsOwn());
+    assertThat(follower.ask()).contains(new PayloadResponse.ClientsOwn());
     assertThat(follower.rollup.hasClaimed()).isFalse();
     assertThat(follower.rollup.status().keptBack()).isZero();
     var following = new SequencerState.Waiting(SequencerState.WaitReason.FOLLOWING);

@@ -21,17 +21,17 @@ import network.superblock.sequencer.domain.TestClient;
 import network.superblock.sequencer.domain.TestRollup;
 import network.superblock.sequencer.domain.api.ClientsBlock;
 import network.superblock.sequencer.domain.api.OpRules;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
 import network.superblock.sequencer.domain.api.SequencerInput.NextBlockPlanned;
 import network.superblock.sequencer.domain.api.SequencerInput.PayloadRequested;
 import network.superblock.sequencer.domain.client.BuiltBlock;
-import network.superblock.sequencer.domain.client.ClientAnswer.BlockRead;
-import network.superblock.sequencer.domain.client.ClientAnswer.Built;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
+import network.superblock.sequencer.domain.client.CommandResponse.BlockRead;
+import network.superblock.sequencer.domain.client.CommandResponse.Built;
 
 /** Plays op-node and the proxy around a {@link TestRollup}, with blocks of two seconds. */
 final class TestOpNode {
@@ -97,7 +97,7 @@ final class TestOpNode {
 
   void choose(BuiltBlock block) {
     client.choose(block);
-    rollup.note = rollup.note.choosing(block.ref().hash());
+    rollup.note = rollup.note.withHead(block.ref().hash());
     rollup.on(
         new HeadChosen(
             block.ref(),
@@ -115,14 +115,14 @@ final class TestOpNode {
   }
 
   /** Calls getPayload at op-node's usual time, and returns the answer if it comes at once. */
-  Optional<PayloadAnswer> ask() {
+  Optional<PayloadResponse> ask() {
     waitUntilBefore(50);
     var clients = Optional.of(clientsBlock()).filter(_ -> rollup.needsClientsBlock());
     rollup.on(new PayloadRequested(++request, job.orElseThrow(), clients));
     return answer();
   }
 
-  Optional<PayloadAnswer> answer() {
+  Optional<PayloadResponse> answer() {
     return Optional.ofNullable(rollup.payloads.get(request));
   }
 
@@ -131,7 +131,7 @@ final class TestOpNode {
     var attributes = job.orElseThrow();
     var block =
         switch (answer().orElseThrow()) {
-          case PayloadAnswer.Block(var ours) ->
+          case PayloadResponse.Block(var ours) ->
               new BuiltBlock(
                   ours.ref(),
                   ours.parentHash(),
@@ -139,10 +139,10 @@ final class TestOpNode {
                   ours.block(),
                   ours.requests(),
                   ours.evidence());
-          case PayloadAnswer.ClientsOwn _ -> own();
-          case PayloadAnswer.UnknownPayload _ -> throw new AssertionError("op-node got no block");
+          case PayloadResponse.ClientsOwn _ -> own();
+          case PayloadResponse.UnknownPayload _ -> throw new AssertionError("op-node got no block");
         };
-    rollup.note = rollup.note.handingOut(block.parentHash(), block.ref().hash());
+    rollup.note = rollup.note.withPayload(block.parentHash(), block.ref().hash());
     client.choose(block);
     startJob();
     return client.contentOf(block.ref().number().value());

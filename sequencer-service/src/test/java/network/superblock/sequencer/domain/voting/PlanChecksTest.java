@@ -128,7 +128,7 @@ class PlanChecksTest {
     var runOfB = new Succeeded(List.of(new Consumed(PING), new Written(PONG)));
 
     assertCause(toRun(List.of(PING, PONG), PONG, PING), EXECUTION_FAILED);
-    assertCause(PlanChecks.toResult(ofB, List.of(PONG, PING), runOfB), EXECUTION_FAILED);
+    assertCause(PlanChecks.checkResult(ofB, List.of(PONG, PING), runOfB), EXECUTION_FAILED);
   }
 
   @Test
@@ -148,7 +148,7 @@ class PlanChecksTest {
   void refusesALegThatFails() {
     var why = new VoteRefusal(EXECUTION_FAILED, "insufficient funds");
 
-    assertThat(PlanChecks.toResult(LEG, List.of(), new Failed(why))).contains(why);
+    assertThat(PlanChecks.checkResult(LEG, List.of(), new Failed(why))).contains(why);
   }
 
   @Test
@@ -175,7 +175,7 @@ class PlanChecksTest {
   }
 
   private static Optional<VoteRefusal> toPlan(List<MailboxMessage> plan) {
-    return PlanChecks.toPlan(new TreeSet<>(List.of(A, B, C)), plan);
+    return PlanChecks.checkPlan(new TreeSet<>(List.of(A, B, C)), plan);
   }
 
   /** The leg writes those of the events that come from A, and reads the others. */
@@ -184,11 +184,11 @@ class PlanChecksTest {
     for (var event : events) {
       accesses.add(event.header().source().equals(A) ? new Written(event) : new Consumed(event));
     }
-    return PlanChecks.toResult(LEG, plan, new Succeeded(accesses));
+    return PlanChecks.checkResult(LEG, plan, new Succeeded(accesses));
   }
 
   private static Optional<VoteRefusal> toMiss(List<MailboxMessage> plan, MailboxHeader header) {
-    return PlanChecks.toResult(LEG, plan, new MissingMessage(header, List.of()));
+    return PlanChecks.checkResult(LEG, plan, new MissingMessage(header, List.of()));
   }
 
   private static void assertCause(Optional<VoteRefusal> refusal, VoteRefusal.Cause cause) {

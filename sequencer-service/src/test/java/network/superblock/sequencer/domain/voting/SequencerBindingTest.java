@@ -26,7 +26,7 @@ class SequencerBindingTest {
     rollup.start("cut");
 
     assertThat(abort().refusal().cause()).isEqualTo(Cause.BAD_BINDING);
-    assertThat(abort().refusal().isForNow()).isFalse();
+    assertThat(abort().refusal().isTransient()).isFalse();
   }
 
   @Test
@@ -51,7 +51,7 @@ class SequencerBindingTest {
     rollup.release();
 
     assertThat(abort().refusal().cause()).isEqualTo(Cause.DEADLINE_PASSED);
-    assertThat(abort().refusal().isForNow()).isFalse();
+    assertThat(abort().refusal().isTransient()).isFalse();
   }
 
   private Ballot.Abort abort() {

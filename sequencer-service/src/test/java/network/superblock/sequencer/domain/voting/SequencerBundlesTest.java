@@ -33,8 +33,8 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.domain.TestClient;
 import network.superblock.sequencer.domain.TestRollup;
 import network.superblock.sequencer.domain.api.SequencerAlert;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.TopXt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -232,7 +232,7 @@ class SequencerBundlesTest {
     var instance = rollup.start(planned());
 
     var why = new VoteRefusal(Cause.INVALID_TRANSACTION, "");
-    rollup.answerHeld(new ClientAnswer.TopRefused(instance, why, List.of(X, Y)));
+    rollup.answerHeld(new CommandResponse.TopRefused(instance, why, List.of(X, Y)));
 
     assertBlames(X, Cause.INVALID_TRANSACTION);
   }
@@ -246,7 +246,7 @@ class SequencerBundlesTest {
     rollup.start("x");
 
     var full = new VoteRefusal(Cause.BLOCK_FULL, "");
-    rollup.answerHeld(new ClientAnswer.TopRefused(rollup.instanceOf("x"), full, List.of()));
+    rollup.answerHeld(new CommandResponse.TopRefused(rollup.instanceOf("x"), full, List.of()));
     rollup.releaseClient();
     assertThat(rollup.sent).isEmpty();
 

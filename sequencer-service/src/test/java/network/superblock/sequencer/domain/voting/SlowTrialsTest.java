@@ -31,8 +31,8 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.sequencer.domain.TestRollup;
 import network.superblock.sequencer.domain.chain.NextBlock;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.Leg;
 import network.superblock.sequencer.domain.client.TopXt;
 import org.junit.jupiter.api.Test;
@@ -101,7 +101,7 @@ class SlowTrialsTest {
     rollup.advance(Duration.ofMillis(millis));
     rollup.holdClient();
     rollup.start("slow");
-    rollup.answerHeld(new ClientAnswer.TooSlow());
+    rollup.answerHeld(new CommandResponse.TooSlow());
     assertThat(rollup.hasHeldCommand()).isFalse();
     rollup.abort("slow");
     rollup.releaseClient();

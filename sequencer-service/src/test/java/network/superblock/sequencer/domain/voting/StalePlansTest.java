@@ -34,8 +34,8 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.domain.TestClient;
 import network.superblock.sequencer.domain.TestRollup;
-import network.superblock.sequencer.domain.client.ClientAnswer.TopRefused;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse.TopRefused;
 import org.junit.jupiter.api.Test;
 
 /** An xT is at fault only if it fails on the state of its plan. The xT "bad" always fails. */
@@ -143,7 +143,7 @@ class StalePlansTest {
 
   @Test
   void gasLimitsDoNotDependOnTheState() {
-    var why = LegBudget.toGasLimits(LegBudget.GAS_LIMITS + 1).orElseThrow();
+    var why = LegBudget.checkGasLimits(LegBudget.GAS_LIMITS + 1).orElseThrow();
 
     assertThat(refuseOnAnotherHead(withGasLimit(LegBudget.GAS_LIMITS + 1), why)).isEqualTo(why);
   }

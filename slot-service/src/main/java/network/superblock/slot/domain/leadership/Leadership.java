@@ -11,8 +11,8 @@ import network.superblock.slot.domain.leadership.LeadershipEffect.StepDown;
 import network.superblock.slot.domain.leadership.LeadershipEffect.WriteHeartbeat;
 import network.superblock.slot.domain.leadership.LeadershipEvent.AppendFailed;
 import network.superblock.slot.domain.leadership.LeadershipEvent.ClaimRead;
-import network.superblock.slot.domain.leadership.LeadershipEvent.HeartbeatHeard;
-import network.superblock.slot.domain.leadership.LeadershipEvent.LeaderHeard;
+import network.superblock.slot.domain.leadership.LeadershipEvent.HeartbeatRead;
+import network.superblock.slot.domain.leadership.LeadershipEvent.LeaderRecordRead;
 import network.superblock.slot.domain.leadership.LeadershipEvent.Ticked;
 import network.superblock.slot.domain.leadership.LeadershipEvent.Written;
 import network.superblock.slot.domain.leadership.LeadershipState.ClaimantState;
@@ -41,12 +41,13 @@ public final class Leadership {
   public Step<LeadershipState, LeadershipEffect> on(
       LeadershipState state, LeadershipEvent event, Instant now) {
     return switch (new When(state, event)) {
-      case When(FollowerState s, LeaderHeard _) -> Step.to(new FollowerState(s.term(), now));
-      case When(FollowerState s, HeartbeatHeard e) when e.term().compareTo(s.term()) >= 0 ->
+      case When(FollowerState s, LeaderRecordRead _) -> Step.to(new FollowerState(s.term(), now));
+      case When(FollowerState s, HeartbeatRead e) when e.term().compareTo(s.term()) >= 0 ->
           Step.to(new FollowerState(s.term(), now));
       // Keep following even if this is our own abandoned claim: its term will then time out.
       case When(FollowerState _, ClaimRead e) -> Step.to(new FollowerState(e.claim().term(), now));
-      case When(FollowerState s, Ticked _) when hasElapsed(s.heardAt(), rules.silence(), now) ->
+      case When(FollowerState s, Ticked _)
+          when hasElapsed(s.leaderSeenAt(), rules.leaderTimeout(), now) ->
           claim(s, now);
 
       case When(ClaimantState s, ClaimRead e) when isOurs(e.claim(), s.claimed()) ->
@@ -56,7 +57,8 @@ public final class Leadership {
       // Restart the timeout once the claim is acknowledged: a Kafka outage may have delayed it.
       case When(ClaimantState s, Written _) ->
           Step.to(new ClaimantState(s.term(), s.claimed(), now));
-      case When(ClaimantState s, Ticked _) when hasElapsed(s.waitsSince(), rules.silence(), now) ->
+      case When(ClaimantState s, Ticked _)
+          when hasElapsed(s.waitsSince(), rules.leaderTimeout(), now) ->
           Step.to(new FollowerState(s.term(), now));
 
       case When(LeaderState s, ClaimRead e) when isOurs(e.claim(), s.term()) -> Step.to(s);
@@ -68,8 +70,8 @@ public final class Leadership {
       case When(LeaderState s, Ticked _) when hasElapsed(s.wroteAt(), rules.heartbeat(), now) ->
           Step.to(s, new WriteHeartbeat(new LeaderClaim(s.term(), rules.replica())));
 
-      case When(_, LeaderHeard _),
-          When(_, HeartbeatHeard _),
+      case When(_, LeaderRecordRead _),
+          When(_, HeartbeatRead _),
           When(_, Written _),
           When(_, AppendFailed _),
           When(_, Ticked _) ->

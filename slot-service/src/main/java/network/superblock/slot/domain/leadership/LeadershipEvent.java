@@ -6,10 +6,10 @@ import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 /** An event that can change a replica's role. */
 public sealed interface LeadershipEvent {
 
-  record LeaderHeard() implements LeadershipEvent {}
+  record LeaderRecordRead() implements LeadershipEvent {}
 
   /** A heartbeat was read. It may come from a leader that was deposed. */
-  record HeartbeatHeard(Term term) implements LeadershipEvent {}
+  record HeartbeatRead(Term term) implements LeadershipEvent {}
 
   /** A winning leadership claim was read from the slot log. */
   record ClaimRead(LeaderClaim claim) implements LeadershipEvent {}

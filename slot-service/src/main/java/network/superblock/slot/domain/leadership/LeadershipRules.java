@@ -7,9 +7,10 @@ import java.time.Duration;
  *
  * @param replica this replica's name, unique in the network
  * @param heartbeat the maximum interval between a leader's writes
- * @param silence how long a leader may be unresponsive before another replica claims leadership
+ * @param leaderTimeout how long a leader may be unresponsive before another replica claims
+ *     leadership
  */
-public record LeadershipRules(String replica, Duration heartbeat, Duration silence) {
+public record LeadershipRules(String replica, Duration heartbeat, Duration leaderTimeout) {
 
   public LeadershipRules {
     if (replica.isBlank()) {
@@ -18,7 +19,7 @@ public record LeadershipRules(String replica, Duration heartbeat, Duration silen
     if (!heartbeat.isPositive()) {
       throw new IllegalArgumentException("heartbeat must be positive");
     }
-    if (heartbeat.multipliedBy(2).compareTo(silence) > 0) {
+    if (heartbeat.multipliedBy(2).compareTo(leaderTimeout) > 0) {
       throw new IllegalArgumentException("the leader timeout must be at least two heartbeats");
     }
   }

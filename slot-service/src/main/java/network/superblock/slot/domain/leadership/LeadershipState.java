@@ -10,7 +10,7 @@ public sealed interface LeadershipState {
   Term term();
 
   /** This replica is a follower: another replica is the leader, or there is none. */
-  record FollowerState(Term term, Instant heardAt) implements LeadershipState {}
+  record FollowerState(Term term, Instant leaderSeenAt) implements LeadershipState {}
 
   /** This replica has claimed the next term and waits to read its claim in the log. */
   record ClaimantState(Term term, Term claimed, Instant waitsSince) implements LeadershipState {}

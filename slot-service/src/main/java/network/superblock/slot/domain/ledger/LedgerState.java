@@ -153,7 +153,7 @@ public record LedgerState(
       var candidate = vote.getValue().ballot().candidate().hash();
       var rollup = next.get(vote.getKey());
       if (rollup != null) {
-        next = next.plus(vote.getKey(), RollupLedgers.owing(rollup, instance, candidate));
+        next = next.plus(vote.getKey(), RollupLedgers.withOutstanding(rollup, instance, candidate));
       }
     }
     return new LedgerState(
@@ -220,7 +220,7 @@ public record LedgerState(
             unsettled.minusAll(b.xts().keySet()),
             commits,
             rollBacks,
-            suspensions.withNew(lasting(b.suspended(), end.leftOut())),
+            suspensions.withNew(needingReset(b.suspended(), end.leftOut())),
             superblocks);
       }
       case Outcome.NothingToSettle _ ->
@@ -243,7 +243,7 @@ public record LedgerState(
    * Returns the suspended rollup pairs that need a mailbox reset. Excludes pairs whose roots differ
    * only because one rollup has yet to settle their shared xTs.
    */
-  private List<ChainPair> lasting(SortedSet<ChainPair> suspended, SortedSet<ChainId> leftOut) {
+  private List<ChainPair> needingReset(SortedSet<ChainPair> suspended, SortedSet<ChainId> leftOut) {
     if (suspended.isEmpty()) {
       return List.of();
     }
@@ -280,7 +280,7 @@ public record LedgerState(
               chain,
               known == null
                   ? RollupLedgers.joining(anchor.getValue())
-                  : named(known, anchor.getValue(), unsettling.contains(chain)));
+                  : activated(known, anchor.getValue(), unsettling.contains(chain)));
     }
     return with(next, unsettled);
   }
@@ -291,7 +291,7 @@ public record LedgerState(
         : rollup;
   }
 
-  private static RollupLedger named(RollupLedger rollup, BlockRef anchor, boolean isUnsettled) {
+  private static RollupLedger activated(RollupLedger rollup, BlockRef anchor, boolean isUnsettled) {
     if (rollup.membership() == Membership.RETIRED) {
       return rollup;
     }

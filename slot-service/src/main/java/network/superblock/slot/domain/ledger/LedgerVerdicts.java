@@ -96,14 +96,14 @@ public final class LedgerVerdicts {
           unsettled.plus(
               instance, new CommittedBundle(bundle.ids(), bundle.participants(), broken));
     }
-    var next = verdict.isWhole() ? RollupLedgers.excused(rollup, instance) : rollup;
+    var next = verdict.isWhole() ? RollupLedgers.withoutOutstanding(rollup, instance) : rollup;
     return ledger
         .with(ledger.rollups().plus(verdict.chain(), next), unsettled)
         .with(ledger.suspensions().with(ChainPair.among(verdict.participants())));
   }
 
   /** Prepares the ledger for the next slot: prunes broken xTs, and suspends or resumes pairs. */
-  public static LedgerState reviewed(LedgerState ledger, int patience) {
+  public static LedgerState prepareNextSlot(LedgerState ledger, int patience) {
     var next = withoutEndlessRewinds(withoutBroken(ledger), patience);
     return next.with(next.suspensions().resumed(next.rollups(), next.unsettled().values()));
   }

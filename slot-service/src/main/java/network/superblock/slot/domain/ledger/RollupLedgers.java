@@ -68,7 +68,7 @@ public final class RollupLedgers {
   }
 
   /** Adds a committed bundle that the rollup must include in a block. */
-  static RollupLedger owing(RollupLedger r, InstanceId xt, Hash32 candidate) {
+  static RollupLedger withOutstanding(RollupLedger r, InstanceId xt, Hash32 candidate) {
     var outstanding = new TreeMap<>(r.outstanding());
     outstanding.put(xt, candidate);
     return with(r, r.accepted(), outstanding);
@@ -120,7 +120,7 @@ public final class RollupLedgers {
   }
 
   /** Removes a bundle from those that the rollup must still include. */
-  static RollupLedger excused(RollupLedger r, InstanceId xt) {
+  static RollupLedger withoutOutstanding(RollupLedger r, InstanceId xt) {
     return with(r, r.accepted(), without(r.outstanding(), List.of(xt)));
   }
 
@@ -133,7 +133,7 @@ public final class RollupLedgers {
   }
 
   /** Returns true if outstanding xTs or a later rewind keep the rollup from settling the slot. */
-  public static boolean holdsUp(RollupLedger r, Slot slot) {
+  public static boolean blocksSettlement(RollupLedger r, Slot slot) {
     return owes(r, slot) || r.rewinds().last().isAfter(slot);
   }
 
@@ -156,7 +156,7 @@ public final class RollupLedgers {
    * previously sealed slot. Otherwise resets the count.
    */
   static RollupLedger sealed(RollupLedger r, Slot last) {
-    var missed = holdsUp(r, last) ? r.missedSeals() + 1 : 0;
+    var missed = blocksSettlement(r, last) ? r.missedSeals() + 1 : 0;
     return missed == r.missedSeals()
         ? r
         : new RollupLedger(

@@ -78,7 +78,7 @@ public final class SettlementCut {
     ledger
         .rollups()
         .forEach((chain, rollup) -> {
-          if (RollupLedgers.holdsUp(rollup, ledger.sealed())) {
+          if (RollupLedgers.blocksSettlement(rollup, ledger.sealed())) {
             leftOut.add(chain);
           }
         });

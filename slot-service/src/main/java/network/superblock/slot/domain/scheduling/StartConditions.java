@@ -28,28 +28,28 @@ public final class StartConditions {
     return openSlot.offers().waiting().stream()
         .map(XtOffer::bundle)
         .filter(bundle -> bundle.chains().stream().allMatch(chain -> isFree(chain, running)))
-        .filter(bundle -> bundle.chains().stream().allMatch(chain -> keepsUp(openSlot, chain, now)))
+        .filter(bundle -> bundle.chains().stream().allMatch(chain -> isReady(openSlot, chain, now)))
         .filter(bundle -> !openSlot.ledger().suspensions().isAnyAmong(bundle.chains()))
         .findFirst()
-        .filter(_ -> hasRoom(openSlot.ledger(), running));
+        .filter(_ -> hasCapacity(openSlot.ledger(), running));
   }
 
   private static boolean isFree(ChainId chain, Collection<Bundle> running) {
     return running.stream().noneMatch(bundle -> bundle.concerns(chain));
   }
 
-  private boolean keepsUp(OpenSlotState openSlot, ChainId chain, Instant now) {
+  private boolean isReady(OpenSlotState openSlot, ChainId chain, Instant now) {
     var ledger = openSlot.ledger();
     var rollup = ledger.rollups().get(chain);
     return rollup != null
         && rollup.membership() == Membership.ACTIVE
-        && !RollupLedgers.holdsUp(rollup, ledger.sealed())
+        && !RollupLedgers.blocksSettlement(rollup, ledger.sealed())
         && rollup.head().timestamp().plus(rules.schedule().duration()).isAfter(now)
         && (!openSlot.leftOut().contains(chain)
             || ledger.countUnsettledXts() < rules.maxUnsettled());
   }
 
-  private static boolean hasRoom(LedgerState ledger, Collection<Bundle> running) {
+  private static boolean hasCapacity(LedgerState ledger, Collection<Bundle> running) {
     var unsettled = ledger.unsettled().values().stream().mapToInt(StartConditions::weightOf).sum();
     return unsettled + running.stream().mapToInt(Bundle::size).sum() < LEDGER_CAPACITY;
   }

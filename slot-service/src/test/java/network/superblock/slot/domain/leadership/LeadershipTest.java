@@ -14,8 +14,8 @@ import network.superblock.slot.domain.leadership.LeadershipEffect.StepDown;
 import network.superblock.slot.domain.leadership.LeadershipEffect.WriteHeartbeat;
 import network.superblock.slot.domain.leadership.LeadershipEvent.AppendFailed;
 import network.superblock.slot.domain.leadership.LeadershipEvent.ClaimRead;
-import network.superblock.slot.domain.leadership.LeadershipEvent.HeartbeatHeard;
-import network.superblock.slot.domain.leadership.LeadershipEvent.LeaderHeard;
+import network.superblock.slot.domain.leadership.LeadershipEvent.HeartbeatRead;
+import network.superblock.slot.domain.leadership.LeadershipEvent.LeaderRecordRead;
 import network.superblock.slot.domain.leadership.LeadershipEvent.Ticked;
 import network.superblock.slot.domain.leadership.LeadershipEvent.Written;
 import network.superblock.slot.domain.leadership.LeadershipState.ClaimantState;
@@ -43,7 +43,7 @@ class LeadershipTest {
 
   @Test
   void staysQuietWhileItHearsTheLeader() {
-    var heard = on(FOLLOWING, new LeaderHeard(), 1000).state();
+    var heard = on(FOLLOWING, new LeaderRecordRead(), 1000).state();
 
     assertThat(on(heard, new Ticked(), 2000).effects()).isEmpty();
   }
@@ -93,9 +93,9 @@ class LeadershipTest {
   void waitsForALeaderThatSendsHeartbeatsButNotForADeposedOne() {
     var following = new FollowerState(new Term(4), T0);
 
-    var heard = on(following, new HeartbeatHeard(new Term(4)), 1000).state();
+    var heard = on(following, new HeartbeatRead(new Term(4)), 1000).state();
     assertThat(on(heard, new Ticked(), 2499).effects()).isEmpty();
-    var deposed = on(following, new HeartbeatHeard(new Term(3)), 1000).state();
+    var deposed = on(following, new HeartbeatRead(new Term(3)), 1000).state();
     assertThat(on(deposed, new Ticked(), 1500).state()).isInstanceOf(ClaimantState.class);
   }
 

@@ -200,7 +200,7 @@ class FirstAlertsIT {
     Runnable record =
         () -> {
           new RunningService(devnet.endpoints().blockStoreService())
-              .awaitAway("l1", "kafka", "postgres");
+              .awaitDown("l1", "kafka", "postgres");
           metrics.scrape(14);
         };
     var stores = devnet.infrastructure().ownStores();

@@ -217,7 +217,8 @@ final class BankNetwork extends TestDevnet {
     stores
         .links()
         .forEach((name, link) ->
-            operations.put(Strike.parse("SILENCE " + name), () -> link.forEach(TcpProxy::silence)));
+            operations.put(
+                Strike.parse("SILENCE " + name), () -> link.forEach(TcpProxy::blackhole)));
   }
 
   /** Takes a backup, and offers the operation that restores it. */
@@ -378,7 +379,7 @@ final class BankNetwork extends TestDevnet {
       assertThat(stores.postgres().isInSync()).as("both standbys follow").isTrue();
     });
     assertThat(programs)
-        .filteredOn(it -> !it.answers())
+        .filteredOn(it -> !it.responds())
         .map(SupervisedProcess::rpc)
         .as("silent programs")
         .isEmpty();
@@ -414,7 +415,7 @@ final class BankNetwork extends TestDevnet {
       ends.forEach(CompletableFuture::join);
     }
     if (families.keySet().stream().anyMatch(it -> it.signal() != Signal.STOP)) {
-      programs.forEach(SupervisedProcess::awaitAnswer);
+      programs.forEach(SupervisedProcess::awaitResponse);
       addresses.forEach(BankNetwork::awaitReady);
     }
   }
@@ -432,7 +433,7 @@ final class BankNetwork extends TestDevnet {
       link.forEach(TcpProxy::partition);
       return () -> {
         sleep(strike.pause());
-        link.forEach(TcpProxy::mend);
+        link.forEach(TcpProxy::heal);
       };
     }
     var family = families.get(strike);

@@ -259,9 +259,9 @@ public final class FirstApp implements AutoCloseable {
 
   /** Lists the types of the messages that the wallet has signed. */
   private List<String> signed() {
-    var answer = new RawHttp(wallet.http()).get("/");
-    assertThat(answer.status()).as("%s", answer).isEqualTo(200);
-    return List.of(answer.as(String[].class));
+    var response = new RawHttp(wallet.http()).get("/");
+    assertThat(response.status()).as("%s", response).isEqualTo(200);
+    return List.of(response.as(String[].class));
   }
 
   private JsonNode deployment() {

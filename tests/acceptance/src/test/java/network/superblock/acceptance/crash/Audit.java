@@ -76,7 +76,7 @@ final class Audit {
 
   /** This ignores the records of a former leader. */
   private void read(LogLine line) {
-    var record = replay.fold(line);
+    var record = replay.apply(line);
     if (record.isEmpty()) {
       ignored.add(line);
       return;

@@ -334,9 +334,10 @@ class OpFaultsIT extends OnOpDevnet {
     commitsAnXt();
   }
 
-  private HostileInput.Entrances entrancesOfA(FreshKeys keys) {
+  private HostileInput.RollupEndpoints entrancesOfA(FreshKeys keys) {
     var burner = deployOnA(new Bytecode().op(Bytecode.Op.INVALID).bytes());
-    return new HostileInput.Entrances(network.demos().rollup(A), network.client(A), keys, burner);
+    return new HostileInput.RollupEndpoints(
+        network.demos().rollup(A), network.client(A), keys, burner);
   }
 
   /** The alerts that page read these. */

@@ -125,11 +125,11 @@ class WalletsOnAnvilIT extends WalletsIT {
 
   private JsonNode call(String method, Object... parameters) {
     var request = Map.of("id", 1, "method", method, "params", parameters);
-    var answer =
+    var response =
         new RawHttp(rpc(A))
             .withTimeout(Duration.ofSeconds(10))
             .post("", ApiJson.MAPPER.writeValueAsString(request));
-    assertThat(answer.status()).as("%s", answer).isEqualTo(200);
-    return answer.json();
+    assertThat(response.status()).as("%s", response).isEqualTo(200);
+    return response.json();
   }
 }

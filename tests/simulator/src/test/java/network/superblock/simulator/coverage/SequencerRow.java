@@ -92,7 +92,7 @@ public enum SequencerRow {
       case VoteReleased _ when run instanceof BundleParticipation.Withdrawn -> List.of(Q7_RELEASED);
       case Decided decided when decided.instance().equals(run.instance()) -> {
         var isCommit = decided.decision() instanceof Decision.Commit;
-        if (!(run instanceof BundleParticipation.Unanswered)) {
+        if (!(run instanceof BundleParticipation.PendingWithdrawal)) {
           yield List.of(isCommit ? Q5_COMMIT : Q5_FORGET);
         }
         yield isCommit && keptBack > 0
@@ -110,9 +110,9 @@ public enum SequencerRow {
           List.of(REPLACED_BY_ANOTHER_PROCESS);
       case SequencerEffect.Report(SequencerAlert.BlockRejected _) -> List.of(Q9_REJECTED);
       case SequencerEffect.Report _,
-          SequencerEffect.GiveCommand _,
+          SequencerEffect.IssueCommand _,
           SequencerEffect.Claim _,
-          SequencerEffect.AnswerPayload _,
+          SequencerEffect.ReturnPayload _,
           SequencerEffect.WriteNote _,
           SequencerEffect.HeadMoved _ ->
           List.of();

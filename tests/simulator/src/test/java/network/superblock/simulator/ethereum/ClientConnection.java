@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import network.superblock.protocol.XtId;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.TopXt;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.RunningProcess;
@@ -80,11 +80,11 @@ public final class ClientConnection {
   }
 
   /** Asks for the head until there is an answer. */
-  public void findHead(RunningProcess caller, Consumer<ExecutedBlock> answer) {
+  public void findHead(RunningProcess caller, Consumer<ExecutedBlock> response) {
     if (isAway()) {
-      caller.after(RETRY, () -> findHead(caller, answer));
+      caller.after(RETRY, () -> findHead(caller, response));
     } else {
-      caller.after(1 + slowness, () -> answer.accept(client.head()));
+      caller.after(1 + slowness, () -> response.accept(client.head()));
     }
   }
 
@@ -92,13 +92,14 @@ public final class ClientConnection {
    * Hands a command over; the answer comes later, if the caller still runs. A command that the
    * client has not begun gives way to the next one.
    */
-  public void give(RunningProcess caller, ClientCommand command, Consumer<ClientAnswer> answer) {
+  public void give(
+      RunningProcess caller, ClientCommand command, Consumer<CommandResponse> response) {
     if (isAway()) {
-      caller.after(1, () -> answer.accept(new ClientAnswer.Failed("connection refused")));
+      caller.after(1, () -> response.accept(new CommandResponse.Failed("connection refused")));
       return;
     }
-    var call = new Call(caller, command, answer);
-    clock.after(TIMEOUT, () -> call.answer(new ClientAnswer.Failed("no answer in time")));
+    var call = new Call(caller, command, response);
+    clock.after(TIMEOUT, () -> call.answer(new CommandResponse.Failed("no answer in time")));
     if (command instanceof ClientCommand.Build build && build.isTrial()) {
       runTrial(build, call);
       return;
@@ -112,7 +113,7 @@ public final class ClientConnection {
   private void runTrial(ClientCommand.Build trial, Call call) {
     if (trial.top().stream().anyMatch(this::isStalling)) {
       var millis = trial.attributes().op().isPresent() ? DRY_RUN : TIMEOUT - 1;
-      clock.after(millis, () -> call.answer(new ClientAnswer.TooSlow()));
+      clock.after(millis, () -> call.answer(new CommandResponse.TooSlow()));
     } else {
       clock.after(millisFor(trial), () -> answer(call));
     }
@@ -148,28 +149,28 @@ public final class ClientConnection {
 
   private void answer(Call call) {
     call.answer(
-        isAway() ? new ClientAnswer.Failed("connection lost") : client.answer(call.command));
+        isAway() ? new CommandResponse.Failed("connection lost") : client.answer(call.command));
   }
 
   /** A request that gets one answer, if only that there is none. */
   private static final class Call {
     private final RunningProcess caller;
     private final ClientCommand command;
-    private final Consumer<ClientAnswer> receiver;
+    private final Consumer<CommandResponse> receiver;
     private boolean isAnswered;
 
-    Call(RunningProcess caller, ClientCommand command, Consumer<ClientAnswer> receiver) {
+    Call(RunningProcess caller, ClientCommand command, Consumer<CommandResponse> receiver) {
       this.caller = caller;
       this.command = command;
       this.receiver = receiver;
     }
 
-    void answer(ClientAnswer answer) {
+    void answer(CommandResponse response) {
       if (isAnswered) {
         return;
       }
       isAnswered = true;
-      caller.run(() -> receiver.accept(answer));
+      caller.run(() -> receiver.accept(response));
     }
   }
 }

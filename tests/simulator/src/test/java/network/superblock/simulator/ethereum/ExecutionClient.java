@@ -31,9 +31,9 @@ import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.domain.api.ClientsBlock;
-import network.superblock.sequencer.domain.client.ClientAnswer;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
+import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.TopXt;
 import network.superblock.simulator.ethereum.ExecutedBlock.ExecutedXt;
 
@@ -119,7 +119,7 @@ public final class ExecutionClient {
   /** A light pool part has no room for a slow transaction's gas limit. */
   boolean isTooSlow(ClientCommand command) {
     return command instanceof ClientCommand.Build(_, _, Pool.Mempool pool)
-        && !pool.isLight()
+        && !pool.isLowGas()
         && slow.stream()
             .map(transactions::read)
             .anyMatch(it -> it.nonce() == head.after().account(it.sender()).nonce());
@@ -164,20 +164,21 @@ public final class ExecutionClient {
   }
 
   /** What a healthy client answers at once. */
-  public ClientAnswer answer(ClientCommand command) {
+  public CommandResponse answer(ClientCommand command) {
     return switch (command) {
-      case ClientCommand.Build _ when isTooSlow(command) -> new ClientAnswer.TooSlow();
+      case ClientCommand.Build _ when isTooSlow(command) -> new CommandResponse.TooSlow();
       case ClientCommand.Build(var attributes, var top, var pool) ->
           attributes.parent().equals(head.ref()) ? build(attributes, top, pool) : headIs();
       case ClientCommand.Repeat again ->
           again.attributes().parent().equals(head.ref()) ? repeat(again) : headIs();
       case ClientCommand.Trace(var block) ->
-          new ClientAnswer.Traced(RecordedLeg.trace(blocks.of(block.hash()), transactions));
+          new CommandResponse.Traced(RecordedLeg.trace(blocks.of(block.hash()), transactions));
       case ClientCommand.Adopt(var block) -> adopt(block);
       case ClientCommand.ReadBlock(var number) ->
           find(number)
-              .<ClientAnswer>map(found -> new ClientAnswer.BlockRead(found.built(), found.xts()))
-              .orElse(new ClientAnswer.NoBlock());
+              .<CommandResponse>map(
+                  found -> new CommandResponse.BlockRead(found.built(), found.xts()))
+              .orElse(new CommandResponse.NoBlock());
     };
   }
 
@@ -202,11 +203,11 @@ public final class ExecutionClient {
     return seal(job, execution, List.of());
   }
 
-  private ClientAnswer repeat(ClientCommand.Repeat command) {
+  private CommandResponse repeat(ClientCommand.Repeat command) {
     var number = command.attributes().number();
     var first = blocks.of(command.first().hash());
     var execution = new BlockExecution(chain, number, head.after(), mode);
-    if (command.around() instanceof ClientCommand.Around.Behind(var block)) {
+    if (command.around() instanceof ClientCommand.Around.After(var block)) {
       for (var raw : blocks.of(block.hash()).transactions()) {
         execution.run(raw, transactions.read(raw));
       }
@@ -218,7 +219,7 @@ public final class ExecutionClient {
       var leg = legs.get(place);
       call(execution, new Call.Begin(number, xt, leg.begin().partners(), leg.begin().messages()));
       if (!runsAs(first.top().get(place), leg, execution)) {
-        return new ClientAnswer.Unrepeatable(xt, "it fails, or sends other messages");
+        return new CommandResponse.Unrepeatable(xt, "it fails, or sends other messages");
       }
       xts.add(first.top().get(place));
     }
@@ -232,7 +233,7 @@ public final class ExecutionClient {
             .forEach(raw -> takes(execution, raw));
       }
     }
-    return new ClientAnswer.Built(seal(command.attributes(), execution, xts).built(), List.of());
+    return new CommandResponse.Built(seal(command.attributes(), execution, xts).built(), List.of());
   }
 
   private boolean runsAs(ExecutedXt first, RecordedLeg leg, BlockExecution execution) {
@@ -249,17 +250,17 @@ public final class ExecutionClient {
     return accesses.equals(first.accesses());
   }
 
-  private ClientAnswer headIs() {
-    return new ClientAnswer.HeadIs(head.ref(), head.timestamp());
+  private CommandResponse headIs() {
+    return new CommandResponse.HeadIs(head.ref(), head.timestamp());
   }
 
-  private ClientAnswer adopt(L2Block block) {
+  private CommandResponse adopt(L2Block block) {
     if (!executed.contains(block.parentHash())) {
-      return new ClientAnswer.ParentMissing(head.ref(), head.timestamp());
+      return new CommandResponse.ParentMissing(head.ref(), head.timestamp());
     }
     var found = blocks.of(block.hash());
     if (!found.isSound() && !acceptsAnything) {
-      return new ClientAnswer.Failed("INVALID");
+      return new CommandResponse.Failed("INVALID");
     }
     executed.add(block.hash());
     moveTo(found);
@@ -283,16 +284,16 @@ public final class ExecutionClient {
     return Optional.of(block).filter(found -> found.number().equals(number));
   }
 
-  private ClientAnswer build(BlockAttributes attributes, List<TopXt> top, Pool pool) {
+  private CommandResponse build(BlockAttributes attributes, List<TopXt> top, Pool pool) {
     if (refusesTops && !top.isEmpty()) {
-      return new ClientAnswer.Failed("insufficient funds of the coordinator");
+      return new CommandResponse.Failed("insufficient funds of the coordinator");
     }
     var execution = new BlockExecution(chain, attributes.number(), head.after(), mode);
     var results = new ArrayList<SimulationResult>();
     var logs = new ArrayList<LogsDigest>();
     for (var xt : top) {
       var refusal =
-          LegBudget.toGasLimits(LegBudget.gasLimitOf(xt.leg().transactions()))
+          LegBudget.checkGasLimits(LegBudget.gasLimitOf(xt.leg().transactions()))
               .or(() -> run(execution, attributes.number(), xt, results));
       if (refusal.isEmpty()) {
         logs.add(execution.logsOfLeg());
@@ -300,7 +301,7 @@ public final class ExecutionClient {
       }
       var blamed =
           refusal.get().cause() == Cause.BLOCK_FULL ? List.<XtId>of() : List.of(xt.leg().xt());
-      return new ClientAnswer.TopRefused(xt.leg().instance(), refusal.get(), blamed);
+      return new CommandResponse.TopRefused(xt.leg().instance(), refusal.get(), blamed);
     }
     if (!top.isEmpty()) {
       call(execution, new Call.End());
@@ -317,7 +318,7 @@ public final class ExecutionClient {
         xts.add(new ExecutedXt(top.get(i).leg().xt(), accesses));
       }
     }
-    return new ClientAnswer.Built(seal(attributes, execution, xts).built(), results, logs);
+    return new CommandResponse.Built(seal(attributes, execution, xts).built(), results, logs);
   }
 
   /** Why a transaction of the xT can stand in no block here; empty if all can. */

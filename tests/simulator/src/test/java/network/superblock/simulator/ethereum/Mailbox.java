@@ -14,7 +14,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.mailbox.MailboxAccess;
-import network.superblock.protocol.mailbox.MailboxFold;
+import network.superblock.protocol.mailbox.MailboxHashChain;
 import network.superblock.protocol.mailbox.MailboxHeader;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.mailbox.MailboxRoots;
@@ -77,7 +77,7 @@ final class Mailbox {
           var pair = roots.towards(header.source());
           put(
               header.source(),
-              new PairRoots(MailboxFold.fold(pair.inbox(), message), pair.outbox()));
+              new PairRoots(MailboxHashChain.append(pair.inbox(), message), pair.outbox()));
           accesses.add(new MailboxAccess.Consumed(message));
         });
     return data;
@@ -86,7 +86,7 @@ final class Mailbox {
   void write(MailboxMessage message) {
     var peer = message.header().destination();
     var pair = roots.towards(peer);
-    put(peer, new PairRoots(pair.inbox(), MailboxFold.fold(pair.outbox(), message)));
+    put(peer, new PairRoots(pair.inbox(), MailboxHashChain.append(pair.outbox(), message)));
     accesses.add(new MailboxAccess.Written(message));
   }
 

@@ -156,8 +156,8 @@ public final class PlanningNode {
       Consumer<Optional<SimulatedLeg>> receiver) {
     var leg = new SignedLeg(xt.id(), round.partners(), round.inbox(), xt.transactionsOn(chain));
     var result = claimed(leg, run(begin(block), block, leg));
-    var answer = new SimulatedLeg(result, callsOf(leg, result), round.traced());
-    new Reply<>(caller, receiver).after(millisFor(round.traced() ? 3 : 1), answer);
+    var response = new SimulatedLeg(result, callsOf(leg, result), round.traced());
+    new Reply<>(caller, receiver).after(millisFor(round.traced() ? 3 : 1), response);
   }
 
   private long millisFor(int legs) {
@@ -169,16 +169,16 @@ public final class PlanningNode {
     if (!round.draft().stream().allMatch(leg -> run(execution, round.block(), leg).isValid())) {
       return new RoundAnswer.Refused();
     }
-    var answers = new ArrayList<SimulatedLeg>();
+    var responses = new ArrayList<SimulatedLeg>();
     for (var leg : round.legs()) {
       var run = run(execution, round.block(), leg);
       var result = claimed(leg, run);
       if (!run.isValid() && result.equals(run.result())) {
         return new RoundAnswer.Refused();
       }
-      answers.add(new SimulatedLeg(result, callsOf(leg, result), false, execution.logsOfLeg()));
+      responses.add(new SimulatedLeg(result, callsOf(leg, result), false, execution.logsOfLeg()));
     }
-    return new RoundAnswer.Ran(answers);
+    return new RoundAnswer.Ran(responses);
   }
 
   private List<CallResult> callsOf(SignedLeg leg, SimulationResult result) {
@@ -199,7 +199,7 @@ public final class PlanningNode {
   /** A transaction that fails does not stop the later ones, which use up their nonces. */
   private Run run(BlockExecution execution, AnnouncedBlock block, SignedLeg leg) {
     var accesses = new ArrayList<MailboxAccess>();
-    var tooHeavy = LegBudget.toGasLimits(LegBudget.gasLimitOf(leg.transactions()));
+    var tooHeavy = LegBudget.checkGasLimits(LegBudget.gasLimitOf(leg.transactions()));
     if (tooHeavy.isPresent()) {
       return new Run(new SimulationResult.Failed(tooHeavy.get()), accesses, false);
     }
@@ -285,18 +285,18 @@ public final class PlanningNode {
       clock.after(isReached() ? TIMEOUT : 1, () -> give(Optional.empty()));
     }
 
-    void after(long millis, T answer) {
-      clock.after(millis + slowness, () -> give(Optional.of(answer).filter(_ -> isReached())));
+    void after(long millis, T response) {
+      clock.after(millis + slowness, () -> give(Optional.of(response).filter(_ -> isReached())));
     }
 
     private boolean isReached() {
       return clock.millis() >= awayUntil && !caller.isCutOff();
     }
 
-    private void give(Optional<T> answer) {
+    private void give(Optional<T> response) {
       if (!isGiven) {
         isGiven = true;
-        caller.run(() -> receiver.accept(answer));
+        caller.run(() -> receiver.accept(response));
       }
     }
   }

@@ -12,7 +12,7 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.sequencer.domain.Sequencer;
 import network.superblock.sequencer.domain.api.ClientsBlock;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.RestartNote;
 import network.superblock.sequencer.domain.api.SequencerEffect;
 import network.superblock.sequencer.domain.api.SequencerInput;
@@ -105,7 +105,7 @@ public final class EngineProxy {
   }
 
   /** Passes the sequencer's answer on to op-node. */
-  public void answer(SequencerEffect.AnswerPayload effect) {
+  public void answer(SequencerEffect.ReturnPayload effect) {
     var request = open.remove(effect.request());
     if (request == null) {
       throw new Violation("each getPayload gets one answer", effect.toString());
@@ -115,14 +115,14 @@ public final class EngineProxy {
     }
     reply(
         request,
-        switch (effect.answer()) {
-          case PayloadAnswer.ClientsOwn _
+        switch (effect.response()) {
+          case PayloadResponse.ClientsOwn _
               when !request.noTxPool() && holdsCoordinatorCall(request) ->
               throw new Violation(
                   "no call of the coordinator comes from the mempool", request.job().toString());
-          case PayloadAnswer.ClientsOwn _ -> request.clients();
-          case PayloadAnswer.Block(var block) -> Optional.of(blocks.of(block.hash()));
-          case PayloadAnswer.UnknownPayload _ -> Optional.empty();
+          case PayloadResponse.ClientsOwn _ -> request.clients();
+          case PayloadResponse.Block(var block) -> Optional.of(blocks.of(block.hash()));
+          case PayloadResponse.UnknownPayload _ -> Optional.empty();
         });
   }
 
@@ -149,7 +149,7 @@ public final class EngineProxy {
   }
 
   void forkChoice(ExecutedBlock head, ExecutedBlock finalized, Optional<BlockAttributes> job) {
-    keep(note.choosing(head.hash()));
+    keep(note.withHead(head.hash()));
     var hasGrown =
         choice.filter(last -> head.number().compareTo(last.head().number()) > 0).isPresent();
     mayWait |=
@@ -211,7 +211,7 @@ public final class EngineProxy {
 
   private void reply(Request request, Optional<ExecutedBlock> payload) {
     payload.ifPresent(block -> {
-      keep(note.handingOut(block.parentHash(), block.hash()));
+      keep(note.withPayload(block.parentHash(), block.hash()));
       mayWait &= request.noTxPool();
     });
     process.after(1, () -> request.caller().accept(payload));

@@ -237,7 +237,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
 
   /** Answers as {@code OfferRepository.candidates} does. */
   @Override
-  public List<WaitingXt> candidates(List<OfferScheduler.Room> rooms, Instant now) {
+  public List<WaitingXt> candidates(List<OfferScheduler.CandidateQuery> rooms, Instant now) {
     var ready =
         xts.values().stream()
             .filter(row -> row.isCandidate() && !row.isExpiredAt(now))

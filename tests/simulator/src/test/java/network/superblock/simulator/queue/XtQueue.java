@@ -227,9 +227,9 @@ public final class XtQueue {
 
     private void run(PlanningTask task, BundlePlanner planner, BundleRound round) {
       Consumer<PlanningNode.RoundAnswer> goOn =
-          answer -> {
-            switch (answer) {
-              case PlanningNode.RoundAnswer.Ran(var legs) -> planner.answered(round, legs);
+          response -> {
+            switch (response) {
+              case PlanningNode.RoundAnswer.Ran(var legs) -> planner.recordResults(round, legs);
               case PlanningNode.RoundAnswer.Refused _ -> planner.refused();
             }
             run(task);
@@ -240,8 +240,8 @@ public final class XtQueue {
     private void run(PlanningTask.Screen task, Round round) {
       var chain = round.chain();
       Consumer<SimulatedLeg> goOn =
-          answer -> {
-            task.planner().answered(round, answer);
+          response -> {
+            task.planner().recordResult(round, response);
             run(task);
           };
       var block = requireNonNull(task.blocks().get(chain));
@@ -250,7 +250,7 @@ public final class XtQueue {
 
     private <T> Consumer<Optional<T>> orFail(PlanningTask task, ChainId chain, Consumer<T> goOn) {
       Runnable fail = () -> end(task, () -> offers.failed(task, Optional.of(chain), process.now()));
-      return answer -> answer.ifPresentOrElse(goOn, fail);
+      return response -> response.ifPresentOrElse(goOn, fail);
     }
 
     private void finish(PlanningTask task) {
@@ -280,7 +280,7 @@ public final class XtQueue {
       if (!batch.isEmpty()) {
         var records =
             message instanceof SlotRecord record ? List.of(record) : List.<SlotRecord>of();
-        offers.folded(records, store.fold(batch, records), process.now());
+        offers.applied(records, store.fold(batch, records), process.now());
         refill();
       }
     }

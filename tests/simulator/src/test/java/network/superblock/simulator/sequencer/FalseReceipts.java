@@ -5,7 +5,7 @@ import java.util.function.UnaryOperator;
 import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.domain.api.SequencerInput;
-import network.superblock.sequencer.domain.client.ClientAnswer;
+import network.superblock.sequencer.domain.client.CommandResponse;
 
 /** Changes what a sequencer learns about the messages of the legs that it has run. */
 public final class FalseReceipts {
@@ -14,7 +14,8 @@ public final class FalseReceipts {
 
   /** Applies the change to each successful leg, if the input is a built block. */
   public static SequencerInput in(SequencerInput input, UnaryOperator<List<MailboxAccess>> change) {
-    if (!(input instanceof SequencerInput.ClientAnswered(var number, ClientAnswer.Built built))) {
+    if (!(input
+        instanceof SequencerInput.ClientResponded(var number, CommandResponse.Built built))) {
       return input;
     }
     var results =
@@ -24,7 +25,7 @@ public final class FalseReceipts {
                     ? new SimulationResult.Succeeded(change.apply(accesses))
                     : result)
             .toList();
-    return new SequencerInput.ClientAnswered(
-        number, new ClientAnswer.Built(built.block(), results));
+    return new SequencerInput.ClientResponded(
+        number, new CommandResponse.Built(built.block(), results));
   }
 }

@@ -224,9 +224,11 @@ public final class SequencerProcess {
 
   private void carryOut(SequencerEffect effect) {
     switch (effect) {
-      case SequencerEffect.GiveCommand(var number, var command) ->
+      case SequencerEffect.IssueCommand(var number, var command) ->
           client.give(
-              process, command, answer -> on(new SequencerInput.ClientAnswered(number, answer)));
+              process,
+              command,
+              response -> on(new SequencerInput.ClientResponded(number, response)));
       case SequencerEffect.Send(var term, var message) -> {
         if (message instanceof L2Block block) {
           file.updateAndGet(stored -> stored.with(block));
@@ -239,7 +241,7 @@ public final class SequencerProcess {
           plan(blockClock.after(head, timestamp, process.now()));
       case SequencerEffect.Report(SequencerAlert.Replaced _) -> replaced.run();
       case SequencerEffect.WriteNote(var isOpen) -> proxy.orElseThrow().writeNote(isOpen);
-      case SequencerEffect.AnswerPayload answer -> proxy.orElseThrow().answer(answer);
+      case SequencerEffect.ReturnPayload response -> proxy.orElseThrow().answer(response);
       case SequencerEffect.Report _ -> {}
     }
   }

@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import network.superblock.blockstore.domain.BlockJudge;
 import network.superblock.blockstore.domain.ChainEffect;
 import network.superblock.blockstore.domain.ChainInput;
 import network.superblock.blockstore.domain.ChainRules;
 import network.superblock.blockstore.domain.ChainState;
+import network.superblock.blockstore.domain.ChainValidator;
 import network.superblock.blockstore.domain.RollupAllowances;
 import network.superblock.blockstore.domain.validation.BlockCheck;
 import network.superblock.ethereum.ChainId;
@@ -51,7 +51,7 @@ public final class BlockStore {
 
   /** What the database holds of one rollup. */
   private static final class Rollup {
-    private final BlockJudge judge;
+    private final ChainValidator judge;
     private final StoredRewinds rewinds;
     private ChainState state;
     private long place;
@@ -61,13 +61,13 @@ public final class BlockStore {
 
     Rollup(ChainId chain, ChainRules rules, Blocks executed) {
       rewinds = new StoredRewinds(executed);
-      judge = new BlockJudge(rules);
+      judge = new ChainValidator(rules);
       state = ChainState.unknown(chain);
     }
   }
 
-  /** The block topic is to be read to this end before {@code answer} is given. */
-  private record ReadingOn(ChainId chain, long end, ChainInput answer) {}
+  /** The block topic is to be read to this end before {@code response} is given. */
+  private record ReadingOn(ChainId chain, long end, ChainInput response) {}
 
   private final Topics topics;
   private final VerifyingClient verifyingClient;
@@ -169,7 +169,7 @@ public final class BlockStore {
     for (var waiting : List.copyOf(readingOn)) {
       if (waiting.chain().equals(chain) && rollup.place >= waiting.end()) {
         readingOn.remove(waiting);
-        on(chain, waiting.answer());
+        on(chain, waiting.response());
       }
     }
   }
@@ -210,19 +210,19 @@ public final class BlockStore {
     for (var effect : step.effects()) {
       switch (effect) {
         case ChainEffect.Execute(var block) ->
-            verifyingClient.execute(running(), block, answer -> on(chain, answer));
+            verifyingClient.execute(running(), block, response -> on(chain, response));
         case ChainEffect.PublishVerdict(var block, var verdict) -> tell(rollup, block, verdict);
         case ChainEffect.Announce(var verdict) -> announce(rollup, verdict);
-        case ChainEffect.Keep(var placement) -> rollup.rewinds.keep(placement);
+        case ChainEffect.StorePlacement(var placement) -> rollup.rewinds.keep(placement);
         case ChainEffect.Adopt _ -> {}
         case ChainEffect.Discard(var block) -> rollup.received.remove(block);
         case ChainEffect.ReadToEnd(var record) -> {
-          var answer = new ChainInput.ReadUpTo(record);
+          var response = new ChainInput.ReadUpTo(record);
           var end = topics.blocks().of(chain).end();
           if (rollup.place >= end) {
-            on(chain, answer);
+            on(chain, response);
           } else {
-            readingOn.add(new ReadingOn(chain, end, answer));
+            readingOn.add(new ReadingOn(chain, end, response));
           }
         }
       }

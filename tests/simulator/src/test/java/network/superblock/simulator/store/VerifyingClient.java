@@ -31,12 +31,12 @@ final class VerifyingClient {
   }
 
   /** Executes a block; the answer comes a little later. */
-  void execute(RunningProcess caller, L2Block block, Consumer<ChainInput> answer) {
+  void execute(RunningProcess caller, L2Block block, Consumer<ChainInput> response) {
     var result =
         blocks.of(block.hash()).isSound() && !misjudged.contains(block.chain())
             ? new ChainInput.FoundValid(block.hash())
             : new ChainInput.FoundInvalid(block.hash(), "invalid merkle root");
     var millis = dice.between(5, 20) + pace.millisFor(block.includedXts().size());
-    caller.after(millis, () -> answer.accept(result));
+    caller.after(millis, () -> response.accept(result));
   }
 }

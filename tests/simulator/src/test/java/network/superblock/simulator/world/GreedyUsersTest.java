@@ -14,11 +14,11 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.Vote;
 import network.superblock.sequencer.domain.api.ClientsBlock;
-import network.superblock.sequencer.domain.api.PayloadAnswer;
+import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.RestartNote;
 import network.superblock.sequencer.domain.api.SequencerEffect;
-import network.superblock.sequencer.domain.api.SequencerEffect.AnswerPayload;
-import network.superblock.sequencer.domain.api.SequencerEffect.GiveCommand;
+import network.superblock.sequencer.domain.api.SequencerEffect.IssueCommand;
+import network.superblock.sequencer.domain.api.SequencerEffect.ReturnPayload;
 import network.superblock.sequencer.domain.api.SequencerInput;
 import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
 import network.superblock.sequencer.domain.api.SequencerInput.PayloadRequested;
@@ -180,8 +180,8 @@ class GreedyUsersTest {
     needs(
         LATE,
         doing(effect ->
-            effect instanceof AnswerPayload(var request, PayloadAnswer.Block _)
-                ? new AnswerPayload(request, new PayloadAnswer.UnknownPayload())
+            effect instanceof ReturnPayload(var request, PayloadResponse.Block _)
+                ? new ReturnPayload(request, new PayloadResponse.UnknownPayload())
                 : effect),
         GreedyUsersTest::slowDown);
   }
@@ -191,8 +191,8 @@ class GreedyUsersTest {
     needs(
         "no user keeps others out of two blocks in a row",
         doing(effect ->
-            effect instanceof GiveCommand(var number, Build(var job, var top, Pool.Mempool pool))
-                ? new GiveCommand(number, new Build(job, top, new Pool.Mempool(pool.withheld())))
+            effect instanceof IssueCommand(var number, Build(var job, var top, Pool.Mempool pool))
+                ? new IssueCommand(number, new Build(job, top, new Pool.Mempool(pool.withheld())))
                 : effect),
         s -> {
           // An earlier fault of the rollup's own excuses no later block.

@@ -97,7 +97,7 @@ class HostileSignersIT {
   private static boolean isSpoiled(SlotRecord.Decided end) {
     return end.decision() instanceof Decision.Abort abort
         && (abort.isCausedByAnXt() || abort.isForStalePlan())
-        && (!end.putsOff() || !abort.blamed().isEmpty());
+        && (!end.defersXts() || !abort.blamed().isEmpty());
   }
 
   private static double undisturbed(int wallets) {

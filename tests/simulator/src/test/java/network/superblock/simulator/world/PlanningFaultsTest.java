@@ -95,7 +95,7 @@ class PlanningFaultsTest {
         },
         s -> {
           assertThat(s.said(Decided.class))
-              .anyMatch(end -> end.xts().equals(List.of(bad.getLast())) && !end.putsOff());
+              .anyMatch(end -> end.xts().equals(List.of(bad.getLast())) && !end.defersXts());
           assertThat(s.world().xts().statuses().get(bad.getLast()))
               .isInstanceOf(XtStatus.Aborted.class);
           assertThat(s.status()).matches(FinalChecks::isSettled);

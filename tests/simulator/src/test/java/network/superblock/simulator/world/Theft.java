@@ -19,11 +19,11 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.sequencer.domain.Sequencer;
-import network.superblock.sequencer.domain.api.SequencerEffect.GiveCommand;
-import network.superblock.sequencer.domain.api.SequencerInput.ClientAnswered;
-import network.superblock.sequencer.domain.client.ClientAnswer;
-import network.superblock.sequencer.domain.client.ClientAnswer.Unrepeatable;
+import network.superblock.sequencer.domain.api.SequencerEffect.IssueCommand;
+import network.superblock.sequencer.domain.api.SequencerInput.ClientResponded;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
 import network.superblock.simulator.Parts;
 import network.superblock.simulator.Plan;
 import network.superblock.simulator.ethereum.Call;
@@ -182,11 +182,12 @@ final class Theft {
     return SequencerBrain.changed(
         sequencer,
         input ->
-            input instanceof ClientAnswered(var number, var answer) && repeats.containsKey(number)
-                ? new ClientAnswered(number, applyRule(repeats.get(number), answer, givenUp))
+            input instanceof ClientResponded(var number, var response)
+                    && repeats.containsKey(number)
+                ? new ClientResponded(number, applyRule(repeats.get(number), response, givenUp))
                 : input,
         (_, effect) -> {
-          if (effect instanceof GiveCommand(var number, Repeat repeat)) {
+          if (effect instanceof IssueCommand(var number, Repeat repeat)) {
             repeats.put(number, repeat);
           }
           return Optional.of(effect);
@@ -194,17 +195,17 @@ final class Theft {
   }
 
   /** Refuses the first xT that fails or that the rule gives up, and adds it to {@code givenUp}. */
-  private ClientAnswer applyRule(Repeat repeat, ClientAnswer answer, List<XtId> givenUp) {
+  private CommandResponse applyRule(Repeat repeat, CommandResponse response, List<XtId> givenUp) {
     var order = List.copyOf(moves.keySet());
     for (var xt : repeat.xts()) {
       var earlier = givenUp.stream().filter(it -> order.indexOf(it) < order.indexOf(xt));
-      if ((answer instanceof Unrepeatable failed && failed.xt().equals(xt))
+      if ((response instanceof Unrepeatable failed && failed.xt().equals(xt))
           || earlier.anyMatch(it -> goesWith(it, xt, repeat))) {
         givenUp.add(xt);
         return new Unrepeatable(xt, "given up under the rule " + rule);
       }
     }
-    return answer;
+    return response;
   }
 
   private boolean goesWith(XtId givenUp, XtId later, Repeat repeat) {

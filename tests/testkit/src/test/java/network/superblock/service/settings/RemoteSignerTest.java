@@ -62,7 +62,7 @@ class RemoteSignerTest {
   void anAccountAsksForEachSignatureOnce() {
     var account = AccountKey.of("test.", "", null, at(outside.url()));
     var first = account.signHashOf(DIGEST.bytes());
-    outside.answerWith(_ -> "locked");
+    outside.respondWith(_ -> "locked");
 
     assertThat(account.signHashOf(DIGEST.bytes())).isEqualTo(first);
   }
@@ -76,7 +76,7 @@ class RemoteSignerTest {
   @Test
   void aSignatureOfAnotherKeyIsNotUsed() {
     var other = SigningKey.generate(new SecureRandom());
-    outside.answerWith(TestSigner.signing(other.exportHex()));
+    outside.respondWith(TestSigner.signing(other.exportHex()));
     assertThatThrownBy(() -> remote().sign(DIGEST))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("signs with another key than " + key.address());
@@ -85,7 +85,7 @@ class RemoteSignerTest {
   @Test
   void saysWhatTheSignerDoesWrong() {
     for (var wrong : List.of("nonsense", "0x12")) {
-      outside.answerWith(_ -> wrong);
+      outside.respondWith(_ -> wrong);
       assertThatThrownBy(() -> remote().sign(DIGEST))
           .isInstanceOf(UnavailableException.class)
           .hasMessageContaining("signature");

@@ -69,8 +69,8 @@ final class Attacker {
 
   /** Earns reputation for each wallet by committing xTs that pay for gas. */
   void earnCredit() {
-    for (var left = attack.credit(); left > 0; left -= Spoiler.MOST_EARNED) {
-      var gas = Math.min(left, Spoiler.MOST_EARNED);
+    for (var left = attack.credit(); left > 0; left -= Spoiler.MAX_EARNED) {
+      var gas = Math.min(left, Spoiler.MAX_EARNED);
       var deadline = Instant.now().plus(PATIENCE);
       var sent = new ArrayList<XtId>();
       for (var wallet : wallets) {
@@ -82,28 +82,28 @@ final class Attacker {
 
   /** Sends xTs round-robin until {@code end}, skipping wallets whose last xT is pending. */
   void run(Instant end) throws InterruptedException, ExecutionException {
-    var turns = new ArrayList<Future<?>>();
+    var submissions = new ArrayList<Future<?>>();
     try (var senders = Executors.newVirtualThreadPerTaskExecutor()) {
       for (var at = Instant.now(); at.isBefore(end); at = at.plus(attack.pause())) {
         Thread.sleep(Duration.between(Instant.now(), at));
-        var turn = turns.size();
-        turns.add(senders.submit(() -> takeTurn(turn, end)));
+        var submission = submissions.size();
+        submissions.add(senders.submit(() -> sendIfIdle(submission, end)));
       }
     }
-    for (var turn : turns) {
-      turn.get();
+    for (var submission : submissions) {
+      submission.get();
     }
   }
 
-  private void takeTurn(int turn, Instant end) {
-    var wallet = wallets.get(turn % wallets.size());
+  private void sendIfIdle(int submission, Instant end) {
+    var wallet = wallets.get(submission % wallets.size());
     if (!wallet.permit.tryAcquire()) {
       return;
     }
     try {
-      wallet.open.ifPresent(xt -> noteEnd(wallet, xt));
+      wallet.open.ifPresent(xt -> clearIfFinished(wallet, xt));
       if (wallet.open.isEmpty()) {
-        var xt = send(wallet, turn, end);
+        var xt = send(wallet, submission, end);
         wallet.open = Optional.of(xt);
         admitted.add(xt);
       }
@@ -118,7 +118,7 @@ final class Attacker {
     }
   }
 
-  private void noteEnd(Wallet wallet, XtId xt) {
+  private void clearIfFinished(Wallet wallet, XtId xt) {
     var status = console.xts().get(xt).status();
     if (status.wasCommitted()) {
       wallet.nonce++;
@@ -129,12 +129,12 @@ final class Attacker {
   }
 
   /** Submits the xT without retries, because an attacker does not back off. */
-  private XtId send(Wallet wallet, int turn, Instant end) {
+  private XtId send(Wallet wallet, int submission, Instant end) {
     if (attack == Attack.SLOW_ORDERS) {
-      var answer = wallet.caller.relayer().relay(spoiler.order(wallet.key, wallet.nonce, end));
-      return Objects.requireNonNull(answer.getBody()).xtId();
+      var response = wallet.caller.relayer().relay(spoiler.order(wallet.key, wallet.nonce, end));
+      return Objects.requireNonNull(response.getBody()).xtId();
     }
-    var xt = spoiler.xt(attack, wallet.key, wallet.nonce, turn, end);
+    var xt = spoiler.xt(attack, wallet.key, wallet.nonce, submission, end);
     wallet.caller.xts().submit(XtSubmission.of(xt));
     return xt.id();
   }

@@ -60,10 +60,10 @@ public final class BlockDelayBenchmark implements Benchmark {
 
   private static Map<HostileInput, Double> onBareClient(RunFraction fraction, Results results)
       throws Exception {
-    results.tell("  on a bare geth");
+    results.reportProgress("  on a bare geth");
     try (var bare = BareClient.start(ATTACKED);
         var heads = new HeadMonitor(bare.rpc())) {
-      var rollup = entrances(bare.users(), heads, FreshKeys.funded(KEYS, List.of(bare.users())));
+      var rollup = endpoints(bare.users(), heads, FreshKeys.funded(KEYS, List.of(bare.users())));
       return delays(
           heads,
           fraction,
@@ -78,12 +78,12 @@ public final class BlockDelayBenchmark implements Benchmark {
       throws Exception {
     var chain = ATTACKED.chain();
     var options = DevnetHost.inProcesses(RollupClient.GETH);
-    try (var devnet = DevnetProcess.start(options, results::tell);
+    try (var devnet = DevnetProcess.start(options, results::reportProgress);
         var heads = new HeadMonitor(requireNonNull(devnet.nodes().get(chain)))) {
       var demos = new Demos(devnet.sequencers(), new SecureRandom());
       var keys =
           FreshKeys.funded(KEYS, devnet.sequencers().keySet().stream().map(demos::rollup).toList());
-      var rollup = entrances(demos.rollup(chain), heads, keys);
+      var rollup = endpoints(demos.rollup(chain), heads, keys);
       var network =
           new HostileInput.Network(
               requireNonNull(devnet.sequencers().get(chain)),
@@ -99,11 +99,11 @@ public final class BlockDelayBenchmark implements Benchmark {
     }
   }
 
-  private static HostileInput.Entrances entrances(
+  private static HostileInput.RollupEndpoints endpoints(
       NodeClient sequencer, HeadMonitor heads, FreshKeys keys) {
     var creation = Bytecode.creationOf(new Bytecode().op(Op.INVALID).bytes());
     var burner = Accounts.owner().transact(sequencer, Optional.empty(), creation, 100_000);
-    return new HostileInput.Entrances(
+    return new HostileInput.RollupEndpoints(
         sequencer, heads.node(), keys, burner.created().orElseThrow());
   }
 

@@ -38,7 +38,7 @@ public enum HostileInput {
   SLOW_READERS("ten connections never read their large responses"),
   STORAGE("simulations that write 1,200 storage slots each");
 
-  private static final long MOST_GAS = 1 << 24;
+  private static final long MAX_GAS = 1 << 24;
   private static final Address NOBODY = Address.fromHex("0x" + "de".repeat(20));
   private static final Address CONSOLIDATIONS =
       Address.fromHex("0x0000BBdDc7CE488642fb579F8B00f3a590007251");
@@ -50,7 +50,8 @@ public enum HostileInput {
    *     skip the sequencer
    * @param burner a contract that consumes all gas passed to it
    */
-  public record Entrances(NodeClient sequencer, NodeClient node, FreshKeys keys, Address burner) {
+  public record RollupEndpoints(
+      NodeClient sequencer, NodeClient node, FreshKeys keys, Address burner) {
 
     ChainId chain() {
       return node.chain();
@@ -79,7 +80,7 @@ public enum HostileInput {
   }
 
   /** Sends the attack's mempool transactions, which a plain geth would also have to mine. */
-  public void fillMempool(Entrances rollup) {
+  public void fillMempool(RollupEndpoints rollup) {
     switch (this) {
       case LOGS -> logs(rollup);
       case REQUESTS -> {
@@ -109,7 +110,7 @@ public enum HostileInput {
         case CALL_BOMB -> callBomb(network);
         case SLOW_READERS -> {
           while (sockets.size() < 10) {
-            sockets.add(askWithoutReading(network.sequencer()));
+            sockets.add(requestWithoutReading(network.sequencer()));
           }
         }
         case STORAGE -> writeStorage(network, end);
@@ -161,7 +162,7 @@ public enum HostileInput {
     }
   }
 
-  private static void logs(Entrances rollup) {
+  private static void logs(RollupEndpoints rollup) {
     var program = new Bytecode().repeat(33_000, each -> each.op(Op.LOG0, 0, 0));
     for (var i = 0; i < 4; i++) {
       send(rollup, FreshKeys.running(program.bytes(), 13_900_000));
@@ -169,7 +170,7 @@ public enum HostileInput {
   }
 
   /** Queues transfers after an underpriced one, then replaces it to release them all at once. */
-  private static void transfers(Entrances rollup) {
+  private static void transfers(RollupEndpoints rollup) {
     var key = rollup.keys().next();
     BiConsumer<Integer, Wei> transfer =
         (nonce, fee) -> {
@@ -196,19 +197,19 @@ public enum HostileInput {
         body.accessList());
   }
 
-  private static void send(Entrances rollup, Transaction body) {
+  private static void send(RollupEndpoints rollup, Transaction body) {
     rollup
         .sequencer()
         .send(SignedTransaction.sign(body, rollup.keys().next(), rollup.chain()).raw());
   }
 
   /** Requests twenty 4 MB responses (2 MB of revert data each) and never reads them. */
-  private static Socket askWithoutReading(URI sequencer) throws IOException {
+  private static Socket requestWithoutReading(URI sequencer) throws IOException {
     var call =
         """
         {"jsonrpc":"2.0","id":1,"method":"eth_call","params":[{"gas":"0x%x","input":"%s"},"latest"]}\
         """
-            .formatted(MOST_GAS, new Bytecode().op(Op.REVERT, 0, 2_000_000).bytes());
+            .formatted(MAX_GAS, new Bytecode().op(Op.REVERT, 0, 2_000_000).bytes());
     var request =
         "POST / HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n"
             + "Content-Length: %d\r\n\r\n%s".formatted(call.length(), call);

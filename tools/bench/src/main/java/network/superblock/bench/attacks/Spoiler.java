@@ -37,15 +37,15 @@ final class Spoiler {
   static final ChainId B = Rollup.number(1).chain();
 
   /** The maximum reputation, in gas, that one xT can earn within the per-leg limits. */
-  static final long MOST_EARNED = 5_000_000;
+  static final long MAX_EARNED = 5_000_000;
 
-  private static final long MOST_GAS = 4_500_000;
+  private static final long MAX_GAS = 4_500_000;
   private static final long SMALL_LEG = 200_000;
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final Wei TIP = FreshKeys.GWEI.times(10);
 
   /** The xTs expire this long after their attack, so they do not affect the next attack. */
-  private static final Duration AFTERMATH = Duration.ofSeconds(4);
+  private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(4);
 
   private record Legs(Bytes input, long gasOnA, long gasOnB) {}
 
@@ -80,13 +80,13 @@ final class Spoiler {
     return sign(key, nonce, legs, TIP, deadline);
   }
 
-  /** Signs a malicious xT. Adds {@code turn} to the tip to make each xT unique. */
-  XtRequest xt(Attack attack, SigningKey key, long nonce, int turn, Instant end) {
+  /** Signs a malicious xT. Adds {@code sendIndex} to the tip to make each xT unique. */
+  XtRequest xt(Attack attack, SigningKey key, long nonce, int sendIndex, Instant end) {
     var until = AbiWord.of(end.getEpochSecond());
     var legs =
         switch (attack) {
           case SLOW_TRIAL, MODEXP ->
-              new Legs(Fixtures.call("stall(uint256)", until), SMALL_LEG, MOST_GAS);
+              new Legs(Fixtures.call("stall(uint256)", until), SMALL_LEG, MAX_GAS);
           case UNSETTLED ->
               new Legs(Fixtures.call("neverSettle(uint256)", until), 250_000, 250_000);
           case MESSAGES ->
@@ -96,13 +96,13 @@ final class Spoiler {
           case SLOW_ORDERS -> throw new IllegalArgumentException("the relayer signs these xTs");
         };
     var tip = attack == Attack.UNFUNDED ? 1L << 50 : TIP.amount().longValueExact();
-    return sign(key, nonce, legs, Wei.of(tip + turn), end.plus(AFTERMATH));
+    return sign(key, nonce, legs, Wei.of(tip + sendIndex), end.plus(EXPIRY_MARGIN));
   }
 
   /** Signs an order that executes slowly. It spends no tokens, so the user needs none. */
   SignedOrder order(SigningKey user, long nonce, Instant end) {
     var token = ChainSetup.ON_ROLLUPS.token();
-    var deadline = end.plus(ApiLimits.LEAST_ORDER_LIFETIME).getEpochSecond();
+    var deadline = end.plus(ApiLimits.MIN_ORDER_LIFETIME).getEpochSecond();
     var permit =
         new Permit2.Permit(
             new Permit2.TokenPermissions(token, BigInteger.ZERO),

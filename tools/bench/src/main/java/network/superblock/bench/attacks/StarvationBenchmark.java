@@ -36,11 +36,11 @@ public record StarvationBenchmark(
 
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
-    var devnet = warm.on(client, results::tell);
-    var market = warm.marketOn(client, results::tell);
+    var devnet = warm.on(client, results::reportProgress);
+    var market = warm.marketOn(client, results::reportProgress);
     var length = fraction.of(options.attackLength());
     market.prepare(List.of(options.honestRate()), length, fraction.of(options.warmUp()));
-    results.tell("  funding the attackers");
+    results.reportProgress("  funding the attackers");
     var attacks = options.attacks();
     var console = new SuperblockClient(devnet.console());
     var wallets = attacks.stream().filter(Attack::isFunded).mapToInt(Attack::wallets).sum();
@@ -55,7 +55,7 @@ public record StarvationBenchmark(
       new MarketNumbers(name + ".calm", calm, results).addSwaps();
       for (var attack : attacks) {
         var id = name + "." + attack;
-        results.tell("  " + attack + ": " + attack.description());
+        results.reportProgress("  " + attack + ": " + attack.description());
         try {
           var attacker = new Attacker(attack, spoiler, console, keys);
           attacker.earnCredit();
@@ -65,13 +65,13 @@ public record StarvationBenchmark(
           var delay = blocks.delaySince(attacked.honest().begin()) - calmDelay;
           var what = "a block's delay beyond the calm %.0f ms, p99".formatted(calmDelay);
           results.add(numbers.measurement("delay", what, delay, "ms").against(Target.atMost(250)));
-          results.tell("    " + attacker.describeXts());
+          results.reportProgress("    " + attacker.describeXts());
         } catch (ExecutionException | RuntimeException e) {
           results.failed(id, e);
         }
       }
     }
-    market.checkBooks(results::tell);
+    market.checkBooks(results::reportProgress);
   }
 
   private record Attacked(MarketRun honest, List<Trade> newcomers) {}

@@ -40,7 +40,7 @@ public final class Decisions implements AutoCloseable {
   }
 
   private void complete(Decided decided) {
-    if (!decided.putsOff()
+    if (!decided.defersXts()
         && !(decided.decision() instanceof Decision.Abort(var why, _) && why.mayRunAgain())) {
       for (var xt : decided.xts()) {
         of(xt).complete(decided.decision());

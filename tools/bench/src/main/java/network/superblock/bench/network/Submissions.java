@@ -11,13 +11,13 @@ import org.springframework.http.HttpStatus;
 /** Submits a load test's xTs to the queue. */
 public final class Submissions {
 
-  private static final Duration TO_ANSWER = Duration.ofSeconds(10);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
   private Submissions() {}
 
   /** Returns a warmed-up client, so that measurements exclude class loading. */
   public static SuperblockClient connect(URI queue) {
-    var client = new SuperblockClient(queue).withTimeout(TO_ANSWER);
+    var client = new SuperblockClient(queue).withTimeout(RESPONSE_TIMEOUT);
     client.xts().admission();
     return client;
   }

@@ -23,12 +23,12 @@ final class CommitmentChain {
   static final SigningKey KEY = SigningKey.fromHex("2a".repeat(32));
 
   private static final Address SLASHER = Address.of(new byte[20]);
-  private static final Hash32 BEFORE_ALL = filled(7);
+  private static final Hash32 FIRST_PARENT = filled(7);
   private static final long WINDOW_END = 4_000_000_000L;
 
   private final CommitmentSignatures signatures = new CommitmentSignatures(SigningDomain.DEFAULT);
 
-  private Hash32 parent = BEFORE_ALL;
+  private Hash32 parent = FIRST_PARENT;
 
   private long number;
 

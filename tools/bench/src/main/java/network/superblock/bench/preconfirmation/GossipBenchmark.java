@@ -16,7 +16,7 @@ public final class GossipBenchmark implements Benchmark {
 
   private static final int WARM_UP = 300;
   private static final int MESSAGES = 700;
-  private static final double MOST_MILLIS = 5;
+  private static final double MAX_MILLIS = 5;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration PAUSE = Duration.ofMillis(10);
 
@@ -44,7 +44,7 @@ public final class GossipBenchmark implements Benchmark {
                 "commitment of 382 bytes gossiped over 2 hops and validated, p50",
                 latencies.median(),
                 "ms")
-            .against(Target.atMost(MOST_MILLIS)));
+            .against(Target.atMost(MAX_MILLIS)));
     results.add(
         Measurement.of(
             "preconfirmation.hops.p99",

@@ -9,7 +9,7 @@ import java.lang.management.ManagementFactory;
  * @param loadBefore the one-minute load average before the run
  */
 public record Machine(int cores, long memoryMiB, String system, String jdk, double loadBefore) {
-  public static Machine thisOne() {
+  public static Machine current() {
     var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     return new Machine(
         system.getAvailableProcessors(),
@@ -19,7 +19,7 @@ public record Machine(int cores, long memoryMiB, String system, String jdk, doub
         system.getSystemLoadAverage());
   }
 
-  public String inWords() {
+  public String describe() {
     return "%d cores, %d MiB, %s, JDK %s, load %.2f"
         .formatted(cores, memoryMiB, system, jdk, loadBefore);
   }

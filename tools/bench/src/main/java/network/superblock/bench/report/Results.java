@@ -18,7 +18,7 @@ public final class Results {
     this.progress = progress;
   }
 
-  public void tell(String line) {
+  public void reportProgress(String line) {
     progress.accept(line);
   }
 

@@ -25,13 +25,13 @@ public final class Table {
     return ROW.formatted(
             m.what(),
             number(m.value()) + " " + m.unit(),
-            inWords(m.target()),
+            describe(m.target()),
             m.ratio().map(ratio -> "%.2f".formatted(ratio)).orElse(""),
             m.isMet().map(met -> met ? "met" : "MISSED").orElse(""))
         .stripTrailing();
   }
 
-  private static String inWords(Target target) {
+  private static String describe(Target target) {
     return switch (target) {
       case Target.None _ -> "";
       case Target.AtMost(var value) -> "<= " + number(value);

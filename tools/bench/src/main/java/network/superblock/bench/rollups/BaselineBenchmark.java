@@ -61,16 +61,16 @@ public record BaselineBenchmark(
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
     if (baseline.isEmpty()) {
-      results.tell("  skipped, because no --baseline was given");
+      results.reportProgress("  skipped, because no --baseline was given");
       return;
     }
     warm.close();
     Map<Compared, Double> theirs;
     var options = DevnetHost.inProcesses(client);
-    try (var devnet = DevnetProcess.startFrom(baseline.get(), options, results::tell)) {
-      theirs = turn(devnet, fraction, results);
+    try (var devnet = DevnetProcess.startFrom(baseline.get(), options, results::reportProgress)) {
+      theirs = measureBuild(devnet, fraction, results);
     }
-    turn(warm.on(client, results::tell), fraction, results)
+    measureBuild(warm.on(client, results::reportProgress), fraction, results)
         .forEach((number, ours) -> {
           var old = requireNonNull(theirs.get(number));
           var id = name + "." + number.name().toLowerCase(Locale.ROOT);
@@ -79,8 +79,8 @@ public record BaselineBenchmark(
         });
   }
 
-  private Map<Compared, Double> turn(DevnetProcess devnet, RunFraction fraction, Results results)
-      throws Exception {
+  private Map<Compared, Double> measureBuild(
+      DevnetProcess devnet, RunFraction fraction, Results results) throws Exception {
     var values = new EnumMap<Compared, Double>(Compared.class);
     if (client == RollupClient.GETH) {
       values.put(Compared.TRANSFERS, transfersPerSecond(devnet, fraction, results));
@@ -90,7 +90,7 @@ public record BaselineBenchmark(
     var swaps =
         MarketBenchmark.runOnce(devnet, client, DevnetMarket.BUSY_POOL, rush, fraction)
             .commitsPerSecond();
-    results.tell("  the market: %.2f swaps/s".formatted(swaps));
+    results.reportProgress("  the market: %.2f swaps/s".formatted(swaps));
     values.put(Compared.SWAPS, swaps);
     return values;
   }
@@ -98,9 +98,9 @@ public record BaselineBenchmark(
   private static double transfersPerSecond(
       DevnetProcess devnet, RunFraction fraction, Results results) throws Exception {
     try (var wallets = new XtWallets(devnet)) {
-      results.tell("  warming up");
+      results.reportProgress("  warming up");
       wallets.commitEach(fraction.of(HISTORY));
-      return wallets.measure(fraction.of(LOAD), results::tell);
+      return wallets.measure(fraction.of(LOAD), results::reportProgress);
     }
   }
 
@@ -111,10 +111,10 @@ public record BaselineBenchmark(
     try (var xts = new RunningXts(devnet, heads);
         var steps = new DecisionSteps(devnet.kafka())) {
       xts.sendEvenly(fraction.of(LONE_XTS));
-      results.tell(
+      results.reportProgress(
           "  a lone PingPong, p50: decided after %.0f ms, COMMITTED after %.0f"
               .formatted(xts.decided.median(), xts.committed.median()));
-      results.tell("  its steps in ms, p50: " + steps.describe(xts.timelines));
+      results.reportProgress("  its steps in ms, p50: " + steps.describe(xts.timelines));
       return xts.decided.median();
     } finally {
       heads.values().forEach(HeadMonitor::close);

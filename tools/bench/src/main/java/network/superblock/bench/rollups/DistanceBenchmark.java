@@ -32,7 +32,7 @@ public final class DistanceBenchmark implements Benchmark {
       throws Exception {
     var options = new ArrayList<>(DevnetHost.inProcesses(RollupClient.GETH));
     options.add("-D" + DevnetHost.DISTANCE + "=" + distance);
-    try (var devnet = DevnetProcess.start(options, results::tell)) {
+    try (var devnet = DevnetProcess.start(options, results::reportProgress)) {
       return MarketBenchmark.runOnce(devnet, RollupClient.GETH, Crowd.NOBODY, RATE, fraction)
           .times()
           .median();

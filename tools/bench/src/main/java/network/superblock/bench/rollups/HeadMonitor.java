@@ -35,7 +35,7 @@ public final class HeadMonitor implements AutoCloseable {
   private void watch() {
     try {
       while (true) {
-        look();
+        poll();
         Thread.sleep(interval);
       }
     } catch (InterruptedException | NodeException.Unreachable _) {
@@ -43,7 +43,7 @@ public final class HeadMonitor implements AutoCloseable {
     }
   }
 
-  private void look() {
+  private void poll() {
     var head = node.height();
     var now = Instant.now();
     var last = seen.isEmpty() ? head - 1 : seen.lastKey();

@@ -33,10 +33,10 @@ public record MarketBenchmark(
 
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
-    var devnet = warm.on(client, results::tell);
-    var market = warm.marketOn(client, results::tell);
+    var devnet = warm.on(client, results::reportProgress);
+    var market = warm.marketOn(client, results::reportProgress);
     var length = fraction.of(options.length());
-    results.tell("  warming up and funding the users");
+    results.reportProgress("  warming up and funding the users");
     market.prepare(options.rates(), length, fraction.of(options.warmUp()));
     var capacities = new TreeMap<String, Double>();
     for (var rate : options.rates()) {
@@ -59,10 +59,10 @@ public record MarketBenchmark(
         results.add(
             Measurement.of(
                 kind + ".capacity", kind + ": capacity, among these rates", rate, "/s")));
-    results.tell(
+    results.reportProgress(
         "  %.0f %% of B's blocks had a local trade"
             .formatted(100 * market.market().shareOfBlocksWithLocalTrades()));
-    market.checkBooks(results::tell);
+    market.checkBooks(results::reportProgress);
   }
 
   /** Runs a new market for up to a minute, for benchmarks that compare two setups. */

@@ -43,13 +43,14 @@ public record MarketNumbers(String name, MarketRun run, Results results) {
     results.add(
         measurement("recovery", "back to normal after", (double) run.recovery().toMillis(), "ms")
             .against(Target.atMost(10_000)));
-    results.tell("    setbacks: " + run.setbacks());
+    results.reportProgress("    setbacks: " + run.setbacks());
   }
 
   private void addRefusals() {
     var waits =
         run.trades().stream()
-            .flatMap(it -> it.turnedAwayAt().map(at -> Duration.between(it.sentAt(), at)).stream())
+            .flatMap(
+                it -> it.firstRejectedAt().map(at -> Duration.between(it.sentAt(), at)).stream())
             .toList();
     if (waits.isEmpty()) {
       return;
@@ -73,7 +74,7 @@ public record MarketNumbers(String name, MarketRun run, Results results) {
     // Add one for the probe swap that confirmed the network's recovery.
     var swaps = run.committed().size() + 1.0;
     add(id, id + " for each swap", parts.values().stream().mapToLong(it -> it).sum() / swaps, unit);
-    results.tell(
+    results.reportProgress(
         parts.entrySet().stream()
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
             .map(it -> "%s %.2f".formatted(it.getKey(), it.getValue() / swaps))

@@ -45,7 +45,7 @@ final class FundedAccounts implements AutoCloseable {
     // Disable Nagle's algorithm, which would delay each response by 40 ms.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", FundedAccounts::answer);
+    server.createContext("/", FundedAccounts::reply);
     server.start();
   }
 
@@ -53,29 +53,29 @@ final class FundedAccounts implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  private static void answer(HttpExchange exchange) throws IOException {
+  private static void reply(HttpExchange exchange) throws IOException {
     try (exchange) {
       var request = JsonMapper.shared().readTree(exchange.getRequestBody().readAllBytes());
-      var question = request.at("/params/0");
+      var params = request.at("/params/0");
       var result =
           switch (request.path("method").asString()) {
             case AnnouncedBlock.METHOD -> SimulationJson.write(nextBlock()).toString();
-            case SimulateLegRequest.METHOD -> leg(question);
-            case SimulationJson.BUNDLE_METHOD -> bundle(question);
-            default -> accounts(question);
+            case SimulateLegRequest.METHOD -> leg(params);
+            case SimulationJson.BUNDLE_METHOD -> bundle(params);
+            default -> accounts(params);
           };
-      var answer =
+      var reply =
           "{\"jsonrpc\":\"2.0\",\"id\":%s,\"result\":%s}"
               .formatted(request.get("id"), result)
               .getBytes(StandardCharsets.UTF_8);
-      exchange.sendResponseHeaders(200, answer.length);
-      exchange.getResponseBody().write(answer);
+      exchange.sendResponseHeaders(200, reply.length);
+      exchange.getResponseBody().write(reply);
     }
   }
 
-  private static String accounts(JsonNode question) {
+  private static String accounts(JsonNode params) {
     return "{\"baseFee\":\"0x7\",\"accounts\":[%s]}"
-        .formatted(String.join(",", Collections.nCopies(question.size(), ACCOUNT)));
+        .formatted(String.join(",", Collections.nCopies(params.size(), ACCOUNT)));
   }
 
   private static AnnouncedBlock nextBlock() {
@@ -97,14 +97,14 @@ final class FundedAccounts implements AutoCloseable {
         dueIn);
   }
 
-  private static String leg(JsonNode question) {
-    return SimulationJson.write(success(SimulationJson.question(question).size())).toString();
+  private static String leg(JsonNode params) {
+    return SimulationJson.write(success(SimulationJson.request(params).size())).toString();
   }
 
-  private static String bundle(JsonNode question) {
-    var legs = SimulationJson.bundleRound(question).legs().stream();
+  private static String bundle(JsonNode params) {
+    var legs = SimulationJson.bundleRound(params).legs().stream();
     var results = legs.map(leg -> success(leg.transactions().size())).toList();
-    return SimulationJson.writeBundleAnswer(Optional.of(results)).toString();
+    return SimulationJson.writeBundleResponse(Optional.of(results)).toString();
   }
 
   private static SimulatedLeg success(int transactions) {

@@ -22,14 +22,14 @@ import org.apache.kafka.clients.admin.Admin;
  * @param processorMillis CPU time by process name; Postgres includes its running child processes
  * @param topicBytes the size of each topic's log
  * @param databaseBytes tables and indexes, without the write-ahead log
- * @param judgingSeconds the busy time of the block store's validation loop, including its writes
+ * @param validationSeconds the busy time of the block store's validation loop, including its writes
  */
 record ResourceUse(
     Instant at,
     SortedMap<String, Long> processorMillis,
     SortedMap<String, Long> topicBytes,
     long databaseBytes,
-    double judgingSeconds) {
+    double validationSeconds) {
 
   static ResourceUse of(PublisherProcesses publisher, Admin kafka)
       throws IOException, SQLException {
@@ -41,7 +41,7 @@ record ResourceUse(
         millis,
         topicBytes(kafka),
         databaseBytes(publisher.database()),
-        judgingSeconds(publisher.http(PublisherRole.BLOCK_STORE_SERVICE)));
+        validationSeconds(publisher.http(PublisherRole.BLOCK_STORE_SERVICE)));
   }
 
   private static long processorMillis(String name, ProcessHandle process) {
@@ -54,9 +54,9 @@ record ResourceUse(
   }
 
   private static SortedMap<String, Long> topicBytes(Admin kafka) {
-    var answer = kafka.describeLogDirs(List.of(1)).allDescriptions().toCompletionStage();
+    var response = kafka.describeLogDirs(List.of(1)).allDescriptions().toCompletionStage();
     var bytes = new TreeMap<String, Long>();
-    answer.toCompletableFuture().join().values().stream()
+    response.toCompletableFuture().join().values().stream()
         .flatMap(broker -> broker.values().stream())
         .flatMap(directory -> directory.replicaInfos().entrySet().stream())
         .forEach(log -> bytes.merge(log.getKey().topic(), log.getValue().size(), Long::sum));
@@ -73,7 +73,7 @@ record ResourceUse(
     }
   }
 
-  private static double judgingSeconds(URI blockStore) throws IOException {
+  private static double validationSeconds(URI blockStore) throws IOException {
     try (var metrics = blockStore.resolve("/actuator/prometheus").toURL().openStream()) {
       return new String(metrics.readAllBytes(), UTF_8)
           .lines()

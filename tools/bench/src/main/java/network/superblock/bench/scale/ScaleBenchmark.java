@@ -41,12 +41,13 @@ public final class ScaleBenchmark implements Benchmark {
     try (var shutdown = new ShutdownSequence()) {
       // Stop the service processes even if the benchmark is interrupted.
       Runtime.getRuntime().addShutdownHook(new Thread(shutdown::close));
-      var publisher = new PublisherProcesses(facts, shutdown, line -> results.tell("  " + line));
+      var publisher =
+          new PublisherProcesses(facts, shutdown, line -> results.reportProgress("  " + line));
       var load = shutdown.add("load", new ScriptedLoad(facts, publisher));
       var kafka =
           shutdown.add("admin", Admin.create(Map.of("bootstrap.servers", publisher.kafka())));
       for (int size : SIZES) {
-        results.tell("  growing to " + size + " rollups");
+        results.reportProgress("  growing to " + size + " rollups");
         load.growTo(size);
         // Discard the first metrics snapshot, because it triggers class loading in the block store.
         var _ = ResourceUse.of(publisher, kafka);
@@ -70,8 +71,8 @@ public final class ScaleBenchmark implements Benchmark {
       growth(before.processorMillis(), after.processorMillis())
           .forEach((name, millis) ->
               add("processor." + name, name + ", of one core", millis / 10.0 / seconds, "%"));
-      var judging = after.judgingSeconds() - before.judgingSeconds();
-      add("judging", "the block store's loop is busy", 100 * judging / seconds, "%");
+      var validation = after.validationSeconds() - before.validationSeconds();
+      add("judging", "the block store's loop is busy", 100 * validation / seconds, "%");
       var topics = growth(before.topicBytes(), after.topicBytes());
       topics.values().removeIf(bytes -> bytes == 0);
       topics.forEach((topic, bytes) ->

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import network.superblock.cli.audit.domain.Auditor;
-import network.superblock.cli.audit.domain.Auditor.UnreadException;
+import network.superblock.cli.audit.domain.Auditor.NodeReadException;
 import network.superblock.cli.audit.domain.Observation;
 import network.superblock.cli.audit.domain.Observation.Kind;
 import network.superblock.cli.audit.domain.Observation.Level;
@@ -32,7 +32,7 @@ import network.superblock.ethereum.ChainId;
 final class Audit {
 
   private static final Duration ROUND = Duration.ofSeconds(10);
-  private static final Duration TURN = Duration.ofSeconds(1);
+  private static final Duration TIME_SLICE = Duration.ofSeconds(1);
 
   /** Reading L1 pauses while a rollup has this many settled heads left to compare. */
   private static final int BACKLOG = 1_000;
@@ -56,7 +56,7 @@ final class Audit {
   private final long fromL1Block;
   private final Duration patience;
   private final List<Address> tokens;
-  private final List<UntrustedNode> unnamed = new ArrayList<>();
+  private final List<UntrustedNode> unidentified = new ArrayList<>();
   private final SortedMap<ChainId, UntrustedNode> nodes = new TreeMap<>();
   private final SortedMap<ChainId, RollupReader> readers = new TreeMap<>();
 
@@ -88,8 +88,9 @@ final class Audit {
     this.tokens = tokens;
     start();
     for (var url : rollups) {
-      var name = "The node of --rollup number %d (%s)".formatted(unnamed.size() + 1, url.getHost());
-      unnamed.add(new UntrustedNode(name, url));
+      var name =
+          "The node of --rollup number %d (%s)".formatted(unidentified.size() + 1, url.getHost());
+      unidentified.add(new UntrustedNode(name, url));
     }
   }
 
@@ -105,15 +106,15 @@ final class Audit {
   Report round() {
     unread.clear();
     // Restart when a node first responds, because the auditor kept no heads for its rollup.
-    if (unnamed.removeIf(node -> attempt(() -> name(node)))) {
+    if (unidentified.removeIf(node -> attempt(() -> name(node)))) {
       start();
     }
-    var isL1Up = attempt(l1::aim);
+    var isL1Up = attempt(l1::selectTarget);
     var working = new TreeMap<ChainId, RollupReader>();
     for (var chain : nodes.keySet()) {
       attempt(() -> {
         var reader = readerOf(chain);
-        reader.aim(l1.rollups().keySet(), nodes.keySet());
+        reader.selectTarget(l1.rollups().keySet(), nodes.keySet());
         working.put(chain, reader);
       });
     }
@@ -122,7 +123,7 @@ final class Audit {
     attempt(l1::verify);
     var tips = new TreeMap<ChainId, Instant>();
     working.forEach((chain, reader) -> {
-      if (reader.isThrough()) {
+      if (reader.isCaughtUp()) {
         attempt(() -> tips.put(chain, reader.verify()));
       }
     });
@@ -130,14 +131,14 @@ final class Audit {
         Stream.concat(
                 Stream.of(l1.progress()), readers.values().stream().map(RollupReader::progress))
             .collect(joining(", "));
-    var judged = auditor.report(ThisMachine.now(), l1.finalizedTime(), tips, times());
+    var audited = auditor.report(ThisMachine.now(), l1.finalizedTime(), tips, times());
     working.keySet().retainAll(tips.keySet());
     isReading |= books.round(working, times(), ThisMachine.now().plus(ROUND));
     if (isReading) {
       unread.add(new Observation(Kind.UNREAD, "The audit is still reading."));
     }
     var found = new ArrayList<>(unread);
-    found.addAll(judged);
+    found.addAll(audited);
     found.addAll(books.observations());
     found.sort(Comparator.comparing(Observation::kind));
     return new Report(found, auditor.checkedHeads(), isReading, progress);
@@ -170,24 +171,25 @@ final class Audit {
     var end = ThisMachine.now().plus(ROUND);
     var readsL1 = isL1Up;
     while (ThisMachine.now().isBefore(end)) {
-      readsL1 = readsL1 && !l1.isThrough();
+      readsL1 = readsL1 && !l1.isCaughtUp();
       var open = new TreeSet<>(working.keySet());
-      open.removeIf(chain -> requireNonNull(working.get(chain)).isThrough());
+      open.removeIf(chain -> requireNonNull(working.get(chain)).isCaughtUp());
       if (!readsL1 && open.isEmpty()) {
         return false;
       }
       if (readsL1) {
         readsL1 =
-            turn(l1::step, () -> !l1.isThrough() && open.stream().noneMatch(this::hasBacklog));
+            runTimeSlice(
+                l1::step, () -> !l1.isCaughtUp() && open.stream().noneMatch(this::hasBacklog));
       }
       var waitsForL1 = readsL1;
       for (var chain : open) {
         var reader = requireNonNull(working.get(chain));
         BooleanSupplier isDue =
             () ->
-                !reader.isThrough()
+                !reader.isCaughtUp()
                     && (!waitsForL1 || reader.isBehind(l1.time()) || hasBacklog(chain));
-        if (!turn(reader::step, isDue)) {
+        if (!runTimeSlice(reader::step, isDue)) {
           working.remove(chain);
         }
       }
@@ -200,8 +202,8 @@ final class Audit {
   }
 
   /** Repeats {@code step} for one time slice. Returns false if a read failed. */
-  private boolean turn(Runnable step, BooleanSupplier isDue) {
-    var end = ThisMachine.now().plus(TURN);
+  private boolean runTimeSlice(Runnable step, BooleanSupplier isDue) {
+    var end = ThisMachine.now().plus(TIME_SLICE);
     return attempt(() -> {
       while (isDue.getAsBoolean() && ThisMachine.now().isBefore(end)) {
         step.run();
@@ -220,7 +222,7 @@ final class Audit {
     try {
       work.run();
       return true;
-    } catch (UnreadException e) {
+    } catch (NodeReadException e) {
       unread.add(new Observation(Kind.UNREAD, String.valueOf(e.getMessage())));
       return false;
     }

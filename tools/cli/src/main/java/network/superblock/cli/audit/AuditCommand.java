@@ -111,11 +111,11 @@ public final class AuditCommand implements Callable<Integer> {
    * make the reading endless.
    */
   private Audit.Report readToTheEnd(Audit audit) {
-    var told = new HashSet<Observation>();
+    var printed = new HashSet<Observation>();
     var report = audit.round();
     while (report.isReading()) {
       for (var each : report.observations()) {
-        if (each.kind().level() == Level.FINDING && told.add(each)) {
+        if (each.kind().level() == Level.FINDING && printed.add(each)) {
           output.note("Found so far: %s: %s".formatted(each.kind().label(), each.text()));
         }
       }

@@ -31,7 +31,7 @@ final class AuditMetrics implements AutoCloseable {
    */
   AuditMetrics(int port) throws IOException {
     server = HttpServer.create(new InetSocketAddress(port), 0);
-    server.createContext("/actuator/prometheus", this::answer);
+    server.createContext("/actuator/prometheus", this::respond);
     server.setExecutor(threads);
     server.start();
   }
@@ -61,7 +61,7 @@ final class AuditMetrics implements AutoCloseable {
         .toString();
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     try (exchange) {
       var body = text.getBytes(UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");

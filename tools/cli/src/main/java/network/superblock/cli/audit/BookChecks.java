@@ -14,7 +14,7 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.cli.audit.domain.Auditor;
-import network.superblock.cli.audit.domain.Auditor.UnreadException;
+import network.superblock.cli.audit.domain.Auditor.NodeReadException;
 import network.superblock.cli.audit.domain.Observation;
 import network.superblock.cli.audit.domain.Observation.Kind;
 import network.superblock.cli.clock.ThisMachine;
@@ -30,7 +30,7 @@ final class BookChecks {
   private static final Duration PAUSE = Duration.ofSeconds(30);
 
   /** The maximum number of reported tokens per rollup, peer and kind of finding. */
-  private static final int MOST_LINES = 20;
+  private static final int MAX_LINES = 20;
 
   private static final String NARROW = "Name the tokens that matter with --token.";
   private static final Result NEVER = new Result(Instant.MIN, List.of());
@@ -78,7 +78,7 @@ final class BookChecks {
       if (now.isBefore(end) && !now.isBefore(last(pair).due())) {
         try {
           results.put(pair, new Result(now.plus(PAUSE), check(pair, readers, times)));
-        } catch (UnreadException e) {
+        } catch (NodeReadException e) {
           var found = knownHoles(pair);
           found.add(new Observation(Kind.UNREAD, String.valueOf(e.getMessage())));
           results.put(pair, new Result(now, found));
@@ -136,7 +136,7 @@ final class BookChecks {
         requireNonNull(readers.get(chain)).books(peer, requireNonNull(blocks.get(chain)), only);
     for (var book : read.books()) {
       if (book.isWrapper() && only.contains(book.token())) {
-        throw new UnreadException(
+        throw new NodeReadException(
             "%s is a wrapper. Give --token %s instead.".formatted(book.token(), book.homeToken()));
       }
     }
@@ -162,7 +162,7 @@ final class BookChecks {
                 .getOrDefault(token, BigInteger.ZERO)
                 .subtract(locked.getOrDefault(token, BigInteger.ZERO));
         var size = kind == Kind.HOLE ? hole : hole.negate();
-        if (size.signum() > 0 && ++count <= MOST_LINES) {
+        if (size.signum() > 0 && ++count <= MAX_LINES) {
           found.add(
               new Observation(
                   kind,
@@ -170,13 +170,13 @@ final class BookChecks {
                       .formatted(token, home.chain(), kind.label(), size, away.chain())));
         }
       }
-      if (count > MOST_LINES) {
+      if (count > MAX_LINES) {
         found.add(
             new Observation(
                 kind,
                 "%d more tokens of rollup %s have a %s towards rollup %s. %s"
                     .formatted(
-                        count - MOST_LINES, home.chain(), kind.label(), away.chain(), NARROW)));
+                        count - MAX_LINES, home.chain(), kind.label(), away.chain(), NARROW)));
       }
     }
     return found;

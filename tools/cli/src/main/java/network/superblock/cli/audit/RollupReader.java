@@ -60,7 +60,7 @@ final class RollupReader {
    * @param registered the network's rollups
    * @param given the rollups for which the user gave a node URL
    */
-  void aim(Set<ChainId> registered, Set<ChainId> given) {
+  void selectTarget(Set<ChainId> registered, Set<ChainId> given) {
     target = Optional.empty();
     var tip = node.block("latest");
     var peers = new TreeSet<>(auditor.roots(chain).pairs().keySet());
@@ -85,7 +85,7 @@ final class RollupReader {
 
   private void followReorg() {
     // Search backwards in doubling steps, so that a deep reorg costs few RPC calls.
-    for (var steps = 1; !ends.isEmpty() && !node.holds(ends.getLast()); steps *= 2) {
+    for (var steps = 1; !ends.isEmpty() && !node.isCanonical(ends.getLast()); steps *= 2) {
       for (var i = 0; i < steps; i++) {
         ends.pollLast();
       }
@@ -113,8 +113,9 @@ final class RollupReader {
     if (range.isEmpty()) {
       return;
     }
-    if (!node.holds(range.get().last()) || (!ends.isEmpty() && !node.holds(ends.getLast()))) {
-      throw replacing();
+    if (!node.isCanonical(range.get().last())
+        || (!ends.isEmpty() && !node.isCanonical(ends.getLast()))) {
+      throw reorgException();
     }
     try {
       auditor.logged(chain, range.get().logs());
@@ -137,7 +138,7 @@ final class RollupReader {
     return hasDueHead() || ends.isEmpty() || ends.getLast().time().isBefore(l1);
   }
 
-  boolean isThrough() {
+  boolean isCaughtUp() {
     return !hasDueHead() && target.filter(tip -> read() >= tip.number()).isPresent();
   }
 
@@ -150,7 +151,7 @@ final class RollupReader {
   Instant verify() {
     var tip = target.orElseThrow();
     if (!ends.isEmpty() && !ends.getLast().equals(tip)) {
-      throw replacing();
+      throw reorgException();
     }
     var roots = auditor.roots(chain);
     if (stored.entrySet().stream()
@@ -177,13 +178,13 @@ final class RollupReader {
           }
         };
     var books = BridgeBooks.read(bridge, peer, only);
-    if (!node.holds(target.orElseThrow())) {
-      throw replacing();
+    if (!node.isCanonical(target.orElseThrow())) {
+      throw reorgException();
     }
     return books;
   }
 
-  private RuntimeException replacing() {
+  private RuntimeException reorgException() {
     return node.unread("has replaced blocks while the audit read them.");
   }
 

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import network.superblock.cli.audit.UntrustedNode.Block;
 import network.superblock.cli.audit.domain.Auditor;
-import network.superblock.cli.audit.domain.Auditor.UnreadException;
+import network.superblock.cli.audit.domain.Auditor.NodeReadException;
 import network.superblock.cli.audit.domain.SettledHead;
 import network.superblock.contracts.AbiMismatchException;
 import network.superblock.contracts.HeadSettled;
@@ -48,7 +48,7 @@ final class SettlementReader {
   }
 
   /** Selects the finalized block as this round's target, and reads the registry there. */
-  void aim() {
+  void selectTarget() {
     target = Optional.empty();
     var finalized = node.block("finalized");
     if (next > finalized.number() + 1 && next > node.block("latest").number()) {
@@ -67,8 +67,8 @@ final class SettlementReader {
   private Address registryAt(Block block) {
     try {
       return node.read(settlement, SettlementContract.registry(), block);
-    } catch (UnreadException e) {
-      throw new UnreadException(
+    } catch (NodeReadException e) {
+      throw new NodeReadException(
           e.getMessage() + " Is --settlement the settlement contract of this L1?");
     }
   }
@@ -84,7 +84,7 @@ final class SettlementReader {
           });
     } else {
       time = node.block(fetched.firstKey()).time();
-      tell(fetched.firstEntry().getValue());
+      applyLogs(fetched.firstEntry().getValue());
       fetched.pollFirstEntry();
     }
     if (fetched.isEmpty()) {
@@ -104,8 +104,8 @@ final class SettlementReader {
   }
 
   /** Applies all of a block's logs or none, because a failed round retries the block. */
-  private void tell(List<ContractLog> logs) {
-    var news = new ArrayList<Runnable>();
+  private void applyLogs(List<ContractLog> logs) {
+    var updates = new ArrayList<Runnable>();
     var last = lastSuperblock;
     try {
       for (var log : logs) {
@@ -116,7 +116,7 @@ final class SettlementReader {
                 throw node.unread(
                     "shows a head of rollup %s, which the registry lacks.".formatted(head.chain()));
               }
-              news.add(() -> auditor.settled(head));
+              updates.add(() -> auditor.settled(head));
             });
         var event = SettlementContract.event(log).orElse(null);
         if (event instanceof SettlementLog.Published published) {
@@ -127,13 +127,13 @@ final class SettlementReader {
           last = Optional.of(number);
         } else if (event instanceof SettlementLog.RolledBack back) {
           last = Optional.of(back.lastValid().value());
-          news.add(() -> auditor.rolledBack(back.lastValid()));
+          updates.add(() -> auditor.rolledBack(back.lastValid()));
         }
       }
     } catch (AbiMismatchException | IllegalArgumentException _) {
       throw node.unread("shows a log that the settlement contract cannot have written.");
     }
-    news.forEach(Runnable::run);
+    updates.forEach(Runnable::run);
     lastSuperblock = last;
   }
 
@@ -152,13 +152,13 @@ final class SettlementReader {
             .formatted(superblock));
   }
 
-  boolean isThrough() {
+  boolean isCaughtUp() {
     return fetched.isEmpty() && target.filter(block -> next > block.number()).isPresent();
   }
 
   /** Returns the finalized block's timestamp, once all logs up to it are applied. */
   Optional<Instant> finalizedTime() {
-    return target.filter(_ -> isThrough()).map(Block::time);
+    return target.filter(_ -> isCaughtUp()).map(Block::time);
   }
 
   /** Returns the L1 timestamp up to which the logs are applied. */

@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import network.superblock.cli.audit.domain.Auditor;
-import network.superblock.cli.audit.domain.Auditor.UnreadException;
+import network.superblock.cli.audit.domain.Auditor.NodeReadException;
 import network.superblock.contracts.AbiMismatchException;
 import network.superblock.contracts.ContractCall;
 import network.superblock.ethereum.Address;
@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * An RPC client for a node that may be slow, rate-limited or hostile. Each method blocks, and
- * throws {@link UnreadException} unless the response is well-formed. Error messages omit the URL,
+ * throws {@link NodeReadException} unless the response is well-formed. Error messages omit the URL,
  * which may contain an API key.
  */
 final class UntrustedNode {
@@ -92,7 +92,7 @@ final class UntrustedNode {
   }
 
   /** Returns true if the block is still on the node's canonical chain. */
-  boolean holds(Block block) {
+  boolean isCanonical(Block block) {
     return find(block.number()).filter(block::equals).isPresent();
   }
 
@@ -156,19 +156,19 @@ final class UntrustedNode {
           explained(
               "eth_getLogs",
               () -> {
-                var answer =
+                var response =
                     from == last.number()
                         ? call("eth_getLogs", filter)
                         : rpc.call("eth_getLogs", filter);
-                return byBlock(answer, contract, from, last.number());
+                return byBlock(response, contract, from, last.number());
               });
       if (++successes % SUCCESSES_TO_GROW == 0) {
         range = Math.min(Auditor.MAX_RANGE, 2 * range);
       }
       return Optional.of(new Range(last, logs));
-    } catch (UnreadException e) {
+    } catch (NodeReadException e) {
       if (from == last.number()) {
-        throw new UnreadException(
+        throw new NodeReadException(
             e.getMessage() + " Use a node that has the logs of block " + from + ".");
       }
       range = (int) (last.number() - from + 1) / 2;
@@ -178,12 +178,12 @@ final class UntrustedNode {
   }
 
   private static SortedMap<Long, List<ContractLog>> byBlock(
-      JsonNode answer, Address contract, long from, long to) {
-    if (!answer.isArray()) {
+      JsonNode response, Address contract, long from, long to) {
+    if (!response.isArray()) {
       throw new MalformedResponseException("no list of logs");
     }
     var blocks = new TreeMap<Long, List<ContractLog>>();
-    for (var log : answer) {
+    for (var log : response) {
       var block = quantity(log.path("blockNumber"));
       if (block < (blocks.isEmpty() ? from : blocks.lastKey())
           || block > to
@@ -198,8 +198,8 @@ final class UntrustedNode {
     return blocks;
   }
 
-  UnreadException unread(String what) {
-    return new UnreadException(name + " " + what);
+  NodeReadException unread(String what) {
+    return new NodeReadException(name + " " + what);
   }
 
   private JsonNode call(String method, Object... parameters) {

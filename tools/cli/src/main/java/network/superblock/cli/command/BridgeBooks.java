@@ -22,8 +22,8 @@ public record BridgeBooks(List<Book> books, boolean isComplete) {
   /** Tokens per eth_call. A page costs under 6 million gas; sequencers allow 16 million. */
   private static final int PAGE = 250;
 
-  private static final int MOST = 5_000;
-  private static final Duration LONGEST = Duration.ofSeconds(5);
+  private static final int MAX_BOOKS = 5_000;
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
   /** Makes read-only calls to one rollup's bridge. */
   public interface Bridge {
@@ -42,9 +42,9 @@ public record BridgeBooks(List<Book> books, boolean isComplete) {
       var wrapper = bridge.read(BridgeContract.wrapperOf(peer, token));
       books.add(bridge.read(BridgeContract.bookOf(peer, wrapper)));
     }
-    var end = ThisMachine.now().plus(LONGEST);
+    var end = ThisMachine.now().plus(READ_TIMEOUT);
     var isComplete = !only.isEmpty();
-    while (!isComplete && books.size() < MOST && ThisMachine.now().isBefore(end)) {
+    while (!isComplete && books.size() < MAX_BOOKS && ThisMachine.now().isBefore(end)) {
       var page = bridge.read(BridgeContract.books(peer, books.size(), PAGE));
       page.stream().limit(PAGE).forEach(books::add);
       isComplete = page.size() < PAGE;

@@ -8,7 +8,7 @@ package network.superblock.cli.command;
  */
 public record Finding(String place, boolean good, String what, String remedy) {
 
-  private static final int LONGEST = 2_000;
+  private static final int MAX_LENGTH = 2_000;
 
   /** Sanitizes the texts, so that a third-party sequencer cannot inject terminal escapes. */
   public Finding {
@@ -17,7 +17,7 @@ public record Finding(String place, boolean good, String what, String remedy) {
   }
 
   static String printable(String text) {
-    var shown = text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
+    var shown = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text;
     return shown.replaceAll("\\p{Cc}", " ");
   }
 

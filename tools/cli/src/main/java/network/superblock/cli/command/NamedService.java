@@ -16,13 +16,13 @@ public final class NamedService {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** Caps health and metrics responses, so a third-party sequencer cannot exhaust our memory. */
-  private static final int LARGEST_ACTUATOR_ANSWER = 1 << 20;
+  private static final int MAX_ACTUATOR_RESPONSE = 1 << 20;
 
   private final String name;
   private final String option;
   private final boolean hasKey;
   private final SuperblockClient client;
-  private final SuperblockClient patient;
+  private final SuperblockClient longTimeoutClient;
   private final SuperblockClient actuator;
 
   /** Creates a client that reaches the service through the network's URL, without an API key. */
@@ -44,8 +44,8 @@ public final class NamedService {
     this.option = option;
     this.hasKey = key.isPresent();
     this.client = key.map(open::withApiKey).orElse(open);
-    this.patient = client.withTimeout(ApiLimits.CALL_TIMEOUT);
-    this.actuator = client.service(name).withMaxAnswer(LARGEST_ACTUATOR_ANSWER);
+    this.longTimeoutClient = client.withTimeout(ApiLimits.CALL_TIMEOUT);
+    this.actuator = client.service(name).withMaxResponseBytes(MAX_ACTUATOR_RESPONSE);
   }
 
   public String name() {
@@ -62,17 +62,17 @@ public final class NamedService {
    * @throws RefusedException if the service returns an error
    * @throws UnreachableException if there is no usable response
    */
-  public <T> T ask(Function<SuperblockClient, T> call) {
+  public <T> T call(Function<SuperblockClient, T> call) {
     return explained(() -> call.apply(client));
   }
 
-  /** Calls the service like {@link #ask}, with a timeout of 30 s per request. */
-  public <T> T askPatiently(Function<SuperblockClient, T> call) {
-    return explained(() -> call.apply(patient));
+  /** Calls the service like {@link #call}, with a timeout of 30 s per request. */
+  public <T> T callWithLongTimeout(Function<SuperblockClient, T> call) {
+    return explained(() -> call.apply(longTimeoutClient));
   }
 
-  /** Calls the service's health and metrics endpoints. Throws like {@link #ask}. */
-  public <T> T askActuator(Function<ActuatorApi, T> call) {
+  /** Calls the service's health and metrics endpoints. Throws like {@link #call}. */
+  public <T> T callActuator(Function<ActuatorApi, T> call) {
     return explained(() -> call.apply(actuator.actuator()));
   }
 
@@ -86,7 +86,7 @@ public final class NamedService {
             new UnreachableException(
                 "%s does not respond at %s. Start it, or correct the address (%s)"
                     .formatted(name, url(), option));
-        case ApiException.BadAnswer e ->
+        case ApiException.BadResponse e ->
             new UnreachableException(
                 "%s does not respond as this version expects (%s). Check %s"
                     .formatted(name, e.getMessage(), option));

@@ -32,15 +32,15 @@ public final class Output {
 
   /** Prints a record of the API, a list or a page of such records, or a tree of JSON. */
   public void print(Object result) {
-    JsonNode answer = ApiJson.MAPPER.valueToTree(result);
+    JsonNode response = ApiJson.MAPPER.valueToTree(result);
     if (json) {
-      println(answer);
-    } else if (answer.isArray()) {
-      answer.forEach(this::item);
-    } else if (answer.path("items").isArray()) {
-      answer.get("items").forEach(this::item);
+      println(response);
+    } else if (response.isArray()) {
+      response.forEach(this::item);
+    } else if (response.path("items").isArray()) {
+      response.get("items").forEach(this::item);
     } else {
-      facts("", answer).forEach(this::fact);
+      facts("", response).forEach(this::fact);
     }
   }
 

@@ -30,10 +30,10 @@ import network.superblock.messages.envelope.KeyFile;
 /** Checks the parts of a network, and says what is wrong and what to do. */
 final class Doctor {
 
-  private static final Duration TOLERATED = Duration.ofMillis(500);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMillis(500);
 
   /** Allowed clock skew of blocks. Timestamps run ahead if a node mines several per second. */
-  private static final Duration TOLERATED_OF_BLOCKS = Duration.ofSeconds(3);
+  private static final Duration MAX_BLOCK_SKEW = Duration.ofSeconds(3);
 
   private static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -41,11 +41,11 @@ final class Doctor {
 
   /** Checks that the brokers respond and each topic exists with the required partitions. */
   static List<Finding> kafka(Broker broker) {
-    var place = "kafka " + broker.bootstrapServers();
+    var subject = "kafka " + broker.bootstrapServers();
     try {
       var topics = broker.topics();
       var findings = new ArrayList<Finding>();
-      findings.add(Finding.good(place, "responds, has %d topics".formatted(topics.size())));
+      findings.add(Finding.good(subject, "responds, has %d topics".formatted(topics.size())));
       for (var topic : Topic.values()) {
         var found = topics.get(topic.topicName());
         if (found == null) {
@@ -64,7 +64,7 @@ final class Doctor {
       }
       return findings;
     } catch (UnreachableException e) {
-      return List.of(Finding.bad(place, "does not respond", e));
+      return List.of(Finding.bad(subject, "does not respond", e));
     }
   }
 
@@ -84,7 +84,7 @@ final class Doctor {
     offsets.forEach((name, offset) -> {
       var off = Math.abs(offset - median);
       var what = "is %d ms %s the others".formatted(off, offset > median ? "ahead of" : "behind");
-      if (off > TOLERATED.toMillis()) {
+      if (off > MAX_CLOCK_SKEW.toMillis()) {
         findings.add(Finding.bad("clock of " + name, what, "synchronise it with NTP"));
       }
     });
@@ -97,7 +97,7 @@ final class Doctor {
    */
   private static long millisAhead(NamedService service, InstantSource clock) {
     var before = clock.millis();
-    var gauge = service.askActuator(it -> it.metric("superblock.clock"));
+    var gauge = service.callActuator(it -> it.metric("superblock.clock"));
     var there = Math.round(1_000 * gauge.value());
     return there - Math.max(before, Math.min(there, clock.millis()));
   }
@@ -108,50 +108,50 @@ final class Doctor {
    * @param oldest the block age above which the chain counts as stalled; empty for no limit
    */
   static Finding node(String name, URI node, Instant now, Optional<Duration> oldest) {
-    var place = name + " " + node;
+    var subject = name + " " + node;
 
     try {
       var block =
           JsonRpcClient.of(node, NODE_TIMEOUT).call("eth_getBlockByNumber", "latest", false);
       if (!block.isObject()) {
-        return Finding.bad(place, "has no latest block", "check the JSON-RPC address");
+        return Finding.bad(subject, "has no latest block", "check the JSON-RPC address");
       }
       var time = Instant.ofEpochSecond(Long.decode(block.path("timestamp").asString("0x0")));
       var ahead = Duration.between(now, time);
       if (oldest.filter(age -> ahead.negated().compareTo(age) > 0).isPresent()) {
         return Finding.bad(
-            place,
+            subject,
             "has made no block for %d s".formatted(ahead.negated().toSeconds()),
             "look at the rollup's sequencer and its execution client");
       }
-      return ahead.compareTo(TOLERATED_OF_BLOCKS) > 0
+      return ahead.compareTo(MAX_BLOCK_SKEW) > 0
           ? Finding.bad(
-              place,
+              subject,
               "is %d s ahead of this machine".formatted(ahead.toSeconds()),
               "synchronise the clocks: every service of a network must agree on the time")
           : Finding.good(
-              place,
+              subject,
               "block %d, %d s old"
                   .formatted(
                       Long.decode(block.path("number").asString("0x0")),
                       Math.max(0, ahead.negated().toSeconds())));
     } catch (JsonRpcException _) {
-      return Finding.bad(place, "has no latest block", "check the JSON-RPC address");
+      return Finding.bad(subject, "has no latest block", "check the JSON-RPC address");
     } catch (UncheckedIOException | MalformedResponseException _) {
       return Finding.bad(
-          place, "does not respond", "start the node, or correct its address (--l1, --l2)");
+          subject, "does not respond", "start the node, or correct its address (--l1, --l2)");
     }
   }
 
   /** Checks that a database responds. The JDBC URL contains the user and the password. */
   static Finding postgres(String url) {
-    var place = "postgres";
+    var subject = "postgres";
     try (var connection = DriverManager.getConnection(url)) {
       var version = connection.getMetaData().getDatabaseProductVersion();
-      return Finding.good(place, "responds, version " + version);
+      return Finding.good(subject, "responds, version " + version);
     } catch (SQLException e) {
       return Finding.bad(
-          place, String.valueOf(e.getMessage()), "check host, port, user, password and database");
+          subject, String.valueOf(e.getMessage()), "check host, port, user, password and database");
     }
   }
 

@@ -143,7 +143,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
   private Round awaitGoodRound(Optional<TestXt> test) throws InterruptedException {
     var deadline = ThisMachine.now().plus(patience);
-    var told = "";
+    var lastPrinted = "";
     while (true) {
       var round = round(test);
       if (round.bad().isEmpty() || !ThisMachine.now().isBefore(deadline)) {
@@ -153,9 +153,9 @@ public final class DoctorCommand implements Callable<Integer> {
           round.bad().stream()
               .map(finding -> finding.place() + " " + finding.what())
               .collect(Collectors.joining("; "));
-      if (!awaited.equals(told)) {
+      if (!awaited.equals(lastPrinted)) {
         output.note("Waiting: " + awaited);
-        told = awaited;
+        lastPrinted = awaited;
       }
       Thread.sleep(BETWEEN_ROUNDS);
     }
@@ -170,10 +170,10 @@ public final class DoctorCommand implements Callable<Integer> {
       try {
         return new Round(findings, Optional.of(test.get().submit()));
       } catch (RefusedException | UnreachableException | XtException e) {
-        findings.add(Finding.bad(TestXt.PLACE, "cannot be sent", e));
+        findings.add(Finding.bad(TestXt.SUBJECT, "cannot be sent", e));
       }
     } else {
-      findings.add(Finding.bad(TestXt.PLACE, "is not sent", "fix the other findings first"));
+      findings.add(Finding.bad(TestXt.SUBJECT, "is not sent", "fix the other findings first"));
     }
     return new Round(findings, Optional.empty());
   }
@@ -182,20 +182,20 @@ public final class DoctorCommand implements Callable<Integer> {
     var findings = new ArrayList<Finding>();
     var console = network.service("the network");
     var blockStore = network.service("block-store-service");
-    var asksKafka = isGiven("--kafka", "SUPERBLOCK_KAFKA");
+    var checksKafka = isGiven("--kafka", "SUPERBLOCK_KAFKA");
     try {
-      var listed = console.ask(SuperblockClient::network);
+      var listed = console.call(SuperblockClient::network);
       findings.addAll(NetworkChecks.of(console.url(), listed));
       findings.addAll(PairChecks.of(console.url()));
       findings.addAll(Doctor.clocks(console.url(), listed, ThisMachine::now));
       findings.add(
-          asksKafka
+          checksKafka
               ? LostRecords.find(kafka.broker(), blockStore)
               : LostRecords.reportedBy(blockStore));
     } catch (RefusedException | UnreachableException e) {
       findings.add(Finding.bad("the network", "cannot be checked", e));
     }
-    if (asksKafka) {
+    if (checksKafka) {
       findings.addAll(Doctor.kafka(kafka.broker()));
     }
     if (isGiven("--l1", "SUPERBLOCK_L1")) {
@@ -212,10 +212,10 @@ public final class DoctorCommand implements Callable<Integer> {
 
   private Finding slots() {
     try {
-      var current = network.service("slot-service").ask(client -> client.slots().current());
+      var current = network.service("slot-service").call(client -> client.slots().current());
       return L1Slots.check(l1.node(), current.genesis(), current.slotDuration());
     } catch (RefusedException | UnreachableException | NodeException e) {
-      return Finding.bad(L1Slots.PLACE, "cannot be compared with L1's", e);
+      return Finding.bad(L1Slots.SUBJECT, "cannot be compared with L1's", e);
     }
   }
 

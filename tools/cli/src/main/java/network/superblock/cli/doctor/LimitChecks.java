@@ -27,8 +27,8 @@ import network.superblock.ethereum.ChainId;
  */
 final class LimitChecks implements BridgeBooks.Bridge {
 
-  private static final int MOST_LINES = 10;
-  private static final Duration LONGEST = Duration.ofSeconds(15);
+  private static final int MAX_LINES = 10;
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final String NARROW = "name the tokens that matter with --token";
 
   private final RollupReport rollup;
@@ -53,7 +53,7 @@ final class LimitChecks implements BridgeBooks.Bridge {
     var network = new NamedService("slot-service", url);
     List<RollupReport> rollups;
     try {
-      rollups = network.ask(client -> client.slots().registry()).rollups();
+      rollups = network.call(client -> client.slots().registry()).rollups();
     } catch (RefusedException | UnreachableException e) {
       return List.of(
           Finding.warning(
@@ -64,12 +64,12 @@ final class LimitChecks implements BridgeBooks.Bridge {
     var checks =
         rollups.stream()
             .filter(RollupReport::active)
-            .map(it -> new LimitChecks(it, network.ask(client -> client.rollup(it.chainId()))))
+            .map(it -> new LimitChecks(it, network.call(client -> client.rollup(it.chainId()))))
             .toList();
     var tasks = checks.stream().<Callable<List<Finding>>>map(it -> () -> it.check(peers, only));
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       var results =
-          threads.invokeAll(tasks.toList(), LONGEST.toSeconds(), TimeUnit.SECONDS).iterator();
+          threads.invokeAll(tasks.toList(), TIMEOUT.toSeconds(), TimeUnit.SECONDS).iterator();
       var findings = new ArrayList<Finding>();
       for (var check : checks) {
         var result = results.next();
@@ -108,7 +108,7 @@ final class LimitChecks implements BridgeBooks.Bridge {
     }
     if (findings.isEmpty()) {
       var tokens = only.isEmpty() ? "no token" : "none of these tokens";
-      findings.add(Finding.good(place(), "locks %s without an hourly limit".formatted(tokens)));
+      findings.add(Finding.good(subject(), "locks %s without an hourly limit".formatted(tokens)));
     }
     return findings;
   }
@@ -136,7 +136,7 @@ final class LimitChecks implements BridgeBooks.Bridge {
   }
 
   private void add(List<Finding> lines, String what, String remedy) {
-    if (lines.size() < MOST_LINES) {
+    if (lines.size() < MAX_LINES) {
       lines.add(warning(what, remedy));
     } else {
       hasMore = true;
@@ -144,10 +144,10 @@ final class LimitChecks implements BridgeBooks.Bridge {
   }
 
   private Finding warning(String what, String remedy) {
-    return Finding.warning(place(), what, remedy);
+    return Finding.warning(subject(), what, remedy);
   }
 
-  private String place() {
+  private String subject() {
     return "the bridge of rollup " + rollup.chainId();
   }
 }

@@ -25,7 +25,7 @@ import tools.jackson.core.JacksonException;
 final class NetworkChecks {
 
   /** The balance below which an account counts as empty. The BalanceLow alert fires earlier. */
-  private static final double LEAST_ETHER = 0.001;
+  private static final double MIN_ETHER = 0.001;
 
   private static final String NO_PROGRESS = "blocks are stalled, are not accepted, or hold no xTs";
 
@@ -54,7 +54,7 @@ final class NetworkChecks {
 
   private void service(NetworkReport.ServiceReport listed) {
     var service = new NamedService(listed.name(), url);
-    if (!answers(service)) {
+    if (!responds(service)) {
       return;
     }
     registration(service);
@@ -80,7 +80,7 @@ final class NetworkChecks {
   }
 
   /** Reports whether the service is ready and reaches what it depends on. */
-  private boolean answers(NamedService service) {
+  private boolean responds(NamedService service) {
     try {
       health(service, "dependencies");
       health(service, "readiness");
@@ -96,17 +96,17 @@ final class NetworkChecks {
   }
 
   private void registration(NamedService service) {
-    var place = "the key of " + service.name();
+    var subject = "the key of " + service.name();
     try {
       // A P2P gateway without Kafka signs nothing, so it has no key registration check.
       findHealth(service, "registration")
           .map(health ->
               health.isUp()
-                  ? Finding.good(place, "is registered")
-                  : Finding.bad(place, "is not checked yet", "the service must read L1 first"))
+                  ? Finding.good(subject, "is registered")
+                  : Finding.bad(subject, "is not checked yet", "the service must read L1 first"))
           .ifPresent(findings::add);
     } catch (RefusedException | UnreachableException e) {
-      findings.add(Finding.bad(place, "is not registered", e));
+      findings.add(Finding.bad(subject, "is not registered", e));
     }
   }
 
@@ -127,30 +127,30 @@ final class NetworkChecks {
   }
 
   private static List<RollupReport> active(NamedService slots) {
-    return slots.ask(client -> client.slots().registry()).rollups().stream()
+    return slots.call(client -> client.slots().registry()).rollups().stream()
         .filter(RollupReport::active)
         .toList();
   }
 
   private Finding takesPart(RollupReport rollup) {
-    var place = "rollup " + rollup.chainId();
+    var subject = "rollup " + rollup.chainId();
     if (rollup.inCurrentSlot() && !served.contains(rollup.chainId())) {
       return Finding.warning(
-          place,
+          subject,
           "takes part, but the console has no address for its sequencer, which stays unchecked",
           "register an endpoint without a path, or name one in console.sequencers");
     }
     return rollup.inCurrentSlot()
-        ? Finding.good(place, "is registered, and takes part in this slot")
+        ? Finding.good(subject, "is registered, and takes part in this slot")
         : Finding.bad(
-            place,
+            subject,
             "is registered, but takes no part in this slot",
             "wait for a new slot; the rollup starts with slot %s at the earliest"
                 .formatted(rollup.startingSlot()));
   }
 
   private static Finding admission(NamedService queue) {
-    var admission = queue.ask(client -> client.xts().admission());
+    var admission = queue.call(client -> client.xts().admission());
     if (admission.paused()) {
       return Finding.bad("the queue", "is paused", "run superblock resume");
     }
@@ -180,7 +180,7 @@ final class NetworkChecks {
   }
 
   private static Finding verifyingClient(ChainId chain, VerifyingClientReport client) {
-    var place = "the verifying client of rollup " + chain;
+    var subject = "the verifying client of rollup " + chain;
     var need = client.required() ? "is required" : "is waived";
     var state = client.state();
     var what =
@@ -191,14 +191,14 @@ final class NetworkChecks {
           case NOT_CONFIGURED -> need + " and is not configured";
         };
     var reason = client.reason();
-    return Finding.of(reason.isEmpty(), place, what, reason);
+    return Finding.of(reason.isEmpty(), subject, what, reason);
   }
 
   private void funds(String account, String chain, NamedService service) {
     check(
         account,
         () -> {
-          var gauge = service.askActuator(it -> it.metric("superblock.account.balance.eth"));
+          var gauge = service.callActuator(it -> it.metric("superblock.account.balance.eth"));
           var ether = gauge.value();
           if (!Double.isFinite(ether)) {
             return List.of(unread(account, service));
@@ -206,7 +206,7 @@ final class NetworkChecks {
           var shown = new BigDecimal(ether, new MathContext(4)).stripTrailingZeros();
           return List.of(
               Finding.of(
-                  ether >= LEAST_ETHER,
+                  ether >= MIN_ETHER,
                   account,
                   "has %s ether".formatted(shown.toPlainString()),
                   "send ether to %s on %s"
@@ -216,13 +216,13 @@ final class NetworkChecks {
 
   private void relayer() {
     var relayer = new NamedService("relayer-service", url);
-    if (!answers(relayer)) {
+    if (!responds(relayer)) {
       return;
     }
     check(
         "the relayer's funds",
         () -> {
-          var terms = relayer.ask(client -> client.relayer().terms());
+          var terms = relayer.call(client -> client.relayer().terms());
           var senders = terms.senders().stream().map(Address::toString).toList();
           return terms.chains().stream()
               .map(chain -> relayerFunds(relayer, chain, senders))
@@ -231,16 +231,16 @@ final class NetworkChecks {
   }
 
   private static Finding relayerFunds(NamedService relayer, long chain, List<String> senders) {
-    var place = "the relayer's poorest key on rollup " + chain;
+    var subject = "the relayer's poorest key on rollup " + chain;
     var gauge = "superblock.relayer.affordable.orders";
-    var orders = relayer.askActuator(it -> it.metric(gauge, "chain:" + chain)).value();
+    var orders = relayer.callActuator(it -> it.metric(gauge, "chain:" + chain)).value();
     return Double.isFinite(orders)
         ? Finding.of(
             orders >= 1,
-            place,
+            subject,
             "has ether for %d orders".formatted((long) orders),
             "send ether on that rollup to each of " + String.join(", ", senders))
-        : unread(place, relayer);
+        : unread(subject, relayer);
   }
 
   private static Finding unread(String account, NamedService service) {
@@ -266,21 +266,21 @@ final class NetworkChecks {
                             "rollup " + chain + ":", "the network has " + block.asString("")))));
   }
 
-  private void ownBlocks(String place, NamedService sequencer) {
+  private void ownBlocks(String subject, NamedService sequencer) {
     var details =
-        progress(sequencer, place, "blocks are produced", NO_PROGRESS)
+        progress(sequencer, subject, "blocks are produced", NO_PROGRESS)
             .map(health -> health.components().get("blocks"))
             .map(HealthReport::details)
             .orElse(Map.of());
     var age = details.get("lastBlockAgeSeconds");
     if (age != null) {
-      findings.add(Finding.good(place, "its last block is %s s old".formatted(age)));
+      findings.add(Finding.good(subject, "its last block is %s s old".formatted(age)));
     }
     var limit = details.get("maxBlockDelayMs");
     if (limit != null) {
       findings.add(
           Finding.warning(
-              place,
+              subject,
               "waits only %s ms for a decision, so an outage can break its xTs".formatted(limit),
               "its partners bear that risk; ask its operator to remove max-block-delay"));
     }
@@ -288,7 +288,7 @@ final class NetworkChecks {
     if (fork != null) {
       findings.add(
           Finding.warning(
-              place,
+              subject,
               fork.asString(""),
               "its xTs stop before an unknown fork; see docs/rollups/op-stack.md, \"Clients and forks\""));
     }
@@ -296,51 +296,51 @@ final class NetworkChecks {
     if (resting != null) {
       findings.add(
           Finding.bad(
-              place,
+              subject,
               "takes no xT, because " + resting.asString(""),
               "run superblock rollup mode on"));
     }
   }
 
-  private void settledHeads(String place, NamedService sequencer) {
+  private void settledHeads(String subject, NamedService sequencer) {
     try {
       // A sequencer driven by op-node has no settlement health check.
       findHealth(sequencer, "settlement")
-          .ifPresent(_ -> findings.add(Finding.good(place, "follows its settlement on L1")));
+          .ifPresent(_ -> findings.add(Finding.good(subject, "follows its settlement on L1")));
     } catch (RefusedException | UnreachableException e) {
-      findings.add(Finding.bad(place, "cannot confirm its heads on L1", e));
+      findings.add(Finding.bad(subject, "cannot confirm its heads on L1", e));
     }
   }
 
   /** Adds a finding for the service's "progress" health group, and returns the report if up. */
   private Optional<HealthReport> progress(
-      NamedService service, String place, String up, String down) {
+      NamedService service, String subject, String up, String down) {
     try {
       var health = health(service, "progress");
-      findings.add(Finding.good(place, up));
+      findings.add(Finding.good(subject, up));
       return Optional.of(health);
     } catch (RefusedException | UnreachableException e) {
-      findings.add(Finding.bad(place, down, e));
+      findings.add(Finding.bad(subject, down, e));
       return Optional.empty();
     }
   }
 
-  private void check(String place, Supplier<List<Finding>> check) {
+  private void check(String subject, Supplier<List<Finding>> check) {
     try {
       findings.addAll(check.get());
     } catch (RefusedException | UnreachableException e) {
-      findings.add(Finding.bad(place, "cannot be checked", e));
+      findings.add(Finding.bad(subject, "cannot be checked", e));
     }
   }
 
   /** Returns a health check, and throws a {@link RefusedException} with the reason if it fails. */
   private static HealthReport health(NamedService service, String check) {
-    return passed(service, service.askActuator(it -> it.health(check)));
+    return passed(service, service.callActuator(it -> it.health(check)));
   }
 
   /** Returns a health report like {@link #health}, or empty if the check does not exist. */
   private static Optional<HealthReport> findHealth(NamedService service, String check) {
-    return service.askActuator(it -> {
+    return service.callActuator(it -> {
       try {
         return Optional.of(passed(service, it.health(check)));
       } catch (ApiException.Refused e) {

@@ -20,7 +20,7 @@ import network.superblock.protocol.queue.StatusName;
 
 /** Finds suspended rollup pairs, and the partly executed (BROKEN) xTs that caused them. */
 final class PairChecks {
-  private static final int MOST_XTS = 20;
+  private static final int MAX_XTS = 20;
   private static final String HANDBOOK = "see docs/operators/alerts.md, ";
 
   private PairChecks() {}
@@ -34,22 +34,22 @@ final class PairChecks {
       // Read the slot first, so that the list of suspended pairs is no older than its start.
       var slot =
           slots
-              .ask(client -> client.slots().current())
+              .call(client -> client.slots().current())
               .slot()
               .orElseThrow(() -> new RefusedException("wait for the first slot"));
       // Ignore suspended pairs with a rollup that has left: they can never be resumed.
       var pairs =
-          slots.ask(client -> client.slots().suspendedPairs()).stream()
+          slots.call(client -> client.slots().suspendedPairs()).stream()
               .filter(pair -> slot.rollups().containsAll(pair.chainIds()))
               .toList();
       pairs.forEach(pair -> findings.add(suspended(pair)));
       if (pairs.isEmpty()) {
         findings.add(Finding.good("no pair of rollups", "is suspended"));
       }
-      var broken = queue.ask(client -> client.xts().withStatus(StatusName.BROKEN, MOST_XTS, null));
+      var broken = queue.call(client -> client.xts().withStatus(StatusName.BROKEN, MAX_XTS, null));
       for (var xt : broken.items()) {
         findings.add(
-            broken(queue.ask(client -> client.xts().get(xt.xtId())), pairs, slot.startedAt()));
+            broken(queue.call(client -> client.xts().get(xt.xtId())), pairs, slot.startedAt()));
       }
       if (broken.items().isEmpty()) {
         findings.add(Finding.good("no xT", "is BROKEN"));
@@ -79,16 +79,16 @@ final class PairChecks {
    * slot, because a suspension is listed only from the next slot on.
    */
   private static Finding broken(XtReport xt, List<SuspendedPair> pairs, Instant slotStart) {
-    var place = "xT " + xt.xtId();
+    var subject = "xT " + xt.xtId();
     var isNew =
         requireNonNullElse(xt.timeline(), List.<EventReport>of()).stream()
             .anyMatch(
                 event -> event.status() == StatusName.BROKEN && !event.at().isBefore(slotStart));
     if (!isNew && pairs.stream().noneMatch(pair -> xt.chains().containsAll(pair.chainIds()))) {
-      return Finding.good(place, "is BROKEN, but stops no pair any more");
+      return Finding.good(subject, "is BROKEN, but stops no pair any more");
     }
     return Finding.bad(
-        place,
+        subject,
         "is BROKEN",
         "find out what it has moved on rollups %s; %sXtBroken"
             .formatted(named(xt.chains()), HANDBOOK));

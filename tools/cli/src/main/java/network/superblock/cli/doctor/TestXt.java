@@ -26,10 +26,10 @@ import network.superblock.protocol.queue.StatusName;
 /** The xT of {@code doctor --send-xt}: a zero-value self-call per rollup, without contracts. */
 final class TestXt {
 
-  static final String PLACE = "the test xT";
+  static final String SUBJECT = "the test xT";
 
   /** Caps the test xT's legs, so that it stays cheap on a large network. */
-  private static final int MOST_ROLLUPS = 8;
+  private static final int MAX_ROLLUPS = 8;
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -64,39 +64,39 @@ final class TestXt {
         new XtSigner(rollups.getFirst().mailbox(), List.of(key), ThisMachine::now)
             .withMaxFee(maxFee)
             .allowingUnsafeAlone();
-    var id = queue.askPatiently(client -> client.send(calls(chains), signer));
+    var id = queue.callWithLongTimeout(client -> client.send(calls(chains), signer));
     progress.accept("Submitted xT %s on the rollups %s".formatted(id, chains));
     return id;
   }
 
   /** Waits until the xT reaches {@code goal}, retrying while a service is unavailable. */
   Finding follow(XtId id, StatusName goal, Duration limit) {
-    var told = new XtProgress(progress);
-    var place = PLACE + " " + id;
+    var tracker = new XtProgress(progress);
+    var subject = SUBJECT + " " + id;
     try {
-      var report = queue.askPatiently(client -> client.waitFor(id, goal, limit, told));
-      return Finding.good(place, "is " + report.status());
+      var report = queue.callWithLongTimeout(client -> client.waitFor(id, goal, limit, tracker));
+      return Finding.good(subject, "is " + report.status());
     } catch (XtException | RefusedException | UnreachableException e) {
       var advice =
           e instanceof XtException.TimedOut
               ? "give it more time with --xt-wait, or read its history with superblock xt get; "
               : "";
       return Finding.bad(
-          place, "is %s, not %s".formatted(told.last(), goal), advice + e.getMessage());
+          subject, "is %s, not %s".formatted(tracker.last(), goal), advice + e.getMessage());
     }
   }
 
   private List<RollupReport> fundedRollups() {
     return new NamedService("slot-service", queue.url())
-        .ask(client -> client.slots().registry()).rollups().stream()
+        .call(client -> client.slots().registry()).rollups().stream()
             .filter(rollup -> rollup.inCurrentSlot() && hasEther(rollup.chainId()))
-            .limit(MOST_ROLLUPS)
+            .limit(MAX_ROLLUPS)
             .toList();
   }
 
   private boolean hasEther(ChainId chain) {
     try {
-      var node = queue.ask(client -> client.rollup(chain));
+      var node = queue.call(client -> client.rollup(chain));
       return !node.balance(key.address()).equals(Wei.ZERO);
     } catch (NodeException _) {
       progress.accept("Rollup %s does not respond at /rpc/%s: left out".formatted(chain, chain));

@@ -63,9 +63,9 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
   }
 
   /** Waits for Kafka's response, and wraps a failure in an {@link IOException}. */
-  public static <T> T await(Future<T> answer) throws IOException {
+  public static <T> T await(Future<T> response) throws IOException {
     try {
-      return answer.get();
+      return response.get();
     } catch (ExecutionException e) {
       var cause = requireNonNull(e.getCause());
       throw new IOException("Kafka refuses: " + cause.getMessage(), cause);

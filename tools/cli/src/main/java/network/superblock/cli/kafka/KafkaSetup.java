@@ -5,7 +5,7 @@ import static network.superblock.cli.kafka.Broker.await;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import network.superblock.messages.KafkaRight;
+import network.superblock.messages.KafkaAcl;
 import network.superblock.messages.TopicLayout;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -66,7 +66,7 @@ final class KafkaSetup implements AutoCloseable {
     await(admin.alterUserScramCredentials(List.of(change)).all());
   }
 
-  void allow(String user, List<KafkaRight> rights) throws IOException {
+  void allow(String user, List<KafkaAcl> rights) throws IOException {
     await(admin.createAcls(rights.stream().map(right -> acl(user, right)).toList()).all());
   }
 
@@ -103,7 +103,7 @@ final class KafkaSetup implements AutoCloseable {
     admin.close();
   }
 
-  private static AclBinding acl(String user, KafkaRight right) {
+  private static AclBinding acl(String user, KafkaAcl right) {
     var resource =
         switch (right.resource()) {
           case TOPIC -> new ResourcePattern(ResourceType.TOPIC, right.name(), PatternType.LITERAL);

@@ -41,7 +41,7 @@ public record LostRecords(long from, long next) {
   /** Finds the lost records, if there are any. */
   static Optional<LostRecords> of(Broker broker, NamedService blockStore) {
     // Read the backup's end offset first, or records that arrive in between would look lost.
-    var next = blockStore.ask(client -> client.blocks().slotLog()).next();
+    var next = blockStore.call(client -> client.blocks().slotLog()).next();
     var end = SlotTopic.end(broker);
     return end < next ? Optional.of(new LostRecords(end, next)) : Optional.empty();
   }
@@ -54,7 +54,7 @@ public record LostRecords(long from, long next) {
   /** Checks for lost records by reading block-store-service's own metric. */
   public static Finding reportedBy(NamedService blockStore) {
     var gauge = "superblock.slot.records.lost";
-    return finding(() -> (long) blockStore.askActuator(it -> it.metric(gauge)).value());
+    return finding(() -> (long) blockStore.callActuator(it -> it.metric(gauge)).value());
   }
 
   private static Finding finding(LongSupplier count) {
@@ -103,7 +103,7 @@ public record LostRecords(long from, long next) {
    */
   static void rebuild(Broker broker, NamedService blockStore, LongConsumer progress)
       throws IOException {
-    var copy = blockStore.ask(client -> client.blocks().slotLog());
+    var copy = blockStore.call(client -> client.blocks().slotLog());
     var all = new LostRecords(copy.oldest(), copy.next());
     if (all.next() == 0) {
       throw new RefusedException("block-store-service has copied nothing");
@@ -112,13 +112,13 @@ public record LostRecords(long from, long next) {
     var _ = copied(blockStore, all.from(), 1);
     try (var topic = TopicRenewal.of(broker, SlotTopic.PARTITION);
         var producer = producer(broker)) {
-      topic.makeAnew();
+      topic.recreate();
       // Kafka offsets start at 0, so pad the topic up to the backup's first offset.
       for (var i = 0L; i < all.from(); i++) {
         var _ = producer.send(new ProducerRecord<>(Topic.SLOT.topicName(), 0, null, null));
       }
       producer.flush();
-      topic.forgetBefore(all.from());
+      topic.deleteRecordsBefore(all.from());
       all.append(producer, blockStore, progress);
     }
   }
@@ -150,7 +150,7 @@ public record LostRecords(long from, long next) {
   }
 
   private static List<Record> copied(NamedService blockStore, long from, int limit) {
-    var page = blockStore.askPatiently(client -> page(client.blocks(), from, limit));
+    var page = blockStore.callWithLongTimeout(client -> page(client.blocks(), from, limit));
     var records = new ArrayList<Record>();
     for (var item : page) {
       var batch = item.record().toArray();
@@ -166,7 +166,7 @@ public record LostRecords(long from, long next) {
   private static List<CopiedRecord> page(BlockApi store, long from, int limit) {
     try {
       return store.slotRecords(from, limit);
-    } catch (ApiException.BadAnswer e) {
+    } catch (ApiException.BadResponse e) {
       if (limit == 1) {
         throw e;
       }

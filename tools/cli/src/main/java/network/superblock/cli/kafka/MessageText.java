@@ -117,7 +117,7 @@ final class MessageText {
     return switch (end.decision()) {
       case Decision.Commit _ -> "commits";
       case Decision.Abort abort ->
-          (end.putsOff() ? "will run again: " : "aborts: ") + ReasonText.of(abort.reason());
+          (end.defersXts() ? "will run again: " : "aborts: ") + ReasonText.of(abort.reason());
     };
   }
 

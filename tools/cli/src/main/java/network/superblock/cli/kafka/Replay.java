@@ -19,9 +19,9 @@ public final class Replay {
   /** The replayed state, empty until the first record that starts a slot. */
   private Optional<SlotState> state = Optional.empty();
 
-  private final Narration narration = new Narration();
+  private final MessageNarrator narration = new MessageNarrator();
   private long records;
-  private boolean isLed;
+  private boolean hasLeader;
 
   /**
    * Applies the next record.
@@ -29,24 +29,24 @@ public final class Replay {
    * @return the record, or empty if it is malformed or not from the current leader
    * @throws IllegalStateException if the record contradicts the earlier log
    */
-  public Optional<SlotRecord> fold(LogLine line) {
+  public Optional<SlotRecord> apply(LogLine line) {
     records++;
     if (!(MessageCodec.decode(line.value()) instanceof Decoding.Decoded(_, SlotRecord record))) {
       return Optional.empty();
     }
     return writer(line)
-        .filter(writer -> counts(writer, record))
+        .filter(writer -> isFromLeader(writer, record))
         .map(_ -> {
-          isLed = true;
+          hasLeader = true;
           state =
               record instanceof SlotRecord.Opens opens && state.isEmpty()
                   ? Optional.of(SlotLogApplier.startingWith(opens))
-                  : state.map(before -> SlotLogApplier.fold(before, record));
+                  : state.map(before -> SlotLogApplier.apply(before, record));
           return record;
         });
   }
 
-  private boolean counts(Leader writer, SlotRecord record) {
+  private boolean isFromLeader(Leader writer, SlotRecord record) {
     var reading = filter.read(writer, record);
     filter = reading.next();
     return reading instanceof LeaderFilter.Reading.Accepted;
@@ -66,15 +66,15 @@ public final class Replay {
    *
    * @throws IllegalStateException if the record contradicts the earlier log
    */
-  Optional<ReplayedRecord> tell(LogLine line) {
-    var wasLed = isLed;
-    var record = fold(line);
+  Optional<ReplayedRecord> applyAndDescribe(LogLine line) {
+    var hadLeader = hasLeader;
+    var record = apply(line);
     if (record.isEmpty()) {
       return Optional.of(
-          wasLed ? ReplayedRecord.ignored(line) : ReplayedRecord.beforeAnyClaim(line));
+          hadLeader ? ReplayedRecord.ignored(line) : ReplayedRecord.beforeAnyClaim(line));
     }
     return narration
-        .tell(record.get())
+        .describe(record.get())
         .map(words -> new ReplayedRecord(line.offset(), words, record, Optional.of(state())));
   }
 

@@ -66,7 +66,10 @@ public final class ReplayCommand implements Callable<Integer> {
 
   private void print(Replay replay, LogLine line) {
     try {
-      var shown = replay.tell(line).map(record -> output.isJson() ? record.json() : record.line());
+      var shown =
+          replay
+              .applyAndDescribe(line)
+              .map(record -> output.isJson() ? record.json() : record.line());
       shown.ifPresent(output::println);
     } catch (IllegalStateException e) {
       throw new RefusedException(

@@ -33,7 +33,7 @@ record TopicRenewal(Admin admin, TopicPartition partition) implements AutoClosea
   }
 
   /** Deletes the topic and creates it with the settings that it had. */
-  void makeAnew() throws IOException {
+  void recreate() throws IOException {
     var name = partition.topic();
     var resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
     var settings = new HashMap<String, String>();
@@ -58,7 +58,7 @@ record TopicRenewal(Admin admin, TopicPartition partition) implements AutoClosea
     }
   }
 
-  void forgetBefore(long offset) throws IOException {
+  void deleteRecordsBefore(long offset) throws IOException {
     if (offset > 0) {
       await(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(offset))).all());
     }

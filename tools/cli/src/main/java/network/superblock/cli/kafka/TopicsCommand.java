@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.RefusedException;
 import network.superblock.ethereum.ChainId;
-import network.superblock.messages.KafkaRight;
+import network.superblock.messages.KafkaAcl;
 import network.superblock.messages.Role;
 import network.superblock.messages.TopicLayout;
 import network.superblock.protocol.NetworkId;
@@ -135,7 +135,7 @@ public final class TopicsCommand implements Callable<Integer> {
       }
       if (network != null) {
         for (var user : users().entrySet()) {
-          setup.allow(user.getKey(), KafkaRight.of(user.getValue(), user.getKey(), network));
+          setup.allow(user.getKey(), KafkaAcl.of(user.getValue(), user.getKey(), network));
           out.println("granted the rights of " + user.getKey());
           if (user.getValue() == Role.SEQUENCER && rollupQuotaMib > 0) {
             limit(setup, user.getKey());
@@ -171,7 +171,7 @@ public final class TopicsCommand implements Callable<Integer> {
       throws IOException {
     var user = Role.SLOT_SERVICE.wireName();
     var groups = setup.groupsOf(user);
-    var ours = KafkaRight.of(Role.SLOT_SERVICE, user, network).stream().map(KafkaRight::name);
+    var ours = KafkaAcl.of(Role.SLOT_SERVICE, user, network).stream().map(KafkaAcl::name);
     if (!groups.isEmpty() && ours.noneMatch(groups::contains)) {
       throw new RefusedException(
           "this Kafka has the ACLs of another network, for the groups "

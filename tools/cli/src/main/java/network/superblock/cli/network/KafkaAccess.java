@@ -114,7 +114,7 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
       if (protocol().startsWith("SASL")) {
         needed.add(user + ".jaas");
       }
-      if (showsCertificate()) {
+      if (usesClientCertificate()) {
         needed.addAll(List.of(user + ".tls.crt", user + ".tls.key"));
       }
     }
@@ -129,7 +129,7 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
     if (protocol().startsWith("SASL")) {
       yaml.append("  saslMechanism: %s\n".formatted(settings.get(Setting.KAFKA_MECHANISM)));
     }
-    if (showsCertificate()) {
+    if (usesClientCertificate()) {
       yaml.append("  clientCertificate: true\n");
     }
     // Keep min ISR below the replica count, so that a broker can restart without an outage.
@@ -158,7 +158,7 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
         && settings.get(Setting.KAFKA_MECHANISM).startsWith("SCRAM");
   }
 
-  private boolean showsCertificate() {
+  private boolean usesClientCertificate() {
     return protocol().endsWith("SSL")
         && Boolean.parseBoolean(settings.get(Setting.KAFKA_CERTIFICATE));
   }

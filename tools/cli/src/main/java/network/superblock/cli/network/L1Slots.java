@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  */
 public record L1Slots(Instant start, Duration length) {
 
-  public static final String PLACE = "the slots";
+  public static final String SUBJECT = "the slots";
 
   /** Blocks to sample: enough that two are in adjacent slots even if some slots are empty. */
   private static final int BLOCKS = 16;
@@ -52,7 +52,7 @@ public record L1Slots(Instant start, Duration length) {
   public static Finding check(NodeClient l1, Instant genesis, Duration duration) {
     return of(l1)
         .map(slots -> slots.check(genesis, duration))
-        .orElseGet(() -> Finding.good(PLACE, "need no alignment, because L1 has no fixed slots"));
+        .orElseGet(() -> Finding.good(SUBJECT, "need no alignment, because L1 has no fixed slots"));
   }
 
   /** Checks slot alignment with L1: each longer slot must start on a shorter slot's boundary. */
@@ -60,14 +60,14 @@ public record L1Slots(Instant start, Duration length) {
     var shorter = Math.min(duration.toMillis(), length.toMillis());
     if (Math.max(duration.toMillis(), length.toMillis()) % shorter != 0) {
       return Finding.bad(
-          PLACE,
+          SUBJECT,
           "last %d ms, but L1's last %d ms".formatted(duration.toMillis(), length.toMillis()),
           "set network.slotDuration to a multiple of L1's, as docs/operators/l1.md says");
     }
     var late = Math.floorMod(Duration.between(start, genesis).toMillis(), shorter);
     return Finding.of(
         late == 0,
-        PLACE,
+        SUBJECT,
         late == 0
             ? "are aligned with L1's slots of %d s".formatted(length.toSeconds())
             : "start %d ms after L1's".formatted(late),

@@ -44,11 +44,11 @@ public final class NetworkCommand {
       @Mixin Output output) {
     var service = network.service("slot-service");
     if (slot == null) {
-      output.print(service.ask(client -> client.slots().list(limit.value(), null)));
+      output.print(service.call(client -> client.slots().list(limit.value(), null)));
     } else if (slot.equals("current")) {
-      output.print(service.ask(client -> client.slots().current()));
+      output.print(service.call(client -> client.slots().current()));
     } else if (slot.matches("\\d{1,18}")) {
-      output.print(service.ask(client -> client.slots().get(new Slot(Long.parseLong(slot)))));
+      output.print(service.call(client -> client.slots().get(new Slot(Long.parseLong(slot)))));
     } else {
       throw new RefusedException("name a slot by its number, or as 'current'");
     }
@@ -64,8 +64,8 @@ public final class NetworkCommand {
     var service = network.service("superblock-service");
     output.print(
         superblock == null
-            ? service.ask(client -> client.superblocks().list(limit.value(), null))
-            : service.ask(client -> client.superblocks().get(superblock)));
+            ? service.call(client -> client.superblocks().list(limit.value(), null))
+            : service.call(client -> client.superblocks().get(superblock)));
   }
 
   @Command(name = "blocks", description = "Shows one stored block of a chain, or its newest ones.")
@@ -78,12 +78,12 @@ public final class NetworkCommand {
       @Mixin Output output) {
     var store = network.service("block-store-service");
     if (block != null) {
-      output.print(store.ask(client -> client.blocks().get(chain, block)));
+      output.print(store.call(client -> client.blocks().get(chain, block)));
       return;
     }
-    var found = store.ask(client -> client.blocks().list(chain, limit.value(), null));
+    var found = store.call(client -> client.blocks().list(chain, limit.value(), null));
     if (found.items().isEmpty()) {
-      var registry = network.service("slot-service").ask(client -> client.slots().registry());
+      var registry = network.service("slot-service").call(client -> client.slots().registry());
       var known =
           registry.rollups().stream().map(it -> it.chainId().toString()).collect(joining(", "));
       throw new RefusedException(
@@ -94,17 +94,17 @@ public final class NetworkCommand {
 
   @Command(name = "peers", description = "Shows the p2p-gateway's peers and their scores.")
   static void peers(@Mixin NetworkOption network, @Mixin Output output) {
-    output.print(network.service("p2p-gateway").ask(client -> client.gateway().peers()));
+    output.print(network.service("p2p-gateway").call(client -> client.gateway().peers()));
   }
 
   @Command(name = "pause", description = "Refuses new xTs. The accepted ones continue.")
   static void pause(@Mixin NetworkOption network, @Mixin Output output) {
-    output.print(network.queue().askPatiently(client -> client.xts().pause()));
+    output.print(network.queue().callWithLongTimeout(client -> client.xts().pause()));
   }
 
   @Command(name = "resume", description = "Accepts new xTs again.")
   static void resume(@Mixin NetworkOption network, @Mixin Output output) {
-    output.print(network.queue().askPatiently(client -> client.xts().resume()));
+    output.print(network.queue().callWithLongTimeout(client -> client.xts().resume()));
   }
 
   @Command(
@@ -116,13 +116,13 @@ public final class NetworkCommand {
   static void drain(@Mixin NetworkOption network, @Mixin Output output)
       throws InterruptedException {
     var queue = network.queue();
-    queue.askPatiently(client -> client.xts().pause());
+    queue.callWithLongTimeout(client -> client.xts().pause());
     var printed = "";
     while (true) {
-      var inside = statusesInside(queue);
+      var inside = pendingStatuses(queue);
       // Check again, because one pass can overlook an xT that changes status between requests.
       if (inside.isEmpty()) {
-        inside = statusesInside(queue);
+        inside = pendingStatuses(queue);
       }
       var progress = JsonMapper.shared().createObjectNode().put("drained", inside.isEmpty());
       if (inside.isEmpty() || !inside.equals(printed)) {
@@ -136,11 +136,11 @@ public final class NetworkCommand {
     }
   }
 
-  private static String statusesInside(NamedService queue) {
+  private static String pendingStatuses(NamedService queue) {
     return Stream.of(StatusName.values())
         .filter(status -> !status.hasEnded())
         .filter(status ->
-            !queue.ask(client -> client.xts().withStatus(status, 1, null)).items().isEmpty())
+            !queue.call(client -> client.xts().withStatus(status, 1, null)).items().isEmpty())
         .map(StatusName::name)
         .collect(joining(" "));
   }

@@ -54,7 +54,7 @@ public final class RollbackCommand implements Callable<Integer> {
         settlement == null
             ? network
                 .service("superblock-service")
-                .ask(client -> client.superblocks().settlement())
+                .call(client -> client.superblocks().settlement())
                 .contract()
             : L1Option.address(settlement));
     return Exit.OK;

@@ -56,7 +56,7 @@ final class BridgeOptions {
   Address mailboxAt(NodeClient node) {
     return mailbox != null
         ? mailbox
-        : RollupCommand.asTheNetworkSees(node.chain(), network)
+        : RollupCommand.findRollup(node.chain(), network)
             .map(RollupReport::mailbox)
             .orElseThrow(() -> new RefusedException("the network has no rollup " + node.chain()));
   }

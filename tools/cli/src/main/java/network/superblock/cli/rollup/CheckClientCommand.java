@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 final class CheckClientCommand implements Callable<Integer> {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final long LARGEST_ANSWER = 64 << 20;
+  private static final long MAX_RESPONSE_BYTES = 64 << 20;
 
   @Option(names = "--node", required = true, description = "the client's JSON-RPC")
   private URI node = URI.create("");
@@ -57,12 +57,12 @@ final class CheckClientCommand implements Callable<Integer> {
     var ofChain = List.of(RollupChecks.gasLimit(client), RollupChecks.gasToken(client));
     ofChain.forEach(output::finding);
     var check = checkOf(node);
-    var reading = findings(check.reading());
+    var reading = findings(check.checkReads());
     reading.forEach(output::finding);
     var building =
         findings(
-            check.building(
-                new JsonRpcClient(engine, TIMEOUT, LARGEST_ANSWER, CallGuard.NONE, token)));
+            check.checkBuilding(
+                new JsonRpcClient(engine, TIMEOUT, MAX_RESPONSE_BYTES, CallGuard.NONE, token)));
     building.forEach(output::finding);
     var isFit = Stream.of(ofChain, reading, building).flatMap(List::stream).allMatch(Finding::good);
     output.say(
@@ -81,11 +81,11 @@ final class CheckClientCommand implements Callable<Integer> {
 
   /** Runs the checks that need no Engine API. */
   static List<Finding> reading(URI node) {
-    return findings(checkOf(node).reading());
+    return findings(checkOf(node).checkReads());
   }
 
   private static ClientCheck checkOf(URI node) {
-    return new ClientCheck(new JsonRpcClient(node, TIMEOUT, LARGEST_ANSWER, CallGuard.NONE));
+    return new ClientCheck(new JsonRpcClient(node, TIMEOUT, MAX_RESPONSE_BYTES, CallGuard.NONE));
   }
 
   private static List<Finding> findings(List<ClientCheck.Result> results) {

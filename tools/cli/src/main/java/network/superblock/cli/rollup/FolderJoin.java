@@ -45,7 +45,7 @@ import network.superblock.protocol.RollupKind;
 final class FolderJoin {
 
   /** The timeout for a node's first response, since a new port-forward takes time to open. */
-  private static final Duration FIRST_ANSWER = Duration.ofSeconds(30);
+  private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
   private final NetworkFolder folder;
   private final NetworkSettings settings;
@@ -71,12 +71,13 @@ final class FolderJoin {
 
   int run(Optional<ChainId> only, boolean dryRun, Duration wait) throws IOException {
     Waiting.forPending(registry.l1(), owner.address(), output);
-    var chains = only.map(this::named).orElseGet(this::notTakenOut);
+    var chains = only.map(this::named).orElseGet(this::notDeactivated);
     var setups = new ArrayList<RollupSetup>();
     var calls = new ArrayList<Registry.Call>();
     var findings = new ArrayList<Finding>();
     for (var chain : chains) {
-      awaitAnswer(node(chain), wait.compareTo(FIRST_ANSWER) < 0 ? wait : FIRST_ANSWER);
+      awaitResponse(
+          node(chain), wait.compareTo(FIRST_RESPONSE_TIMEOUT) < 0 ? wait : FIRST_RESPONSE_TIMEOUT);
       var setup = plan(new NewRollup(folder, chain), calls);
       setups.add(setup);
       if (only.isEmpty() && setup.changesKeys()) {
@@ -137,7 +138,7 @@ final class FolderJoin {
   }
 
   /** Returns the folder's rollups except deactivated ones, which only --chain reactivates. */
-  private List<ChainId> notTakenOut() {
+  private List<ChainId> notDeactivated() {
     var chains = new ArrayList<>(settings.rollups());
     for (var entry : registry.rollups()) {
       if (!entry.active() && chains.remove(entry.chain())) {
@@ -192,11 +193,11 @@ final class FolderJoin {
 
   private NodeClient node(ChainId chain) {
     return new NodeClient(
-        "the rollup " + chain, "--url", slots.ask(client -> client.rpcUrl(chain)));
+        "the rollup " + chain, "--url", slots.call(client -> client.rpcUrl(chain)));
   }
 
   /** Waits until the node responds. A timeout is ignored: the next call reports the failure. */
-  private static void awaitAnswer(NodeClient node, Duration limit) {
+  private static void awaitResponse(NodeClient node, Duration limit) {
     var _ =
         Waiting.until(
             limit,
@@ -229,7 +230,7 @@ final class FolderJoin {
   private Optional<String> obstacle(SortedMap<ChainId, BlockNumber> heads) {
     try {
       var listed =
-          slots.ask(client -> client.slots().registry()).rollups().stream()
+          slots.call(client -> client.slots().registry()).rollups().stream()
               .filter(RollupReport::inCurrentSlot)
               .map(RollupReport::chainId)
               .toList();
@@ -241,7 +242,7 @@ final class FolderJoin {
               "until L1 has finalized the entry of %s; Ethereum takes about 15 minutes"
                   .formatted(chain));
         }
-        var newest = store.ask(client -> client.blocks().list(chain, 1, null)).items();
+        var newest = store.call(client -> client.blocks().list(chain, 1, null)).items();
         var verified = newest.isEmpty() ? 0 : newest.getFirst().number().value();
         if (verified < head.getValue().value()) {
           return Optional.of(

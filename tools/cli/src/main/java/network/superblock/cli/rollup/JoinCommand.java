@@ -171,7 +171,7 @@ final class JoinCommand implements Callable<Integer> {
     }
     var mode =
         new NamedService("the sequencer", sequencer, apiKey.read(), "--sequencer")
-            .ask(client -> client.sequencer().mode());
+            .call(client -> client.sequencer().mode());
     var node = new NodeClient("op-node", "--op-node", opNode);
     return RollupChecks.opStack(chain, node, l1.node(), mode, Optional.ofNullable(unsafeInterval));
   }

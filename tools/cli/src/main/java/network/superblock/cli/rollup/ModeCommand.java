@@ -58,7 +58,7 @@ final class ModeCommand implements Callable<Integer> {
     var sequencer = new NamedService("sequencer-service", url, key.read(), "--sequencer");
     var report =
         mode == null
-            ? sequencer.ask(client -> client.sequencer().mode())
+            ? sequencer.call(client -> client.sequencer().mode())
             : switched(sequencer, mode);
     if (output.isJson()) {
       output.print(report);
@@ -76,14 +76,14 @@ final class ModeCommand implements Callable<Integer> {
               + " and their pair is suspended. Tell the network's operator");
     }
     var request = new ModeRequest(wanted.label(), isForced);
-    var report = sequencer.askPatiently(client -> client.sequencer().switchMode(request));
+    var report = sequencer.callWithLongTimeout(client -> client.sequencer().switchMode(request));
     if (report.switchingTo().isPresent()) {
       output.note("waiting until the rollup owes no xT");
     }
     var polls = Duration.ofSeconds(seconds).dividedBy(POLL);
     for (; report.switchingTo().isPresent() && polls > 0; polls--) {
       Thread.sleep(POLL);
-      report = sequencer.ask(client -> client.sequencer().mode());
+      report = sequencer.call(client -> client.sequencer().mode());
     }
     if (report.switchingTo().isPresent()) {
       throw new RefusedException(

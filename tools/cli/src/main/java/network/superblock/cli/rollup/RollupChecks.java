@@ -153,11 +153,12 @@ final class RollupChecks {
           "is enabled, and max-block-delay is limited",
           "Give its --healthcheck.unsafe-interval as --unsafe-interval.");
     }
-    var room = unsafeInterval.get() - blockTime;
+    var slackSeconds = unsafeInterval.get() - blockTime;
     return Finding.of(
-        limit.compareTo(Duration.ofSeconds(room)) < 0,
+        limit.compareTo(Duration.ofSeconds(slackSeconds)) < 0,
         "op-conductor",
-        "lets a block be %d s late, and max-block-delay is %d ms".formatted(room, limit.toMillis()),
+        "lets a block be %d s late, and max-block-delay is %d ms"
+            .formatted(slackSeconds, limit.toMillis()),
         "Raise its unsafe-interval or lower max-block-delay, or that limit has no effect.");
   }
 

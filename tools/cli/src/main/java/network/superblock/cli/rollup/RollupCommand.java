@@ -94,9 +94,7 @@ public final class RollupCommand {
       output.note("Deactivated the rollup in the L1 transaction " + sent);
     }
     // A deactivated rollup stays in the slots until its blocks include all its committed xTs.
-    if (asTheNetworkSees(chain, network)
-        .filter(it -> it.active() || it.inCurrentSlot())
-        .isPresent()) {
+    if (findRollup(chain, network).filter(it -> it.active() || it.inCurrentSlot()).isPresent()) {
       return stays("L1 has finalized the change", output);
     }
     if (node == null && !entry.admin().equals(key.address())) {
@@ -165,7 +163,7 @@ public final class RollupCommand {
     var chain = node.chain();
     // Require a suspended pair, because resetting the roots would suspend a healthy one.
     var pair =
-        network.service("slot-service").ask(client -> client.slots().suspendedPairs()).stream()
+        network.service("slot-service").call(client -> client.slots().suspendedPairs()).stream()
             .filter(it -> it.chainIds().contains(chain) && it.chainIds().contains(partner))
             .filter(_ -> !partner.equals(chain))
             .findFirst()
@@ -176,7 +174,7 @@ public final class RollupCommand {
     var facts = JsonMapper.shared().createObjectNode();
     if (!pair.resetBy().contains(chain)) {
       var entry =
-          asTheNetworkSees(chain, network)
+          findRollup(chain, network)
               .orElseThrow(
                   () -> new RefusedException("the network has no rollup " + chain.value()));
       var mailbox = entry.mailbox();
@@ -196,10 +194,10 @@ public final class RollupCommand {
     output.print(facts.put("next", next));
   }
 
-  static Optional<RollupReport> asTheNetworkSees(ChainId chain, NetworkOption network) {
+  static Optional<RollupReport> findRollup(ChainId chain, NetworkOption network) {
     return network
         .service("slot-service")
-        .ask(client -> client.slots().registry())
+        .call(client -> client.slots().registry())
         .rollups()
         .stream()
         .filter(it -> it.chainId().equals(chain))

@@ -90,8 +90,9 @@ final class SubmitCommand implements Callable<Integer> {
       output.println(ApiJson.MAPPER.writeValueAsString(xt));
       return Exit.OK;
     }
-    var answer = queue.askPatiently(client -> client.withBackOff(() -> client.xts().submit(xt)));
-    var id = signedHere == null ? requireNonNull(answer.getBody()).xtId() : signedHere.id();
+    var response =
+        queue.callWithLongTimeout(client -> client.withBackOff(() -> client.xts().submit(xt)));
+    var id = signedHere == null ? requireNonNull(response.getBody()).xtId() : signedHere.id();
     output.note("Submitted xT " + id);
     var progress = new XtProgress(output::note);
     var report =
@@ -111,7 +112,7 @@ final class SubmitCommand implements Callable<Integer> {
     return sign(
         signer,
         calls,
-        queue.askPatiently(client -> client.withBackOff(() -> client.xts().prepare(calls))));
+        queue.callWithLongTimeout(client -> client.withBackOff(() -> client.xts().prepare(calls))));
   }
 
   private XtSigner signer(List<SigningKey> keys) {

@@ -25,10 +25,10 @@ final class WaitOption {
   XtReport follow(
       NamedService queue, XtId xt, BiFunction<SuperblockClient, Duration, XtReport> wait) {
     try {
-      return queue.askPatiently(client -> wait.apply(client, limit));
+      return queue.callWithLongTimeout(client -> wait.apply(client, limit));
     } catch (XtException.TimedOut e) {
       // Probe the queue, so that an outage gives a different exit code than a slow xT.
-      var _ = queue.ask(client -> client.xts().get(xt));
+      var _ = queue.call(client -> client.xts().get(xt));
       throw e;
     }
   }

@@ -30,7 +30,7 @@ public final class XtCommand {
       @Parameters(paramLabel = "<xT id>", description = "0x and 64 hex digits") XtId xt,
       @Mixin NetworkOption network,
       @Mixin Output output) {
-    output.print(network.queue().ask(client -> client.xts().get(xt)));
+    output.print(network.queue().call(client -> client.xts().get(xt)));
   }
 
   @Command(name = "watch", description = "Shows each change of an xT's status until the xT ends.")
@@ -41,7 +41,7 @@ public final class XtCommand {
       @Mixin Output output) {
     var queue = network.queue();
     // Fetch the report first: unlike the event stream, it includes earlier submissions.
-    var report = queue.ask(client -> client.xts().get(xt));
+    var report = queue.call(client -> client.xts().get(xt));
     var past = requireNonNullElse(report.timeline(), List.<EventReport>of());
     past.forEach(output::item);
     if (report.hasEnded()) {
@@ -70,13 +70,13 @@ public final class XtCommand {
       throws IOException {
     var key = KeyFiles.read(keyFile);
     var queue = network.queue();
-    var binding = queue.ask(client -> client.xts().get(xt)).bindingHash();
+    var binding = queue.call(client -> client.xts().get(xt)).bindingHash();
     var signed = new SignedWithdrawal(WithdrawalSignature.sign(binding, key).bytes());
-    output.print(queue.askPatiently(client -> client.xts().withdraw(xt, signed)));
+    output.print(queue.callWithLongTimeout(client -> client.xts().withdraw(xt, signed)));
   }
 
   @Command(name = "list", description = "Lists the newest xTs.")
   void list(@Mixin LimitOption limit, @Mixin NetworkOption network, @Mixin Output output) {
-    output.print(network.queue().ask(client -> client.xts().list(limit.value(), null)));
+    output.print(network.queue().call(client -> client.xts().list(limit.value(), null)));
   }
 }

@@ -91,7 +91,7 @@ final class XtFiles {
           .without(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
           .readValue(json);
     } catch (JacksonException e) {
-      var place =
+      var jsonPath =
           e.getPath().stream()
               .map(step -> "/" + (step.getIndex() < 0 ? step.getPropertyName() : step.getIndex()))
               .collect(Collectors.joining());
@@ -104,7 +104,7 @@ final class XtFiles {
                     ? cause.getMessage()
                     : "it has the wrong type";
           };
-      throw malformed(file, (place.isEmpty() ? "" : place + ": ") + why);
+      throw malformed(file, (jsonPath.isEmpty() ? "" : jsonPath + ": ") + why);
     }
   }
 

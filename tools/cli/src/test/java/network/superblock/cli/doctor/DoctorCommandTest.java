@@ -54,7 +54,7 @@ class DoctorCommandTest {
       Answers.network(false, new ServiceReport(Kind.SEQUENCER, "sequencer-2", new ChainId(2)));
   private static final String BALANCE = "metrics/superblock.account.balance.eth";
 
-  private final Map<String, String> answers = new ConcurrentHashMap<>();
+  private final Map<String, String> responses = new ConcurrentHashMap<>();
   private HttpServer server;
 
   @BeforeEach
@@ -64,7 +64,7 @@ class DoctorCommandTest {
         "/",
         exchange -> {
           var asked = URLDecoder.decode(exchange.getRequestURI().toString(), UTF_8);
-          var body = answers.getOrDefault(asked, asked.contains("/health/") ? UP : "{}");
+          var body = responses.getOrDefault(asked, asked.contains("/health/") ? UP : "{}");
           Answers.send(exchange, body.startsWith("{\"status\":\"DOWN\"") ? 503 : 200, body);
         });
     server.start();
@@ -77,7 +77,8 @@ class DoctorCommandTest {
 
   @Test
   void aNetworkWithoutRollupsIsBad() {
-    answers.put("/api/v1/rollups", Answers.registry(Answers.rollup(1, false, false, Address.ZERO)));
+    responses.put(
+        "/api/v1/rollups", Answers.registry(Answers.rollup(1, false, false, Address.ZERO)));
 
     assertThat(bad(Answers.network(false, new ServiceReport(Kind.SLOTS, "slot-service", null))))
         .singleElement()
@@ -89,10 +90,10 @@ class DoctorCommandTest {
   void aPausedOrHaltedQueueIsBad() {
     var network = Answers.network(false, new ServiceReport(Kind.XTS, "xt-queue-service", null));
 
-    answers.put("/api/v1/admission", "{\"paused\":true,\"traffic\":\"OPEN\"}");
+    responses.put("/api/v1/admission", "{\"paused\":true,\"traffic\":\"OPEN\"}");
     assertThat(bad(network)).containsExactly("the queue is paused: run superblock resume");
 
-    answers.put("/api/v1/admission", "{\"paused\":false,\"traffic\":\"HALTED\"}");
+    responses.put("/api/v1/admission", "{\"paused\":false,\"traffic\":\"HALTED\"}");
     assertThat(bad(network)).singleElement().asString().contains("halt --lift");
   }
 
@@ -107,7 +108,7 @@ class DoctorCommandTest {
         """);
     actuator("sequencer-1", BALANCE, gauge(Double.NaN));
     var senders = List.of(Address.fromHex("bb".repeat(20)), Address.fromHex("cc".repeat(20)));
-    answers.put(
+    responses.put(
         "/api/v1/relayer",
         Answers.json(
             new RelayerTerms(Address.ZERO, Address.ZERO, List.of(1L), List.of(), false, senders)));
@@ -182,8 +183,8 @@ class DoctorCommandTest {
   @Test
   void aBrokenXtIsBadAtOnceAndUntilItsPairIsResumed() {
     var xt = Answers.xt(XtId.fromHex("01".repeat(32)), StatusName.COMMITTED, StatusName.BROKEN);
-    Answers.put(answers, xt);
-    answers.put("/api/v1/xts?status=BROKEN&limit=20", Answers.page(xt));
+    Answers.put(responses, xt);
+    responses.put("/api/v1/xts?status=BROKEN&limit=20", Answers.page(xt));
 
     assertThat(badPairs(-1, "[]")).singleElement().asString().contains(xt.xtId() + " is BROKEN");
     assertThat(badPairs(11, "[{\"chainIds\":[1,2],\"resetBy\":[1]}]"))
@@ -209,7 +210,7 @@ class DoctorCommandTest {
             at,
             List.of(),
             Optional.empty());
-    answers.put(
+    responses.put(
         "/api/v1/slots/current",
         Answers.json(
             new CurrentSlot(
@@ -221,7 +222,7 @@ class DoctorCommandTest {
                 "a",
                 "a",
                 Optional.of(slot))));
-    answers.put("/api/v1/rollups/suspended-pairs", suspended);
+    responses.put("/api/v1/rollups/suspended-pairs", suspended);
     return PairChecks.of(url()).stream()
         .filter(finding -> !finding.good())
         .map(DoctorCommandTest::text)
@@ -279,8 +280,8 @@ class DoctorCommandTest {
     var xt = new TestXt(queue, SigningKey.fromHex("46".repeat(32)), Wei.ZERO, told::add);
     var settled = XtId.fromHex("01".repeat(32));
     var aborted = XtId.fromHex("02".repeat(32));
-    Answers.put(answers, Answers.xt(settled, StatusName.SETTLED));
-    Answers.put(answers, Answers.xt(aborted, StatusName.ABORTED));
+    Answers.put(responses, Answers.xt(settled, StatusName.SETTLED));
+    Answers.put(responses, Answers.xt(aborted, StatusName.ABORTED));
 
     assertThat(xt.follow(settled, StatusName.COMMITTED, Duration.ofHours(1)).good()).isTrue();
     assertThat(text(xt.follow(settled, StatusName.FINALIZED, Duration.ofSeconds(3))))
@@ -301,7 +302,7 @@ class DoctorCommandTest {
 
   @Test
   void theDoctorNamesANodeWhoseBlocksStandStill() {
-    answers.put(
+    responses.put(
         "/",
         "{\"jsonrpc\":\"2.0\",\"id\":1,\"result\":{\"number\":\"0x5\",\"timestamp\":\"0x5\"}}");
 
@@ -331,8 +332,8 @@ class DoctorCommandTest {
     return Answers.json(new MetricReport(List.of(new MetricReport.Measurement(value)), List.of()));
   }
 
-  private void actuator(String service, String path, String answer) {
-    answers.put("/services/%s/actuator/%s".formatted(service, path), answer);
+  private void actuator(String service, String path, String response) {
+    responses.put("/services/%s/actuator/%s".formatted(service, path), response);
   }
 
   private List<String> bad(String network) {

@@ -39,7 +39,7 @@ final class Converters {
 
   static int chainCount(String text) {
     var count = text.matches("\\d{1,4}") ? Integer.parseInt(text) : 0;
-    if (count < NetworkFacts.FEWEST_CHAINS || count > NetworkFacts.MOST_CHAINS) {
+    if (count < NetworkFacts.MIN_CHAINS || count > NetworkFacts.MAX_CHAINS) {
       throw new TypeConversionException("a devnet has 2 to 8 rollups, not '" + text + "'");
     }
     return count;

@@ -60,7 +60,7 @@ final class DemoCommand implements Callable<Integer> {
       }
       run.print(demo, Accounts.user(user));
       return 0;
-    } catch (ApiException.Unreachable | ApiException.BadAnswer _) {
+    } catch (ApiException.Unreachable | ApiException.BadResponse _) {
       throw new UnreachableException(
           "the network does not respond at %s. Start it, or correct the address (--url)"
               .formatted(network.url()));

@@ -39,7 +39,7 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
     var xt = network.submit(sign(demo, user));
     terminal.say("watch it at " + network.url().resolve("/xt/" + xt));
     try {
-      network.waitFor(xt, demo.end(), LIMIT, this::tell);
+      network.waitFor(xt, demo.end(), LIMIT, this::printEvent);
       terminal.say("the xT ended %s, as expected".formatted(demo.end()));
       return 0;
     } catch (XtException e) {
@@ -60,7 +60,7 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
   }
 
   /** Prints an event if it changes the xT's status or has a failure reason. */
-  private void tell(EventReport event) {
+  private void printEvent(EventReport event) {
     var reason = event.reason();
     if (reason != null || event.event().equals(event.status().name())) {
       terminal.say(

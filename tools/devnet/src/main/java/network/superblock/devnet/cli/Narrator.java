@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.StreamSupport;
-import network.superblock.cli.kafka.Narration;
+import network.superblock.cli.kafka.MessageNarrator;
 import network.superblock.ethereum.Bytes;
 import network.superblock.messages.Topic;
 import network.superblock.messages.codec.Decoding;
@@ -27,7 +27,7 @@ final class Narrator implements AutoCloseable {
       EnumSet.of(Topic.SLOT, Topic.VOTE, Topic.BLOCK_VERDICT, Topic.SUPERBLOCK);
 
   private final KafkaConsumer<byte[], byte[]> consumer;
-  private final Narration narration = new Narration();
+  private final MessageNarrator narration = new MessageNarrator();
   private final Terminal terminal;
   private final Thread thread;
 
@@ -70,7 +70,7 @@ final class Narrator implements AutoCloseable {
   private void run() {
     try (consumer) {
       while (true) {
-        tell(consumer.poll(Duration.ofSeconds(1)));
+        print(consumer.poll(Duration.ofSeconds(1)));
       }
     } catch (WakeupException e) {
       // close() has woken up the consumer.
@@ -78,17 +78,17 @@ final class Narrator implements AutoCloseable {
   }
 
   /** Prints the records in timestamp order, because a poll groups them by topic. */
-  private void tell(ConsumerRecords<byte[], byte[]> records) {
+  private void print(ConsumerRecords<byte[], byte[]> records) {
     StreamSupport.stream(records.spliterator(), false)
         .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))
-        .forEach(this::tell);
+        .forEach(this::print);
   }
 
-  private void tell(ConsumerRecord<byte[], byte[]> record) {
+  private void print(ConsumerRecord<byte[], byte[]> record) {
     var time = Instant.ofEpochMilli(record.timestamp());
     switch (MessageCodec.decode(Bytes.of(record.value()))) {
       case Decoding.Decoded(var _, var message) ->
-          narration.tell(message).ifPresent(line -> terminal.say(time, line));
+          narration.describe(message).ifPresent(line -> terminal.say(time, line));
       case Decoding.Malformed(var reason) -> terminal.say(time, "unreadable record: " + reason);
     }
   }

@@ -33,7 +33,7 @@ public final class DemoSigner implements AutoCloseable {
   // Accounts rotate, as a failed demo delays its account's next xT. The CLI uses lower ones.
   private static final int FIRST_USER = 8;
 
-  private record Answer(int status, Object body) {}
+  private record Response(int status, Object body) {}
 
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -59,20 +59,20 @@ public final class DemoSigner implements AutoCloseable {
 
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
-      var answer = answer(exchange);
-      var bytes = ApiJson.MAPPER.writeValueAsBytes(answer.body());
+      var response = response(exchange);
+      var bytes = ApiJson.MAPPER.writeValueAsBytes(response.body());
       exchange.getResponseHeaders().set("Content-Type", "application/json");
-      exchange.sendResponseHeaders(answer.status(), bytes.length);
+      exchange.sendResponseHeaders(response.status(), bytes.length);
       exchange.getResponseBody().write(bytes);
     }
   }
 
-  private Answer answer(HttpExchange exchange) {
+  private Response response(HttpExchange exchange) {
     var method = exchange.getRequestMethod();
     var path = exchange.getRequestURI().getPath();
 
     if (method.equals("GET") && path.equals(DEMOS)) {
-      return new Answer(200, list());
+      return new Response(200, list());
     }
     if (method.equals("POST") && path.startsWith(DEMOS + "/")) {
       return sign(path.substring(DEMOS.length() + 1));
@@ -91,11 +91,11 @@ public final class DemoSigner implements AutoCloseable {
     return list;
   }
 
-  private Answer sign(String name) {
+  private Response sign(String name) {
 
     try {
       var request = demos.sign(Demo.named(name), nextUser(), chains.get(0), chains.get(1));
-      return new Answer(200, XtSubmission.of(request));
+      return new Response(200, XtSubmission.of(request));
     } catch (IllegalArgumentException e) {
       return problem(404, String.valueOf(e.getMessage()));
     } catch (NodeException | IllegalStateException e) {
@@ -109,8 +109,8 @@ public final class DemoSigner implements AutoCloseable {
     return Accounts.user(FIRST_USER + Math.floorMod(signed.getAndIncrement(), users));
   }
 
-  private static Answer problem(int status, String detail) {
-    return new Answer(
+  private static Response problem(int status, String detail) {
+    return new Response(
         status, JsonMapper.shared().createObjectNode().put("status", status).put("detail", detail));
   }
 

@@ -68,7 +68,7 @@ public final class Demos {
   public XtBuilder newXt() {
     var known = network;
     if (known == null) {
-      known = askNetwork();
+      known = fetchNetworkId();
       network = known;
     }
     return new XtBuilder(
@@ -76,7 +76,7 @@ public final class Demos {
   }
 
   /** Fetches the network id from the first sequencer that responds. */
-  private NetworkId askNetwork() {
+  private NetworkId fetchNetworkId() {
     RuntimeException failure = new IllegalStateException("there is no sequencer to ask");
     for (var rollup : rollups.values()) {
       try {

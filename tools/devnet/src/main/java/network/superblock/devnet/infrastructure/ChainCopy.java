@@ -17,7 +17,7 @@ import network.superblock.service.clock.WallClock;
 public final class ChainCopy {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  private static final long LARGEST_ANSWER = 64 << 20;
+  private static final long MAX_RESPONSE_BYTES = 64 << 20;
 
   private ChainCopy() {}
 
@@ -41,7 +41,7 @@ public final class ChainCopy {
   private static GethClient clientOf(Geth geth) {
     var token = EngineToken.of(geth.jwtSecret(), new WallClock());
     return new GethClient(
-        new JsonRpcClient(geth.engine(), TIMEOUT, LARGEST_ANSWER, CallGuard.NONE, token),
+        new JsonRpcClient(geth.engine(), TIMEOUT, MAX_RESPONSE_BYTES, CallGuard.NONE, token),
         JsonRpcClient.of(geth.node().rpc()),
         new ChainId(geth.node().chainId()));
   }

@@ -145,7 +145,7 @@ public final class Chains {
     if (!Files.exists(modeFile(rollup))) {
       ChainCopy.copy(builder, verifier);
     }
-    takePartFromTheStart(modeFile(rollup), headOf(builder.node()));
+    initSequencerFiles(modeFile(rollup), headOf(builder.node()));
     return new RollupNode(rollup, builder.node(), Optional.of(builder), Optional.of(verifier));
   }
 
@@ -164,7 +164,7 @@ public final class Chains {
    * outstanding. Without that file it would assume disk loss, and delay the next block until it has
    * read the slot topic. Does nothing if the sequencer has run before.
    */
-  static void takePartFromTheStart(Path modeFile, BlockRef head) {
+  static void initSequencerFiles(Path modeFile, BlockRef head) {
     try {
       if (!Files.exists(modeFile)) {
         Files.writeString(modeFile.resolveSibling(NOTE_FILE), "closed " + head.hash() + "\n");

@@ -27,7 +27,7 @@ final class FetchedDecisions {
   private FetchedDecisions() {}
 
   /** Returns true if the bytes contain a final decision, whose xTs will not be retried. */
-  static boolean holdFinalOne(byte[] fetched) {
+  static boolean containsFinalDecision(byte[] fetched) {
     var text = new String(fetched, ISO_8859_1);
     return AFTER_VALUE
         .matcher(text)
@@ -41,7 +41,7 @@ final class FetchedDecisions {
   private static boolean isFinal(Bytes value) {
     return MessageCodec.decode(value) instanceof Decoding.Decoded decoded
         && decoded.message() instanceof Decided decided
-        && !decided.putsOff()
+        && !decided.defersXts()
         && !(decided.decision() instanceof Decision.Abort(var why, _) && why.mayRunAgain());
   }
 }

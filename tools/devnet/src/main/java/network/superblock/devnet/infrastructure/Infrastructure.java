@@ -15,7 +15,7 @@ import network.superblock.embedded.ethereum.NodeOptions;
 
 /** Runs Kafka, Postgres and the chains, with their data in one directory. */
 public final class Infrastructure {
-  private final Optional<OwnStores> ownStores;
+  private final Optional<EmbeddedStores> ownStores;
   private final StoreAddresses stores;
   private final Chains chains;
 
@@ -45,7 +45,7 @@ public final class Infrastructure {
       this.ownStores =
           given.isPresent()
               ? Optional.empty()
-              : Optional.of(new OwnStores(data, ports, distance, shutdown, threads));
+              : Optional.of(new EmbeddedStores(data, ports, distance, shutdown, threads));
       this.chains = nodes.join();
     } catch (CompletionException e) {
       throw new StartFailedException(String.valueOf(requireNonNull(e.getCause()).getMessage()), e);
@@ -58,7 +58,7 @@ public final class Infrastructure {
   }
 
   /** Returns the embedded Kafka and Postgres. Throws if the network uses external ones. */
-  public OwnStores ownStores() {
+  public EmbeddedStores ownStores() {
     return ownStores.orElseThrow();
   }
 

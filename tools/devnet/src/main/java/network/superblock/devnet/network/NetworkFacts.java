@@ -31,8 +31,8 @@ public record NetworkFacts(
     int chains,
     List<RollupClient> clients) {
 
-  public static final int FEWEST_CHAINS = 2;
-  public static final int MOST_CHAINS = 8;
+  public static final int MIN_CHAINS = 2;
+  public static final int MAX_CHAINS = 8;
 
   public static final Duration SHORTEST_SLOT = Duration.ofSeconds(2);
   private static final Duration SCP_TIMER = Duration.ofSeconds(3);
@@ -43,9 +43,9 @@ public record NetworkFacts(
     if (clients.isEmpty() || clients.size() > chains) {
       throw new IllegalArgumentException("%d rollups cannot run on %s".formatted(chains, clients));
     }
-    if (chains < FEWEST_CHAINS || chains > MOST_CHAINS) {
+    if (chains < MIN_CHAINS || chains > MAX_CHAINS) {
       throw new IllegalArgumentException(
-          "a devnet has %d to %d rollups, not %d".formatted(FEWEST_CHAINS, MOST_CHAINS, chains));
+          "a devnet has %d to %d rollups, not %d".formatted(MIN_CHAINS, MAX_CHAINS, chains));
     }
     if (slot.compareTo(SHORTEST_SLOT) < 0 || !slot.equals(slot.truncatedTo(SECONDS))) {
       throw new IllegalArgumentException("a slot lasts whole seconds, two or more, not " + slot);

@@ -40,7 +40,7 @@ public final class ServiceProcess implements ServiceHost.StartedService {
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
 
-  private static final int MOST_RESTARTS = 5;
+  private static final int MAX_RESTARTS = 5;
   private static final Duration STABLE_AFTER = Duration.ofSeconds(15);
 
   private final ProcessBuilder builder = new ProcessBuilder(JAVA);
@@ -125,7 +125,7 @@ public final class ServiceProcess implements ServiceHost.StartedService {
       restarts = 0;
     }
     var message = "%s ended with code %d, see %s".formatted(label, dead.exitValue(), log);
-    if (restarts == MOST_RESTARTS) {
+    if (restarts == MAX_RESTARTS) {
       ended.accept(message);
       return;
     }

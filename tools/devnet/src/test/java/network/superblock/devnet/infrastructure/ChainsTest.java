@@ -20,7 +20,7 @@ class ChainsTest {
 
   @Test
   void aNewOpRollupsSequencerNeedNotWaitForTheLogBeforeBlock1() {
-    Chains.takePartFromTheStart(folder.resolve("mode"), GENESIS);
+    Chains.initSequencerFiles(folder.resolve("mode"), GENESIS);
 
     assertThat(folder.resolve("mode")).hasContent("on");
     assertThat(folder.resolve("restart-note")).hasContent("closed " + HASH);
@@ -30,7 +30,7 @@ class ChainsTest {
   void aSequencerThatHasRunKeepsItsOpenNote() throws IOException {
     var note = Files.writeString(folder.resolve("restart-note"), "open");
 
-    Chains.takePartFromTheStart(Files.writeString(folder.resolve("mode"), "on"), GENESIS);
+    Chains.initSequencerFiles(Files.writeString(folder.resolve("mode"), "on"), GENESIS);
 
     assertThat(note).hasContent("open");
   }

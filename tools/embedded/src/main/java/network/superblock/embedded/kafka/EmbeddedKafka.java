@@ -131,7 +131,7 @@ public final class EmbeddedKafka implements AutoCloseable {
    * disk. The broker is then unusable, but the JVM keeps running.
    */
   public CompletionStage<String> failed() {
-    return exit.asked();
+    return exit.exitRequested();
   }
 
   /** Stops the broker and keeps a persistent data directory. Idempotent. */

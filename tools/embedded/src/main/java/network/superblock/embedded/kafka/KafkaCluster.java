@@ -33,7 +33,7 @@ import org.apache.kafka.common.Uuid;
  */
 public final class KafkaCluster implements AutoCloseable {
 
-  private static final Duration TO_CATCH_UP = Duration.ofMinutes(2);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(2);
 
   private final List<SupervisedProcess> brokers = new ArrayList<>();
   private final SortedMap<String, List<TcpProxy>> links = new TreeMap<>();
@@ -127,8 +127,8 @@ public final class KafkaCluster implements AutoCloseable {
 
   /** Returns true if every broker is up and in the ISR of every partition. */
   public boolean isInSync() {
-    return brokers.stream().allMatch(SupervisedProcess::answers)
-        && partitionsOf(answer(admin.listTopics().names())).stream()
+    return brokers.stream().allMatch(SupervisedProcess::responds)
+        && partitionsOf(await(admin.listTopics().names())).stream()
             .allMatch(it -> it.isr().size() == brokers.size());
   }
 
@@ -137,7 +137,7 @@ public final class KafkaCluster implements AutoCloseable {
     for (var broker : brokers) {
       broker.stop();
       broker.start();
-      if (!Polling.until(TO_CATCH_UP, this::isInSync)) {
+      if (!Polling.until(CATCH_UP_TIMEOUT, this::isInSync)) {
         throw new IllegalStateException(
             "the broker at " + broker.port().address() + " does not catch up");
       }
@@ -145,13 +145,13 @@ public final class KafkaCluster implements AutoCloseable {
   }
 
   private List<TopicPartitionInfo> partitionsOf(Set<String> topics) {
-    return answer(admin.describeTopics(topics).allTopicNames()).values().stream()
+    return await(admin.describeTopics(topics).allTopicNames()).values().stream()
         .flatMap(it -> it.partitions().stream())
         .toList();
   }
 
-  private static <T> T answer(KafkaFuture<T> question) {
-    return question.toCompletionStage().toCompletableFuture().join();
+  private static <T> T await(KafkaFuture<T> future) {
+    return future.toCompletionStage().toCompletableFuture().join();
   }
 
   @Override

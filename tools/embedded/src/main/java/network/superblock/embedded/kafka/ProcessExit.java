@@ -22,7 +22,7 @@ final class ProcessExit implements AutoCloseable {
     Exit.setHaltProcedure(ProcessExit::refuse);
   }
 
-  private final CompletableFuture<String> asked = new CompletableFuture<>();
+  private final CompletableFuture<String> exitRequested = new CompletableFuture<>();
 
   private ProcessExit() {}
 
@@ -33,8 +33,8 @@ final class ProcessExit implements AutoCloseable {
   }
 
   /** Returns a future that completes with the reason when Kafka tries to exit the JVM. */
-  CompletionStage<String> asked() {
-    return asked.minimalCompletionStage();
+  CompletionStage<String> exitRequested() {
+    return exitRequested.minimalCompletionStage();
   }
 
   @Override
@@ -45,7 +45,7 @@ final class ProcessExit implements AutoCloseable {
   private static void refuse(int status, String message) {
     var reason = "Kafka asked to end the process with status " + status + ": " + message;
     log.error(reason);
-    WATCHES.forEach(watch -> watch.asked.complete(reason));
+    WATCHES.forEach(watch -> watch.exitRequested.complete(reason));
     throw new IllegalStateException(reason);
   }
 }

@@ -46,7 +46,7 @@ public final class OpChain implements AutoCloseable {
   /** A new chain's initial blocks: two fork activation blocks and one ordinary block. */
   private static final int HISTORY = 3;
 
-  private static final Duration TO_DERIVE = Duration.ofMinutes(2);
+  private static final Duration DERIVATION_TIMEOUT = Duration.ofMinutes(2);
 
   private final LockedDirectory directory;
   private final OpConfig config;
@@ -90,7 +90,7 @@ public final class OpChain implements AutoCloseable {
       return;
     }
     node.process().start();
-    if (!Polling.until(TO_DERIVE, () -> rpc.height() >= HISTORY)) {
+    if (!Polling.until(DERIVATION_TIMEOUT, () -> rpc.height() >= HISTORY)) {
       throw new StartFailedException("op-node makes no blocks; see its log in " + directory.root());
     }
     // Stop sequencing before the kill, or the client might still import one more block.
@@ -204,7 +204,8 @@ public final class OpChain implements AutoCloseable {
   public boolean isDerivedFromL1(BlockRef block) {
     var reader = startedReplica();
     var height = block.number().value();
-    if (!Polling.until(TO_DERIVE, () -> reader.node().safeHead().number().value() >= height)) {
+    if (!Polling.until(
+        DERIVATION_TIMEOUT, () -> reader.node().safeHead().number().value() >= height)) {
       throw new IllegalStateException(
           "L1 gives only %s, not %s".formatted(reader.node().safeHead(), block));
     }
@@ -255,7 +256,7 @@ public final class OpChain implements AutoCloseable {
    * are safe.
    */
   public FaultProof faultProof(long agreed, long claimed) {
-    if (!Polling.until(TO_DERIVE, () -> node.safeHead().number().value() >= claimed)) {
+    if (!Polling.until(DERIVATION_TIMEOUT, () -> node.safeHead().number().value() >= claimed)) {
       throw new IllegalStateException("L1 gives only " + node.safeHead());
     }
     return new FaultProof(config, client, node, agreed, claimed);

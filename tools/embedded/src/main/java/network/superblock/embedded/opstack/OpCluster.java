@@ -58,10 +58,10 @@ public final class OpCluster {
 
     /** Returns true if op-conductor considers this member healthy enough to lead. */
     public boolean isHealthy() {
-      return ask("sequencerHealthy").asBoolean();
+      return callConductor("sequencerHealthy").asBoolean();
     }
 
-    private JsonNode ask(String method, Object... parameters) {
+    private JsonNode callConductor(String method, Object... parameters) {
       return JsonRpcClient.of(conductor.rpc()).call("conductor_" + method, parameters);
     }
   }
@@ -93,9 +93,9 @@ public final class OpCluster {
   public static OpCluster start(OpChain chain, List<Sequencer> sequencers) {
     var cluster = new OpCluster(chain, sequencers);
     var first = cluster.members.getFirst();
-    await("no Raft leader", () -> first.ask("leader").asBoolean());
+    await("no Raft leader", () -> first.callConductor("leader").asBoolean());
     for (var other : cluster.members.subList(1, sequencers.size())) {
-      first.ask("addServerAsVoter", other.name(), other.raft().address(), 0);
+      first.callConductor("addServerAsVoter", other.name(), other.raft().address(), 0);
     }
     await("op-node finds no head", () -> first.node().unsafeHead().number().value() > 0);
     var head = first.node().unsafeHead();
@@ -107,7 +107,7 @@ public final class OpCluster {
           () -> member.node().unsafeHead().number().compareTo(head.number()) > 0);
       await(member.name() + " is not healthy", member::isHealthy);
     }
-    cluster.members.forEach(member -> member.ask("resume"));
+    cluster.members.forEach(member -> member.callConductor("resume"));
     cluster.isFormed = true;
     return cluster;
   }
@@ -186,7 +186,7 @@ public final class OpCluster {
 
   /** Transfers leadership, and waits until the new leader's op-node is sequencing. */
   public void transferLead(Member from, Member to) {
-    from.ask("transferLeaderToServer", to.name(), to.raft().address());
+    from.callConductor("transferLeaderToServer", to.name(), to.raft().address());
     await(to.name() + " does not take over", to::isSequencing);
   }
 

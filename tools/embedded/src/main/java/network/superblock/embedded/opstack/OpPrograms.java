@@ -132,7 +132,7 @@ public final class OpPrograms {
     var builder = new ProcessBuilder("sh", script.toString(), folder.toString());
     builder.environment().put("PATH", searchPath);
     var build = builder.redirectErrorStream(true).start();
-    var complaints = new ArrayDeque<String>();
+    var errorLines = new ArrayDeque<String>();
     var modules = 0;
     try (var output = build.inputReader()) {
       for (var line = output.readLine(); line != null; line = output.readLine()) {
@@ -142,14 +142,14 @@ public final class OpPrograms {
           if (++modules % MODULES_PER_REPORT == 0) {
             progress.accept("downloading Go modules: " + modules + " so far");
           }
-        } else if (complaints.size() < ERROR_LINES) {
-          complaints.add(line);
+        } else if (errorLines.size() < ERROR_LINES) {
+          errorLines.add(line);
         }
       }
     }
     if (build.onExit().join().exitValue() != 0) {
       throw new IOException(
-          "it needs npm, and Go 1.26 or newer.\n" + String.join("\n", complaints));
+          "it needs npm, and Go 1.26 or newer.\n" + String.join("\n", errorLines));
     }
   }
 

@@ -15,7 +15,7 @@ record OpRethCommand(OpConfig config, LockedDirectory directory, Port port, Port
     implements ServerCommand {
 
   /** The recommended op-reth flags. docs/rollups/op-stack.md explains each. */
-  private static final List<String> AS_IN_THE_HANDBOOK =
+  private static final List<String> RECOMMENDED_FLAGS =
       List.of(
           "--http",
           "--http.api=eth,net,web3,debug,txpool,miner",
@@ -68,7 +68,7 @@ record OpRethCommand(OpConfig config, LockedDirectory directory, Port port, Port
   @Override
   public List<String> prepare() {
     var line = new ArrayList<>(List.of(OpPrograms.ofThisProcess().opReth(), "node"));
-    line.addAll(AS_IN_THE_HANDBOOK);
+    line.addAll(RECOMMENDED_FLAGS);
     line.addAll(FOR_ONE_MACHINE);
     Collections.addAll(
         line,

@@ -29,7 +29,7 @@ record OpService(String program, Port port, Supplier<List<String>> flags) implem
         SupervisedProcess.lock(DataDirectory.kept(config.root().resolve(name)), program);
     var rpc = JsonRpcClient.of(addressOf(config, program, port), PROBE_TIMEOUT);
     var command = new OpService(program, port, flags);
-    return new SupervisedProcess(program, command, directory, port, () -> answers(rpc));
+    return new SupervisedProcess(program, command, directory, port, () -> responds(rpc));
   }
 
   /** Returns a program's JSON-RPC URL. op-supernode has one path per chain. */
@@ -39,7 +39,7 @@ record OpService(String program, Port port, Supplier<List<String>> flags) implem
         : port.http();
   }
 
-  private static boolean answers(JsonRpcClient rpc) {
+  private static boolean responds(JsonRpcClient rpc) {
     try {
       rpc.call("health_status");
       return true;

@@ -110,8 +110,8 @@ public final class PostgresCluster implements AutoCloseable {
   public void failOver() {
     var fenced = new ServerProcess(process(PRIMARY));
     var old = servers.remove(PRIMARY);
-    link.leadTo(servers.getLast().postgres().port().number());
-    link.silence();
+    link.routeTo(servers.getLast().postgres().port().number());
+    link.blackhole();
     replication.cut();
     fenced.stop("QUIT");
     old.postgres().close();
@@ -121,8 +121,8 @@ public final class PostgresCluster implements AutoCloseable {
                 "SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'")));
     var promoted = servers.get(PRIMARY);
     promoted.run("SELECT pg_promote()::int");
-    List.of(link, replication).forEach(it -> it.leadTo(promoted.postgres().port().number()));
-    replication.mend();
+    List.of(link, replication).forEach(it -> it.routeTo(promoted.postgres().port().number()));
+    replication.heal();
     addStandby(old.directory());
   }
 

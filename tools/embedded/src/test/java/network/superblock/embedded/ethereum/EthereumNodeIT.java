@@ -61,15 +61,15 @@ class EthereumNodeIT {
       await().atMost(LIMIT).pollInSameThread().until(() -> contains(state, RECEIVER.substring(2)));
 
       node.kill();
-      node.awaitAnswer();
+      node.awaitResponse();
       assertThat(user.balance(Address.fromHex(RECEIVER))).isEqualTo(Wei.of(1));
 
       node.pause();
 
       // Its threads stop one after the other.
-      await().atMost(LIMIT).pollInSameThread().until(() -> !node.answers());
+      await().atMost(LIMIT).pollInSameThread().until(() -> !node.responds());
       node.resume();
-      node.awaitAnswer();
+      node.awaitResponse();
 
       node.stop();
       assertThatExceptionOfType(IllegalStateException.class)

@@ -81,7 +81,7 @@ class GethIT {
       assertThat(new NodeClient(geth.node().rpc()).height()).isEqualTo(1);
 
       geth.node().kill();
-      geth.node().awaitAnswer();
+      geth.node().awaitResponse();
     }
     try (var again = Geth.start(options().keptIn(directory))) {
       assertThat(again.node().chainId()).isEqualTo(77_777);

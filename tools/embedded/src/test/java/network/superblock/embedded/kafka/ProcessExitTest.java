@@ -14,7 +14,7 @@ class ProcessExitTest {
       assertThatExceptionOfType(IllegalStateException.class)
           .isThrownBy(() -> Exit.halt(1, "the disk is full"));
 
-      assertThat(exit.asked().toCompletableFuture())
+      assertThat(exit.exitRequested().toCompletableFuture())
           .isCompletedWithValue("Kafka asked to end the process with status 1: the disk is full");
     }
   }

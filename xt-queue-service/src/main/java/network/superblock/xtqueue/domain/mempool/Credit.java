@@ -10,7 +10,7 @@ public record Credit(long gas) {
   public static final Credit NONE = new Credit(0);
 
   /** Reputation expires after this long without a change. */
-  public static final Duration MEMORY = Duration.ofDays(5);
+  public static final Duration RETENTION = Duration.ofDays(5);
 
   /**
    * The cap on reputation, so that an attacker cannot save up for a long attack. It still covers

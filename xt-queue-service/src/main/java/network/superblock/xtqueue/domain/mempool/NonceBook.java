@@ -223,7 +223,7 @@ public final class NonceBook {
       AccountStates accounts,
       Instant queuedAt,
       Instant now) {
-    var later = now.plus(waitAt(Duration.between(queuedAt, now)));
+    var later = now.plus(recheckDelay(Duration.between(queuedAt, now)));
     var firsts = firstOfEachAccount(uses);
     // If an ordinary transaction has used a nonce meanwhile, a solo simulation aborts the xT.
     var isCovered = hasCredit && firsts.stream().noneMatch(use -> isUsed(use, accounts));
@@ -273,7 +273,7 @@ public final class NonceBook {
   }
 
   /** Returns the delay before an xT's nonces are checked again: a quarter of its age, clamped. */
-  private static Duration waitAt(Duration age) {
+  private static Duration recheckDelay(Duration age) {
     return Duration.ofMillis(
         Math.clamp(age.toMillis() / 4, SHORTEST_WAIT.toMillis(), LONGEST_WAIT.toMillis()));
   }

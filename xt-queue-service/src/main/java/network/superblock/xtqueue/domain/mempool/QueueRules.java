@@ -42,11 +42,11 @@ public record QueueRules(int maxQueued, int maxPerSigner, Duration maxHeadStart)
   public Optional<Objection> objectionTo(
       boolean isCovered, boolean isVerified, int waiting, Map<Address, Integer> waitingOfSigners) {
     var tenth = Math.ceilDiv(maxQueued, 10);
-    var places = isCovered ? maxQueued : isVerified ? Math.ceilDiv(maxQueued, 2) : tenth;
-    if (waiting >= places) {
+    var capacity = isCovered ? maxQueued : isVerified ? Math.ceilDiv(maxQueued, 2) : tenth;
+    if (waiting >= capacity) {
       return Objection.of(
           AdmissionRefusal.QUEUE_FULL,
-          "The queue takes this xT only while fewer than " + places + " wait; try again later");
+          "The queue takes this xT only while fewer than " + capacity + " wait; try again later");
     }
     for (var signer : waitingOfSigners.entrySet()) {
       if (signer.getValue() >= maxPerSigner) {

@@ -20,7 +20,7 @@ import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 record Batch(List<PendingXt> xts, boolean isFull) {
 
   /** Up to 1/n of a bundle's gas allowance is reserved for the low-priority lane. */
-  private static final int TAIL_PART = 4;
+  private static final int LOW_PRIORITY_DIVISOR = 4;
 
   /**
    * Selects reputation-backed xTs by rank, then low-priority xTs round-robin by caller. Each lane
@@ -31,20 +31,25 @@ record Batch(List<PendingXt> xts, boolean isFull) {
    */
   static Batch of(List<PendingXt> ready, Strikes strikes, long allowance, Instant now) {
     // Nonce successors and xTs of often-late callers get only leftover gas, in their order.
-    Predicate<PendingXt> yields = xt -> !xt.after.isEmpty() || strikes.isOftenLate(xt, now);
+    Predicate<PendingXt> yields = xt -> !xt.predecessors.isEmpty() || strikes.isOftenLate(xt, now);
     var chosen = new LinkedHashSet<PendingXt>();
     var isFull = false;
     for (var part : List.of(yields.negate(), yields)) {
-      var covered = ready.stream().filter(part.and(xt -> !xt.isTail())).toList();
-      var tail = PendingXt.byCaller(ready.stream().filter(part.and(PendingXt::isTail)).toList());
+      var covered = ready.stream().filter(part.and(xt -> !xt.isLowPriority())).toList();
+      var lowPriority =
+          PendingXt.byCaller(ready.stream().filter(part.and(PendingXt::isLowPriority)).toList());
       var least = chosen.isEmpty() ? 1 : 0;
       isFull |=
-          take(covered, least, allowance - Math.min(allowance / TAIL_PART, gasOf(tail)), chosen);
-      isFull |= take(tail, least, allowance, chosen);
+          take(
+              covered,
+              least,
+              allowance - Math.min(allowance / LOW_PRIORITY_DIVISOR, gasOf(lowPriority)),
+              chosen);
+      isFull |= take(lowPriority, least, allowance, chosen);
     }
     var order =
         Comparator.<PendingXt>comparingInt(xt -> xt.suspicion)
-            .thenComparing(yields.or(PendingXt::isTail)::test)
+            .thenComparing(yields.or(PendingXt::isLowPriority)::test)
             .thenComparingLong(xt -> yields.test(xt) ? Long.MAX_VALUE : strikes.timesAhead(xt));
     return new Batch(chosen.stream().sorted(order).toList(), isFull);
   }
@@ -53,7 +58,7 @@ record Batch(List<PendingXt> xts, boolean isFull) {
       List<PendingXt> xts, int least, long allowance, Set<PendingXt> chosen) {
     var enough = chosen.size() + least;
     for (var xt : xts) {
-      if (!chosen.containsAll(xt.after)) {
+      if (!chosen.containsAll(xt.predecessors)) {
         continue;
       }
       var fits = chosen.size() < enough || gasOf(chosen) + xt.gas <= allowance;
@@ -75,10 +80,10 @@ record Batch(List<PendingXt> xts, boolean isFull) {
             new BundlePlanner.Candidate(
                 xt.id,
                 xt.request(),
-                xt.after.stream().map(before -> before.id).collect(toSet()),
+                xt.predecessors.stream().map(before -> before.id).collect(toSet()),
                 xt.seeds,
                 xt.screening == PendingXt.Screening.PASSED,
-                xt.isTail()))
+                xt.isLowPriority()))
         .toList();
   }
 }

@@ -67,7 +67,7 @@ public final class OfferScheduler {
       XtId id, long rank, SortedSet<ChainId> chains, boolean covered, CallerName caller) {}
 
   /** A query for a chain's best-ranked xTs in one priority lane, excluding some callers. */
-  public record Room(ChainId chain, boolean covered, int places, List<String> without) {}
+  public record CandidateQuery(ChainId chain, boolean covered, int places, List<String> without) {}
 
   /** The queue's persistent xT store. After a failed call, the scheduler must be recreated. */
   public interface Store {
@@ -79,7 +79,7 @@ public final class OfferScheduler {
     List<XtId> toWithdraw(Slot slot);
 
     /** Returns each query's best-ranked xTs that are eligible and not yet marked as offered. */
-    List<WaitingXt> candidates(List<Room> rooms, Instant now);
+    List<WaitingXt> candidates(List<CandidateQuery> queries, Instant now);
 
     /** Marks the given xTs as offered in the slot if they are still eligible, and returns them. */
     List<WindowXt> mark(List<XtId> xts, Slot slot);
@@ -95,25 +95,25 @@ public final class OfferScheduler {
 
   /** The stage of a rollup group's current attempt to commit a bundle. */
   private sealed interface Stage {
-    Turn turn();
+    Attempt attempt();
   }
 
-  private record Planning(Turn turn, RollupGroup.Plan plan) implements Stage {}
+  private record Planning(Attempt attempt, RollupGroup.Plan plan) implements Stage {}
 
   /** A finished plan, to be offered by the next {@link #advance} with up-to-date xT states. */
-  private record Planned(Turn turn, Bundle bundle) implements Stage {}
+  private record Planned(Attempt attempt, Bundle bundle) implements Stage {}
 
-  private record Offered(Turn turn, Bundle bundle) implements Stage {}
+  private record Offered(Attempt attempt, Bundle bundle) implements Stage {}
 
-  private record Running(Turn turn, SlotRecord.StartSc instance) implements Stage {}
+  private record Running(Attempt attempt, SlotRecord.StartSc instance) implements Stage {}
 
   private final DueWork work = new DueWork();
 
   private final PlannedRollups rollups = new PlannedRollups(work);
   private final XtWindow window;
   private final Screenings screenings;
-  private final TurnOrder order;
-  private final Map<SortedSet<ChainId>, Stage> turns = new LinkedHashMap<>();
+  private final AttemptOrder order;
+  private final Map<SortedSet<ChainId>, Stage> attempts = new LinkedHashMap<>();
 
   private Set<ChainId> neededNodes = Set.of();
   private OpenSlot slot;
@@ -122,7 +122,7 @@ public final class OfferScheduler {
   /** Creates a scheduler that starts in the last slot applied to the store. */
   public OfferScheduler(OfferRules rules, Store store, OpenSlot slot) {
     this.window = new XtWindow(rules, store);
-    this.order = new TurnOrder(window, rollups, work);
+    this.order = new AttemptOrder(window, rollups, work);
     this.screenings = new Screenings(window, rollups, work, order);
     this.slot = slot;
   }
@@ -130,7 +130,8 @@ public final class OfferScheduler {
   // Inputs from the slot log and the store
 
   /** Handles slot records that the store has applied, in order, and the resulting xT changes. */
-  public void folded(List<SlotRecord> records, List<XtEventApplier.XtChange> changes, Instant now) {
+  public void applied(
+      List<SlotRecord> records, List<XtEventApplier.XtChange> changes, Instant now) {
     for (var record : records) {
       if (record instanceof SlotRecord.Opens opens) {
         opened(opens.opening());
@@ -146,10 +147,10 @@ public final class OfferScheduler {
   private void opened(SlotOpening opening) {
     slot = new OpenSlot(opening.slot(), new TreeSet<>(opening.heads().keySet()));
     window.byRank().forEach(xt -> xt.mayStart = false);
-    turns.values().removeIf(stage -> stage instanceof Running);
+    attempts.values().removeIf(stage -> stage instanceof Running);
     // An offer cut off by the slot's seal is repeated in the new slot, with the same timeout.
-    turns.replaceAll((_, stage) ->
-        stage instanceof Offered(var turn, var bundle) ? new Planned(turn, bundle) : stage);
+    attempts.replaceAll((_, stage) ->
+        stage instanceof Offered(var attempt, var bundle) ? new Planned(attempt, bundle) : stage);
   }
 
   /**
@@ -160,30 +161,32 @@ public final class OfferScheduler {
     var chains = instance.bundle().chains();
     slot = new OpenSlot(slot.slot(), slot.chains(), instance.instance().sequence().next());
     window.byRank().forEach(xt -> xt.mayStart &= Collections.disjoint(xt.chains, chains));
-    var turn = turns.get(chains) instanceof Offered own ? own.turn() : Turn.inherited(now);
-    turns.keySet().removeIf(other -> !Collections.disjoint(other, chains));
-    turns.put(chains, new Running(turn, instance));
+    var attempt =
+        attempts.get(chains) instanceof Offered own ? own.attempt() : Attempt.inherited(now);
+    attempts.keySet().removeIf(other -> !Collections.disjoint(other, chains));
+    attempts.put(chains, new Running(attempt, instance));
   }
 
   private void decided(SlotRecord.Decided end, Instant now) {
-    for (var stage : List.copyOf(turns.values())) {
-      if (stage instanceof Running(var turn, var start)
+    for (var stage : List.copyOf(attempts.values())) {
+      if (stage instanceof Running(var attempt, var start)
           && start.instance().equals(end.instance())) {
         var chains = start.bundle().chains();
         if (end.decision() instanceof Decision.Commit(var votes)) {
           votes.forEach((chain, vote) ->
               rollups.get(chain).committed(start.bundle(), end.slot(), vote.ballot().candidate()));
         } else if (end.decision() instanceof Decision.Abort abort && abort.isForStalePlan()) {
-          chains.forEach(chain -> rollups.get(chain).forgetNext());
+          chains.forEach(chain -> rollups.get(chain).invalidateNext());
         }
         var xts = end.xts().stream().flatMap(id -> window.recall(id).stream()).toList();
-        end(chains, Ending.of(end.decision(), turn, xts, now), xts, now);
+        end(chains, AttemptOutcome.of(end.decision(), attempt, xts, now), xts, now);
       }
     }
   }
 
-  private void end(SortedSet<ChainId> chains, Ending ending, List<PendingXt> xts, Instant now) {
-    order.group(chains).ended(ending, requireNonNull(turns.remove(chains)).turn(), xts, now);
+  private void end(
+      SortedSet<ChainId> chains, AttemptOutcome outcome, List<PendingXt> xts, Instant now) {
+    order.group(chains).ended(outcome, requireNonNull(attempts.remove(chains)).attempt(), xts, now);
   }
 
   /** Loads new and cancelled xTs from the store. Call whenever the store may have changed. */
@@ -197,7 +200,7 @@ public final class OfferScheduler {
   /** Handles a failed Kafka write, after which earlier offers and cancellations may be lost. */
   public void writeFailed() {
     window.byRank().forEach(xt -> xt.isWithdrawalSent = false);
-    turns.values().removeIf(stage -> stage instanceof Offered);
+    attempts.values().removeIf(stage -> stage instanceof Offered);
   }
 
   // Planning tasks and their results
@@ -210,10 +213,10 @@ public final class OfferScheduler {
   /**
    * Completes a {@link PlanningTask.Announce} with the rollup's next block.
    *
-   * @param answeredAt when the sequencer responded, before the wait for the planning node
+   * @param respondedAt when the sequencer responded, before the wait for the planning node
    */
-  public void announced(ChainId chain, AnnouncedBlock block, Instant answeredAt, Instant now) {
-    rollups.get(chain).announced(block, answeredAt, now);
+  public void announced(ChainId chain, AnnouncedBlock block, Instant respondedAt, Instant now) {
+    rollups.get(chain).announced(block, respondedAt, now);
   }
 
   /** Completes a bundle plan or solo simulation whose planner has finished. */
@@ -227,9 +230,9 @@ public final class OfferScheduler {
   }
 
   private void planned(RollupGroup.Plan plan, Instant now) {
-    turns.remove(plan.chains());
+    attempts.remove(plan.chains());
     var bundle = order.group(plan.chains()).planned(plan, now);
-    bundle.ifPresent(it -> turns.put(plan.chains(), new Planned(plan.turn(), it)));
+    bundle.ifPresent(it -> attempts.put(plan.chains(), new Planned(plan.attempt(), it)));
   }
 
   /** Completes a task that produced no definite result. This never aborts an xT. */
@@ -237,7 +240,7 @@ public final class OfferScheduler {
     switch (task) {
       case PlanningTask.Plan(var planner) -> {
         culprit.ifPresent(chain -> rollups.get(chain).failed(false, now));
-        var late = new Ending.Late(culprit.map(Set::of).orElse(Set.of()));
+        var late = new AttemptOutcome.Late(culprit.map(Set::of).orElse(Set.of()));
         planOf(planner).ifPresent(plan -> end(plan.chains(), late, plan.xts(), now));
       }
       case PlanningTask.Screen screen -> screenings.ended(screen, false, now);
@@ -247,7 +250,7 @@ public final class OfferScheduler {
 
   /** Finds this planner's attempt, unless it timed out or another bundle has started. */
   private Optional<RollupGroup.Plan> planOf(BundlePlanner planner) {
-    return turns.values().stream()
+    return attempts.values().stream()
         .flatMap(stage -> stage instanceof Planning it ? Stream.of(it.plan()) : Stream.empty())
         .filter(plan -> plan.planner().equals(planner))
         .findFirst();
@@ -266,27 +269,27 @@ public final class OfferScheduler {
       if (xt.mayStart && !xt.isWithdrawalSent && (xt.isWithdrawn || traffic != XtTraffic.OPEN)) {
         xt.isWithdrawalSent = true;
         messages.add(new XtWithdrawal(slot.slot(), xt.id));
-        if (turns.get(xt.chains) instanceof Offered it && it.bundle().ids().contains(xt.id)) {
-          giveUp(xt.chains, List.of(xt), now);
+        if (attempts.get(xt.chains) instanceof Offered it && it.bundle().ids().contains(xt.id)) {
+          abandon(xt.chains, List.of(xt), now);
         }
       }
     }
-    for (var chains : List.copyOf(turns.keySet())) {
+    for (var chains : List.copyOf(attempts.keySet())) {
       offer(chains, now).ifPresent(messages::add);
       endIfOverdue(chains, now);
     }
     if (traffic == XtTraffic.OPEN) {
       window.orderByNonces();
-      for (var plan : order.begin(turns.keySet(), slot.slot(), now)) {
-        turns.put(plan.chains(), new Planning(plan.turn(), plan));
+      for (var plan : order.begin(attempts.keySet(), slot.slot(), now)) {
+        attempts.put(plan.chains(), new Planning(plan.attempt(), plan));
         work.start(new PlanningTask.Plan(plan.planner()));
         endIfOverdue(plan.chains(), now);
       }
       screenings.start(now);
     }
-    neededNodes = new TreeSet<>(rollups.asked());
-    turns.forEach((chains, stage) -> {
-      if (stage.turn().draftGas() == 0 && work.waitsFor(stage.turn().votesUntil(), now)) {
+    neededNodes = new TreeSet<>(rollups.withPendingRequest());
+    attempts.forEach((chains, stage) -> {
+      if (stage.attempt().draftGas() == 0 && work.waitsFor(stage.attempt().votesUntil(), now)) {
         neededNodes.addAll(chains);
       }
     });
@@ -318,33 +321,33 @@ public final class OfferScheduler {
 
   /** Times out planning that has taken a whole block time, or an offer that does not start. */
   private void endIfOverdue(SortedSet<ChainId> chains, Instant now) {
-    if (turns.get(chains) instanceof Planning(var turn, var plan)
-        && !work.waitsFor(turn.beganAt().plus(order.group(chains).blockTime()), now)) {
+    if (attempts.get(chains) instanceof Planning(var attempt, var plan)
+        && !work.waitsFor(attempt.beganAt().plus(order.group(chains).blockTime()), now)) {
       // Find the xTs' messages in solo simulations, or the next plan would time out too.
       plan.xts().forEach(PendingXt::screenOnce);
-      end(chains, new Ending.Late(Set.of()), plan.xts(), now);
-    } else if (turns.get(chains) instanceof Offered(var turn, _)
-        && !work.waitsFor(turn.beganAt().plus(Turn.PATIENCE), now)) {
-      end(chains, new Ending.Unavailable(Set.of()), List.of(), now);
+      end(chains, new AttemptOutcome.Late(Set.of()), plan.xts(), now);
+    } else if (attempts.get(chains) instanceof Offered(var attempt, _)
+        && !work.waitsFor(attempt.beganAt().plus(Attempt.PATIENCE), now)) {
+      end(chains, new AttemptOutcome.Unavailable(Set.of()), List.of(), now);
     }
   }
 
   /** Abandons a bundle before it starts. Blames a cancelled xT, but none if traffic is halted. */
-  private void giveUp(SortedSet<ChainId> chains, List<PendingXt> gone, Instant now) {
+  private void abandon(SortedSet<ChainId> chains, List<PendingXt> gone, Instant now) {
     var culprit = gone.stream().filter(xt -> xt.isWithdrawn).findFirst();
-    var spoiled = culprit.<Ending>map(xt -> new Ending.Spoiled(xt, Set.of()));
-    end(chains, spoiled.orElse(new Ending.Interrupted()), gone, now);
+    var spoiled = culprit.<AttemptOutcome>map(xt -> new AttemptOutcome.Spoiled(xt, Set.of()));
+    end(chains, spoiled.orElse(new AttemptOutcome.Interrupted()), gone, now);
   }
 
   /** Offers a finished plan whose xTs all still wait. */
   private Optional<XtOffer> offer(SortedSet<ChainId> chains, Instant now) {
-    if (!(turns.get(chains) instanceof Planned(var turn, var bundle))) {
+    if (!(attempts.get(chains) instanceof Planned(var attempt, var bundle))) {
       return Optional.empty();
     }
     var xts = bundle.ids().stream().flatMap(id -> window.find(id).stream()).toList();
     var gone = xts.stream().filter(xt -> !xt.isWaiting(now)).toList();
     if (traffic != XtTraffic.OPEN || xts.size() < bundle.size() || !gone.isEmpty()) {
-      giveUp(chains, gone, now);
+      abandon(chains, gone, now);
       return Optional.empty();
     }
     for (var xt : xts) {
@@ -352,7 +355,7 @@ public final class OfferScheduler {
       xt.isWithdrawalSent = false;
     }
 
-    turns.put(chains, new Offered(turn, bundle));
+    attempts.put(chains, new Offered(attempt, bundle));
     return Optional.of(new XtOffer(new InstanceId(slot.slot(), slot.next()), bundle));
   }
 }

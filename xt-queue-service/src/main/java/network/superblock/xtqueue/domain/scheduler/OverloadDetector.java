@@ -17,17 +17,17 @@ import network.superblock.protocol.queue.CallerName;
 final class OverloadDetector {
 
   private static final Duration INTERVAL = Duration.ofSeconds(6);
-  private static final int FEWEST_PLACES = 12;
+  private static final int MIN_CAPACITY = 12;
 
   private record Served(Instant at, int xts) {}
 
-  private final Deque<Served> turns = new ArrayDeque<>();
+  private final Deque<Served> attempts = new ArrayDeque<>();
   private Instant overloadedUntil = Instant.MIN;
 
   /** Records an attempt that the rollups worked on, and how many xTs it committed. */
   void served(int xts, Instant now) {
-    forgetOldTurns(now);
-    turns.add(new Served(now, xts));
+    evictOldAttempts(now);
+    attempts.add(new Served(now, xts));
   }
 
   /**
@@ -37,22 +37,22 @@ final class OverloadDetector {
    * @param waiting the xTs that are in an attempt or ready for one
    */
   Optional<Backlog> backlog(
-      List<PendingXt> waiting, Set<CallerName> crowding, Duration blockTime, Instant now) {
-    forgetOldTurns(now);
-    var places = Math.max(FEWEST_PLACES, turns.stream().mapToInt(Served::xts).sum() / 2);
-    var isStillFull = now.isBefore(overloadedUntil) && waiting.size() >= places;
+      List<PendingXt> waiting, Set<CallerName> callersAtQuota, Duration blockTime, Instant now) {
+    evictOldAttempts(now);
+    var capacity = Math.max(MIN_CAPACITY, attempts.stream().mapToInt(Served::xts).sum() / 2);
+    var isStillFull = now.isBefore(overloadedUntil) && waiting.size() >= capacity;
     var target = now.minus(blockTime.multipliedBy(2));
     if (isStillFull || waiting.stream().anyMatch(xt -> xt.readyAt.isBefore(target))) {
       overloadedUntil = now.plus(INTERVAL);
     }
     var counts = new HashMap<CallerName, Integer>();
     waiting.forEach(xt -> counts.merge(xt.stored.caller(), 1, Integer::sum));
-    crowding.forEach(caller -> counts.replace(caller, Integer.MAX_VALUE));
-    return Optional.of(new Backlog(waiting.getFirst().chains, places, counts))
-        .filter(_ -> now.isBefore(overloadedUntil) && !turns.isEmpty());
+    callersAtQuota.forEach(caller -> counts.replace(caller, Integer.MAX_VALUE));
+    return Optional.of(new Backlog(waiting.getFirst().chains, capacity, counts))
+        .filter(_ -> now.isBefore(overloadedUntil) && !attempts.isEmpty());
   }
 
-  private void forgetOldTurns(Instant now) {
-    turns.removeIf(turn -> turn.at().isBefore(now.minus(INTERVAL)));
+  private void evictOldAttempts(Instant now) {
+    attempts.removeIf(attempt -> attempt.at().isBefore(now.minus(INTERVAL)));
   }
 }

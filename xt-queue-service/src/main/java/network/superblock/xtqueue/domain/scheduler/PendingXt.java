@@ -25,7 +25,7 @@ final class PendingXt {
       Comparator.<PendingXt>comparingLong(it -> it.stored.rank()).thenComparing(it -> it.id);
 
   /** How often a low-gas xT that passes alone may fail in a bundle without a penalty. */
-  private static final int FREE_SETBACKS = 2;
+  private static final int FREE_RETRIES = 2;
 
   /** Above this total gas limit, each execution of an xT can take over a second. */
   private static final long HEAVY = 3_000_000;
@@ -58,23 +58,23 @@ final class PendingXt {
   boolean isWithdrawalSent;
 
   /** The xTs in the scheduling window that hold earlier nonces of this xT's signers. */
-  List<PendingXt> after = List.of();
+  List<PendingXt> predecessors = List.of();
 
   Screening screening;
   List<MailboxMessage> seeds = List.of();
   Instant notBefore = Instant.MIN;
 
   /** The blocks with all earlier commits. A solo simulation may abort the xT only after them. */
-  final Map<ChainId, BlockNumber> judgedAfter = new HashMap<>();
+  final Map<ChainId, BlockNumber> conclusiveAfter = new HashMap<>();
 
   Instant screenAt;
 
   /** How often the xT has been deferred for a retry. */
-  int setbacks;
+  int retries;
 
   int strikes;
 
-  /** The penalty level; see {@link Strikes#against}. Above 0, the xT is throttled. */
+  /** The penalty level; see {@link Strikes#levelOf}. Above 0, the xT is throttled. */
   int suspicion;
 
   boolean isPaused;
@@ -83,14 +83,14 @@ final class PendingXt {
   Instant readyAt = Instant.MAX;
 
   /** When the xT arrived, or when another xT of its caller was last scheduled. */
-  private Instant inLineSince;
+  private Instant waitingSince;
 
   PendingXt(OfferScheduler.WindowXt stored, Instant now) {
     var xt = stored.request();
     var signers = stored.signers().stream().limit(SIGNERS_ORDERED).toList();
     this.stored = stored;
     this.screenAt = now;
-    this.inLineSince = now;
+    this.waitingSince = now;
     this.owners = stored.owners().stream().limit(SIGNERS_ORDERED).toList();
     this.id = xt.id();
     this.chains = xt.chains();
@@ -116,7 +116,7 @@ final class PendingXt {
   }
 
   /** Returns whether each leg meets its rollup's policy and fees, given its last messages. */
-  boolean obeys(Map<ChainId, BundlePlanner.Base> bases) {
+  boolean meetsPolicy(Map<ChainId, BundlePlanner.Base> bases) {
     return bases.entrySet().stream()
         .allMatch(on -> {
           var inbox =
@@ -128,14 +128,14 @@ final class PendingXt {
   }
 
   /** Returns whether a failed solo simulation in this block is grounds to abort the xT. */
-  boolean isJudgedIn(ChainId chain, BlockNumber block) {
-    return block.compareTo(judgedAfter.getOrDefault(chain, block)) > 0;
+  boolean isConclusiveIn(ChainId chain, BlockNumber block) {
+    return block.compareTo(conclusiveAfter.getOrDefault(chain, block)) > 0;
   }
 
   /** Returns whether the xT is ready and not paused, and records when it became so. */
   boolean checkReady(Instant now) {
     var mayRun = !isPaused && isReady(now);
-    if (isPaused || !after.isEmpty()) {
+    if (isPaused || !predecessors.isEmpty()) {
       readyAt = Instant.MAX;
     } else if (mayRun && now.isBefore(readyAt)) {
       readyAt = now;
@@ -144,19 +144,19 @@ final class PendingXt {
   }
 
   /** Returns whether the xT is in an attempt, or waits only for its rollups to be free. */
-  boolean isInLine(Instant now) {
-    var hasTurn = !isQueued && !isWithdrawn;
-    return (hasTurn || isReady(now)) && !isPaused && setbacks == 0 && after.isEmpty();
+  boolean isInBacklog(Instant now) {
+    var isRunning = !isQueued && !isWithdrawn;
+    return (isRunning || isReady(now)) && !isPaused && retries == 0 && predecessors.isEmpty();
   }
 
   /** Returns whether the xT is low-priority: it lacks reputation or is throttled. */
-  boolean isTail() {
+  boolean isLowPriority() {
     return !stored.covered() || suspicion > 0;
   }
 
   /** Returns whether the xT may wait long, and so is exempt from per-rollup window capacity. */
   boolean mayWaitLong() {
-    return suspicion >= Strikes.ONE_STRIKE || !after.isEmpty();
+    return suspicion >= Strikes.ONE_STRIKE || !predecessors.isEmpty();
   }
 
   boolean isHeavy() {
@@ -170,7 +170,7 @@ final class PendingXt {
 
   /** Sets the penalty level, raised to that of any nonce predecessor, which must run first. */
   void suspect(int own) {
-    suspicion = after.stream().mapToInt(it -> it.suspicion).reduce(own, Math::max);
+    suspicion = predecessors.stream().mapToInt(it -> it.suspicion).reduce(own, Math::max);
   }
 
   /** Orders xTs round-robin by caller, preserving the order of each caller's xTs. */
@@ -181,7 +181,7 @@ final class PendingXt {
     return xts.stream()
         .sorted(
             Comparator.<PendingXt>comparingInt(xt -> rounds.getOrDefault(xt, 0))
-                .thenComparing(xt -> xt.inLineSince))
+                .thenComparing(xt -> xt.waitingSince))
         .toList();
   }
 
@@ -189,14 +189,14 @@ final class PendingXt {
   void sendCallerToTheBack(List<PendingXt> line, Instant now) {
     line.stream()
         .filter(xt -> !xt.equals(this) && xt.stored.caller().equals(stored.caller()))
-        .forEach(xt -> xt.inLineSince = now);
+        .forEach(xt -> xt.waitingSince = now);
   }
 
   /** Records a successful solo simulation and the messages that it found. */
   void passed(List<MailboxMessage> messages) {
     screening = Screening.PASSED;
     seeds = messages;
-    judgedAfter.clear();
+    conclusiveAfter.clear();
   }
 
   /**
@@ -209,9 +209,9 @@ final class PendingXt {
     if (worksAlone) {
       // The xTs that made this xT fail stay in the draft until the next block.
       notBefore = nextBlockAt;
-      setbacks++;
+      retries++;
     }
-    return worksAlone && (wasLate || isHeavy() || setbacks > FREE_SETBACKS);
+    return worksAlone && (wasLate || isHeavy() || retries > FREE_RETRIES);
   }
 
   /**
@@ -220,7 +220,7 @@ final class PendingXt {
    */
   void screenLater(Instant earliest, Instant now) {
     screening = Screening.NEEDED;
-    screenAt = Collections.max(List.of(earliest, afterSetback(now)));
+    screenAt = Collections.max(List.of(earliest, nextBackoff(now)));
   }
 
   /** Schedules a solo simulation to find the xT's messages, unless it already had one. */
@@ -231,10 +231,10 @@ final class PendingXt {
   /** Penalizes the xT and excludes it from bundles, with exponential backoff. */
   void strike(Instant now) {
     strikes++;
-    notBefore = afterSetback(now);
+    notBefore = nextBackoff(now);
   }
 
-  private Instant afterSetback(Instant now) {
-    return now.plusMillis(100L << Math.min(setbacks++, 20));
+  private Instant nextBackoff(Instant now) {
+    return now.plusMillis(100L << Math.min(retries++, 20));
   }
 }

@@ -25,7 +25,7 @@ final class PlannedRollup {
   private static final Duration AFTER_FAILURE = Duration.ofMillis(250);
 
   /** A sequencer's announcement of its next block, with times on the queue's clock. */
-  record NextBlock(AnnouncedBlock block, Instant askedAt, Instant votesUntil, Instant dueAt) {}
+  record NextBlock(AnnouncedBlock block, Instant requestedAt, Instant votesUntil, Instant dueAt) {}
 
   /** The budget of time that this rollup may lose in failed attempts. */
   final TokenBucket waste = new TokenBucket();
@@ -35,9 +35,9 @@ final class PlannedRollup {
 
   private final ChainId chain;
   private Optional<NextBlock> next = Optional.empty();
-  private Instant askAt = Instant.MIN;
-  private Instant askedAt = Instant.MIN;
-  private boolean isAsked;
+  private Instant nextRequestAt = Instant.MIN;
+  private Instant requestedAt = Instant.MIN;
+  private boolean isRequestPending;
   private boolean hasFailed;
   private long blockSeconds = 1;
 
@@ -60,41 +60,42 @@ final class PlannedRollup {
    * since}. The head does not advance before the block is due.
    */
   Optional<NextBlock> next(Instant since) {
-    return next.filter(it -> since.isBefore(it.dueAt()) || !it.askedAt().isBefore(since));
+    return next.filter(it -> since.isBefore(it.dueAt()) || !it.requestedAt().isBefore(since));
   }
 
   /** Requests the next block from the sequencer when due, unless a request is in flight. */
-  void ask(DueWork work, Instant now) {
-    if (!work.waitsFor(askAt, now) && !isAsked) {
-      isAsked = true;
-      askedAt = now;
+  void requestNextBlock(DueWork work, Instant now) {
+    if (!work.waitsFor(nextRequestAt, now) && !isRequestPending) {
+      isRequestPending = true;
+      requestedAt = now;
       work.start(new PlanningTask.Announce(chain));
     }
   }
 
-  boolean isAsked() {
-    return isAsked;
+  boolean isRequestPending() {
+    return isRequestPending;
   }
 
-  Instant askAt() {
-    return askAt;
+  Instant nextRequestAt() {
+    return nextRequestAt;
   }
 
-  void announced(AnnouncedBlock block, Instant answeredAt, Instant now) {
-    var dueAt = answeredAt.plus(block.dueIn());
-    next = Optional.of(new NextBlock(block, askedAt, answeredAt.plus(block.votesFor()), dueAt));
-    askAt = Collections.max(List.of(dueAt, now.plus(POLL)));
+  void announced(AnnouncedBlock block, Instant respondedAt, Instant now) {
+    var dueAt = respondedAt.plus(block.dueIn());
+    next =
+        Optional.of(new NextBlock(block, requestedAt, respondedAt.plus(block.votesFor()), dueAt));
+    nextRequestAt = Collections.max(List.of(dueAt, now.plus(POLL)));
     var seconds = Math.ceilDiv(block.votesFor().toMillis(), 1000);
-    blockSeconds = Math.clamp(seconds, blockSeconds, Turn.PATIENCE.toSeconds());
-    isAsked = false;
+    blockSeconds = Math.clamp(seconds, blockSeconds, Attempt.PATIENCE.toSeconds());
+    isRequestPending = false;
     hasFailed = false;
   }
 
   /** Records that the sequencer or the planning node did not respond. */
   void failed(boolean wasAnnouncement, Instant now) {
     next = Optional.empty();
-    askAt = now.plus(AFTER_FAILURE);
-    isAsked &= !wasAnnouncement;
+    nextRequestAt = now.plus(AFTER_FAILURE);
+    isRequestPending &= !wasAnnouncement;
     hasFailed = true;
   }
 
@@ -103,9 +104,9 @@ final class PlannedRollup {
   }
 
   /** Invalidates the cached next block after a vote has shown it to be stale. */
-  void forgetNext() {
+  void invalidateNext() {
     next = Optional.empty();
-    askAt = Instant.MIN;
+    nextRequestAt = Instant.MIN;
   }
 
   void committed(Bundle bundle, Slot slot, CandidateRef candidate) {
@@ -115,14 +116,14 @@ final class PlannedRollup {
     drafted = candidate;
     draftedIn = slot;
     if (next.filter(it -> !isDrafted(it.block())).isPresent()) {
-      forgetNext();
+      invalidateNext();
     }
     var partners = new TreeSet<>(bundle.chains());
     partners.remove(chain);
-    for (var place = 0; place < bundle.size(); place++) {
-      var xt = bundle.xts().get(place);
+    for (var index = 0; index < bundle.size(); index++) {
+      var xt = bundle.xts().get(index);
       draft.add(
-          new SignedLeg(xt.id(), partners, bundle.inboxOf(place, chain), xt.transactionsOn(chain)));
+          new SignedLeg(xt.id(), partners, bundle.inboxOf(index, chain), xt.transactionsOn(chain)));
     }
   }
 

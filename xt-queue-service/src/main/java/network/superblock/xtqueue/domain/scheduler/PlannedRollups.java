@@ -26,8 +26,8 @@ final class PlannedRollups {
   }
 
   /** Returns the rollups whose next-block request still awaits the sequencer or planning node. */
-  List<ChainId> asked() {
-    return byChain.keySet().stream().filter(chain -> get(chain).isAsked()).toList();
+  List<ChainId> withPendingRequest() {
+    return byChain.keySet().stream().filter(chain -> get(chain).isRequestPending()).toList();
   }
 
   /**
@@ -39,7 +39,7 @@ final class PlannedRollups {
     for (var chain : chains) {
       var rollup = get(chain);
       rollup.next(since).ifPresent(next -> blocks.put(chain, next));
-      rollup.ask(work, now);
+      rollup.requestNextBlock(work, now);
     }
     return blocks.size() == chains.size() ? blocks : Collections.emptySortedMap();
   }

@@ -28,28 +28,29 @@ import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 final class RollupGroup {
 
   /** The minimum time assumed when sizing a bundle, even if it is too late for its block. */
-  private static final Duration LEAST_TIME = Duration.ofMillis(200);
+  private static final Duration MIN_TIME = Duration.ofMillis(200);
 
   /** How long demand outlasts a commit, to bridge the gap between a wallet's sequential xTs. */
   private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
 
   /** Consecutive late attempts tolerated while the bundle size adapts to a slow machine. */
-  private static final int LATE_BY_CHANCE = 3;
+  private static final int TOLERATED_LATE_ATTEMPTS = 3;
 
-  private static final Comparator<PendingXt> BY_DOUBT =
+  private static final Comparator<PendingXt> BY_LIKELY_FAULT =
       Comparator.comparing(PendingXt::isHeavy)
           .thenComparingInt(xt -> xt.suspicion)
           .thenComparingLong(xt -> xt.gas);
 
   /** A new attempt to commit a bundle, with its xTs and the planner to run. */
-  record Plan(SortedSet<ChainId> chains, Turn turn, List<PendingXt> xts, BundlePlanner planner) {}
+  record Plan(
+      SortedSet<ChainId> chains, Attempt attempt, List<PendingXt> xts, BundlePlanner planner) {}
 
   final SortedSet<ChainId> chains;
   final Strikes strikes = new Strikes();
   final OverloadDetector overload = new OverloadDetector();
 
   /** When the demand of each penalty level expires. */
-  private final SortedMap<Integer, Instant> wantedUntil = new TreeMap<>();
+  private final SortedMap<Integer, Instant> demandExpiry = new TreeMap<>();
 
   /** When the group started waiting for an attempt with xTs ready. */
   Instant waitsSince = Instant.MAX;
@@ -71,18 +72,18 @@ final class RollupGroup {
   }
 
   /** Counts the rollups over their budget of wasted time. Each raises the xTs' penalty level. */
-  private int wasteful(Instant now) {
+  private int countOverBudget(Instant now) {
     return (int) chains.stream().filter(it -> !rollups.get(it).waste.holds(0, now)).count();
   }
 
-  void wantedBy(int suspicion, Instant until) {
-    wantedUntil.merge(suspicion, until, (old, _) -> old.isAfter(until) ? old : until);
+  void recordDemand(int suspicion, Instant until) {
+    demandExpiry.merge(suspicion, until, (old, _) -> old.isAfter(until) ? old : until);
   }
 
   /** Returns the lowest penalty level among the group's xTs that compete for the rollups. */
   Optional<Integer> leastSuspicion(Instant now) {
-    wantedUntil.values().removeIf(now::isAfter);
-    return wantedUntil.keySet().stream().findFirst().map(it -> it + wasteful(now));
+    demandExpiry.values().removeIf(now::isAfter);
+    return demandExpiry.keySet().stream().findFirst().map(it -> it + countOverBudget(now));
   }
 
   /**
@@ -91,7 +92,7 @@ final class RollupGroup {
    * others.
    */
   boolean hasTimeFor(int suspicion, Map<ChainId, Integer> least, Instant now) {
-    var own = suspicion + wasteful(now);
+    var own = suspicion + countOverBudget(now);
     return chains.stream()
         .allMatch(chain -> {
           var steps = own - least.getOrDefault(chain, own);
@@ -115,7 +116,7 @@ final class RollupGroup {
     }
     var next = blocks.values();
     var votesUntil = Collections.min(next.stream().map(NextBlock::votesUntil).toList());
-    var time = Collections.max(List.of(Duration.between(now, votesUntil), LEAST_TIME));
+    var time = Collections.max(List.of(Duration.between(now, votesUntil), MIN_TIME));
     var timestamp = next.stream().mapToLong(it -> it.block().timestamp()).max().orElseThrow();
     var draft = bases.values().stream().flatMap(base -> base.draft().stream()).toList();
     var draftGas = draft.stream().mapToLong(it -> LegBudget.gasLimitOf(it.transactions())).sum();
@@ -126,16 +127,16 @@ final class RollupGroup {
     }
     var dueAt = Collections.min(next.stream().map(NextBlock::dueAt).toList());
     // Policy or prices may have changed since an xT's quote. Defer such xTs without a penalty.
-    if (batch.xts().stream().anyMatch(xt -> !xt.obeys(bases))) {
-      ready.stream().filter(xt -> !xt.obeys(bases)).forEach(xt -> xt.screenLater(dueAt, now));
+    if (batch.xts().stream().anyMatch(xt -> !xt.meetsPolicy(bases))) {
+      ready.stream().filter(xt -> !xt.meetsPolicy(bases)).forEach(xt -> xt.screenLater(dueAt, now));
       return plan(ready.stream().filter(xt -> xt.isReady(now)).toList(), slot, now);
     }
     batch.xts().forEach(xt -> xt.sendCallerToTheBack(ready, now));
 
     waitsSince = Instant.MAX;
-    var turn = new Turn(now, time, dueAt, draftGas, batch.isFull());
-    var planner = new BundlePlanner(batch.candidates(), bases, turn.votesUntil());
-    return Optional.of(new Plan(chains, turn, batch.xts(), planner));
+    var attempt = new Attempt(now, time, dueAt, draftGas, batch.isFull());
+    var planner = new BundlePlanner(batch.candidates(), bases, attempt.votesUntil());
+    return Optional.of(new Plan(chains, attempt, batch.xts(), planner));
   }
 
   /**
@@ -145,7 +146,7 @@ final class RollupGroup {
   private boolean comesInTime(ChainId chain, NextBlock next, Slot slot, Instant now) {
     var rollup = rollups.get(chain);
     var left = Duration.between(now, next.votesUntil());
-    var least = pace.leastTime(rollup.blockTime());
+    var least = pace.minLeadTime(rollup.blockTime());
     if (rollup.draftOf(next.block()).isEmpty()) {
       return left.compareTo(least) >= 0
           || waitsSince.isBefore(next.dueAt().minus(rollup.blockTime()));
@@ -158,7 +159,7 @@ final class RollupGroup {
   private Batch choose(List<PendingXt> ready, long allowance, boolean hasDraft, Instant now) {
     var struck =
         ready.stream()
-            .filter(xt -> xt.strikes > 0 && xt.after.isEmpty())
+            .filter(xt -> xt.strikes > 0 && xt.predecessors.isEmpty())
             .min(Comparator.comparingInt(xt -> xt.strikes));
     if (struck.isPresent() && !hasDraft) {
       return new Batch(List.of(struck.get()), false);
@@ -175,69 +176,69 @@ final class RollupGroup {
     var seeds = planner.seeds();
     var failed = planner.failed();
     var isLate =
-        now.plus(pace.leastTime(blockTime()).dividedBy(2)).isAfter(plan.turn().votesUntil());
+        now.plus(pace.minLeadTime(blockTime()).dividedBy(2)).isAfter(plan.attempt().votesUntil());
     var hasWasted = false;
     for (var xt : plan.xts()) {
       xt.seeds = requireNonNull(seeds.get(xt.id));
 
       var keepsFailing =
-          failed.contains(xt.id) && xt.failedInPlan(plan.turn().dueAt(), isLate, now);
-      if (keepsFailing || planner.isLongConversation(xt.id)) {
+          failed.contains(xt.id) && xt.failedInPlan(plan.attempt().dueAt(), isLate, now);
+      if (keepsFailing || planner.exceededRoundLimit(xt.id)) {
         strikes.add(xt, now);
         hasWasted = true;
       }
     }
     var bundle = planner.bundle();
-    bundle.ifPresent(_ -> pace.planned(planner.gasLimitsOfAFullBlock()));
+    bundle.ifPresent(_ -> pace.planned(planner.fullBlockGasLimits()));
     if (bundle.isEmpty() && failed.isEmpty()) {
       // The draft has exhausted a batcher's byte limit, so wait for the next block.
-      notBefore = plan.turn().dueAt();
+      notBefore = plan.attempt().dueAt();
     }
     // An offer too late for its block also wastes the next block. On a slow machine every offer is
     // that late, so only every second one is abandoned.
     var isGivenUp = isLate && lateInARow % 2 == 0;
     if (hasWasted) {
-      chargeSuspects(plan.turn().costAt(now), now);
+      chargeSuspects(plan.attempt().costAt(now), now);
     } else if (isGivenUp) {
-      ended(new Ending.Late(Set.of()), plan.turn(), plan.xts(), now);
+      ended(new AttemptOutcome.Late(Set.of()), plan.attempt(), plan.xts(), now);
     }
     return bundle.filter(_ -> !isGivenUp);
   }
 
   /** Updates the gas rate, penalties and time budgets according to an attempt's outcome. */
-  void ended(Ending ending, Turn turn, List<PendingXt> xts, Instant now) {
-    var gas = turn.draftGas() + Batch.gasOf(xts);
-    switch (ending) {
-      case Ending.Committed _ -> {
-        pace.grow(turn, gas, blockTime(), now);
+  void ended(AttemptOutcome outcome, Attempt attempt, List<PendingXt> xts, Instant now) {
+    var gas = attempt.draftGas() + Batch.gasOf(xts);
+    switch (outcome) {
+      case AttemptOutcome.Committed _ -> {
+        pace.grow(attempt, gas, blockTime(), now);
         overload.served(xts.size(), now);
         lateInARow = 0;
-        xts.forEach(xt -> wantedBy(xt.suspicion, now.plus(ACTIVE_FOR)));
+        xts.forEach(xt -> recordDemand(xt.suspicion, now.plus(ACTIVE_FOR)));
       }
-      case Ending.Late(var behind) -> {
+      case AttemptOutcome.Late(var responsible) -> {
         if (xts.size() > 1) {
-          pace.shrink(turn, gas);
+          pace.shrink(attempt, gas);
         }
         overload.served(0, now);
-        notBefore = turn.dueAt();
+        notBefore = attempt.dueAt();
         lateInARow++;
         strikes.late(xts, now);
         // A slow machine makes any bundle late, so often no xT is at fault.
         xts.reversed().stream()
-            .max(BY_DOUBT)
-            .filter(xt -> xt.isHeavy() || xt.strikes > 0 || lateInARow > LATE_BY_CHANCE)
+            .max(BY_LIKELY_FAULT)
+            .filter(xt -> xt.isHeavy() || xt.strikes > 0 || lateInARow > TOLERATED_LATE_ATTEMPTS)
             .ifPresent(xt -> strikes.add(xt, now));
-        charge(xts, behind, turn.costAt(now), now);
+        charge(xts, responsible, attempt.costAt(now), now);
       }
-      case Ending.Spoiled(var culprit, var voters) -> {
+      case AttemptOutcome.Spoiled(var culprit, var voters) -> {
         strikes.add(culprit, xts.stream().takeWhile(xt -> !xt.equals(culprit)).toList(), now);
-        charge(List.of(culprit), voters, turn.costAt(now), now);
+        charge(List.of(culprit), voters, attempt.costAt(now), now);
       }
-      case Ending.Unavailable(var away) -> {
-        notBefore = turn.dueAt();
-        charge(xts, away, turn.costAt(now), now);
+      case AttemptOutcome.Unavailable(var unavailable) -> {
+        notBefore = attempt.dueAt();
+        charge(xts, unavailable, attempt.costAt(now), now);
       }
-      case Ending.Interrupted _ -> {}
+      case AttemptOutcome.Interrupted _ -> {}
     }
   }
 
@@ -246,14 +247,15 @@ final class RollupGroup {
    * If no xT was throttled before, also charges the rollups, since a malicious rollup could blame
    * one honest xT after another.
    *
-   * @param behind the rollups to charge; empty means the whole group
+   * @param responsible the rollups to charge; empty means the whole group
    */
-  void charge(List<PendingXt> causes, Set<ChainId> behind, Duration lost, Instant now) {
+  void charge(List<PendingXt> causes, Set<ChainId> responsible, Duration lost, Instant now) {
 
     if (causes.stream().allMatch(xt -> xt.suspicion == 0)) {
-      (behind.isEmpty() ? chains : behind).forEach(it -> rollups.get(it).waste.take(lost, now));
+      (responsible.isEmpty() ? chains : responsible)
+          .forEach(it -> rollups.get(it).waste.take(lost, now));
     }
-    if (wasteful(now) > 0 || causes.stream().anyMatch(xt -> xt.suspicion + xt.strikes > 0)) {
+    if (countOverBudget(now) > 0 || causes.stream().anyMatch(xt -> xt.suspicion + xt.strikes > 0)) {
       chargeSuspects(lost, now);
     }
   }

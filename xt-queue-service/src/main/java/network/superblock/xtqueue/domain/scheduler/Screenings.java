@@ -31,10 +31,10 @@ final class Screenings {
   private final XtWindow window;
   private final PlannedRollups rollups;
   private final DueWork work;
-  private final TurnOrder order;
+  private final AttemptOrder order;
   private final Map<PlanningTask.Screen, PendingXt> running = new HashMap<>();
 
-  Screenings(XtWindow window, PlannedRollups rollups, DueWork work, TurnOrder order) {
+  Screenings(XtWindow window, PlannedRollups rollups, DueWork work, AttemptOrder order) {
     this.order = order;
     this.window = window;
     this.rollups = rollups;
@@ -46,12 +46,12 @@ final class Screenings {
     var needing =
         window.byRank().stream()
             .filter(xt -> xt.screening == Screening.NEEDED && !xt.isPaused)
-            .filter(xt -> xt.isWaiting(now) && xt.after.isEmpty())
+            .filter(xt -> xt.isWaiting(now) && xt.predecessors.isEmpty())
             .toList();
     var line = new ArrayList<>(PendingXt.byCaller(needing));
-    line.sort(Comparator.comparing(PendingXt::isTail).thenComparingInt(xt -> xt.setbacks));
+    line.sort(Comparator.comparing(PendingXt::isLowPriority).thenComparingInt(xt -> xt.retries));
     for (var xt : line) {
-      if (!work.waitsFor(xt.screenAt, now) && hasRoomFor(xt)) {
+      if (!work.waitsFor(xt.screenAt, now) && hasCapacityFor(xt)) {
         var blocks = rollups.nextBlocks(xt.chains, xt.screenAt, now);
         if (!blocks.isEmpty()) {
           start(xt, blocks, now);
@@ -60,7 +60,7 @@ final class Screenings {
     }
   }
 
-  private boolean hasRoomFor(PendingXt xt) {
+  private boolean hasCapacityFor(PendingXt xt) {
     var near =
         running.values().stream()
             .filter(it -> !Collections.disjoint(it.chains, xt.chains))
@@ -70,14 +70,14 @@ final class Screenings {
             .filter(it -> it.chains.equals(xt.chains))
             .map(it -> it.stored.caller())
             .toList();
-    var places = callers.contains(xt.stored.caller()) ? OPEN_TO_ALL : PER_GROUP;
-    return near.size() < PER_CHAIN && callers.size() < places;
+    var capacity = callers.contains(xt.stored.caller()) ? OPEN_TO_ALL : PER_GROUP;
+    return near.size() < PER_CHAIN && callers.size() < capacity;
   }
 
   private void start(PendingXt xt, SortedMap<ChainId, NextBlock> next, Instant now) {
     var blocks = new TreeMap<ChainId, AnnouncedBlock>();
     next.forEach((chain, it) -> blocks.put(chain, it.block()));
-    xt.chains.forEach(on -> xt.judgedAfter.putIfAbsent(on, rollups.get(on).lastCommitted()));
+    xt.chains.forEach(on -> xt.conclusiveAfter.putIfAbsent(on, rollups.get(on).lastCommitted()));
     xt.screening = Screening.RUNNING;
     xt.screenAt = now;
     var chains = xt.request().transactions().stream().map(TransactionRequest::chain).toList();
@@ -88,22 +88,22 @@ final class Screenings {
   }
 
   /** Completes a solo simulation. Penalizes the xT if the simulation was slow and failed. */
-  void ended(PlanningTask.Screen task, boolean isAnswered, Instant now) {
+  void ended(PlanningTask.Screen task, boolean hasResponse, Instant now) {
     var xt = requireNonNull(running.remove(task));
     var took = Duration.between(xt.screenAt, now);
-    if (isAnswered && window.recall(xt.id).filter(xt::equals).isPresent()) {
-      judge(xt, task, now);
+    if (hasResponse && window.recall(xt.id).filter(xt::equals).isPresent()) {
+      applyResult(xt, task, now);
     } else {
       xt.screenLater(now, now);
     }
-    var wasSlow = took.compareTo(Turn.PATIENCE) > 0 && task.planner().hasRunEverywhere();
+    var wasSlow = took.compareTo(Attempt.PATIENCE) > 0 && task.planner().hasRunEverywhere();
     if (wasSlow && xt.screening != Screening.PASSED) {
       order.group(xt.chains).strikes.add(xt, now);
       order.group(xt.chains).chargeSuspects(took, now);
     }
   }
 
-  private void judge(PendingXt xt, PlanningTask.Screen task, Instant now) {
+  private void applyResult(PendingXt xt, PlanningTask.Screen task, Instant now) {
     var objection = task.planner().objection();
     if (objection.isEmpty()) {
       xt.passed(task.planner().messages());
@@ -112,11 +112,12 @@ final class Screenings {
     // The xT may depend on a draft, which may simulate differently, so wait until it is mined.
     var lacksADraft =
         task.blocks().entrySet().stream()
-            .filter(each -> !xt.isJudgedIn(each.getKey(), each.getValue().number()))
-            .map(each -> rollups.get(each.getKey()).askAt())
+            .filter(each -> !xt.isConclusiveIn(each.getKey(), each.getValue().number()))
+            .map(each -> rollups.get(each.getKey()).nextRequestAt())
             .max(Comparator.naturalOrder());
     var mayWait =
-        task.planner().isUnderpriced(xt.request()) && !window.crowding.contains(xt.stored.caller());
+        task.planner().isUnderpriced(xt.request())
+            && !window.callersAtQuota.contains(xt.stored.caller());
     if (mayWait || objection.get().mayRunAgain() || lacksADraft.isPresent() || xt.mayStart) {
       xt.screenLater(lacksADraft.orElse(now), now);
     } else {

@@ -18,11 +18,11 @@ import network.superblock.protocol.queue.CallerName;
  */
 final class Strikes {
 
-  private static final Duration MEMORY = Duration.ofMinutes(5);
-  private static final int KEPT = 64;
+  private static final Duration RETENTION = Duration.ofMinutes(5);
+  private static final int MAX_ENTRIES = 64;
 
   /** Once this many callers are penalized, all callers without an API key count as one. */
-  private static final int CROWD = 8;
+  private static final int SYBIL_THRESHOLD = 8;
 
   /** The penalty level of an xT whose owner has one penalty. */
   static final int ONE_STRIKE = 2;
@@ -59,11 +59,14 @@ final class Strikes {
   /** Penalizes an xT, and records the callers of the xTs before it, which may be the cause. */
   void add(PendingXt xt, List<PendingXt> ahead, Instant now) {
     var callers =
-        ahead.stream().filter(it -> it.isTail() == xt.isTail()).map(it -> it.stored.caller());
+        ahead.stream()
+            .filter(it -> it.isLowPriority() == xt.isLowPriority())
+            .map(it -> it.stored.caller());
     xt.strike(now);
     recent.add(
-        new Strike(xt.owners, xt.stored.caller(), xt.credit(), callers.toList(), now.plus(MEMORY)));
-    if (recent.size() > KEPT) {
+        new Strike(
+            xt.owners, xt.stored.caller(), xt.credit(), callers.toList(), now.plus(RETENTION)));
+    if (recent.size() > MAX_ENTRIES) {
       recent.remove();
     }
   }
@@ -71,7 +74,7 @@ final class Strikes {
   /**
    * Returns an xT's penalty level: 1 if it resembles an offender, 2 for one penalty, 3 for more.
    */
-  int against(PendingXt xt, Instant now) {
+  int levelOf(PendingXt xt, Instant now) {
     recent.removeIf(strike -> strike.until().isBefore(now));
     var ofOwners = 0;
     var callers = new HashSet<CallerName>();
@@ -84,7 +87,7 @@ final class Strikes {
     var caller = xt.stored.caller();
     var isAlike =
         callers.contains(caller)
-            || (callers.size() >= CROWD && caller instanceof CallerName.IpAddress);
+            || (callers.size() >= SYBIL_THRESHOLD && caller instanceof CallerName.IpAddress);
     var own = Math.max(ofOwners, xt.strikes);
     return own > 0 ? Math.min(own + 1, ONE_STRIKE + 1) : isAlike ? 1 : 0;
   }

@@ -23,7 +23,7 @@ final class TokenBucket {
   void take(Duration waste, Instant now) {
     var missing = Math.clamp(Duration.between(now, fullAt).toMillis(), 0, MILLIS_TO_FILL);
     // Cap the charge, so that a pause of this process does not count as wasted time.
-    var taken = Math.clamp(waste.toMillis(), 0, Turn.PATIENCE.toMillis());
+    var taken = Math.clamp(waste.toMillis(), 0, Attempt.PATIENCE.toMillis());
     fullAt = Collections.max(List.of(fullAt, now.plusMillis(missing + taken * PARTS)));
   }
 

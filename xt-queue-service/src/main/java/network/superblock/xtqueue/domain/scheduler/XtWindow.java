@@ -24,7 +24,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.CallerName;
-import network.superblock.xtqueue.domain.scheduler.OfferScheduler.Room;
+import network.superblock.xtqueue.domain.scheduler.OfferScheduler.CandidateQuery;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WaitingXt;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WindowXt;
 import network.superblock.xtqueue.domain.status.OpenSlot;
@@ -41,11 +41,11 @@ final class XtWindow {
    * Capacity shared among callers. A caller may add an xT only while it holds less than is free
    * (dynamic thresholds, as in a network switch's buffer), so a few callers cannot take it all.
    */
-  private static final class Places {
+  private static final class Quota {
     private final Map<CallerName, Integer> held = new HashMap<>();
     private int free;
 
-    Places(int free) {
+    Quota(int free) {
       this.free = free;
     }
 
@@ -60,7 +60,7 @@ final class XtWindow {
   }
 
   /** One lane's capacity. xTs backed by reputation have their own, which new keys cannot use. */
-  private record Half(Places all, Map<ChainId, Places> byChain) {
+  private record Lane(Quota all, Map<ChainId, Quota> byChain) {
     boolean admits(ChainId chain, CallerName caller) {
       return all.admits(caller) && byChain.containsKey(chain) && byChain.get(chain).admits(caller);
     }
@@ -72,7 +72,7 @@ final class XtWindow {
   }
 
   /** The callers that have used up their quota, and may have many more xTs in the store. */
-  final Set<CallerName> crowding = new HashSet<>();
+  final Set<CallerName> callersAtQuota = new HashSet<>();
 
   private final OfferScheduler.Store store;
   private final OfferRules rules;
@@ -147,17 +147,17 @@ final class XtWindow {
   }
 
   private void fill(OpenSlot slot, Instant now) {
-    var rooms = new ArrayList<Room>();
-    crowding.clear();
+    var queries = new ArrayList<CandidateQuery>();
+    callersAtQuota.clear();
     orderByNonces();
-    var covered = count(true, slot, rooms);
-    var others = count(false, slot, rooms);
-    var candidates = rooms.isEmpty() ? List.<WaitingXt>of() : store.candidates(rooms, now);
+    var covered = count(true, slot, queries);
+    var others = count(false, slot, queries);
+    var candidates = queries.isEmpty() ? List.<WaitingXt>of() : store.candidates(queries, now);
     var chosen = new ArrayList<XtId>();
     for (var xt : candidates.stream().sorted(Comparator.comparingLong(WaitingXt::rank)).toList()) {
-      var half = xt.covered() ? covered : others;
-      if (xt.chains().stream().anyMatch(chain -> half.admits(chain, xt.caller()))) {
-        half.take(xt.chains(), xt.caller());
+      var lane = xt.covered() ? covered : others;
+      if (xt.chains().stream().anyMatch(chain -> lane.admits(chain, xt.caller()))) {
+        lane.take(xt.chains(), xt.caller());
         chosen.add(xt.id());
       }
     }
@@ -170,24 +170,24 @@ final class XtWindow {
   }
 
   /** Computes one lane's usage, and adds a query for each rollup with free capacity. */
-  private Half count(boolean covered, OpenSlot slot, List<Room> rooms) {
-    var half = new Half(new Places(rules.maxOffers()), new TreeMap<>());
-    slot.chains().forEach(chain -> half.byChain().put(chain, new Places(rules.maxPerChain())));
+  private Lane count(boolean covered, OpenSlot slot, List<CandidateQuery> queries) {
+    var lane = new Lane(new Quota(rules.maxOffers()), new TreeMap<>());
+    slot.chains().forEach(chain -> lane.byChain().put(chain, new Quota(rules.maxPerChain())));
     byRank.stream()
         .filter(xt -> xt.stored.covered() == covered && !xt.isWithdrawn)
-        .forEach(xt -> half.take(xt.mayWaitLong() ? Set.of() : xt.chains, xt.stored.caller()));
-    half.byChain()
-        .forEach((chain, places) -> {
+        .forEach(xt -> lane.take(xt.mayWaitLong() ? Set.of() : xt.chains, xt.stored.caller()));
+    lane.byChain()
+        .forEach((chain, quota) -> {
           var full =
-              half.all().held.keySet().stream().filter(it -> !half.admits(chain, it)).toList();
-          crowding.addAll(full);
-          if (half.all().free > 0 && places.free > 0) {
-            rooms.add(
-                new Room(
-                    chain, covered, places.free, full.stream().map(CallerName::value).toList()));
+              lane.all().held.keySet().stream().filter(it -> !lane.admits(chain, it)).toList();
+          callersAtQuota.addAll(full);
+          if (lane.all().free > 0 && quota.free > 0) {
+            queries.add(
+                new CandidateQuery(
+                    chain, covered, quota.free, full.stream().map(CallerName::value).toList()));
           }
         });
-    return half;
+    return lane;
   }
 
   private PendingXt add(WindowXt stored, Instant now) {
@@ -218,7 +218,8 @@ final class XtWindow {
     var last = new HashMap<Account, PendingXt>();
     for (var xt : byRank) {
       if (!xt.isWithdrawn) {
-        xt.after = xt.accounts.stream().map(last::get).filter(Objects::nonNull).distinct().toList();
+        xt.predecessors =
+            xt.accounts.stream().map(last::get).filter(Objects::nonNull).distinct().toList();
         xt.accounts.forEach(account -> last.put(account, xt));
       }
     }

@@ -8,10 +8,10 @@
  * <p>{@link OfferScheduler} keeps the best xTs in an {@link XtWindow}, and schedules the attempts
  * of each group of rollups. It calls a blocking store, and delegates other I/O as a {@link
  * PlanningTask}: request a rollup's next block, plan a {@link Batch}, or simulate one xT alone.
- * {@link TurnOrder} picks the next {@link RollupGroup}, which selects its xTs. {@link Pace} sizes
- * the batch. Each {@link Turn} has one {@link Ending}. {@link Strikes} tracks offenders, and a
- * {@link TokenBucket} bounds the time that they waste. An overloaded group reports its {@link
- * Backlog}, which the queue uses to shed load.
+ * {@link AttemptOrder} picks the next {@link RollupGroup}, which selects its xTs. {@link Pace}
+ * sizes the batch. Each {@link Attempt} has one {@link AttemptOutcome}. {@link Strikes} tracks
+ * offenders, and a {@link TokenBucket} bounds the time that they waste. An overloaded group reports
+ * its {@link Backlog}, which the queue uses to shed load.
  *
  * <p>{@link XtEventApplier} converts Kafka records into events, with which {@link XtLifecycle}
  * moves an xT through QUEUED, STARTED, COMMITTED, INCLUDED, SETTLED, PUBLISHED and FINALIZED. Until

@@ -20,7 +20,7 @@ public sealed interface XtEvent {
 
   /** Returns what a decision means for each xT of its bundle. */
   static XtEvent of(SlotRecord.Decided end) {
-    return end.putsOff() && end.decision() instanceof Decision.Abort abort
+    return end.defersXts() && end.decision() instanceof Decision.Abort abort
         ? new PutOff(end.instance(), abort)
         : new DecidedAs(end.instance(), end.decision());
   }

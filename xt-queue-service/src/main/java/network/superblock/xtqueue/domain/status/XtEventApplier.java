@@ -214,7 +214,7 @@ public final class XtEventApplier {
    */
   private void decide(SlotRecord.Decided decided, Instant at) {
     for (var id : decided.xts()) {
-      if (!decided.putsOff()) {
+      if (!decided.defersXts()) {
         entries.computeIfPresent(id, (_, entry) -> entry.notOffered());
       }
       apply(id, XtEvent.of(decided), at);
@@ -288,11 +288,11 @@ public final class XtEventApplier {
     var finalized = new FinalizedOnL1(superblock.number(), superblock.l1Transaction());
     var published = new PublishedOnL1(superblock.number(), superblock.l1Transaction());
     for (var id : loaded.keySet()) {
-      apply(id, isFirm(entry(id)) ? finalized : published, at);
+      apply(id, areLegsFinalized(entry(id)) ? finalized : published, at);
     }
   }
 
-  private boolean isFirm(XtEntry xt) {
+  private boolean areLegsFinalized(XtEntry xt) {
     var blocks = xt.instance().map(inclusions::get).orElse(Set.of());
     return xt.constraints().participants().stream()
         .filter(finality::containsKey)

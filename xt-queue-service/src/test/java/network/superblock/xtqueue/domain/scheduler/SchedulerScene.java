@@ -253,7 +253,7 @@ final class SchedulerScene implements OfferScheduler.Store {
     slot = new OpenSlot(slot.slot(), slot.chains(), slot.next().next());
     var start = new SlotRecord.StartSc(instance, offer.bundle());
     var end = new SlotRecord.Decided(instance, offer.bundle().ids(), decision);
-    scheduler.folded(List.of(start, end), changes, now);
+    scheduler.applied(List.of(start, end), changes, now);
   }
 
   void nextSlot() {
@@ -269,7 +269,7 @@ final class SchedulerScene implements OfferScheduler.Store {
             InputOffsets.NONE,
             Ledger.genesis(Hash32.ZERO));
     var changes = unmark(List.copyOf(marked), new XtStatus.Queued(0));
-    scheduler.folded(List.of(new SlotRecord.StartSlot(opening)), changes, now);
+    scheduler.applied(List.of(new SlotRecord.StartSlot(opening)), changes, now);
   }
 
   private List<XtEventApplier.XtChange> unmark(List<XtId> ids, XtStatus status) {
@@ -292,7 +292,7 @@ final class SchedulerScene implements OfferScheduler.Store {
   }
 
   @Override
-  public List<WaitingXt> candidates(List<OfferScheduler.Room> rooms, Instant time) {
+  public List<WaitingXt> candidates(List<OfferScheduler.CandidateQuery> rooms, Instant time) {
     return waiting.values().stream()
         .filter(it -> !marked.contains(it.request().id()))
         .map(it ->

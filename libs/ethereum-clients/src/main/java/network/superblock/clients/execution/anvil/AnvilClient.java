@@ -15,8 +15,8 @@ import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.BuildResult.Cause;
-import network.superblock.clients.execution.BuildResult.OtherHead;
 import network.superblock.clients.execution.BuildResult.Refused;
+import network.superblock.clients.execution.BuildResult.StaleParent;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.execution.Payload;
@@ -121,15 +121,15 @@ public final class AnvilClient implements ExecutionClient {
     }
     var parent = trial.get().parent();
     // If anvil has restarted, the speculative block is already gone and needs no rollback.
-    var isOnTrial = newest.parentHash().equals(parent.hash());
-    if (isOnTrial) {
+    var isTrialBlock = newest.parentHash().equals(parent.hash());
+    if (isTrialBlock) {
       rpc.callOnce("anvil_rollback", 1);
     }
     // A leg that anvil left out is still in its mempool, where users could read it.
     rpc.call("anvil_dropAllTransactions");
     trial = Optional.empty();
     refill();
-    return isOnTrial ? parent : newest;
+    return isTrialBlock ? parent : newest;
   }
 
   /**
@@ -158,7 +158,7 @@ public final class AnvilClient implements ExecutionClient {
   public synchronized JsonNode read(String method, Object... parameters) {
     endTrial();
     ArrayNode given = JsonMapper.shared().valueToTree(parameters);
-    return filters.answer(method, given).orElseGet(() -> reads.answer(method, given));
+    return filters.handle(method, given).orElseGet(() -> reads.handle(method, given));
   }
 
   @Override
@@ -193,7 +193,7 @@ public final class AnvilClient implements ExecutionClient {
       BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
     var parent = head();
     if (!parent.ref().equals(attributes.parent())) {
-      return new OtherHead();
+      return new StaleParent();
     }
     var only =
         BlockAttributes.after(parent.ref(), attributes.timestamp(), attributes.feeRecipient());
@@ -226,9 +226,9 @@ public final class AnvilClient implements ExecutionClient {
       return new Refused(Cause.INVALID, Optional.empty(), "no transaction of this chain");
     }
     var sender = Optional.of(signed.sender());
-    var said = refusals.get(transaction);
-    if (said != null) {
-      return new Refused(Cause.INVALID, sender, said);
+    var error = refusals.get(transaction);
+    if (error != null) {
+      return new Refused(Cause.INVALID, sender, error);
     }
     if (without.gasUsed() + signed.body().gasLimit() > without.gasLimit()) {
       return new Refused(Cause.BLOCK_FULL, sender, "gas limit reached");
@@ -255,7 +255,7 @@ public final class AnvilClient implements ExecutionClient {
 
   @Override
   public synchronized PayloadStatus execute(Payload payload) {
-    if (isOnTrial(payload)) {
+    if (isTrialBlock(payload)) {
       return new Valid();
     }
     if (!hasItsTransactions(payload)) {
@@ -309,13 +309,13 @@ public final class AnvilClient implements ExecutionClient {
     return read.apply(payload.hash());
   }
 
-  private boolean isOnTrial(Payload payload) {
+  private boolean isTrialBlock(Payload payload) {
     return trial.flatMap(TrialBlock::block).filter(payload::equals).isPresent();
   }
 
   @Override
   public synchronized PayloadStatus adopt(Payload payload) {
-    if (isOnTrial(payload) && payload.header().number().value() % ROLLBACK_INTERVAL != 0) {
+    if (isTrialBlock(payload) && payload.header().number().value() % ROLLBACK_INTERVAL != 0) {
       trial = Optional.empty();
       mempool.removeMined(payload.block().transactions());
       refill();
@@ -330,7 +330,7 @@ public final class AnvilClient implements ExecutionClient {
       return new Valid();
     }
     if (isAdopted(header)) {
-      goBack(head, header.number());
+      rollBackTo(head, header.number());
       refill();
       return new Valid();
     }
@@ -338,12 +338,12 @@ public final class AnvilClient implements ExecutionClient {
     if (!rpc.header(parent).map(BlockHeader::hash).equals(Optional.of(header.parentHash()))) {
       return missing(header);
     }
-    var replaced = goBack(head, parent);
+    var replaced = rollBackTo(head, parent);
     var status = mine(payload);
     if (status instanceof Valid) {
       mempool.removeMined(payload.block().transactions());
     } else {
-      goBack(rpc.head(), parent);
+      rollBackTo(rpc.head(), parent);
       for (var old : replaced) {
         mine(old);
         mempool.removeMined(old.block().transactions());
@@ -368,7 +368,7 @@ public final class AnvilClient implements ExecutionClient {
   }
 
   /** Rolls back the blocks above {@code number}, and returns their transactions to the mempool. */
-  private List<Payload> goBack(BlockHeader head, BlockNumber number) {
+  private List<Payload> rollBackTo(BlockHeader head, BlockNumber number) {
     var depth = head.number().value() - number.value();
     if (depth == 0) {
       return List.of();
@@ -380,7 +380,7 @@ public final class AnvilClient implements ExecutionClient {
     var codes = ContractCodeBackup.before(rpc);
     rpc.callOnce("anvil_rollback", depth);
     codes.restore();
-    filters.wentBackTo(number);
+    filters.rewindTo(number);
     for (var old : replaced) {
       old.block().transactions().forEach(mempool::add);
     }

@@ -42,7 +42,7 @@ final class AnvilFilters {
   }
 
   /** Handles an RPC request; empty if it is not a filter method. */
-  Optional<JsonNode> answer(String method, ArrayNode parameters) {
+  Optional<JsonNode> handle(String method, ArrayNode parameters) {
     var first = parameters.path(0);
     var id = first.isString() ? first.stringValue() : "";
     return Optional.ofNullable(
@@ -72,7 +72,7 @@ final class AnvilFilters {
   }
 
   /** Rewinds the filters to {@code head} after a reorg, so that they report the new blocks. */
-  void wentBackTo(BlockNumber head) {
+  void rewindTo(BlockNumber head) {
     filters.replaceAll((_, filter) ->
         switch (filter) {
           case BlockFilter(var seen) -> new BlockFilter(Math.min(seen, head.value()));

@@ -17,7 +17,7 @@ final class AnvilReads {
     this.rpc = rpc;
   }
 
-  JsonNode answer(String method, ArrayNode parameters) {
+  JsonNode handle(String method, ArrayNode parameters) {
     switch (method) {
       case "eth_estimateGas", "eth_fillTransaction" -> requireFunds(parameters);
       case "eth_getProof" -> padKeys(parameters.path(1));

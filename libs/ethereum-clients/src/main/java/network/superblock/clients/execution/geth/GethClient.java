@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import network.superblock.clients.execution.AccountProof;
 import network.superblock.clients.execution.BuildResult;
 import network.superblock.clients.execution.BuildResult.Built;
-import network.superblock.clients.execution.BuildResult.OtherHead;
 import network.superblock.clients.execution.BuildResult.Refused;
+import network.superblock.clients.execution.BuildResult.StaleParent;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.DaLimit;
 import network.superblock.clients.execution.ExecutionClient;
@@ -55,12 +55,12 @@ public final class GethClient implements ExecutionClient {
   private static final Logger log = LoggerFactory.getLogger(GethClient.class);
 
   /** The deepest reorg that geth allows in one call ({@code EngineMaxReorgDepth}). */
-  private static final int BLOCKS_BACK = 32;
+  private static final int MAX_REORG_DEPTH = 32;
 
   /** The Engine API's error code for a reorg that is too deep. */
   private static final int TOO_DEEP = -38006;
 
-  private static final String START =
+  private static final String START_HINT =
       "start geth 1.17.10 or newer with --http.api eth,debug,txpool,testing";
 
   private final EthereumRpc engine;
@@ -86,13 +86,13 @@ public final class GethClient implements ExecutionClient {
    * @param rpc the endpoint with {@code --http.api eth,debug,txpool,testing}
    */
   public GethClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain) {
-    this(engine, rpc, chain, START);
+    this(engine, rpc, chain, START_HINT);
   }
 
-  /** Creates a client whose errors give {@code start} as the hint on how to start the node. */
-  public GethClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain, String start) {
-    this.engine = new EthereumRpc(engine, chain, start);
-    this.rpc = new EthereumRpc(rpc, chain, start);
+  /** Creates a client whose errors give {@code startHint} as the hint on how to start the node. */
+  public GethClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain, String startHint) {
+    this.engine = new EthereumRpc(engine, chain, startHint);
+    this.rpc = new EthereumRpc(rpc, chain, startHint);
     this.engineApi = new EngineApi(this.engine);
     this.testingApi = new EngineApi(this.rpc);
   }
@@ -195,7 +195,9 @@ public final class GethClient implements ExecutionClient {
                       + " Prague or Osaka fork?"));
     } catch (JsonRpcException e) {
       var reason = e.nodeMessage();
-      return reason.contains("not current head") ? new OtherHead() : Refused.inGethsWords(reason);
+      return reason.contains("not current head")
+          ? new StaleParent()
+          : Refused.fromGethError(reason);
     }
   }
 
@@ -250,15 +252,15 @@ public final class GethClient implements ExecutionClient {
     // Clear the cached hash, so that a retry executes the block again if the client has restarted.
     executed = Hash32.ZERO;
     // Verify the head, because some clients return VALID without moving it.
-    if (choose(hash) && isHead(hash)) {
+    if (updateForkChoice(hash) && isHead(hash)) {
       return new Valid();
     }
     // An OP client never rewinds its head to an ancestor, but can still execute on top of one.
     if (payload.block().isOpStack() && isAdopted(payload.header())) {
       return new Valid();
     }
-    prepareToGoBack(payload.header().number());
-    return choose(hash) && isHead(hash)
+    prepareRewind(payload.header().number());
+    return updateForkChoice(hash) && isHead(hash)
         ? new Valid()
         : new Syncing("the execution client stays on its head instead of adopting " + hash);
   }
@@ -267,13 +269,13 @@ public final class GethClient implements ExecutionClient {
    * Moves the head back in steps that geth allows. It first confirms the current head, because a
    * restarted geth ignores a fork choice for an older block until it has had one for its head.
    */
-  private void prepareToGoBack(BlockNumber number) {
+  private void prepareRewind(BlockNumber number) {
     var head = engine.head();
-    choose(head.hash());
-    for (var next = head.number().value() - BLOCKS_BACK;
+    updateForkChoice(head.hash());
+    for (var next = head.number().value() - MAX_REORG_DEPTH;
         next > number.value();
-        next -= BLOCKS_BACK) {
-      choose(engine.header(new BlockNumber(next)).orElseThrow().hash());
+        next -= MAX_REORG_DEPTH) {
+      updateForkChoice(engine.header(new BlockNumber(next)).orElseThrow().hash());
     }
   }
 
@@ -286,10 +288,10 @@ public final class GethClient implements ExecutionClient {
   }
 
   /** Sends a fork choice update. Returns false if the client rejects it. */
-  private boolean choose(Hash32 head) {
+  private boolean updateForkChoice(Hash32 head) {
     try {
-      var answer = engineApi.forkchoiceUpdatedV3(ForkchoiceStateV1.of(head), Optional.empty());
-      return status(answer.payloadStatus()) instanceof Valid;
+      var response = engineApi.forkchoiceUpdatedV3(ForkchoiceStateV1.of(head), Optional.empty());
+      return status(response.payloadStatus()) instanceof Valid;
     } catch (JsonRpcException e) {
       if (e.code() == TOO_DEEP) {
         return false;
@@ -298,9 +300,9 @@ public final class GethClient implements ExecutionClient {
     }
   }
 
-  private static PayloadStatus status(PayloadStatusV1 answer) {
-    var status = answer.status();
-    var reason = answer.validationError().orElse("no reason");
+  private static PayloadStatus status(PayloadStatusV1 response) {
+    var status = response.status();
+    var reason = response.validationError().orElse("no reason");
     return switch (status) {
       case VALID -> new Valid();
       case SYNCING, ACCEPTED ->

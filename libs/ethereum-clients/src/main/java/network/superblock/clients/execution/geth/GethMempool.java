@@ -40,9 +40,9 @@ final class GethMempool {
   /**
    * Time budgets from the start of selection. The first batches always run, to avoid starvation.
    */
-  private static final Duration TO_READ_SENDERS = Duration.ofMillis(100);
+  private static final Duration READ_BUDGET = Duration.ofMillis(100);
 
-  private static final Duration TO_FETCH = Duration.ofMillis(200);
+  private static final Duration FETCH_BUDGET = Duration.ofMillis(200);
 
   /**
    * An executable mempool transaction.
@@ -62,27 +62,29 @@ final class GethMempool {
     this.rpc = rpc;
   }
 
-  /** Selects admitted transactions to append to the block, skipping senders in {@code leftOut}. */
-  List<PoolTransaction> toFollow(
-      Payload block, Set<Address> leftOut, Predicate<PoolTransaction> admitted) {
-    var room = block.header().gasLimit() - block.header().gasUsed();
-    var skipped = new HashSet<>(leftOut);
+  /** Selects admitted transactions to append to the block, skipping senders in {@code excluded}. */
+  List<PoolTransaction> selectAfter(
+      Payload block, Set<Address> excluded, Predicate<PoolTransaction> admitted) {
+    var gasLeft = block.header().gasLimit() - block.header().gasUsed();
+    var skipped = new HashSet<>(excluded);
     var chosen = new ArrayList<PoolTransaction>();
-    var pending = pending(block, contents(candidates(block, room, leftOut)));
-    for (var from = 0; from < pending.size() && (from == 0 || isWithin(TO_FETCH)); from += BATCH) {
+    var pending = pending(block, contents(candidates(block, gasLeft, excluded)));
+    for (var from = 0;
+        from < pending.size() && (from == 0 || isWithin(FETCH_BUDGET));
+        from += BATCH) {
       var batch = pending.subList(from, Math.min(from + BATCH, pending.size()));
-      var fetched = fetch(batch, room, skipped);
+      var fetched = fetch(batch, gasLeft, skipped);
       for (var each : batch) {
         var transaction = fetched.get(each);
         if (transaction == null
-            || each.gas() > room
+            || each.gas() > gasLeft
             || skipped.contains(each.sender())
             || !admitted.test(transaction)) {
           // Skip the sender's later transactions too, to avoid a nonce gap.
           skipped.add(each.sender());
         } else {
           chosen.add(transaction);
-          room -= each.gas();
+          gasLeft -= each.gas();
         }
       }
     }
@@ -97,13 +99,13 @@ final class GethMempool {
    * Lists the senders whose transactions could be appended to the block. Senders whose transactions
    * may be too large to read are left to geth's own selection.
    */
-  private List<Candidate> candidates(Payload block, long room, Set<Address> leftOut) {
-    if (room < MempoolSender.SMALLEST_GAS) {
+  private List<Candidate> candidates(Payload block, long gasLeft, Set<Address> excluded) {
+    if (gasLeft < MempoolSender.SMALLEST_GAS) {
       return List.of();
     }
     return MempoolSender.allIn(rpc.call(MempoolSender.LISTING)).stream()
-        .filter(it -> !leftOut.contains(it.address()))
-        .filter(it -> it.mayFollow(room, block.header().baseFee()))
+        .filter(it -> !excluded.contains(it.address()))
+        .filter(it -> it.mayFollow(gasLeft, block.header().baseFee()))
         .map(it -> new Candidate(it.address(), it.largestContent()))
         .filter(it -> it.bytes() <= BYTES)
         .toList();
@@ -121,10 +123,11 @@ final class GethMempool {
     var unread = new HashSet<>(candidates);
     var contents = new ArrayList<JsonNode>();
     var bytes = 0L;
-    for (var turn = 0;
-        !unread.isEmpty() && bytes < BYTES && (turn < 2 || isWithin(TO_READ_SENDERS));
-        turn++) {
-      for (var content : rpc.callAll(takeBatch(turn % 2 == 0 ? smallest : shuffled, unread))) {
+    for (var batchIndex = 0;
+        !unread.isEmpty() && bytes < BYTES && (batchIndex < 2 || isWithin(READ_BUDGET));
+        batchIndex++) {
+      for (var content :
+          rpc.callAll(takeBatch(batchIndex % 2 == 0 ? smallest : shuffled, unread))) {
         bytes += content.toString().length();
         contents.add(content.path("pending"));
       }
@@ -146,17 +149,17 @@ final class GethMempool {
 
   /** Fetches the eligible raw transactions, skipping any that have left the mempool. */
   private Map<Pending, PoolTransaction> fetch(
-      List<Pending> batch, long room, Set<Address> skipped) {
+      List<Pending> batch, long gasLeft, Set<Address> skipped) {
     var wanted =
-        batch.stream().filter(it -> it.gas() <= room && !skipped.contains(it.sender())).toList();
+        batch.stream().filter(it -> it.gas() <= gasLeft && !skipped.contains(it.sender())).toList();
     var calls =
         wanted.stream()
             .map(each -> Call.of("eth_getRawTransactionByHash", each.hash().toString()))
             .toList();
-    var answers = calls.isEmpty() ? List.<JsonNode>of() : rpc.callAll(calls);
+    var responses = calls.isEmpty() ? List.<JsonNode>of() : rpc.callAll(calls);
     var fetched = new HashMap<Pending, PoolTransaction>();
     for (var i = 0; i < wanted.size(); i++) {
-      var raw = answers.get(i).isNull() ? Bytes.EMPTY : Hex.bytes(answers.get(i));
+      var raw = responses.get(i).isNull() ? Bytes.EMPTY : Hex.bytes(responses.get(i));
       if (!raw.isEmpty()) {
         fetched.put(wanted.get(i), new PoolTransaction(raw, wanted.get(i).sender()));
       }

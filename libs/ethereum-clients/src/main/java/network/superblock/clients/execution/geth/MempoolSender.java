@@ -77,10 +77,10 @@ record MempoolSender(Address address, List<Line> pending, List<Line> queued) {
   }
 
   /** Returns true if a pending transaction of this sender fits the gas left and could pay a tip. */
-  boolean mayFollow(long room, BigInteger baseFee) {
+  boolean mayFollow(long gasLeft, BigInteger baseFee) {
     return pending.stream()
         .takeWhile(line -> line.feeCap().compareTo(baseFee) > 0)
-        .anyMatch(line -> line.gas() <= room);
+        .anyMatch(line -> line.gas() <= gasLeft);
   }
 
   /**

@@ -39,7 +39,7 @@ public final class PoolFiller {
    * sender, all senders are checked at once. After as many more, the list is truncated at the next
    * invalid transaction.
    */
-  private static final int SENDERS_LEFT_OUT = 3;
+  private static final int MAX_SENDER_REBUILDS = 3;
 
   private final EthereumRpc rpc;
   private final List<Bytes> top;
@@ -84,7 +84,7 @@ public final class PoolFiller {
       return own;
     }
     var first = fill(pool, chosen.size());
-    return first.result() instanceof Built built && !first.pool().leftOut().isEmpty()
+    return first.result() instanceof Built built && !first.pool().excluded().isEmpty()
         ? refill(built, first.pool(), admitted)
         : first.result();
   }
@@ -97,11 +97,11 @@ public final class PoolFiller {
   /** Fills the gas freed by excluded transactions with transactions of other senders. */
   private Built refill(Built built, PoolPart pool, Predicate<PoolTransaction> admitted) {
     // Also exclude the top's senders, whose nonces or funds the top may have used.
-    var leftOut = new HashSet<>(pool.leftOut());
+    var leftOut = new HashSet<>(pool.excluded());
     top.forEach(raw -> TransactionSender.of(raw).ifPresent(leftOut::add));
     try {
-      var fitting = admitted.and(da.roomAfter(built.payload().header().blobGasUsed()));
-      var more = new GethMempool(rpc).toFollow(built.payload(), leftOut, fitting);
+      var fitting = admitted.and(da.capacityFilter(built.payload().header().blobGasUsed()));
+      var more = new GethMempool(rpc).selectAfter(built.payload(), leftOut, fitting);
       if (more.isEmpty()) {
         return built;
       }
@@ -129,12 +129,12 @@ public final class PoolFiller {
       if (!(result instanceof Refused refused)) {
         return new Filled(result, pool);
       }
-      var rest = withoutCulprit(pool, refused, leftOut > 2 * SENDERS_LEFT_OUT, mempool);
+      var rest = withoutCulprit(pool, refused, leftOut > 2 * MAX_SENDER_REBUILDS, mempool);
       // No mempool transaction could be removed, so the rejected transaction is in the top.
       if (rest.transactions().size() == pool.transactions().size()) {
         return new Filled(result, pool);
       }
-      pool = leftOut == SENDERS_LEFT_OUT ? screened(rest) : rest;
+      pool = leftOut == MAX_SENDER_REBUILDS ? screened(rest) : rest;
     }
   }
 
@@ -145,13 +145,13 @@ public final class PoolFiller {
         : pool;
   }
 
-  private PoolPart withoutCulprit(PoolPart pool, Refused refused, boolean inHaste, int mempool) {
+  private PoolPart withoutCulprit(PoolPart pool, Refused refused, boolean truncate, int mempool) {
     if (refused.cause() == Cause.BLOCK_FULL) {
       return shortened(pool, refused, mempool);
     }
     return refused
         .sender()
-        .map(sender -> inHaste ? pool.before(sender) : pool.without(Set.of(sender)))
+        .map(sender -> truncate ? pool.before(sender) : pool.without(Set.of(sender)))
         .orElse(pool);
   }
 
@@ -175,7 +175,7 @@ public final class PoolFiller {
       // transactions.
       return pool.withoutLast(mempool / 10 + 1);
     }
-    var smaller = pool.keeping(da.roomAfter(top.stream().mapToLong(da::atMost).sum()));
+    var smaller = pool.keeping(da.capacityFilter(top.stream().mapToLong(da::maxFootprint).sum()));
     // op-reth reports neither the transaction, nor whether the gas or the DA limit was reached.
     if (smaller.transactions().size() == raw.size()
         && !raw.isEmpty()

@@ -36,14 +36,14 @@ final class SenderScreen {
     var senders = pool.transactions().stream().map(PoolTransaction::sender).distinct();
     for (var batch : senders.gather(Gatherers.windowFixed(SENDERS_IN_A_BATCH)).toList()) {
       var calls = batch.stream().flatMap(it -> callsFor(it.toString(), before, after)).toList();
-      var answers = rpc.callAll(calls).iterator();
+      var responses = rpc.callAll(calls).iterator();
       for (var sender : batch) {
-        var hasNewNonce = !answers.next().equals(answers.next());
-        var hasPaid = Hex.integer(answers.next()).compareTo(Hex.integer(answers.next())) > 0;
+        var hasNewNonce = !responses.next().equals(responses.next());
+        var hasPaid = Hex.integer(responses.next()).compareTo(Hex.integer(responses.next())) > 0;
         if (hasNewNonce || hasPaid) {
           used.add(sender);
         }
-        if (!Hex.bytes(answers.next()).isEmpty()) {
+        if (!Hex.bytes(responses.next()).isEmpty()) {
           withCode.add(sender);
         }
       }

@@ -19,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Traces a built block, up to the first transaction whose calls pass more than {@link
- * Tracers#MOST_INPUT_BYTES}. Tracing that one could use up op-reth's memory.
+ * Tracers#MAX_INPUT_BYTES}. Tracing that one could use up op-reth's memory.
  */
 final class BlockTracer {
 
@@ -45,7 +45,7 @@ final class BlockTracer {
     this.execute = execute;
     this.selectors =
         trace(block.transactions().size(), Tracers.options(Tracers.SELECTORS, Map.of())).stream()
-            .takeWhile(it -> Tracers.inputBytes(it) <= Tracers.MOST_INPUT_BYTES)
+            .takeWhile(it -> Tracers.inputBytes(it) <= Tracers.MAX_INPUT_BYTES)
             .toList();
   }
 
@@ -62,7 +62,7 @@ final class BlockTracer {
    */
   List<Bytes> receipts() {
     // The trace with logs returns all call inputs, so apply the size limit to the whole block.
-    if (selectors.stream().mapToLong(Tracers::inputBytes).sum() > Tracers.MOST_INPUT_BYTES) {
+    if (selectors.stream().mapToLong(Tracers::inputBytes).sum() > Tracers.MAX_INPUT_BYTES) {
       return List.of();
     }
     var receipts = new ArrayList<Bytes>();

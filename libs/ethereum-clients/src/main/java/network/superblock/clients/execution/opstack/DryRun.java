@@ -34,7 +34,7 @@ final class DryRun {
   /**
    * Up to this much gas needs no dry run: even the slowest code uses it in about {@link #LIMIT}.
    */
-  private static final long HARMLESS_GAS = 3_000_000;
+  private static final long MAX_UNTIMED_GAS = 3_000_000;
 
   private static final long INTRINSIC_GAS = 21_000;
 
@@ -68,7 +68,7 @@ final class DryRun {
       List<Bytes> pool,
       IntFunction<BuildResult> build) {
     if (pool.stream().mapToLong(it -> TransactionDecoder.gasLimitOf(it) - INTRINSIC_GAS).sum()
-        <= HARMLESS_GAS) {
+        <= MAX_UNTIMED_GAS) {
       return build.apply(pool.size());
     }
     var deadline = System.nanoTime() + LIMIT.toNanos();
@@ -80,8 +80,9 @@ final class DryRun {
                         header, Stream.concat(before.stream(), pool.stream().limit(count)).toList())
                     .encoded(),
                 deadline);
-    var room = BlockTracer.LARGEST_BLOCK_SENT - new EthereumBlock(header, before).encoded().size();
-    var sendable = pool.subList(0, countWithin(room, pool, Bytes::size));
+    var capacity =
+        BlockTracer.LARGEST_BLOCK_SENT - new EthereumBlock(header, before).encoded().size();
+    var sendable = pool.subList(0, countWithin(capacity, pool, Bytes::size));
     for (var timed = 0; timed < sendable.size(); ) {
       // Tracing ignores the block gas limit, so extend each trace by at most one block's gas.
       var end =
@@ -105,10 +106,10 @@ final class DryRun {
     return build.apply(sendable.size());
   }
 
-  /** Counts the first transactions whose amounts add up to no more than {@code room}. */
+  /** Counts the first transactions whose amounts add up to no more than {@code capacity}. */
   private static int countWithin(
-      long room, List<Bytes> transactions, ToLongFunction<Bytes> amount) {
-    var left = new AtomicLong(room);
+      long capacity, List<Bytes> transactions, ToLongFunction<Bytes> amount) {
+    var left = new AtomicLong(capacity);
     return (int)
         transactions.stream().takeWhile(it -> left.addAndGet(-amount.applyAsLong(it)) >= 0).count();
   }
@@ -118,7 +119,7 @@ final class DryRun {
    */
   private static BuildResult refusal(
       String reason, List<Bytes> pool, int from, int to, IntFunction<Outcome> traceFirst) {
-    var refused = BuildResult.Refused.inGethsWords(reason);
+    var refused = BuildResult.Refused.fromGethError(reason);
     var senders = pool.subList(from, to).stream().map(TransactionSender::of);
     if (refused.sender().isPresent() && senders.anyMatch(refused.sender()::equals)) {
       return refused;
@@ -148,8 +149,8 @@ final class DryRun {
    * Returns a stateful filter that keeps the total gas low enough to need no dry run. Each
    * transaction may take at most half of the remaining gas, so that none can take it all.
    */
-  static Predicate<PoolTransaction> harmless() {
-    var left = new AtomicLong(HARMLESS_GAS);
+  static Predicate<PoolTransaction> lowGasFilter() {
+    var left = new AtomicLong(MAX_UNTIMED_GAS);
     return transaction -> {
       var gas = TransactionDecoder.gasLimitOf(transaction.raw()) - INTRINSIC_GAS;
       if (gas > left.get() / 2) {
@@ -178,7 +179,7 @@ final class DryRun {
   }
 
   /** Returns the client's reason why the block's last transaction is invalid. */
-  static Optional<String> objection(EthereumRpc rpc, EthereumBlock block) {
+  static Optional<String> rejectionReason(EthereumRpc rpc, EthereumBlock block) {
     return trace(rpc, block.encoded(), LIMIT).join() instanceof Invalid(var reason)
         ? Optional.of(reason)
         : Optional.empty();

@@ -51,7 +51,7 @@ final class OpBlockRules {
     var ofDeposits = attributes.deposits().stream().mapToLong(it -> deposit(it).gasLimit()).sum();
     return transactions.isEmpty()
         || (ofDeposits + LegBudget.gasLimitOf(transactions) <= da.limit()
-            && transactions.stream().mapToLong(da::atMost).sum() <= da.limit());
+            && transactions.stream().mapToLong(da::maxFootprint).sum() <= da.limit());
   }
 
   private static Bytes l1Attributes(Bytes firstDeposit) {

@@ -58,7 +58,8 @@ import tools.jackson.databind.JsonNode;
  */
 public final class OpClient implements ExecutionClient {
 
-  private static final String START = "start op-reth or op-geth with --http.api eth,debug,txpool";
+  private static final String START_HINT =
+      "start op-reth or op-geth with --http.api eth,debug,txpool";
 
   /** The prefix of op-geth's error for an invalid transaction in the payload attributes. */
   private static final String REFUSAL = "failed to force-include tx";
@@ -91,9 +92,9 @@ public final class OpClient implements ExecutionClient {
    * @param rpc the endpoint with {@code --http.api eth,debug,txpool}
    */
   public OpClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain) {
-    this.rpc = new EthereumRpc(rpc, chain, START);
-    this.engine = new OpEngine(new EthereumRpc(engine, chain, START));
-    this.geth = new GethClient(engine, rpc, chain, START);
+    this.rpc = new EthereumRpc(rpc, chain, START_HINT);
+    this.engine = new OpEngine(new EthereumRpc(engine, chain, START_HINT));
+    this.geth = new GethClient(engine, rpc, chain, START_HINT);
   }
 
   /**
@@ -173,14 +174,14 @@ public final class OpClient implements ExecutionClient {
             "the transactions exceed the block's gas or DA footprint");
       }
       var built = first.or(job).orElseThrow(OpClient::lostJob);
-      return firstLeftOut(built, all.subList(0, op.deposits().size() + required))
+      return firstOmitted(built, all.subList(0, op.deposits().size() + required))
           .orElseGet(() -> OpBlockRules.checked(built, all));
     } catch (JsonRpcException e) {
       var data = String.valueOf(e.data());
       if (!data.contains(REFUSAL)) {
         throw e;
       }
-      return Refused.inGethsWords(OpJson.errorIn(data));
+      return Refused.fromGethError(OpJson.errorIn(data));
     }
   }
 
@@ -193,18 +194,19 @@ public final class OpClient implements ExecutionClient {
    * Returns a refusal for the first required transaction that the built block lacks. op-reth skips
    * invalid transactions without an error, so a trace supplies the reason.
    */
-  private Optional<BuildResult> firstLeftOut(Payload built, List<Bytes> wanted) {
+  private Optional<BuildResult> firstOmitted(Payload built, List<Bytes> wanted) {
     var held = built.block().transactions();
     for (var i = 0; i < wanted.size(); i++) {
       var raw = wanted.get(i);
       if (i == held.size() || !held.get(i).equals(raw)) {
         var why =
-            DryRun.objection(rpc, new EthereumBlock(built.header(), wanted.subList(0, i + 1)));
+            DryRun.rejectionReason(
+                rpc, new EthereumBlock(built.header(), wanted.subList(0, i + 1)));
         var reason =
             "the execution client left out tx: %s: %s"
                 .formatted(Keccak256.hash(raw), why.orElse("it is invalid"));
         return Optional.of(
-            new Refused(Refused.inGethsWords(reason).cause(), TransactionSender.of(raw), reason));
+            new Refused(Refused.fromGethError(reason).cause(), TransactionSender.of(raw), reason));
       }
     }
     return Optional.empty();
@@ -218,7 +220,8 @@ public final class OpClient implements ExecutionClient {
   public BuildResult build(
       BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {
     var op = opOf(attributes);
-    Supplier<Optional<Payload>> job = () -> engine.clientsOwn(attributes.parent().hash(), op);
+    Supplier<Optional<Payload>> job =
+        () -> engine.fetchOpNodePayload(attributes.parent().hash(), op);
     var own = job.get().or(job).orElseThrow(OpClient::lostJob);
     OpBlockRules.requireKnownTypes(own);
     var all = own.block().transactions();
@@ -246,8 +249,8 @@ public final class OpClient implements ExecutionClient {
    * Restricts a mempool filter to so little gas that the block is never too slow. The result is
    * stateful, so use it for one build only.
    */
-  public static Predicate<PoolTransaction> lightly(Predicate<PoolTransaction> admitted) {
-    return admitted.and(DryRun.harmless());
+  public static Predicate<PoolTransaction> lowGasOnly(Predicate<PoolTransaction> admitted) {
+    return admitted.and(DryRun.lowGasFilter());
   }
 
   /**

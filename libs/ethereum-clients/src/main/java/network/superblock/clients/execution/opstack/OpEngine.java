@@ -29,7 +29,7 @@ final class OpEngine {
   private static final int JOBS_BEFORE_LOSS = 8;
 
   /** How long a payload build gets to read the mempool. Fetched at once, it is almost empty. */
-  private static final Duration TO_READ_MEMPOOL = Duration.ofMillis(50);
+  private static final Duration MEMPOOL_READ_TIME = Duration.ofMillis(50);
 
   private final EthereumRpc engine;
   private volatile boolean isKarst;
@@ -55,7 +55,7 @@ final class OpEngine {
     if (countJob(parent) >= JOBS_BEFORE_LOSS) {
       // Restart op-node's payload build if it was evicted. Otherwise the client ignores this call.
       var _ = start(parent, OpJson.unchanged(attributes));
-      filledAt = System.nanoTime() + TO_READ_MEMPOOL.toNanos();
+      filledAt = System.nanoTime() + MEMPOOL_READ_TIME.toNanos();
     }
     return fetch(id);
   }
@@ -64,7 +64,7 @@ final class OpEngine {
    * Fetches the payload that op-node requested; empty if op-node is fetching it concurrently.
    * Fetching stops the build from adding mempool transactions.
    */
-  Optional<Payload> clientsOwn(Hash32 parent, OpAttributes attributes) {
+  Optional<Payload> fetchOpNodePayload(Hash32 parent, OpAttributes attributes) {
     var id = start(parent, OpJson.unchanged(attributes));
     for (var until = filledAt;
         until - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted(); ) {
@@ -93,13 +93,13 @@ final class OpEngine {
    */
   private String start(Hash32 parent, JsonNode attributes) {
     JsonNode state = MAPPER.valueToTree(ForkchoiceStateV1.of(parent));
-    var answer = engine.call(KnownForks.FORK_CHOICE, state, attributes);
-    return Hex.field(answer, "payloadId")
+    var response = engine.call(KnownForks.FORK_CHOICE, state, attributes);
+    return Hex.field(response, "payloadId")
         .map(JsonNode::asString)
         .orElseThrow(() ->
             new UnavailableException(
                 "the execution client builds nothing on block %s: %s"
-                    .formatted(parent, answer.path("payloadStatus"))));
+                    .formatted(parent, response.path("payloadStatus"))));
   }
 
   private Optional<Payload> fetch(String id) {

@@ -46,12 +46,12 @@ final class BlockJson {
     return header;
   }
 
-  static List<Receipt> receipts(JsonNode answers) {
-    if (!answers.isArray()) {
+  static List<Receipt> receipts(JsonNode responses) {
+    if (!responses.isArray()) {
       throw new UnavailableException("the execution client does not have the block's receipts");
     }
     var receipts = new ArrayList<Receipt>();
-    for (var receipt : answers) {
+    for (var receipt : responses) {
       var logs = new ArrayList<ContractLog>();
       for (var log : Hex.required(receipt, "logs")) {
         logs.add(log(log));

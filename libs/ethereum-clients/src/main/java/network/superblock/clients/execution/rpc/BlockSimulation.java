@@ -182,7 +182,7 @@ public final class BlockSimulation {
   /**
    * Runs the next transaction as a {@code debug_traceCall}, which gets the changes of the earlier
    * ones as state overrides. It counts as failed if its calls pass more than {@link
-   * Tracers#MOST_INPUT_BYTES}.
+   * Tracers#MAX_INPUT_BYTES}.
    */
   public Outcome run(Call call) {
     var json = Tracers.call(call.sender(), call.body());
@@ -191,7 +191,7 @@ public final class BlockSimulation {
     try {
       var selectors =
           step.trace(dialect == Dialect.GETH ? Tracers.SELECTORS : SELECTORS_SCRIPT, Map.of());
-      if (Tracers.inputBytes(selectors) > Tracers.MOST_INPUT_BYTES) {
+      if (Tracers.inputBytes(selectors) > Tracers.MAX_INPUT_BYTES) {
         return new Ran(new Traced(step, Tracers.summaryWithoutOutcome(selectors)));
       }
       var results = dialect == Dialect.GETH ? step.traceTogether() : step.traceOneByOne();

@@ -38,27 +38,27 @@ public final class EthereumRpc {
 
   private final JsonRpcClient client;
   private final ChainId chain;
-  private final String start;
+  private final String startHint;
 
   /**
    * Creates a connection to a client that must run {@code chain}.
    *
-   * @param start a hint on how to start the client, shown if it lacks a method
+   * @param startHint a hint on how to start the client, shown if it lacks a method
    */
-  public EthereumRpc(JsonRpcClient client, ChainId chain, String start) {
+  public EthereumRpc(JsonRpcClient client, ChainId chain, String startHint) {
     this.client = client;
     this.chain = chain;
-    this.start = start;
+    this.startHint = startHint;
   }
 
   /** Calls an idempotent method. */
   public JsonNode call(String method, Object... params) {
-    return answer(() -> client.call(method, params));
+    return translateErrors(() -> client.call(method, params));
   }
 
   /** Calls a method at most once. */
   public JsonNode callOnce(String method, Object... params) {
-    return answer(() -> client.callOnce(method, params));
+    return translateErrors(() -> client.callOnce(method, params));
   }
 
   /**
@@ -70,15 +70,15 @@ public final class EthereumRpc {
 
   /** Sends several calls in one batch, which the client may run concurrently. */
   public List<JsonNode> callAll(List<Call> calls) {
-    return answer(() -> client.callAll(calls));
+    return translateErrors(() -> client.callAll(calls));
   }
 
   /** Returns the head block, and checks the client's chain id. */
   public BlockHeader head() {
     var calls = List.of(Call.of("eth_chainId"), Call.of("eth_getBlockByNumber", LATEST, false));
-    var answers = callAll(calls);
-    requireChain(answers.get(0));
-    return BlockJson.header(answers.get(1));
+    var responses = callAll(calls);
+    requireChain(responses.get(0));
+    return BlockJson.header(responses.get(1));
   }
 
   /** Reads the nonces and balances of accounts at the head, and its base fee. */
@@ -89,14 +89,14 @@ public final class EthereumRpc {
       calls.add(Call.of("eth_getBalance", account.toString(), LATEST));
     }
     calls.add(Call.of("eth_getBlockByNumber", LATEST, false));
-    var answers = callAll(calls);
+    var responses = callAll(calls);
     var states = new HashMap<Account, AccountStates.State>();
     for (var i = 0; i < accounts.size(); i++) {
-      var nonce = Hex.quantity(answers.get(2 * i));
-      var balance = new Wei(Hex.integer(answers.get(2 * i + 1)));
+      var nonce = Hex.quantity(responses.get(2 * i));
+      var balance = new Wei(Hex.integer(responses.get(2 * i + 1)));
       states.put(new Account(chain, accounts.get(i)), new AccountStates.State(nonce, balance));
     }
-    var baseFee = new Wei(Hex.integer(Hex.required(answers.getLast(), "baseFeePerGas")));
+    var baseFee = new Wei(Hex.integer(Hex.required(responses.getLast(), "baseFeePerGas")));
     return new AccountStates(Map.of(chain, new AccountStates.Prices(baseFee)), states);
   }
 
@@ -158,7 +158,7 @@ public final class EthereumRpc {
 
   /** Calls a method that runs a user's code. See {@link JsonRpcClient#callUntrusted}. */
   public JsonNode callUntrusted(String method, Object... params) {
-    return answer(() -> client.callUntrusted(method, params));
+    return translateErrors(() -> client.callUntrusted(method, params));
   }
 
   /** Traces each transaction of a block, which is given as {@code method} takes it. */
@@ -190,7 +190,7 @@ public final class EthereumRpc {
     return new AccountProof(Hex.bytesList(Hex.required(proof, "accountProof")), proofs);
   }
 
-  private <T> T answer(Supplier<T> call) {
+  private <T> T translateErrors(Supplier<T> call) {
     try {
       return call.get();
     } catch (UnavailableException e) {
@@ -206,7 +206,7 @@ public final class EthereumRpc {
         throw e;
       }
       throw new WrongClientException(
-          "the execution client lacks a method (%s): %s".formatted(e.nodeMessage(), start));
+          "the execution client lacks a method (%s): %s".formatted(e.nodeMessage(), startHint));
     }
   }
 }

@@ -40,7 +40,7 @@ public final class Tracers {
   public static final Map<String, Object> WITH_LOGS = Map.of("withLog", true);
 
   /** The maximum total call input for tracers that copy inputs. A leg's limit is far lower. */
-  public static final long MOST_INPUT_BYTES = 16 << 20;
+  public static final long MAX_INPUT_BYTES = 16 << 20;
 
   /**
    * Options that run {@code callTracer} and {@code 4byteTracer} together. Only geth accepts them.

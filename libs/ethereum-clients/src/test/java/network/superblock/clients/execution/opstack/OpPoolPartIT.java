@@ -108,7 +108,7 @@ class OpPoolPartIT {
     var honest = users.pay(CAROL, ALICE.address()).raw();
     client.submit(honest);
     var light =
-        client.build(planWith(slow.size() + 1), List.of(waking), OpClient.lightly(_ -> true));
+        client.build(planWith(slow.size() + 1), List.of(waking), OpClient.lowGasOnly(_ -> true));
     assertThat(signedIn(built(light))).containsExactly(waking, honest);
   }
 

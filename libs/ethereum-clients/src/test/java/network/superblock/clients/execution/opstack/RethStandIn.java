@@ -64,11 +64,11 @@ final class RethStandIn implements Interceptor {
     };
   }
 
-  private static JsonNode withoutAddresses(JsonNode answer) {
-    if (answer.path("error") instanceof ObjectNode error) {
+  private static JsonNode withoutAddresses(JsonNode response) {
+    if (response.path("error") instanceof ObjectNode error) {
       error.put("message", error.path("message").asString().replaceAll("0x\\p{XDigit}+", ""));
     }
-    return answer;
+    return response;
   }
 
   private static JsonNode getPayload(Chain chain, ObjectNode call) throws IOException {
@@ -118,26 +118,26 @@ final class RethStandIn implements Interceptor {
     var body = new Buffer();
     requireNonNull(chain.request().body()).writeTo(body);
     var request = MAPPER.readTree(body.readByteArray());
-    var answer = request instanceof ObjectNode call ? answer(chain, call) : ask(chain, request);
+    var response = request instanceof ObjectNode call ? answer(chain, call) : ask(chain, request);
     return new Response.Builder()
         .request(chain.request())
         .protocol(Protocol.HTTP_1_1)
         .code(200)
         .message("OK")
-        .body(ResponseBody.create(answer.toString(), JSON))
+        .body(ResponseBody.create(response.toString(), JSON))
         .build();
   }
 
   private static JsonNode skippingInvalid(Chain chain, JsonNode call) throws IOException {
-    var answer = ask(chain, call);
-    var error = answer.at("/error/data/err").asString("");
+    var response = ask(chain, call);
+    var error = response.at("/error/data/err").asString("");
     if (error.contains("gas limit reached")) {
       return result(call, Map.of("payloadId", FAILED_JOB));
     }
     var listed = (ArrayNode) call.at("/params/1/transactions");
     var size = listed.size();
     listed.removeIf(raw -> error.contains(Keccak256.hash(Hex.bytes(raw)).toString()));
-    return listed.size() == size ? answer : skippingInvalid(chain, call);
+    return listed.size() == size ? response : skippingInvalid(chain, call);
   }
 
   private static JsonNode ask(Chain chain, JsonNode call) throws IOException {
@@ -148,8 +148,8 @@ final class RethStandIn implements Interceptor {
   }
 
   private static JsonNode error(JsonNode call, int code, String message) {
-    var answer = MAPPER.createObjectNode().set("id", call.get("id"));
-    answer.putObject("error").put("code", code).put("message", message);
-    return answer;
+    var response = MAPPER.createObjectNode().set("id", call.get("id"));
+    response.putObject("error").put("code", code).put("message", message);
+    return response;
   }
 }

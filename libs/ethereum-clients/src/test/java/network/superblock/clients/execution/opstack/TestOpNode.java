@@ -170,14 +170,14 @@ public final class TestOpNode implements AutoCloseable {
   /** Does with the block what op-node does with our answer to its getPayload. */
   public void seal(Payload block) {
     var envelope = OpJson.envelope(block);
-    var answer =
+    var response =
         engine.call(
             "engine_newPayloadV4",
             envelope.get("executionPayload"),
             List.of(),
             envelope.get("parentBeaconBlockRoot"),
             List.of());
-    assertThat(answer.path("status").asString()).as("%s", answer).isEqualTo("VALID");
+    assertThat(response.path("status").asString()).as("%s", response).isEqualTo("VALID");
     choose(block.hash(), MAPPER.nullNode());
   }
 

@@ -107,12 +107,12 @@ public sealed interface Decision {
     /**
      * The bundle's voting timeout expired.
      *
-     * @param silent the chains whose votes or verdicts were missing
+     * @param unresponsive the chains whose votes or verdicts were missing
      */
-    record TimedOut(SortedSet<ChainId> silent) implements AbortReason {
+    record TimedOut(SortedSet<ChainId> unresponsive) implements AbortReason {
 
       public TimedOut {
-        silent = Collections.unmodifiableSortedSet(new TreeSet<>(silent));
+        unresponsive = Collections.unmodifiableSortedSet(new TreeSet<>(unresponsive));
       }
     }
 
@@ -125,7 +125,7 @@ public sealed interface Decision {
     /** Returns true if the xT may be retried, because it did not cause the abort. */
     default boolean mayRunAgain() {
       return switch (this) {
-        case VotedDown v -> v.refusal().isForNow();
+        case VotedDown v -> v.refusal().isTransient();
         case MailboxMismatch _ -> false;
         case RootsDiffer _, CandidateRejected _, TimedOut _, CutOff _, LeaderChanged _ -> true;
       };

@@ -27,7 +27,7 @@ public final class ReasonText {
               .formatted(r.chain(), UntrustedText.clean(r.fault()));
       case AbortReason.TimedOut t ->
           "the time ran out without a counted vote from "
-              + t.silent().stream().map(chain -> "chain " + chain).collect(joining(", "));
+              + t.unresponsive().stream().map(chain -> "chain " + chain).collect(joining(", "));
       case AbortReason.CutOff _ -> "the slot was sealed";
       case AbortReason.LeaderChanged _ -> "the publisher's leader changed";
     };

@@ -132,7 +132,7 @@ public record VoteRefusal(
   }
 
   /** Returns true if the xT may be retried, because it did not cause the refusal. */
-  public boolean isForNow() {
+  public boolean isTransient() {
     return switch (cause) {
       case EXECUTION_FAILED,
           INVALID_TRANSACTION,

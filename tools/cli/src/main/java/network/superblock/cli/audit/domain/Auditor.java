@@ -34,12 +34,12 @@ public final class Auditor {
   public static final int MAX_RANGE = 10_000;
 
   /** A rollup whose latest block is older than this is reported as stalled. */
-  private static final Duration STILL_ROLLUP = Duration.ofMinutes(15);
+  private static final Duration ROLLUP_STALL_THRESHOLD = Duration.ofMinutes(15);
 
-  private static final Duration STILL_L1 = Duration.ofHours(1);
+  private static final Duration L1_STALL_THRESHOLD = Duration.ofHours(1);
 
   /** Bridge balances are read at most this far behind the tip, so no archive node is needed. */
-  private static final Duration OLDEST_BOOKS = Duration.ofSeconds(10);
+  private static final Duration MAX_BALANCE_AGE = Duration.ofSeconds(10);
 
   /** The approximate number of xTs kept in memory across all rollup pairs. */
   private static final int KEPT_XTS = 100_000;
@@ -53,15 +53,15 @@ public final class Auditor {
     /**
      * Returns the timestamp of a block whose logs were read.
      *
-     * @throws UnreadException if the node does not return it
+     * @throws NodeReadException if the node does not return it
      */
     Instant of(ChainId chain, long block);
   }
 
   /** Thrown if a node does not return data that the audit needs. States cause and remedy. */
-  public static final class UnreadException extends RuntimeException {
+  public static final class NodeReadException extends RuntimeException {
 
-    public UnreadException(String message) {
+    public NodeReadException(String message) {
       super(message);
     }
   }
@@ -203,14 +203,14 @@ public final class Auditor {
   public List<Observation> report(
       Instant now, Optional<Instant> l1, SortedMap<ChainId, Instant> tips, BlockTimes times) {
     var found = new ArrayList<Observation>();
-    l1.filter(time -> time.plus(STILL_L1).isBefore(now))
-        .ifPresent(time -> found.add(standsStill("L1's finalized block", time)));
+    l1.filter(time -> time.plus(L1_STALL_THRESHOLD).isBefore(now))
+        .ifPresent(time -> found.add(stalled("L1's finalized block", time)));
     for (var pair : pairsOf(tips)) {
       try {
         var one = side(pair.first(), pair.second(), tips);
         var other = side(pair.second(), pair.first(), tips);
         ofPairs.put(pair, new PairCheck(one, other, times, patience).run());
-      } catch (UnreadException e) {
+      } catch (NodeReadException e) {
         found.add(new Observation(Kind.UNREAD, String.valueOf(e.getMessage())));
       }
     }
@@ -220,11 +220,11 @@ public final class Auditor {
       if (tip != null && l1.isPresent()) {
         rollup.ofHeads = rollup.heads.report(tip, l1.get(), patience);
       }
-      if (tip != null && rollup.isActive && tip.plus(STILL_ROLLUP).isBefore(now)) {
-        found.add(standsStill("The newest block of rollup " + chain, tip));
+      if (tip != null && rollup.isActive && tip.plus(ROLLUP_STALL_THRESHOLD).isBefore(now)) {
+        found.add(stalled("The newest block of rollup " + chain, tip));
       }
       found.addAll(rollup.ofHeads);
-      found.addAll(rollup.heads.twoHeads());
+      found.addAll(rollup.heads.equivocations());
       rollup.heads.dropped().ifPresent(head -> found.add(rewind(head)));
       unchecked(chain, rollup).ifPresent(found::add);
     });
@@ -239,7 +239,7 @@ public final class Auditor {
    *
    * @param tips the number of the latest block read from each chain
    * @return a block number for each chain; empty if xTs were in flight in all recent blocks
-   * @throws UnreadException if a node does not return a timestamp
+   * @throws NodeReadException if a node does not return a timestamp
    */
   public Optional<SortedMap<ChainId, Long>> comparableBlocks(
       ChainPair pair, SortedMap<ChainId, Long> tips, BlockTimes times) {
@@ -250,15 +250,15 @@ public final class Auditor {
     }
     var one = rollup(pair.first()).mailbox.with(pair.second());
     var other = rollup(pair.second()).mailbox.with(pair.first());
-    var place = one.lastBlockEndWith(other);
-    if (place.isEmpty()) {
+    var position = one.lastBlockEndWith(other);
+    if (position.isEmpty()) {
       return Optional.empty();
     }
     var blocks = new TreeMap<>(tips);
     for (var chain : List.of(pair.first(), pair.second())) {
-      var next = (chain.equals(pair.first()) ? one : other).at(place.get() + 1);
+      var next = (chain.equals(pair.first()) ? one : other).at(position.get() + 1);
       if (next.isPresent()) {
-        var oldest = times.of(chain, requireNonNull(tips.get(chain))).minus(OLDEST_BOOKS);
+        var oldest = times.of(chain, requireNonNull(tips.get(chain))).minus(MAX_BALANCE_AGE);
         if (times.of(chain, next.get().block()).isBefore(oldest)) {
           return Optional.empty();
         }
@@ -329,7 +329,7 @@ public final class Auditor {
                     "Rollup %s has no --rollup, so its chain is not read.".formatted(chain))));
   }
 
-  private static Observation standsStill(String block, Instant time) {
+  private static Observation stalled(String block, Instant time) {
     return new Observation(
         Kind.STANDS_STILL,
         "%s is from %s. Either the chain or its node is stalled.".formatted(block, time));

@@ -31,7 +31,7 @@ final class HeadChecks {
 
   private final RollupKind kind;
   private final SequencedMap<Height, SettledHead> signed = new LinkedHashMap<>();
-  private final List<Observation> twoHeads = new ArrayList<>();
+  private final List<Observation> equivocations = new ArrayList<>();
   private final PriorityQueue<SettledHead> waiting =
       new PriorityQueue<>(comparingLong(SettledHead::number));
   private final Deque<SettledHead> good = new ArrayDeque<>();
@@ -50,8 +50,10 @@ final class HeadChecks {
   /** Detects equivocation: two signed heads at one height. Needs no node; ignores rollbacks. */
   void signed(SettledHead head) {
     var earlier = signed.putIfAbsent(new Height(head.number(), head.rewinds()), head);
-    if (earlier != null && !earlier.hash().equals(head.hash()) && twoHeads.size() < MAX_FAULTS) {
-      twoHeads.add(
+    if (earlier != null
+        && !earlier.hash().equals(head.hash())
+        && equivocations.size() < MAX_FAULTS) {
+      equivocations.add(
           new Observation(
               Kind.TWO_HEADS,
               "A sequencer has signed two blocks of one height with one count of rewinds: %s, and %s."
@@ -164,8 +166,8 @@ final class HeadChecks {
     return dropped;
   }
 
-  List<Observation> twoHeads() {
-    return twoHeads;
+  List<Observation> equivocations() {
+    return equivocations;
   }
 
   /**

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.cli.audit.domain.Observation.Kind;
-import network.superblock.cli.audit.domain.PairHistory.Mark;
+import network.superblock.cli.audit.domain.PairHistory.Checkpoint;
 import network.superblock.ethereum.ChainId;
 
 /**
@@ -46,14 +46,14 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
     var settled = ahead.heads.newest().flatMap(head -> ahead.history.lastUpTo(head.number()));
     long height = behind.heads.newest().map(SettledHead::number).orElse(0L);
     return settled
-        .filter(mark -> mark.place() > 0)
-        .flatMap(mark -> behind.history.at(mark.place()))
-        .filter(mark -> mark.block() > height)
-        .map(mark ->
+        .filter(checkpoint -> checkpoint.position() > 0)
+        .flatMap(checkpoint -> behind.history.at(checkpoint.position()))
+        .filter(checkpoint -> checkpoint.block() > height)
+        .map(checkpoint ->
             new Observation(
                 Kind.BEHIND,
                 "xT %s has settled for rollup %s. Rollup %s has it in block %d, but its head on L1 is older."
-                    .formatted(mark.xt(), ahead.chain, behind.chain, mark.block())));
+                    .formatted(checkpoint.xt(), ahead.chain, behind.chain, checkpoint.block())));
   }
 
   /**
@@ -78,27 +78,29 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
     var here =
         one.history
             .after(agreed)
-            .filter(mark -> other.history.at(mark.place()).isPresent())
+            .filter(checkpoint -> other.history.at(checkpoint.position()).isPresent())
             .findFirst();
     if (here.isEmpty()) {
-      var isAhead = one.history.last().place() > other.history.last().place();
+      var isAhead = one.history.last().position() > other.history.last().position();
       return List.of(isAhead ? lacks(one, other) : lacks(other, one));
     }
-    return here.get().place() == agreed + 1
+    return here.get().position() == agreed + 1
         ? differAt(here.get(), other.history.at(agreed + 1).orElseThrow())
         : List.of(rootsDiffer("They agree on their first %d xTs.".formatted(agreed)));
   }
 
-  private List<Observation> differAt(Mark here, Mark there) {
+  private List<Observation> differAt(Checkpoint here, Checkpoint there) {
     if (here.xt().equals(there.xt())) {
       return List.of(
           rootsDiffer("Both have run xT %s, but with other messages.".formatted(here.xt())));
     }
     var found = new ArrayList<Observation>();
-    if (!other.history.holdsAfter(here.place(), here.xt()) && isPassed(one, here, other, there)) {
+    if (!other.history.holdsAfter(here.position(), here.xt())
+        && wasSkipped(one, here, other, there)) {
       found.add(missing(one, here, other));
     }
-    if (!one.history.holdsAfter(there.place(), there.xt()) && isPassed(other, there, one, here)) {
+    if (!one.history.holdsAfter(there.position(), there.xt())
+        && wasSkipped(other, there, one, here)) {
       found.add(missing(other, there, one));
     }
     return found.isEmpty()
@@ -110,9 +112,9 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
    * Returns true if rollup {@code lacks} skipped the xT {@code own} and executed another instead.
    * If each rollup lacks the other's xT, the later xT may still be in flight.
    */
-  private boolean isPassed(Side has, Mark own, Side lacks, Mark instead) {
+  private boolean wasSkipped(Side has, Checkpoint own, Side lacks, Checkpoint instead) {
     var at = times.of(has.chain, own.block());
-    return has.history.holdsAfter(own.place(), instead.xt())
+    return has.history.holdsAfter(own.position(), instead.xt())
         || !at.isAfter(times.of(lacks.chain, instead.block()))
         || lacks.tip.isAfter(at.plus(patience));
   }
@@ -122,21 +124,21 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
    * timeout uses that rollup's block timestamps, which advance even without the publisher.
    */
   private Observation lacks(Side has, Side lacks) {
-    var mark = has.history.after(lacks.history.last().place()).findFirst().orElseThrow();
-    if (lacks.tip.isAfter(times.of(has.chain, mark.block()).plus(patience))) {
-      return missing(has, mark, lacks);
+    var checkpoint = has.history.after(lacks.history.last().position()).findFirst().orElseThrow();
+    if (lacks.tip.isAfter(times.of(has.chain, checkpoint.block()).plus(patience))) {
+      return missing(has, checkpoint, lacks);
     }
     return new Observation(
         Kind.BEHIND,
         "Rollup %s has run xT %s in block %d. Rollup %s has not yet, and still has time."
-            .formatted(has.chain, mark.xt(), mark.block(), lacks.chain));
+            .formatted(has.chain, checkpoint.xt(), checkpoint.block(), lacks.chain));
   }
 
-  private Observation missing(Side has, Mark mark, Side lacks) {
+  private Observation missing(Side has, Checkpoint checkpoint, Side lacks) {
     var text =
         "Rollup %s has run xT %s in block %d, and rollup %s went on without it."
-            .formatted(has.chain, mark.xt(), mark.block(), lacks.chain);
-    return lacks.heads.hasRewoundSince(times.of(has.chain, mark.block()))
+            .formatted(has.chain, checkpoint.xt(), checkpoint.block(), lacks.chain);
+    return lacks.heads.hasRewoundSince(times.of(has.chain, checkpoint.block()))
         ? new Observation(Kind.BROKEN_XT, text + " It has rewound, and has not restored the xT.")
         : new Observation(
             Kind.SPLIT_XT,

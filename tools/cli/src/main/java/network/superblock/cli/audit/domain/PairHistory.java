@@ -20,21 +20,21 @@ final class PairHistory {
   /**
    * The mailbox roots after one xT.
    *
-   * @param place the xT's position since the last reset, from 1; position 0 has no xT and zero
+   * @param position the xT's position since the last reset, from 1; position 0 has no xT and zero
    *     roots
    */
-  record Mark(long place, long block, XtId xt, PairRoots roots) {}
+  record Checkpoint(long position, long block, XtId xt, PairRoots roots) {}
 
-  private static final int KEPT_BEHIND_A_DIFFERENCE = 8;
+  private static final int KEPT_AFTER_DIVERGENCE = 8;
 
-  private final TreeMap<Long, Mark> marks = new TreeMap<>();
+  private final TreeMap<Long, Checkpoint> checkpoints = new TreeMap<>();
   private final long resetBlock;
   private long firstBlock;
 
   /** Starts a history at the block of the last mailbox reset, or at 0 if there was none. */
   PairHistory(long resetBlock) {
     this.resetBlock = resetBlock;
-    marks.put(0L, new Mark(0, resetBlock, new XtId(Hash32.ZERO), PairRoots.NONE));
+    checkpoints.put(0L, new Checkpoint(0, resetBlock, new XtId(Hash32.ZERO), PairRoots.NONE));
   }
 
   void begin(long block, XtId xt) {
@@ -48,62 +48,66 @@ final class PairHistory {
   void access(long block, XtId xt, MailboxAccess access) {
     var last = last();
     var roots = last.roots().after(access);
-    if (last.place() > 0 && last.block() == block && last.xt().equals(xt)) {
-      marks.put(last.place(), new Mark(last.place(), block, xt, roots));
+    if (last.position() > 0 && last.block() == block && last.xt().equals(xt)) {
+      checkpoints.put(last.position(), new Checkpoint(last.position(), block, xt, roots));
     } else {
       append(block, xt, roots);
     }
   }
 
   private void append(long block, XtId xt, PairRoots roots) {
-    var place = last().place() + 1;
-    if (place == 1) {
+    var position = last().position() + 1;
+    if (position == 1) {
       firstBlock = block;
     }
-    marks.put(place, new Mark(place, block, xt, roots));
+    checkpoints.put(position, new Checkpoint(position, block, xt, roots));
   }
 
   /** Discards the xTs after a block. Returns false if the roots at that block were evicted. */
   boolean rewindTo(long block) {
     while (last().block() > block) {
-      var dropped = marks.pollLastEntry().getKey();
-      if (!marks.containsKey(dropped - 1)) {
+      var dropped = checkpoints.pollLastEntry().getKey();
+      if (!checkpoints.containsKey(dropped - 1)) {
         return false;
       }
     }
     return true;
   }
 
-  Mark last() {
-    return requireNonNull(marks.lastEntry()).getValue();
+  Checkpoint last() {
+    return requireNonNull(checkpoints.lastEntry()).getValue();
   }
 
-  Optional<Mark> at(long place) {
-    return Optional.ofNullable(marks.get(place));
+  Optional<Checkpoint> at(long position) {
+    return Optional.ofNullable(checkpoints.get(position));
   }
 
   /** Returns the last xT at or before a block; empty if it was evicted. */
-  Optional<Mark> lastUpTo(long block) {
-    return marks.descendingMap().values().stream()
-        .filter(mark -> mark.block() <= block)
+  Optional<Checkpoint> lastUpTo(long block) {
+    return checkpoints.descendingMap().values().stream()
+        .filter(checkpoint -> checkpoint.block() <= block)
         .findFirst()
-        .filter(mark -> mark.equals(last()) || marks.containsKey(mark.place() + 1));
+        .filter(checkpoint ->
+            checkpoint.equals(last()) || checkpoints.containsKey(checkpoint.position() + 1));
   }
 
   /** Lists the retained xTs after a position. */
-  Stream<Mark> after(long place) {
-    return marks.tailMap(place, false).values().stream();
+  Stream<Checkpoint> after(long position) {
+    return checkpoints.tailMap(position, false).values().stream();
   }
 
-  boolean holdsAfter(long place, XtId xt) {
-    return after(place).anyMatch(mark -> mark.xt().equals(xt));
+  boolean holdsAfter(long position, XtId xt) {
+    return after(position).anyMatch(checkpoint -> checkpoint.xt().equals(xt));
   }
 
   /** Returns the last position at which both rollups' xT histories are known to agree. */
   long agreedWith(PairHistory other) {
-    for (var mark : marks.descendingMap().values()) {
-      if (other.at(mark.place()).filter(it -> it.roots().mirrors(mark.roots())).isPresent()) {
-        return mark.place();
+    for (var checkpoint : checkpoints.descendingMap().values()) {
+      if (other
+          .at(checkpoint.position())
+          .filter(it -> it.roots().mirrors(checkpoint.roots()))
+          .isPresent()) {
+        return checkpoint.position();
       }
     }
     return 0;
@@ -111,15 +115,16 @@ final class PairHistory {
 
   /** Returns the last position at which both xT histories agree and are at a block boundary. */
   Optional<Long> lastBlockEndWith(PairHistory other) {
-    return marks.headMap(agreedWith(other), true).descendingKeySet().stream()
-        .filter(place -> endsBlock(place) && other.endsBlock(place))
+    return checkpoints.headMap(agreedWith(other), true).descendingKeySet().stream()
+        .filter(position -> endsBlock(position) && other.endsBlock(position))
         .findFirst();
   }
 
-  private boolean endsBlock(long place) {
-    return place == last().place()
-        || at(place)
-            .flatMap(mark -> at(place + 1).filter(next -> next.block() > mark.block()))
+  private boolean endsBlock(long position) {
+    return position == last().position()
+        || at(position)
+            .flatMap(
+                checkpoint -> at(position + 1).filter(next -> next.block() > checkpoint.block()))
             .isPresent();
   }
 
@@ -130,20 +135,20 @@ final class PairHistory {
 
   /** Returns the block of the first xT since the last mailbox reset, if any. */
   Optional<Long> firstBlock() {
-    return last().place() == 0 ? Optional.empty() : Optional.of(firstBlock);
+    return last().position() == 0 ? Optional.empty() : Optional.of(firstBlock);
   }
 
   int size() {
-    return marks.size();
+    return checkpoints.size();
   }
 
   /** Evicts the oldest xTs, but keeps a few from {@code agreed} on to explain a divergence. */
   void shrinkTo(int size, long agreed) {
-    var places = marks.headMap(last().place()).keySet().iterator();
-    while (marks.size() > size && places.hasNext()) {
-      long place = places.next();
-      if (place > 0 && (place < agreed || place > agreed + KEPT_BEHIND_A_DIFFERENCE)) {
-        places.remove();
+    var positions = checkpoints.headMap(last().position()).keySet().iterator();
+    while (checkpoints.size() > size && positions.hasNext()) {
+      long position = positions.next();
+      if (position > 0 && (position < agreed || position > agreed + KEPT_AFTER_DIVERGENCE)) {
+        positions.remove();
       }
     }
   }

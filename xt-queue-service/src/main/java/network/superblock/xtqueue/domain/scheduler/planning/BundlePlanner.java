@@ -48,7 +48,7 @@ public final class BundlePlanner {
   static final int ROUNDS = 6;
 
   /** Simulation rounds per rollup that an xT gets once all earlier xTs have converged. */
-  static final int ROUNDS_OF_AN_XT = 3;
+  static final int ROUNDS_PER_XT = 3;
 
   /** Size limit of a bundle, so that its offer, start and votes each fit in a Kafka record. */
   static final int FULL_BYTES = 512 * 1024;
@@ -62,7 +62,8 @@ public final class BundlePlanner {
    * @param after the xTs of the batch that hold its signers' earlier nonces
    * @param seeds the messages from its last simulation, used as an initial guess
    * @param isScreened whether a trace has shown that no contract catches a failed mailbox read
-   * @param isTail whether it is low-priority, and so is dropped first if the node rejects a round
+   * @param isLowPriority whether it is low-priority, and so is dropped first if the node rejects a
+   *     round
    */
   public record Candidate(
       XtId id,
@@ -70,7 +71,7 @@ public final class BundlePlanner {
       Set<XtId> after,
       List<MailboxMessage> seeds,
       boolean isScreened,
-      boolean isTail) {}
+      boolean isLowPriority) {}
 
   /** The state on which a rollup runs the batch: its next block, and that block's draft. */
   public record Base(AnnouncedBlock block, List<SignedLeg> draft) {
@@ -100,7 +101,7 @@ public final class BundlePlanner {
   /** Per xT, the number of simulation rounds in which it was the first unconverged xT. */
   private final Map<XtId, Integer> ownRounds = new HashMap<>();
 
-  private final Set<XtId> longConversations = new HashSet<>();
+  private final Set<XtId> overRoundLimit = new HashSet<>();
   private int rounds;
 
   /**
@@ -125,9 +126,9 @@ public final class BundlePlanner {
   /** Returns the next simulation round, or empty when planning is complete. */
   public Optional<BundleRound> next(Instant now) {
     removeFailed(_ -> false);
-    var settled = countSettled();
-    if (settled < batch.size()) {
-      limitRounds(settled, now);
+    var converged = countConverged();
+    if (converged < batch.size()) {
+      limitRounds(converged, now);
     }
     return ran.keySet().stream()
         .filter(chain -> countCurrent(chain) < batch.size())
@@ -140,15 +141,15 @@ public final class BundlePlanner {
    *
    * @throws IllegalArgumentException unless there is one result for each leg
    */
-  public void answered(BundleRound round, List<SimulatedLeg> answers) {
-    if (answers.size() != batch.size()) {
+  public void recordResults(BundleRound round, List<SimulatedLeg> responses) {
+    if (responses.size() != batch.size()) {
       throw new IllegalArgumentException("the results do not fit the round");
     }
     rounds++;
-    ownRounds.merge(batch.get(countSettled()).candidate().id(), 1, Integer::sum);
+    ownRounds.merge(batch.get(countConverged()).candidate().id(), 1, Integer::sum);
     for (var i = 0; i < batch.size(); i++) {
       var planner = batch.get(i).planner();
-      planner.answered(planner.repetitionOf(round.chain()), answers.get(i));
+      planner.recordResult(planner.repetitionOf(round.chain()), responses.get(i));
     }
     ran.putLast(round.chain(), batch.size());
   }
@@ -158,7 +159,7 @@ public final class BundlePlanner {
    * low-priority xTs (or the whole batch, if there are none) until a single xT is left to blame.
    */
   public void refused() {
-    var covered = (int) batch.stream().takeWhile(it -> !it.candidate().isTail()).count();
+    var covered = (int) batch.stream().takeWhile(it -> !it.candidate().isLowPriority()).count();
     var doubtful = batch.subList(covered < batch.size() ? covered : 0, batch.size());
     if (doubtful.size() == 1) {
       failed.add(doubtful.getFirst().candidate().id());
@@ -186,7 +187,7 @@ public final class BundlePlanner {
             .count();
   }
 
-  private int countSettled() {
+  private int countConverged() {
     return ran.keySet().stream().mapToInt(this::countCurrent).min().orElseThrow();
   }
 
@@ -195,7 +196,7 @@ public final class BundlePlanner {
    * simulated again only once.
    */
   private void removeFailed(Predicate<Member> mustLeave) {
-    var settled = countSettled();
+    var converged = countConverged();
     var gone = new HashSet<XtId>();
     var staying = new ArrayList<Member>();
     for (var i = 0; i < batch.size(); i++) {
@@ -204,7 +205,7 @@ public final class BundlePlanner {
       if (follows
           || member.planner().isOverBudget()
           || mustLeave.test(member)
-          || (i < settled && hasFailed(member))) {
+          || (i < converged && hasFailed(member))) {
         gone.add(member.candidate().id());
         if (!follows) {
           failed.add(member.candidate().id());
@@ -228,18 +229,18 @@ public final class BundlePlanner {
    * when the batch exceeds its limit, keeps only the converged xTs. If none has converged, keeps
    * one xT, so that even the slowest machine finishes a plan.
    */
-  private void limitRounds(int settled, Instant now) {
-    var first = batch.get(settled);
+  private void limitRounds(int converged, Instant now) {
+    var first = batch.get(converged);
 
-    var isLong = ownRounds.getOrDefault(first.candidate().id(), 0) >= ROUNDS_OF_AN_XT * ran.size();
+    var isLong = ownRounds.getOrDefault(first.candidate().id(), 0) >= ROUNDS_PER_XT * ran.size();
     if (isLong) {
-      longConversations.add(first.candidate().id());
+      overRoundLimit.add(first.candidate().id());
       if (batch.size() > 1 || !now.isBefore(stopAt)) {
         removeFailed(first::equals);
       }
     }
-    if ((isLong && settled > 0) || rounds >= ROUNDS * ran.size()) {
-      batch.subList(Math.min(Math.max(1, settled), batch.size()), batch.size()).clear();
+    if ((isLong && converged > 0) || rounds >= ROUNDS * ran.size()) {
+      batch.subList(Math.min(Math.max(1, converged), batch.size()), batch.size()).clear();
     }
   }
 
@@ -260,7 +261,7 @@ public final class BundlePlanner {
       xts.add(member.candidate().xt());
       messages.add(own);
       for (var chain : bases.keySet()) {
-        var digest = member.planner().lastAnswerOf(chain).logs();
+        var digest = member.planner().lastResultOf(chain).logs();
         logs.computeIfAbsent(chain, _ -> new ArrayList<>()).add(digest);
       }
     }
@@ -273,11 +274,12 @@ public final class BundlePlanner {
   private int countUnthrottled() {
     var count = batch.size();
     for (var base : bases.entrySet()) {
-      var room = base.getValue().block().policy().bytesOfXts() - bytesOf(base.getValue().draft());
+      var remaining =
+          base.getValue().block().policy().bytesOfXts() - bytesOf(base.getValue().draft());
       var legs = round(base.getKey()).legs();
-      for (var place = 0; place < count; place++) {
-        room -= bytesOf(List.of(legs.get(place)));
-        count = room < 0 ? place : count;
+      for (var index = 0; index < count; index++) {
+        remaining -= bytesOf(List.of(legs.get(index)));
+        count = remaining < 0 ? index : count;
       }
     }
     return count;
@@ -294,7 +296,7 @@ public final class BundlePlanner {
    * Estimates the total gas limits of the xTs that fit in one block under every rollup's policy,
    * assuming they resemble the planned xTs. Requires a {@link #bundle}.
    */
-  public long gasLimitsOfAFullBlock() {
+  public long fullBlockGasLimits() {
     var limits = batch.stream().mapToLong(it -> LegBudget.gasLimitOf(it.candidate().xt())).sum();
     var times =
         bases.entrySet().stream()
@@ -312,7 +314,7 @@ public final class BundlePlanner {
     var gas = CoordinatorCost.END_GAS;
     for (var member : batch) {
       var round = member.planner().repetitionOf(chain);
-      var results = member.planner().lastAnswerOf(chain).transactions();
+      var results = member.planner().lastResultOf(chain).transactions();
       gas += CoordinatorCost.beginGas(round.partners().size(), round.inbox());
       gas += results.stream().mapToLong(SimulatedLeg.CallResult::gasUsed).sum();
     }
@@ -325,8 +327,8 @@ public final class BundlePlanner {
   }
 
   /** Returns whether an xT exceeded its limit of simulation rounds. */
-  public boolean isLongConversation(XtId xt) {
-    return longConversations.contains(xt);
+  public boolean exceededRoundLimit(XtId xt) {
+    return overRoundLimit.contains(xt);
   }
 
   /** Returns the messages that each xT last wrote, as the initial guess for its next plan. */

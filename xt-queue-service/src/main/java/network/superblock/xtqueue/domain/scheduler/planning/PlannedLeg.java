@@ -24,9 +24,9 @@ final class PlannedLeg {
    *
    * @param result the node's result, or a failure if that result violates a message rule
    */
-  record Run(Round round, SimulatedLeg answer, SimulationResult result) {}
+  record Run(Round round, SimulatedLeg response, SimulationResult result) {}
 
-  private final Set<MailboxHeader> missed = new HashSet<>();
+  private final Set<MailboxHeader> requested = new HashSet<>();
   private Optional<Run> last = Optional.empty();
 
   /** The leg's latest outgoing messages. A failed simulation leaves them unchanged. */
@@ -40,21 +40,21 @@ final class PlannedLeg {
     this.written = seeds;
   }
 
-  void ran(Round round, SimulatedLeg answer) {
+  void recordRun(Round round, SimulatedLeg response) {
     var result =
-        refusalOf(round, answer.result())
+        refusalOf(round, response.result())
             .<SimulationResult>map(Failed::new)
-            .orElse(answer.result());
+            .orElse(response.result());
     switch (result) {
       case Succeeded succeeded -> written = succeeded.written();
       case MissingMessage(var header, var before) -> {
-        missed.add(header);
+        requested.add(header);
         written = before;
       }
       case Failed _ -> {}
     }
-    last = Optional.of(new Run(round, answer, result));
-    isTraced |= round.traced() || answer.traced();
+    last = Optional.of(new Run(round, response, result));
+    isTraced |= round.traced() || response.traced();
     rounds++;
   }
 
@@ -62,12 +62,14 @@ final class PlannedLeg {
     var chain = round.chain();
     return switch (result) {
       case Succeeded succeeded ->
-          MessageChecks.toWrites(chain, round.partners(), succeeded.written())
-              .or(() -> MessageChecks.toReads(round.inbox(), succeeded.consumed()))
-              .or(() -> toLostRead(round.inbox(), succeeded.consumed()));
+          MessageChecks.checkWrites(chain, round.partners(), succeeded.written())
+              .or(() -> MessageChecks.checkReads(round.inbox(), succeeded.consumed()))
+              .or(() -> checkLostRead(round.inbox(), succeeded.consumed()));
       case MissingMessage(var header, var before) ->
-          MessageChecks.toWrites(chain, round.partners(), before)
-              .or(() -> MessageChecks.toMiss(chain, round.partners(), round.inbox(), header));
+          MessageChecks.checkWrites(chain, round.partners(), before)
+              .or(() ->
+                  MessageChecks.checkMissingMessage(
+                      chain, round.partners(), round.inbox(), header));
       case Failed _ -> Optional.empty();
     };
   }
@@ -76,10 +78,10 @@ final class PlannedLeg {
    * Rejects a leg that requested a message earlier but now leaves it unread, which means that it
    * read the message in a call that reverted.
    */
-  private Optional<VoteRefusal> toLostRead(
+  private Optional<VoteRefusal> checkLostRead(
       List<MailboxMessage> inbox, List<MailboxMessage> consumed) {
     return inbox.stream()
-        .filter(message -> missed.contains(message.header()) && !consumed.contains(message))
+        .filter(message -> requested.contains(message.header()) && !consumed.contains(message))
         .findFirst()
         .map(message ->
             new VoteRefusal(
@@ -96,7 +98,7 @@ final class PlannedLeg {
   }
 
   /** Returns the result of the leg's last simulation, if the result has the given type. */
-  <R extends SimulationResult> Optional<R> ended(Class<R> kind) {
+  <R extends SimulationResult> Optional<R> lastResult(Class<R> kind) {
     return last.map(Run::result).filter(kind::isInstance).map(kind::cast);
   }
 
@@ -110,7 +112,7 @@ final class PlannedLeg {
 
   /** Returns the messages that the leg read in its last simulation, if that succeeded. */
   List<MailboxMessage> consumed() {
-    return ended(Succeeded.class).map(Succeeded::consumed).orElse(List.of());
+    return lastResult(Succeeded.class).map(Succeeded::consumed).orElse(List.of());
   }
 
   /**
@@ -119,7 +121,7 @@ final class PlannedLeg {
    */
   boolean hasTransactionWithoutMessage() {
     return last.stream()
-        .flatMap(run -> run.answer().transactions().stream())
+        .flatMap(run -> run.response().transactions().stream())
         .anyMatch(transaction -> !transaction.usedMailbox());
   }
 

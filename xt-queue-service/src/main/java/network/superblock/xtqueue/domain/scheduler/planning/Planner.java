@@ -38,21 +38,21 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 public final class Planner {
 
   /** Limit of simulations per leg: one per message read, and one more if that adds a call. */
-  static final int ROUNDS_OF_A_LEG = 2 * InboxLimits.MAX_MESSAGES;
+  static final int ROUNDS_PER_LEG = 2 * InboxLimits.MAX_MESSAGES;
 
   /** Kinds of leg failure, in order of precedence for the xT's abort reason. */
   private enum Blame {
     FAILED,
     COULD_NOT_TRY,
     NEEDS_AN_EARLIER_NONCE,
-    WAITS_IN_VAIN,
+    MESSAGE_NEVER_SENT,
     WAITS_FOR_A_WAITING_LEG
   }
 
   private final SortedMap<ChainId, PlannedLeg> legs = new TreeMap<>();
 
   /** The xT's rollups, least recently simulated first. */
-  private final SequencedSet<ChainId> turns = new LinkedHashSet<>();
+  private final SequencedSet<ChainId> simulationOrder = new LinkedHashSet<>();
 
   /** Plans an xT on these rollups. Listing the first writer first saves one simulation. */
   public Planner(List<ChainId> chains) {
@@ -64,14 +64,14 @@ public final class Planner {
     for (var chain : chains) {
       var own = seeds.stream().filter(it -> it.header().source().equals(chain));
       legs.put(chain, new PlannedLeg(own.toList()));
-      turns.add(chain);
+      simulationOrder.add(chain);
     }
   }
 
   /** Schedules another simulation of a changed leg. Adds the rollup to the xT if it is new. */
   public void runAgain(ChainId chain) {
     legs.computeIfAbsent(chain, _ -> new PlannedLeg(List.of())).forgetLastRound();
-    turns.add(chain);
+    simulationOrder.add(chain);
   }
 
   /** Returns the next simulation round, or empty when planning is complete. */
@@ -81,17 +81,17 @@ public final class Planner {
     }
     return first(this::isStale)
         .map(chain -> round(chain, leg(chain).isTraced()))
-        .or(() -> first(this::mayHideAMiss).map(chain -> round(chain, true)));
+        .or(() -> first(this::mayHideMissingMessage).map(chain -> round(chain, true)));
   }
 
   /** Records the planning node's result for a simulation round. */
-  public void answered(Round round, SimulatedLeg answer) {
-    leg(round.chain()).ran(round, answer);
-    turns.addLast(round.chain());
+  public void recordResult(Round round, SimulatedLeg response) {
+    leg(round.chain()).recordRun(round, response);
+    simulationOrder.addLast(round.chain());
   }
 
   private Optional<ChainId> first(Predicate<ChainId> condition) {
-    return turns.stream().filter(condition).findFirst();
+    return simulationOrder.stream().filter(condition).findFirst();
   }
 
   private Round round(ChainId chain, boolean isTraced) {
@@ -106,11 +106,11 @@ public final class Planner {
 
   /** Returns whether every leg has been simulated at least once. */
   public boolean hasRunEverywhere() {
-    return turns.stream().allMatch(chain -> leg(chain).rounds() > 0);
+    return simulationOrder.stream().allMatch(chain -> leg(chain).rounds() > 0);
   }
 
   boolean isOverBudget() {
-    return turns.stream().anyMatch(chain -> overBudget(chain).isPresent());
+    return simulationOrder.stream().anyMatch(chain -> overBudget(chain).isPresent());
   }
 
   /** Returns whether a transaction may have caught a failed read, which only a trace shows. */
@@ -123,7 +123,7 @@ public final class Planner {
     return leg(chain).last().filter(run -> run.round().inbox().equals(inboxOf(chain))).isEmpty();
   }
 
-  private boolean mayHideAMiss(ChainId chain) {
+  private boolean mayHideMissingMessage(ChainId chain) {
     return !leg(chain).isTraced()
         && (leg(chain).hasTransactionWithoutMessage() || objection().isPresent());
   }
@@ -133,10 +133,10 @@ public final class Planner {
       return Optional.of(
           new VoteRefusal(OVER_BUDGET, "its partners write too much: " + InboxLimits.TEXT));
     }
-    return leg(chain).rounds() >= ROUNDS_OF_A_LEG && isStale(chain)
+    return leg(chain).rounds() >= ROUNDS_PER_LEG && isStale(chain)
         ? Optional.of(
             new VoteRefusal(
-                OVER_BUDGET, "its messages still change after " + ROUNDS_OF_A_LEG + " rounds"))
+                OVER_BUDGET, "its messages still change after " + ROUNDS_PER_LEG + " rounds"))
         : Optional.empty();
   }
 
@@ -164,7 +164,7 @@ public final class Planner {
     var refusals = new TreeMap<ChainId, VoteRefusal>();
     legs.forEach((chain, leg) ->
         overBudget(chain)
-            .or(() -> leg.ended(Failed.class).map(Failed::refusal))
+            .or(() -> leg.lastResult(Failed.class).map(Failed::refusal))
             .or(() -> awaitedBy(chain).map(VoteRefusal::waitingFor))
             .ifPresent(refusal -> refusals.put(chain, refusal)));
     return refusals;
@@ -179,9 +179,9 @@ public final class Planner {
       case MESSAGE_MISSING ->
           awaitedBy(chain).flatMap(header -> awaitedBy(header.source())).isPresent()
               ? Blame.WAITS_FOR_A_WAITING_LEG
-              : Blame.WAITS_IN_VAIN;
+              : Blame.MESSAGE_NEVER_SENT;
       case NONCE_TOO_HIGH -> Blame.NEEDS_AN_EARLIER_NONCE;
-      default -> refusal.isForNow() ? Blame.COULD_NOT_TRY : Blame.FAILED;
+      default -> refusal.isTransient() ? Blame.COULD_NOT_TRY : Blame.FAILED;
     };
   }
 
@@ -208,7 +208,7 @@ public final class Planner {
   private MessageOrder order() {
     return MessageOrder.of(
         legs.values().stream()
-            .flatMap(leg -> leg.ended(Succeeded.class).stream())
+            .flatMap(leg -> leg.lastResult(Succeeded.class).stream())
             .map(Succeeded::accesses)
             .toList());
   }
@@ -232,12 +232,12 @@ public final class Planner {
 
   /** Returns whether the leg's last simulation succeeded. */
   public boolean hasSucceeded(ChainId chain) {
-    return leg(chain).ended(Succeeded.class).isPresent();
+    return leg(chain).lastResult(Succeeded.class).isPresent();
   }
 
   /** Returns the header of the message that was missing in the leg's last simulation. */
   public Optional<MailboxHeader> awaitedBy(ChainId chain) {
-    return leg(chain).ended(MissingMessage.class).map(MissingMessage::header);
+    return leg(chain).lastResult(MissingMessage.class).map(MissingMessage::header);
   }
 
   /** Returns the incoming messages that the leg's last successful simulation did not read. */
@@ -252,8 +252,8 @@ public final class Planner {
   }
 
   /** Returns the result of a leg's last simulation. The leg must have been simulated. */
-  public SimulatedLeg lastAnswerOf(ChainId chain) {
-    return leg(chain).last().orElseThrow().answer();
+  public SimulatedLeg lastResultOf(ChainId chain) {
+    return leg(chain).last().orElseThrow().response();
   }
 
   private PlannedLeg leg(ChainId chain) {

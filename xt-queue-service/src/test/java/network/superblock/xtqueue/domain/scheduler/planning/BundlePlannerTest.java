@@ -115,10 +115,10 @@ class BundlePlannerTest {
 
     var planner = plan();
 
-    assertThat(planner.rounds()).isEqualTo(3 + 2 * BundlePlanner.ROUNDS_OF_AN_XT);
+    assertThat(planner.rounds()).isEqualTo(3 + 2 * BundlePlanner.ROUNDS_PER_XT);
     assertThat(planner.bundle().orElseThrow().ids()).isEqualTo(before);
     assertThat(planner.failed()).containsExactly(restless);
-    assertThat(planner.isLongConversation(restless)).isTrue();
+    assertThat(planner.exceededRoundLimit(restless)).isTrue();
   }
 
   @Test
@@ -135,10 +135,10 @@ class BundlePlannerTest {
   @Test
   void aLongConversationThatIsAloneGoesOnOnlyWhileItHasTime() {
     add(1, Kind.RESTLESS);
-    assertThat(plan().rounds()).isGreaterThan(Planner.ROUNDS_OF_A_LEG);
+    assertThat(plan().rounds()).isGreaterThan(Planner.ROUNDS_PER_LEG);
 
     stopAt = NOW;
-    assertThat(plan().rounds()).isEqualTo(2 * BundlePlanner.ROUNDS_OF_AN_XT);
+    assertThat(plan().rounds()).isEqualTo(2 * BundlePlanner.ROUNDS_PER_XT);
   }
 
   @Test

@@ -87,10 +87,10 @@ class PlannerTest {
   @Test
   void twoMessagesCannotJustifyEachOther() {
     var question = new MailboxMessage(QUESTION, Bytes.EMPTY);
-    var answer = new MailboxMessage(ANSWER, Bytes.EMPTY);
+    var response = new MailboxMessage(ANSWER, Bytes.EMPTY);
     // Each leg reads first, catches the miss, and writes anyway.
-    node(A, round -> readingIfThere(round, answer, question));
-    node(B, round -> readingIfThere(round, question, answer));
+    node(A, round -> readingIfThere(round, response, question));
+    node(B, round -> readingIfThere(round, question, response));
 
     assertThat(refusal(A).cause()).isEqualTo(Cause.MESSAGE_MISSING);
   }
@@ -218,7 +218,7 @@ class PlannerTest {
     node(B, _ -> writing(ANSWER, rounds.size()));
 
     assertThat(refusal(A).cause()).isEqualTo(Cause.OVER_BUDGET);
-    assertThat(rounds).hasSize(2 * Planner.ROUNDS_OF_A_LEG);
+    assertThat(rounds).hasSize(2 * Planner.ROUNDS_PER_LEG);
   }
 
   private static SimulationResult writing(MailboxHeader header, int number) {
@@ -244,7 +244,7 @@ class PlannerTest {
         expected
             .get()
             .forEach((chain, result) ->
-                assertThat(planner.lastAnswerOf(chain).result()).isEqualTo(result));
+                assertThat(planner.lastResultOf(chain).result()).isEqualTo(result));
       }
     }
     assertThat(commits).isBetween(500, 1_500);
@@ -314,7 +314,7 @@ class PlannerTest {
       var round = next.get();
       rounds.add(round);
       assertThat(rounds).hasSizeLessThan(1_000);
-      planner.answered(round, requireNonNull(nodes.get(round.chain())).apply(round));
+      planner.recordResult(round, requireNonNull(nodes.get(round.chain())).apply(round));
     }
     return planner;
   }

@@ -66,7 +66,7 @@ public final class ToyRollups {
     INVALID
   }
 
-  private record Toy(Kind kind, MailboxHeader question, MailboxHeader answer) {}
+  private record Toy(Kind kind, MailboxHeader question, MailboxHeader response) {}
 
   public Wei baseFee = Wei.ZERO;
 
@@ -124,7 +124,7 @@ public final class ToyRollups {
       }
       var state = new State(round.chain());
       round.draft().forEach(leg -> state.run(toy(leg.xt()), leg.inbox()));
-      planner.answered(
+      planner.recordResults(
           round, round.legs().stream().map(leg -> state.run(toy(leg.xt()), leg.inbox())).toList());
     }
   }
@@ -132,7 +132,8 @@ public final class ToyRollups {
   /** Runs all rounds of one xT. */
   public void run(XtId xt, Planner planner) {
     for (var next = planner.next(); next.isPresent(); next = planner.next()) {
-      planner.answered(next.get(), new State(next.get().chain()).run(toy(xt), next.get().inbox()));
+      planner.recordResult(
+          next.get(), new State(next.get().chain()).run(toy(xt), next.get().inbox()));
     }
   }
 
@@ -173,7 +174,7 @@ public final class ToyRollups {
         return new Succeeded(List.of(new MailboxAccess.Written(question)));
       }
       if (inbox.isEmpty()) {
-        return new MissingMessage(toy.answer(), List.of(question));
+        return new MissingMessage(toy.response(), List.of(question));
       }
       lastAnswer = inbox.getFirst().data();
       return new Succeeded(
@@ -193,10 +194,11 @@ public final class ToyRollups {
       if (inbox.isEmpty()) {
         return new MissingMessage(toy.question(), List.of());
       }
-      var answer =
-          new MailboxMessage(toy.answer(), Keccak256.hash(inbox.getFirst().data()).bytes());
+      var response =
+          new MailboxMessage(toy.response(), Keccak256.hash(inbox.getFirst().data()).bytes());
       return new Succeeded(
-          List.of(new MailboxAccess.Consumed(inbox.getFirst()), new MailboxAccess.Written(answer)));
+          List.of(
+              new MailboxAccess.Consumed(inbox.getFirst()), new MailboxAccess.Written(response)));
     }
   }
 }

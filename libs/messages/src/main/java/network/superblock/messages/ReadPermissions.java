@@ -1,0 +1,30 @@
+package network.superblock.messages;
+
+import static network.superblock.messages.Role.BLOCK_STORE_SERVICE;
+import static network.superblock.messages.Role.P2P_GATEWAY;
+import static network.superblock.messages.Role.SEQUENCER;
+import static network.superblock.messages.Role.SLOT_SERVICE;
+import static network.superblock.messages.Role.XT_QUEUE_SERVICE;
+
+import java.util.Set;
+
+/** Says which roles may read each topic. A service gets only the topics that it needs. */
+final class ReadPermissions {
+
+  private ReadPermissions() {}
+
+  static Set<Role> readersOf(Topic topic) {
+    return switch (topic) {
+      case SLOT -> Set.of(Role.values());
+      // A sequencer that restarts reads its own votes and blocks again.
+      case VOTE -> Set.of(SLOT_SERVICE, SEQUENCER);
+      case BLOCK -> Set.of(BLOCK_STORE_SERVICE, SEQUENCER);
+      case BLOCK_VERDICT -> Set.of(SLOT_SERVICE, XT_QUEUE_SERVICE, SEQUENCER);
+      case HEARTBEAT, XT -> Set.of(SLOT_SERVICE);
+      case SUPERBLOCK -> Set.of(SLOT_SERVICE, XT_QUEUE_SERVICE, BLOCK_STORE_SERVICE, P2P_GATEWAY);
+      // A sequencer reads its own preconfirmations again.
+      case PRECONF_COMMITMENT -> Set.of(P2P_GATEWAY, SEQUENCER);
+      case PRECONF_TXLIST -> Set.of(P2P_GATEWAY);
+    };
+  }
+}

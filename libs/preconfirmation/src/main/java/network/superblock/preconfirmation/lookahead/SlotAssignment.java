@@ -1,0 +1,16 @@
+package network.superblock.preconfirmation.lookahead;
+
+import network.superblock.ethereum.Address;
+import network.superblock.preconfirmation.ssz.UInt256;
+
+/** The result of looking up a slot's signer in the schedule. */
+public sealed interface SlotAssignment {
+
+  record Known(Address signer, UInt256 windowEnd) implements SlotAssignment {}
+
+  /** The schedule does not cover this time yet, or has not been loaded. */
+  record Unknown() implements SlotAssignment {}
+
+  /** No signer can be valid at this time, because it is before genesis or the slot is vacant. */
+  record Impossible() implements SlotAssignment {}
+}

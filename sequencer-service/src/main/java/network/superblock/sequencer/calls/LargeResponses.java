@@ -1,0 +1,57 @@
+package network.superblock.sequencer.calls;
+
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Supplier;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.libp2p.wire.LruMap;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Tracks which reads returned a large response. The size is unknown in advance, but creating a
+ * large receipt or block costs gas, so only repeated reads are free to an attacker. Thread-safe.
+ */
+final class LargeResponses {
+
+  /** The size threshold. It exceeds any single transaction, so mempool reads never count. */
+  private static final int LARGE = 512 << 10;
+
+  private static final int REMEMBERED = 16_384;
+  private static final int LONGEST_KEY = 200;
+  static final int LIMIT_EXCEEDED = -32_005;
+
+  /** An LRU set, because a frequency-based cache might not admit a new entry. */
+  private final Set<String> large = Collections.newSetFromMap(new LruMap<>(REMEMBERED));
+
+  /** Returns a read's cache key, in lower case because clients accept hex in any case. */
+  static String key(String method, JsonNode parameters) {
+    return method + parameters.toString().toLowerCase(Locale.ROOT);
+  }
+
+  synchronized boolean contains(String key) {
+    return large.contains(key);
+  }
+
+  /** Runs a read and records whether it was large. A tag such as latest can turn small again. */
+  JsonNode measure(String key, Supplier<JsonNode> read) {
+    try {
+      var response = read.get();
+      note(key, response.toString().length() > LARGE);
+      return response;
+    } catch (JsonRpcException e) {
+      if (e.code() == LIMIT_EXCEEDED) {
+        note(key, true);
+      }
+      throw e;
+    }
+  }
+
+  private synchronized void note(String key, boolean isLarge) {
+    if (!isLarge) {
+      large.remove(key);
+    } else if (key.length() <= LONGEST_KEY) {
+      large.add(key);
+    }
+  }
+}

@@ -1,0 +1,16 @@
+package network.superblock.sequencer.domain.api;
+
+import network.superblock.protocol.message.L2Block;
+
+/** The response to op-node's getPayload. */
+public sealed interface PayloadResponse {
+
+  /** Forward the execution client's response to op-node unchanged. */
+  record ClientsOwn() implements PayloadResponse {}
+
+  /** Respond with this block. It may come from Kafka, and be unknown to the client. */
+  record Block(L2Block block) implements PayloadResponse {}
+
+  /** Respond with Engine API error -38001, so that op-node starts a new build job. */
+  record UnknownPayload() implements PayloadResponse {}
+}

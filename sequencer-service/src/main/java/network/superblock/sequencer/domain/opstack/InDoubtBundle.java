@@ -1,0 +1,217 @@
+package network.superblock.sequencer.domain.opstack;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeSet;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.block.Footprint;
+import network.superblock.protocol.block.WaitingTransaction;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.sequencer.domain.api.SequencerRules;
+import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.ClientCommand.Around;
+import network.superblock.sequencer.domain.client.ClientCommand.Build;
+import network.superblock.sequencer.domain.client.ClientCommand.Pool;
+import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
+import network.superblock.sequencer.domain.client.ClientCommand.Trace;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.Built;
+import network.superblock.sequencer.domain.client.CommandResponse.Traced;
+import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
+
+/**
+ * Keeps a bundle in doubt executable while the rollup continues to produce blocks. For each block
+ * it excludes the local transactions that conflict with the bundle, and then test-executes the
+ * bundle after the remaining transactions.
+ */
+final class InDoubtBundle {
+
+  /** Size limit for tracked conflicting transactions, since anyone can send them. */
+  private static final int WAITING_BYTES = 2 << 20;
+
+  /** The maximum number of deferred transactions that the status lists. */
+  private static final int SHOWN = 100;
+
+  private sealed interface Step {}
+
+  /** The client fills the block from its mempool. */
+  private record Filling() implements Step {}
+
+  private record Tracing(L2Block block) implements Step {}
+
+  /** The client builds the block again with only these transactions. */
+  private record Filtering(List<Bytes> independent) implements Step {}
+
+  private record Speculating(L2Block block) implements Step {}
+
+  /** The bundle fails after {@code full}, so the client builds without a mempool section. */
+  private record Emptying(L2Block full) implements Step {}
+
+  private record Comparing(L2Block full, L2Block empty) implements Step {}
+
+  private record Done(L2Block block, boolean hasPool) implements Step {}
+
+  private final SequencerRules rules;
+  private final L2Block candidate;
+  private final List<XtId> xts;
+  private Optional<List<Footprint>> footprints = Optional.empty();
+  private final SequencedMap<Bytes, Address> waiting = new LinkedHashMap<>();
+  private long waitingBytes;
+  private Step step = new Filling();
+
+  /** The block in which the bundle's result changed even without mempool transactions. */
+  private Optional<BlockNumber> changedIn = Optional.empty();
+
+  /** Protects the bundle {@code xts}, which are the last xTs of the candidate block. */
+  InDoubtBundle(SequencerRules rules, L2Block candidate, List<XtId> xts) {
+    this.rules = rules;
+    this.candidate = candidate;
+    this.xts = List.copyOf(xts);
+  }
+
+  /** Returns whether the bundle's result changed anyway, so that protecting it is pointless. */
+  boolean hasChanged() {
+    return changedIn.isPresent();
+  }
+
+  /** Returns whether this block must still exclude transactions that conflict with the bundle. */
+  boolean protects(BlockNumber block) {
+    return changedIn.map(block::equals).orElse(true);
+  }
+
+  List<WaitingTransaction> waiting() {
+    return waiting.entrySet().stream()
+        .limit(SHOWN)
+        .map(it -> new WaitingTransaction(Keccak256.hash(it.getKey()), it.getValue()))
+        .toList();
+  }
+
+  /** Resets the build steps for a new block. */
+  void restart() {
+    step = new Filling();
+  }
+
+  /** Returns the finished block. */
+  Optional<L2Block> block() {
+    return step instanceof Done(var block, _) ? Optional.of(block) : Optional.empty();
+  }
+
+  /** Returns whether the finished block omits its mempool section to protect the bundle. */
+  boolean hasEmptied() {
+    return step instanceof Done done && !done.hasPool();
+  }
+
+  /** Returns the block for op-node if the client fails or is too slow for the remaining steps. */
+  Optional<L2Block> bestSoFar() {
+    return switch (step) {
+      case Filling _, Tracing _, Filtering _ -> Optional.empty();
+      case Speculating(var block) -> Optional.of(block);
+      case Emptying(var full) -> Optional.of(full);
+      case Comparing(var full, _) -> Optional.of(full);
+      case Done(var block, _) -> Optional.of(block);
+    };
+  }
+
+  /** Returns the next command. {@code block} is the build that would run with no xT in doubt. */
+  Optional<ClientCommand> command(Build block) {
+    if (footprints.isEmpty()) {
+      return Optional.of(new Trace(candidate));
+    }
+    return switch (step) {
+      case Filling _ -> Optional.of(with(block, withoutWaiting(block.pool())));
+      case Tracing(var built) -> Optional.of(new Trace(built));
+      case Filtering(var independent) -> Optional.of(with(block, new Pool.Listed(independent)));
+      case Speculating(var built) -> Optional.of(repeatAfter(block, built));
+      case Emptying _ -> Optional.of(with(block, new Pool.Listed(List.of())));
+      case Comparing(_, var empty) -> Optional.of(repeatAfter(block, empty));
+      case Done _ -> Optional.empty();
+    };
+  }
+
+  /**
+   * Excludes the known conflicting transactions from the mempool section. They pay no fee while
+   * deferred, so they must not use up block capacity.
+   */
+  private Pool withoutWaiting(Pool pool) {
+    if (!(pool instanceof Pool.Mempool(var legs, var isLowGas))) {
+      return pool;
+    }
+    var withheld = new TreeSet<>(legs);
+    withheld.addAll(waiting.keySet());
+    return new Pool.Mempool(withheld, isLowGas);
+  }
+
+  private static Build with(Build block, Pool pool) {
+    return new Build(block.attributes(), block.top(), pool);
+  }
+
+  private Repeat repeatAfter(Build block, L2Block built) {
+    return new Repeat(block.attributes(), candidate, xts, new Around.After(built));
+  }
+
+  /**
+   * Handles the response to {@link #command}, and returns whether it made progress.
+   *
+   * @param needsMempool whether the block must have a mempool section, because its parent had none
+   */
+  boolean onResponse(Build block, boolean needsMempool, CommandResponse response) {
+    if (footprints.isEmpty()) {
+      if (response instanceof Traced(var all)) {
+        footprints =
+            Optional.of(
+                all.stream().filter(it -> it.xt().filter(xts::contains).isPresent()).toList());
+      }
+      return footprints.isPresent();
+    }
+    var before = step;
+    step =
+        switch (step) {
+          case Filling _ when response instanceof Built a ->
+              new Tracing(rules.block(a.block(), block.top()));
+          case Tracing(var built) when response instanceof Traced(var all) -> filter(built, all);
+          case Filtering _ when response instanceof Built a ->
+              new Speculating(rules.block(a.block(), block.top()));
+          case Speculating(var built) when response instanceof Built -> new Done(built, true);
+          case Speculating(var built) when response instanceof Unrepeatable -> new Emptying(built);
+          case Emptying(var full) when response instanceof Built a ->
+              new Comparing(full, rules.block(a.block(), block.top()));
+          // The bundle succeeds without the mempool section, so that section makes it fail.
+          case Comparing(var full, var empty) when response instanceof Built ->
+              needsMempool ? new Done(full, true) : new Done(empty, false);
+          case Comparing(var full, _) when response instanceof Unrepeatable -> giveUp(full);
+          case Filling _, Tracing _, Filtering _, Speculating _, Emptying _, Comparing _, Done _ ->
+              step;
+        };
+    return !step.equals(before);
+  }
+
+  private Step filter(L2Block built, List<Footprint> all) {
+    var pool = all.stream().filter(it -> it.xt().isEmpty()).toList();
+    var dependents = DependencyGraph.dependents(footprints.orElseThrow(), pool);
+    if (dependents.isEmpty()) {
+      return new Speculating(built);
+    }
+    dependents.forEach((transaction, account) -> {
+      if (waitingBytes + transaction.size() <= WAITING_BYTES
+          && waiting.putIfAbsent(transaction, account) == null) {
+        waitingBytes += transaction.size();
+      }
+    });
+    return new Filtering(
+        pool.stream()
+            .map(Footprint::transaction)
+            .filter(it -> !dependents.containsKey(it))
+            .toList());
+  }
+
+  private Step giveUp(L2Block full) {
+    changedIn = Optional.of(full.number());
+    return new Done(full, true);
+  }
+}

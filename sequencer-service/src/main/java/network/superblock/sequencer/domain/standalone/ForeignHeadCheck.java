@@ -1,0 +1,122 @@
+package network.superblock.sequencer.domain.standalone;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerRules;
+import network.superblock.sequencer.domain.chain.KnownBlocks;
+
+/**
+ * Verifies a block that the publisher reports as the rollup's accepted head, although the client
+ * lacks it and the sequencer has no record of sending it. See docs/spec/sequencer.md, Q1.
+ */
+final class ForeignHeadCheck {
+
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+  private static final String FORK = "its chain lacks a block that the rollup has sent";
+
+  private final SequencerRules rules;
+  private final Consumer<ProtocolMessage> topics;
+  private final Consumer<SequencerAlert> alerts;
+
+  private Optional<BlockRef> named = Optional.empty();
+
+  /** When the block store was first asked for the block that is still missing. */
+  private Optional<Instant> askedSince = Optional.empty();
+
+  /** A validly signed block whose chain forks from the chain that was sent. */
+  private Optional<BlockRef> forked = Optional.empty();
+
+  private Instant nextRequestAt = Instant.MIN;
+  private boolean isReported;
+
+  ForeignHeadCheck(
+      SequencerRules rules, Consumer<ProtocolMessage> topics, Consumer<SequencerAlert> alerts) {
+    this.rules = rules;
+    this.topics = topics;
+    this.alerts = alerts;
+  }
+
+  boolean isActive() {
+    return named.isPresent();
+  }
+
+  /**
+   * Starts verifying a block that the rollup has no record of sending. Each slot that names such a
+   * block raises the alert again, so that it stays active.
+   */
+  void start(BlockRef block) {
+    named = Optional.of(block);
+    isReported = false;
+  }
+
+  /** Rejects and reports a verified block whose ancestors would replace a sent block. */
+  void refuse(BlockRef block) {
+    start(block);
+    forked = named;
+    report(block, FORK);
+  }
+
+  void forget() {
+    named = Optional.empty();
+    askedSince = Optional.empty();
+  }
+
+  /**
+   * Returns the block once it is proven to be ours. Until then, requests it or raises an alert.
+   *
+   * @param floor the highest block that may have been sent
+   * @param rewinds the current rewind count; a block with a lower count may be on an abandoned fork
+   */
+  Optional<BlockRef> proven(KnownBlocks known, BlockNumber floor, long rewinds, Instant now) {
+    if (named.isEmpty()) {
+      return Optional.empty();
+    }
+    var ref = named.get();
+    var block = known.find(ref);
+    if (ref.number().compareTo(floor) <= 0) {
+      report(ref, "the rollup has another block of that height");
+    } else if (named.equals(forked)) {
+      report(ref, FORK);
+    } else if (block.isEmpty()) {
+      ask(ref, now);
+    } else if (!rules.signatures().isSignedHead(block.get())) {
+      report(ref, "the sequencer has not signed it");
+    } else if (block.get().head().rewinds() < rewinds) {
+      report(ref, "the rollup has rewound since");
+    } else {
+      return named;
+    }
+    return Optional.empty();
+  }
+
+  Stream<Instant> wakeTimes() {
+    return askedSince.map(_ -> nextRequestAt).stream();
+  }
+
+  private void ask(BlockRef block, Instant now) {
+    var since = askedSince.orElse(now);
+    askedSince = Optional.of(since);
+    if (!now.isBefore(nextRequestAt)) {
+      topics.accept(new BlockRequest(rules.chain(), block));
+      nextRequestAt = now.plus(RETRY_INTERVAL);
+    }
+    if (now.isAfter(since.plus(rules.schedule().duration()))) {
+      report(block, "the block store does not return it");
+    }
+  }
+
+  private void report(BlockRef block, String reason) {
+    if (!isReported) {
+      isReported = true;
+      alerts.accept(new SequencerAlert.HeadRefused(block, reason));
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package network.superblock.xtqueue;
+
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.SequencedSet;
+import java.util.function.Supplier;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.InstanceId;
+import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.slot.InputOffsets;
+import network.superblock.protocol.message.vote.Decision;
+
+/**
+ * Delays a commit decision until the leader has the verdicts on its candidate blocks, so that the
+ * COMMITTED event has the execution results. The verdicts are written first, but to another topic.
+ * Shared by both topics' consumers.
+ */
+final class VerdictBarrier {
+
+  private static final int MAX_ENTRIES = 4096;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
+  private static final int MAX_POLLS = 500;
+
+  private record CountedVote(InstanceId instance, ChainId chain, VoteNumber number) {}
+
+  private final Supplier<InputOffsets> verdictsEnd;
+  private final SequencedSet<CountedVote> delivered = new LinkedHashSet<>();
+
+  /** Creates the barrier. {@code verdictsEnd} supplies the verdict topic's end offsets. */
+  VerdictBarrier(Supplier<InputOffsets> verdictsEnd) {
+    this.verdictsEnd = verdictsEnd;
+  }
+
+  /** Records that a message of the verdict topic has reached the leader's inbox. */
+  synchronized void delivered(ProtocolMessage message) {
+    if (message instanceof BlockVerdict.CandidateAccepted verdict) {
+      delivered.add(new CountedVote(verdict.instance(), verdict.chain(), verdict.vote()));
+      if (delivered.size() > MAX_ENTRIES) {
+        delivered.removeFirst();
+      }
+    }
+  }
+
+  /**
+   * Waits up to about a second for the verdicts on which these records' commits are based. Also
+   * returns at the verdict topic's end, since a previous leader may have consumed them.
+   *
+   * @param verdictsRead supplies the delivered offsets of the verdict topic
+   */
+  void await(List<? extends SlotRecord> records, Supplier<InputOffsets> verdictsRead)
+      throws InterruptedException {
+    if (areDelivered(records)) {
+      return;
+    }
+    var end = verdictsEnd.get();
+    for (var polls = 0; polls < MAX_POLLS; polls++) {
+      if (areDelivered(records) || hasReached(verdictsRead.get(), end)) {
+        return;
+      }
+      Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  private synchronized boolean areDelivered(List<? extends SlotRecord> records) {
+    return records.stream()
+        .allMatch(record ->
+            !(record instanceof SlotRecord.Decided(var instance, _, Decision.Commit(var votes)))
+                || votes.entrySet().stream()
+                    .map(vote -> new CountedVote(instance, vote.getKey(), vote.getValue().number()))
+                    .allMatch(delivered::contains));
+  }
+
+  private static boolean hasReached(InputOffsets read, InputOffsets end) {
+    return end.next().entrySet().stream()
+        .allMatch(each -> read.next().getOrDefault(each.getKey(), 0L) >= each.getValue());
+  }
+}

@@ -1,0 +1,32 @@
+package network.superblock.xtqueue.domain.scheduler;
+
+import java.time.Duration;
+import java.time.Instant;
+import network.superblock.protocol.SlotSchedule;
+
+/**
+ * One attempt to commit a bundle, from the start of planning to the decision.
+ *
+ * @param time the time from the attempt's start to the rollups' voting deadline
+ * @param dueAt when the earliest of the rollups' blocks is due
+ * @param isFull whether the gas allowance excluded an xT
+ */
+record Attempt(Instant beganAt, Duration time, Instant dueAt, long draftGas, boolean isFull) {
+
+  /** How long an offer may block its rollups without starting. Equals the vote timeout. */
+  static final Duration PATIENCE = Duration.ofSeconds(SlotSchedule.DEFAULT_SCP_SECONDS);
+
+  /** Returns a placeholder for an attempt begun by a previous queue leader. */
+  static Attempt inherited(Instant now) {
+    return new Attempt(now, PATIENCE, now, 0, false);
+  }
+
+  Instant votesUntil() {
+    return beganAt.plus(time);
+  }
+
+  /** Returns the time lost if the attempt fails: until its block is due, or now if later. */
+  Duration costAt(Instant now) {
+    return Duration.between(beganAt, now.isAfter(dueAt) ? now : dueAt);
+  }
+}
