@@ -30,16 +30,16 @@ tests:
     input_series:
       - { series: 'superblock_slot_number', values: '1 1 2 2 2 3 3 4 4 4 5 5 6 6 6 7 7 8 8 8 9 9 10 10 10x60' }
     alert_rule_test:
-      - { eval_time: 110s, alertname: SlotsStandStill, exp_alerts: [] }
-      - { eval_time: 175s, alertname: SlotsStandStill, exp_alerts: [] }
+      - { eval_time: 110s, alertname: SlotsStalled, exp_alerts: [] }
+      - { eval_time: 175s, alertname: SlotsStalled, exp_alerts: [] }
       - eval_time: 215s
-        alertname: SlotsStandStill
+        alertname: SlotsStalled
         exp_alerts:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: No slot has started for more than a minute.
               action: Look at slot-service's log and health (L1, Kafka), and at the clocks.
-              runbook: docs/operators/alerts.md#slotsstandstill
+              runbook: docs/operators/alerts.md#slotsstalled
   - name: one slot closes without a rollup
     interval: 5s
     input_series:
@@ -90,9 +90,9 @@ tests:
   - name: the queue cannot read the accounts of one rollup
     interval: 1m
     input_series:
-      - { series: 'superblock_queue_account_reads_total{chain="1",result="unanswered"}', values: '0+60x20' }
-      - { series: 'superblock_queue_account_reads_total{chain="2",result="unanswered"}', values: '0+1x20' }
-      - { series: 'superblock_queue_account_reads_total{chain="2",result="answered"}', values: '0+60x20' }
+      - { series: 'superblock_queue_account_reads_total{chain="1",result="no_response"}', values: '0+60x20' }
+      - { series: 'superblock_queue_account_reads_total{chain="2",result="no_response"}', values: '0+1x20' }
+      - { series: 'superblock_queue_account_reads_total{chain="2",result="responded"}', values: '0+60x20' }
     alert_rule_test:
       - { eval_time: 4m, alertname: QueueCannotReadAccounts, exp_alerts: [] }
       - eval_time: 10m
@@ -107,8 +107,8 @@ tests:
     interval: 1m
     input_series:
       - { series: 'superblock_queue_planning_calls_total{chain="1",result="behind"}', values: '0+60x20' }
-      - { series: 'superblock_queue_planning_calls_total{chain="2",result="silent"}', values: '0+1x20' }
-      - { series: 'superblock_queue_planning_calls_total{chain="2",result="answered"}', values: '0+60x20' }
+      - { series: 'superblock_queue_planning_calls_total{chain="2",result="unresponsive"}', values: '0+1x20' }
+      - { series: 'superblock_queue_planning_calls_total{chain="2",result="responded"}', values: '0+60x20' }
     alert_rule_test:
       - { eval_time: 2m, alertname: PlanningNodeFails, exp_alerts: [] }
       - eval_time: 5m
@@ -124,7 +124,7 @@ tests:
     input_series:
       - { series: 'superblock_queue_plan_rounds_total{chain="1",result="slow"}', values: '0+10x20' }
       - { series: 'superblock_queue_plan_rounds_total{chain="2",result="slow"}', values: '0+10x20' }
-      - { series: 'superblock_queue_plan_rounds_total{chain="2",result="answered"}', values: '0+60x20' }
+      - { series: 'superblock_queue_plan_rounds_total{chain="2",result="responded"}', values: '0+60x20' }
     alert_rule_test:
       - { eval_time: 4m, alertname: PlanningNodeSlow, exp_alerts: [] }
       - eval_time: 9m
@@ -191,31 +191,31 @@ tests:
       - { series: 'superblock_sequencer_block_delay_seconds_count{replica="sequencer/1"}', values: '0+5x60' }
       - { series: 'superblock_sequencer_block_delay_seconds_count{replica="sequencer/2"}', values: '0+5x12 60x48' }
     alert_rule_test:
-      - { eval_time: 1m, alertname: RollupStandsStill, exp_alerts: [] }
-      - { eval_time: 2m, alertname: RollupStandsStill, exp_alerts: [] }
+      - { eval_time: 1m, alertname: RollupStalled, exp_alerts: [] }
+      - { eval_time: 2m, alertname: RollupStalled, exp_alerts: [] }
       - eval_time: 150s
-        alertname: RollupStandsStill
+        alertname: RollupStalled
         exp_alerts:
           - exp_labels: { severity: page, replica: sequencer/2 }
             exp_annotations:
               summary: A rollup has made no block for a minute.
               action: Look at its execution client, at its sequencer, and at op-node if it has one.
-              runbook: docs/operators/alerts.md#rollupstandsstill
+              runbook: docs/operators/alerts.md#rollupstalled
   - name: one rollup misses two slots, another one all
     interval: 5s
     input_series:
       - { series: 'superblock_rollup_head_age_seconds{chain="1"}', values: '1x5 13x1 25x1 1x40' }
       - { series: 'superblock_rollup_head_age_seconds{chain="2"}', values: '1x5 6+5x44' }
     alert_rule_test:
-      - { eval_time: 1m, alertname: RollupSilent, exp_alerts: [] }
+      - { eval_time: 1m, alertname: RollupUnresponsive, exp_alerts: [] }
       - eval_time: 2m
-        alertname: RollupSilent
+        alertname: RollupUnresponsive
         exp_alerts:
           - exp_labels: { severity: page, chain: "2" }
             exp_annotations:
               summary: The network has accepted no block of a rollup for more than a minute.
               action: Check the rollup's sequencer or tell its team. If no rollup responds, check block-store-service.
-              runbook: docs/operators/alerts.md#rollupsilent
+              runbook: docs/operators/alerts.md#rollupunresponsive
   - name: one rollup is late once, another one always
     interval: 5s
     input_series:
@@ -234,17 +234,17 @@ tests:
   - name: a sequencer withholds blocks for a moment, then for longer
     interval: 5s
     input_series:
-      - { series: 'superblock_sequencer_kept_back{replica="sequencer/1"}', values: '0x6 1x2 0x6 1+1x20' }
+      - { series: 'superblock_sequencer_withheld{replica="sequencer/1"}', values: '0x6 1x2 0x6 1+1x20' }
     alert_rule_test:
-      - { eval_time: 45s, alertname: BlocksKeptBack, exp_alerts: [] }
+      - { eval_time: 45s, alertname: BlocksWithheld, exp_alerts: [] }
       - eval_time: 2m
-        alertname: BlocksKeptBack
+        alertname: BlocksWithheld
         exp_alerts:
           - exp_labels: { severity: warn, replica: sequencer/1 }
             exp_annotations:
               summary: A rollup makes blocks that nobody else sees.
               action: Its sequencer waits for the publisher's response. Check Kafka, and whether a slot-service leads.
-              runbook: docs/operators/alerts.md#blockskeptback
+              runbook: docs/operators/alerts.md#blockswithheld
   - name: the slot topic loses records, which are restored
     interval: 5s
     input_series:
@@ -322,18 +322,18 @@ tests:
   - name: a verifying client starts again, another one stays away
     interval: 5s
     input_series:
-      - { series: 'superblock_verifying_client_silent{chain="1"}', values: '0x4 1x4 0x30' }
-      - { series: 'superblock_verifying_client_silent{chain="2"}', values: '0x4 1x34' }
+      - { series: 'superblock_verifying_client_unresponsive{chain="1"}', values: '0x4 1x4 0x30' }
+      - { series: 'superblock_verifying_client_unresponsive{chain="2"}', values: '0x4 1x34' }
     alert_rule_test:
-      - { eval_time: 45s, alertname: VerifyingClientSilent, exp_alerts: [] }
+      - { eval_time: 45s, alertname: VerifyingClientUnresponsive, exp_alerts: [] }
       - eval_time: 70s
-        alertname: VerifyingClientSilent
+        alertname: VerifyingClientUnresponsive
         exp_alerts:
           - exp_labels: { severity: page, chain: "2" }
             exp_annotations:
               summary: A rollup's verifying client gives no verdict.
               action: None of its blocks is accepted, so it takes no xT. Look whether the client is away or syncing.
-              runbook: docs/operators/alerts.md#verifyingclientsilent
+              runbook: docs/operators/alerts.md#verifyingclientunresponsive
   - name: one sender's clock is ahead of its readers' for a while
     interval: 5s
     input_series:
@@ -417,30 +417,30 @@ tests:
     input_series:
       - { series: 'superblock_dependency_available{dependency="l1",service="slot-service"}', values: '1x5 0x3 1x10 0x30' }
     alert_rule_test:
-      - { eval_time: 45s, alertname: L1Away, exp_alerts: [] }
+      - { eval_time: 45s, alertname: L1Unavailable, exp_alerts: [] }
       - eval_time: 3m
-        alertname: L1Away
+        alertname: L1Unavailable
         exp_alerts:
           - exp_labels: { severity: page, service: slot-service }
             exp_annotations:
               summary: A service cannot use L1.
               action: Look at the L1 node; /actuator/health/dependencies of the service has the reason.
-              runbook: docs/operators/alerts.md#l1away
+              runbook: docs/operators/alerts.md#l1unavailable
   - name: Kafka is away for a moment, Postgres for good
     interval: 5s
     input_series:
       - { series: 'superblock_dependency_available{dependency="kafka",service="xt-queue-service"}', values: '1x5 0x3 1x30' }
       - { series: 'superblock_dependency_available{dependency="postgres",service="xt-queue-service"}', values: '1x5 0x34' }
     alert_rule_test:
-      - { eval_time: 1m, alertname: DependencyAway, exp_alerts: [] }
+      - { eval_time: 1m, alertname: DependencyUnavailable, exp_alerts: [] }
       - eval_time: 2m
-        alertname: DependencyAway
+        alertname: DependencyUnavailable
         exp_alerts:
           - exp_labels: { severity: page, service: xt-queue-service, dependency: postgres }
             exp_annotations:
               summary: A service cannot use Kafka, Postgres or its execution client.
               action: Look at the dependency in the label; /actuator/health/dependencies of the service has the reason.
-              runbook: docs/operators/alerts.md#dependencyaway
+              runbook: docs/operators/alerts.md#dependencyunavailable
   - name: one gateway of two dies
     interval: 5s
     input_series:

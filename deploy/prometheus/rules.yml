@@ -28,22 +28,22 @@ groups:
           summary: No replica of a service responds to Prometheus.
           action: Look at the pods and the log of the service.
           runbook: docs/operators/alerts.md#servicedown
-      - alert: DependencyAway
+      - alert: DependencyUnavailable
         expr: min by (service, dependency) (superblock_dependency_available{dependency!="l1"}) == 0
         for: 1m
         labels: { severity: page }
         annotations:
           summary: A service cannot use Kafka, Postgres or its execution client.
           action: Look at the dependency in the label; /actuator/health/dependencies of the service has the reason.
-          runbook: docs/operators/alerts.md#dependencyaway
-      - alert: SlotsStandStill
+          runbook: docs/operators/alerts.md#dependencyunavailable
+      - alert: SlotsStalled
         expr: changes(max(superblock_slot_number)[1m:5s]) == 0
         for: 30s
         labels: { severity: page }
         annotations:
           summary: No slot has started for more than a minute.
           action: Look at slot-service's log and health (L1, Kafka), and at the clocks.
-          runbook: docs/operators/alerts.md#slotsstandstill
+          runbook: docs/operators/alerts.md#slotsstalled
       - alert: RollupHoldsUpSettlement
         expr: max by (chain) (increase(superblock_slot_left_out_total[2m])) > 0
         labels: { severity: warn }
@@ -60,7 +60,7 @@ groups:
           runbook: docs/operators/alerts.md#slottopiclostrecords
   - name: superblock-rollups
     rules:
-      - alert: RollupStandsStill
+      - alert: RollupStalled
         # A dead sequencer has no series, so the rule looks at all that were there in the last day.
         expr: >-
           count by (replica) (last_over_time(superblock_sequencer_block_delay_seconds_count[1d]))
@@ -70,8 +70,8 @@ groups:
         annotations:
           summary: A rollup has made no block for a minute.
           action: Look at its execution client, at its sequencer, and at op-node if it has one.
-          runbook: docs/operators/alerts.md#rollupstandsstill
-      - alert: RollupSilent
+          runbook: docs/operators/alerts.md#rollupstalled
+      - alert: RollupUnresponsive
         # slot-service measures this, so it also covers a sequencer that this Prometheus does not scrape.
         expr: max by (chain) (superblock_rollup_head_age_seconds) > 15
         for: 1m
@@ -79,7 +79,7 @@ groups:
         annotations:
           summary: The network has accepted no block of a rollup for more than a minute.
           action: Check the rollup's sequencer or tell its team. If no rollup responds, check block-store-service.
-          runbook: docs/operators/alerts.md#rollupsilent
+          runbook: docs/operators/alerts.md#rollupunresponsive
       - alert: BlocksLate
         expr: max by (replica) (superblock_sequencer_block_delay_seconds_max) > 0.25
         for: 5m
@@ -88,14 +88,14 @@ groups:
           summary: A rollup's blocks are late again and again.
           action: Look at the load of its execution client. An OP rollup's block may also wait for a late decision.
           runbook: docs/operators/alerts.md#blockslate
-      - alert: BlocksKeptBack
-        expr: max by (replica) (superblock_sequencer_kept_back) > 0
+      - alert: BlocksWithheld
+        expr: max by (replica) (superblock_sequencer_withheld) > 0
         for: 30s
         labels: { severity: warn }
         annotations:
           summary: A rollup makes blocks that nobody else sees.
           action: Its sequencer waits for the publisher's response. Check Kafka, and whether a slot-service leads.
-          runbook: docs/operators/alerts.md#blockskeptback
+          runbook: docs/operators/alerts.md#blockswithheld
       - alert: SequencerAlarm
         expr: >-
           sum by (replica, kind) (
@@ -134,14 +134,14 @@ groups:
           summary: A sequencer has reported a rewind that the network cannot follow.
           action: superblock tail block-verdict names the rollup. Compare its chain with a node that reads only L1.
           runbook: docs/operators/alerts.md#rewindrefused
-      - alert: VerifyingClientSilent
-        expr: max by (chain) (superblock_verifying_client_silent) > 0
+      - alert: VerifyingClientUnresponsive
+        expr: max by (chain) (superblock_verifying_client_unresponsive) > 0
         for: 30s
         labels: { severity: page }
         annotations:
           summary: A rollup's verifying client gives no verdict.
           action: None of its blocks is accepted, so it takes no xT. Look whether the client is away or syncing.
-          runbook: docs/operators/alerts.md#verifyingclientsilent
+          runbook: docs/operators/alerts.md#verifyingclientunresponsive
   - name: superblock-xts
     rules:
       - alert: XtsTimeOut
@@ -161,7 +161,7 @@ groups:
           runbook: docs/operators/alerts.md#queuegrowsold
       - alert: QueueCannotReadAccounts
         expr: >-
-          sum by (chain) (rate(superblock_queue_account_reads_total{result="unanswered"}[5m]))
+          sum by (chain) (rate(superblock_queue_account_reads_total{result="no_response"}[5m]))
           / sum by (chain) (rate(superblock_queue_account_reads_total[5m])) > 0.5
         for: 5m
         labels: { severity: warn }
@@ -171,7 +171,7 @@ groups:
           runbook: docs/operators/alerts.md#queuecannotreadaccounts
       - alert: PlanningNodeFails
         expr: >-
-          sum by (chain) (rate(superblock_queue_planning_calls_total{result!="answered"}[5m]))
+          sum by (chain) (rate(superblock_queue_planning_calls_total{result!="responded"}[5m]))
           / sum by (chain) (rate(superblock_queue_planning_calls_total[5m])) > 0.5
         for: 2m
         labels: { severity: page }
@@ -220,14 +220,14 @@ groups:
           runbook: docs/operators/alerts.md#clocksdisagree
   - name: superblock-l1
     rules:
-      - alert: L1Away
+      - alert: L1Unavailable
         expr: min by (service) (superblock_dependency_available{dependency="l1"}) == 0
         for: 1m
         labels: { severity: page }
         annotations:
           summary: A service cannot use L1.
           action: Look at the L1 node; /actuator/health/dependencies of the service has the reason.
-          runbook: docs/operators/alerts.md#l1away
+          runbook: docs/operators/alerts.md#l1unavailable
       - alert: L1EndpointLeftOut
         expr: min by (endpoint) (superblock_l1_endpoint_usable) == 0
         for: 5m

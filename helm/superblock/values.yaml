@@ -140,7 +140,7 @@ checks:
 audit:
   rollups: [] # -- The JSON-RPC URL of each rollup that a watchdog audits; needs the entry `audit-l1-url`
   tokens: [] # -- The watchdog compares the bridge's books only for these tokens; empty for all
-  patience: 15m # -- How long a rollup may go on without an xT that its partner has run
+  lagTimeout: 15m # -- How long a rollup may go on without an xT that its partner has run
   fromL1Block: 0 # -- The watchdog skips the heads before this L1 block, and before `l1.deployedAt`
 # The topics Job, the watchdog and `helm test` run the image superblock-cli.
 cli:

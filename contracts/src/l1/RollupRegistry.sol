@@ -13,7 +13,7 @@ contract RollupRegistry is Ownable2Step {
 
     /// @notice Whether a rollup is standalone or driven by op-node. Append, never reorder.
     enum RollupKind {
-        OwnClock,
+        Standalone,
         OpStack
     }
 

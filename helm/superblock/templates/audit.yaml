@@ -34,7 +34,7 @@ spec:
             - --port=8080
             - --settlement={{ .Values.l1.settlement }}
             - --from-l1-block={{ max (int64 .Values.l1.deployedAt) (int64 .Values.audit.fromL1Block) }}
-            - --patience={{ .Values.audit.patience }}
+            - --lag-timeout={{ .Values.audit.lagTimeout }}
             {{- range .Values.audit.tokens }}
             - {{ print "--token=" . | quote }}
             {{- end }}

@@ -33,7 +33,7 @@ const lp = await import('it-length-prefixed')
 
 const options = { topics: [], echo: [], policy: 'sign', manual: false, scores: false, key: 'Ed25519', answers: {}, ...JSON.parse(process.argv[2] ?? '{}') }
 // The default limits of 5 to 10 s can pass on a busy machine.
-const PATIENCE = 60_000
+const TIMEOUT = 60_000
 const LARGEST = 10 * 1024 * 1024
 const digest = (...parts) => parts.reduce((hash, part) => hash.update(part), createHash('sha256')).digest()
 const tell = (is, rest = {}) => process.stdout.write(JSON.stringify({ is, ...rest }) + '\n')
@@ -73,17 +73,17 @@ const node = await createLibp2p({
   streamMuxers: [yamux()],
   connectionManager: {
     inboundConnectionThreshold: 1000,
-    dialTimeout: PATIENCE,
-    inboundUpgradeTimeout: PATIENCE,
-    inboundStreamProtocolNegotiationTimeout: PATIENCE,
-    outboundStreamProtocolNegotiationTimeout: PATIENCE
+    dialTimeout: TIMEOUT,
+    inboundUpgradeTimeout: TIMEOUT,
+    inboundStreamProtocolNegotiationTimeout: TIMEOUT,
+    outboundStreamProtocolNegotiationTimeout: TIMEOUT
   },
   connectionMonitor: { abortConnectionOnPingFailure: false },
   connectionGater: { denyDialMultiaddr: () => false },
   services: {
-    identify: identify({ timeout: PATIENCE }),
-    identifyPush: identifyPush({ timeout: PATIENCE }),
-    ping: ping({ timeout: PATIENCE }),
+    identify: identify({ timeout: TIMEOUT }),
+    identifyPush: identifyPush({ timeout: TIMEOUT }),
+    ping: ping({ timeout: TIMEOUT }),
     gossip: gossipsub({
       globalSignaturePolicy: options.policy === 'sign' ? StrictSign : StrictNoSign,
       msgIdFn: konaId,
@@ -168,7 +168,7 @@ const commands = {
     return { is: 'published', recipients: recipients.map(String) }
   },
   request: async (command) => {
-    const stream = await node.dialProtocol(where(command.peer), command.protocol, { signal: AbortSignal.timeout(PATIENCE) })
+    const stream = await node.dialProtocol(where(command.peer), command.protocol, { signal: AbortSignal.timeout(TIMEOUT) })
     const answer = readFrame(stream)
     await writeFrame(stream, bytes(command))
     const data = await answer

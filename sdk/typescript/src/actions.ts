@@ -1,6 +1,6 @@
 import type { Abi, Client, ContractFunctionName, Hash } from 'viem';
 import { type CommittedXt, type WaitOptions, type WatchXtParameters, waitForXt, watchXt } from './follow.js';
-import type { Patience } from './http.js';
+import type { TimeoutOptions } from './http.js';
 import type { Network } from './network.js';
 import {
   type CommittedOrder, type Executors, type OrderParameters, type OrderQuote, type SentOrder, type SignedOrder,
@@ -142,7 +142,7 @@ export type SuperblockActions = {
    * });
    */
   signOrder<const abi extends Abi, name extends FunctionName<abi>>(
-    parameters: OrderParameters<abi, name> & Patience,
+    parameters: OrderParameters<abi, name> & TimeoutOptions,
   ): Promise<SignedOrder>;
 
   /**
@@ -160,7 +160,7 @@ export type SuperblockActions = {
    * });
    */
   sendOrder<const abi extends Abi, name extends FunctionName<abi>>(
-    parameters: (OrderParameters<abi, name> | { signed: SignedOrder; abi?: Abi }) & Patience,
+    parameters: (OrderParameters<abi, name> | { signed: SignedOrder; abi?: Abi }) & TimeoutOptions,
   ): Promise<SentOrder>;
 
   /**

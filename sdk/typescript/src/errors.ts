@@ -71,9 +71,9 @@ export class BadAnswerError extends BaseError {
 /** Some transactions of an xT could also run without it, and the caller has not allowed that. */
 export class UnsafeAloneError extends BaseError {
   /** The transactions that could run without the xT. Indexes are per rollup, from 0, and count added transactions. */
-  readonly unsafeAlone: Schemas['TransactionPlace'][];
+  readonly unsafeAlone: Schemas['TransactionPosition'][];
 
-  constructor(unsafeAlone: Schemas['TransactionPlace'][]) {
+  constructor(unsafeAlone: Schemas['TransactionPosition'][]) {
     const positions = unsafeAlone.map(({ chainId, index }) => `transaction ${index} on rollup ${chainId}`).join(', ');
     super(`A transaction that does not use the mailbox could also run without the xT: ${positions}. Nothing was signed.`, {
       name: 'UnsafeAloneError',
@@ -109,7 +109,7 @@ const UNKNOWN_ERROR = 'To decode the error, give the ABI of the contract that re
 
 const ENDINGS = new Map<XtStatus | undefined, string>([
   ['EXPIRED', 'The xT did not commit before its deadline.'],
-  ['WITHDRAWN', 'The xT was cancelled.'],
+  ['CANCELLED', 'The xT was cancelled.'],
   ['REPLACED', 'Another xT with a higher tip has taken one of its nonces.'],
 ]);
 

@@ -1,6 +1,6 @@
 import type { Abi, Hash, Log } from 'viem';
 import { BadAnswerError, type Reason, XtFailedError } from './errors.js';
-import { BackOff, type Patience, events, isTemporary, limited, request } from './http.js';
+import { BackOff, type TimeoutOptions, events, isTemporary, limited, request } from './http.js';
 import type { Network } from './network.js';
 import type { Schemas } from './openapi.js';
 
@@ -14,7 +14,7 @@ export type XtStatus = Schemas['StatusName'];
 const OUTCOMES: Record<XtStatus, 'open' | 'final' | 'failed'> = {
   QUEUED: 'open',
   // The current slot may still start and commit an xT that is being cancelled.
-  WITHDRAWING: 'open',
+  CANCELLING: 'open',
   STARTED: 'open',
   COMMITTED: 'open',
   INCLUDED: 'open',
@@ -23,7 +23,7 @@ const OUTCOMES: Record<XtStatus, 'open' | 'final' | 'failed'> = {
   FINALIZED: 'final',
   ABORTED: 'failed',
   EXPIRED: 'failed',
-  WITHDRAWN: 'failed',
+  CANCELLED: 'failed',
   REPLACED: 'failed',
   BROKEN: 'failed',
 };
@@ -51,7 +51,7 @@ export type XtState = {
 /** An xT that has committed, so it has results. */
 export type CommittedXt = XtState & { status: XtProgress; results: LegResult[] };
 
-export type WaitOptions = Patience & {
+export type WaitOptions = TimeoutOptions & {
   /** The status to wait for; `COMMITTED` by default. Balances and receipts show the xT from `INCLUDED` on. */
   until?: XtProgress;
   /** The ABI for decoding your contracts' errors. */
@@ -67,8 +67,8 @@ export type WatchXtParameters = {
 };
 
 export function waitForXt(network: Network, parameters: { xtId: Hash } & WaitOptions) {
-  const { xtId, until = 'COMMITTED', abi, ...patience } = parameters;
-  return limited(patience, async (signal): Promise<CommittedXt> => {
+  const { xtId, until = 'COMMITTED', abi, ...timeoutOptions } = parameters;
+  return limited(timeoutOptions, async (signal): Promise<CommittedXt> => {
     for await (const xt of states(network, xtId, signal)) {
       if (hasFailed(xt)) throw new XtFailedError(xt, abi);
       if (xt.results && PROGRESS.indexOf(xt.status as XtProgress) >= PROGRESS.indexOf(until)) return xt as CommittedXt;

@@ -15,7 +15,7 @@ const WIDEST_SPREAD_MILLIS = 8_000;
 export type Server = { url: string; apiKey?: string };
 
 /** How long an action waits. */
-export type Patience = {
+export type TimeoutOptions = {
   /** The timeout in milliseconds; by default three minutes, or 15 for a wallet's prompts. */
   timeout?: number;
   /** Aborts the wait. A submitted xT or order may still commit. */
@@ -115,7 +115,7 @@ export function isForLoad(error: unknown): boolean {
 
 /** Runs `work` with an abort signal that fires on the caller's timeout or signal. */
 export async function limited<T>(
-  { timeout = 180_000, signal }: Patience,
+  { timeout = 180_000, signal }: TimeoutOptions,
   work: (signal: AbortSignal) => Promise<T>,
   late: (cause: Error) => Error = (cause) => new WaitTimeoutError(cause),
 ): Promise<T> {

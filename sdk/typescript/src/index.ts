@@ -10,7 +10,7 @@ export type {
 export {
   adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, reserveAbi, routeAbi, routerAbi,
 } from './generated.js';
-export type { Patience } from './http.js';
+export type { TimeoutOptions } from './http.js';
 export {
   type Addresses, type Network, defineRollup, devnet, devnetEtherReserve, explorerUrl, getAddresses, reserveBytecode,
 } from './network.js';

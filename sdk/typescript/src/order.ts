@@ -9,7 +9,7 @@ import { BadAnswerError, RequestFailedError, WaitTimeoutError, WalletError, XtFa
 import { type CommittedXt, type WaitOptions, waitForXt } from './follow.js';
 import { bridgeAbi, ordersAbi } from './generated.js';
 import {
-  BackOff, type Patience, isForLoad, isTemporary, limited, relayerOf, request, requestOnce, xtIdOf,
+  BackOff, type TimeoutOptions, isForLoad, isTemporary, limited, relayerOf, request, requestOnce, xtIdOf,
 } from './http.js';
 import { type Network, getAddresses, rollupClient } from './network.js';
 import type { Approval } from './permit.js';
@@ -155,7 +155,7 @@ export async function quoteOrder(client: Client, network: Network, parameters: O
   }
 }
 
-export function signOrder(client: Client, network: Network, parameters: OrderParameters & Patience) {
+export function signOrder(client: Client, network: Network, parameters: OrderParameters & TimeoutOptions) {
   return limited(
     { timeout: parameters.timeout ?? DEFAULT_SECONDS * 1000, signal: parameters.signal },
     (signal) => abortable(() => sign(client, network, parameters, signal), signal),
@@ -217,7 +217,7 @@ async function sign(
 export async function sendOrder(
   client: Client,
   network: Network,
-  parameters: (OrderParameters | { signed: SignedOrder; abi?: Abi }) & Patience,
+  parameters: (OrderParameters | { signed: SignedOrder; abi?: Abi }) & TimeoutOptions,
 ): Promise<SentOrder> {
   const { abi, timeout } = parameters;
   const began = Date.now();

@@ -49,7 +49,7 @@ export type PreparedXt = {
   /** The binding ties the transactions to each other, to the network and to a deadline. */
   binding: Binding;
   /** These transactions do not use the mailbox, so they could also run without the xT. Do not pay with one. */
-  unsafeAlone: Schemas['TransactionPlace'][];
+  unsafeAlone: Schemas['TransactionPosition'][];
   /** Each transaction's simulated result at its rollup's latest block, in order. The SDK does not verify it. */
   results: Schemas['PreparedXt.PredictedResult'][];
 };

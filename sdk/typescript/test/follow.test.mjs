@@ -50,10 +50,10 @@ test('a late caller hears that the xT has broken, and not that it has committed'
 });
 
 test('an xT that is being withdrawn may still commit, so the wait goes on', async (t) => {
-  const ends = [event(3, 'COMMITTED', { results: results(1) }), event(3, 'WITHDRAWN')];
-  const { client } = await following(t, [report(queued, event(2, 'WITHDRAWING'))], ends.map((end) => stream([end])));
+  const ends = [event(3, 'COMMITTED', { results: results(1) }), event(3, 'CANCELLED')];
+  const { client } = await following(t, [report(queued, event(2, 'CANCELLING'))], ends.map((end) => stream([end])));
   assert.equal((await client.waitForXt({ xtId })).status, 'COMMITTED');
-  await assert.rejects(client.waitForXt({ xtId }), { status: 'WITHDRAWN' });
+  await assert.rejects(client.waitForXt({ xtId }), { status: 'CANCELLED' });
 });
 
 test('an abort is decoded, and has the id', async (t) => {

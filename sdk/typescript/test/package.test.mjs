@@ -30,7 +30,7 @@ test("its types follow the app's ABI and the API's document", () => {
     import { createClient, http, parseAbi } from 'viem';
     const client = createClient({ chain: defineRollup(devnet, 1), transport: http() }).extend(superblockActions(devnet));
     const abi = parseAbi(['function buy(uint256 seat) returns (uint256 price)']);
-    const status: XtStatus = 'WITHDRAWING';
+    const status: XtStatus = 'CANCELLING';
     // @ts-expect-error
     const unknown: XtStatus = 'LOST';
     const follow = ({ xtId }: Schemas['XtReport']) => client.waitForXt({ xtId });

@@ -37,7 +37,7 @@ apps:
       transactions:
         - {chainId: 77777, rawTransactions: ["0x02f8c983012fd1"]}
         - {chainId: 88888, rawTransactions: ["0x02f8c983015b38"]}
-    answer:
+    response:
       xtId: &xt "0x5c1f7d0a3e9b48c26f15a8d4b7e0932c6a4f81d5e3b7092c8d6f4a1b5e7c3d90"
       wouldCommit: true
       votes: [{chainId: 77777, commits: true}, {chainId: 88888, commits: true}]
@@ -49,11 +49,11 @@ apps:
   xts.statuses: {tag: *xts}
   xts.calls: {tag: *xts}
   xts.nonces: {tag: *xts}
-  xts.withdrawAsSigner: {tag: *xts, request: {signature: &signature "0x6b3a1b"}}
+  xts.cancelAsSigner: {tag: *xts, request: {signature: &signature "0x6b3a1b"}}
   relayer.transaction: {tag: *xts}
   relayer.terms:
     tag: *orders
-    answer:
+    response:
       address: &relayer "0x00000000000000000000000000000000000000cc"
       orders: "0x00000000000000000000000000000000000000dd"
       senders: [*relayer]
@@ -63,7 +63,7 @@ apps:
   relayer.quote:
     tag: *orders
     request: {chainId: 77777, user: *user, token: *token, amount: "1000", app: *app, data: "0xcafe"}
-    answer: {fee: "10", leastFee: "8", returnData: "0x"}
+    response: {fee: "10", leastFee: "8", returnData: "0x"}
   relayer.relay:
     tag: *orders
     request:
@@ -80,9 +80,9 @@ apps:
         relayer: *relayer
         fee: "10"
       signature: *signature
-    answer: {xtId: *xt}
+    response: {xtId: *xt}
   slots.rollups: {tag: *rollups}
   sequencer.call:
     tag: *rollups
     request: {jsonrpc: "2.0", id: 1, method: eth_chainId, params: []}
-    answer: {jsonrpc: "2.0", id: 1, result: "0x12fd1"}
+    response: {jsonrpc: "2.0", id: 1, result: "0x12fd1"}

@@ -292,7 +292,7 @@ test('without an order, the fee is the gas of all legs', async () => {
 });
 
 /** Makes the report and the legs of a plain transaction that reads a view, and may then call. */
-function guest({ result = word(7), router = ROUTER, post } = {}) {
+function sponsoredTx({ result = word(7), router = ROUTER, post } = {}) {
   const question = packed(word(2).slice(48), APP, POOL, revert('decimals()'));
   const view = message(2, 1, router, keccak256(`0x${question}`), result, utf8('view'));
   const answered = event(router, 'ViewAnswered(uint256,bytes)', [1], word(32) + tail(question));
@@ -308,18 +308,18 @@ function guest({ result = word(7), router = ROUTER, post } = {}) {
 }
 
 test('a plain transaction is told as its sender’s, with its view and without the sponsor’s calls', async () => {
-  const { sentences } = await summarize(...guest(), async () => ({ gasUsed: '0x1', effectiveGasPrice: `0x${MILLI.toString(16)}` }));
+  const { sentences } = await summarize(...sponsoredTx(), async () => ({ gasUsed: '0x1', effectiveGasPrice: `0x${MILLI.toString(16)}` }));
   assert.deepEqual(sentences.map(inWords), [
     'cc called deposit on aa on rollup 1.',
     'bb on rollup 2 served the view decimals for aa on rollup 1.',
     'The fee was 0.001 ETH for gas. A sponsor paid 0.002 ETH more.',
   ]);
-  assert.equal(inWords(headlineOf(...guest(), [])), 'cc sent a transaction on 1. It fetched decimals from bb on 2.');
-  assert.equal(inWords(headlineOf(...guest({ post: call(1, 2, 0, '11111111') }), [])), 'For cc, aa sent a call of 0x11111111 from 1 to bb on 2.');
+  assert.equal(inWords(headlineOf(...sponsoredTx(), [])), 'cc sent a transaction on 1. It fetched decimals from bb on 2.');
+  assert.equal(inWords(headlineOf(...sponsoredTx({ post: call(1, 2, 0, '11111111') }), [])), 'For cc, aa sent a call of 0x11111111 from 1 to bb on 2.');
 });
 
 test('the answer to a view never passes for a call, and an app cannot forge one', () => {
-  const drawn = (changes) => outline(messagesOf(guest(changes)[0].results, LEGS));
+  const drawn = (changes) => outline(messagesOf(sponsoredTx(changes)[0].results, LEGS));
   for (const first of ['00', '01', '02']) assert.deepEqual(drawn({ result: packed(first, USER, GOLD) }), ['2>1 view']);
   assert.deepEqual(drawn({ router: APP }), ['2>1 message']);
 });

@@ -73,11 +73,11 @@ test('no script makes markup or code of text, and no markup holds a script or a 
 });
 
 test('a lane names outstanding xTs and blocks that are kept back, if there are any', () => {
-  const report = { state: 'BUILDING_FREE', head: { number: 7 }, blockTime: 1, outstandingXts: [], blocksKeptBack: 0 };
+  const report = { state: 'BUILDING_FREE', head: { number: 7 }, blockTime: 1, outstandingXts: [], blocksWithheld: 0 };
   const words = (facts) => statusTextOf({ chain: 77777, report: { ...report, ...facts } }, null);
   assert.match(words({}), /, block #7, every 1 s$/);
   assert.equal(words({ outstandingXts: ['0x01', '0x02'] }), `${words({})}, 2 xTs outstanding`);
-  assert.equal(words({ blocksKeptBack: 1 }), `${words({})}, 1 block withheld`);
+  assert.equal(words({ blocksWithheld: 1 }), `${words({})}, 1 block withheld`);
 });
 
 test('a lane warns of a rollup that has limited its wait for a decision', () => {

@@ -80,7 +80,7 @@ test('votes and blocks are marks of their lane', () => {
 });
 
 test('a lane shows what its sequencer said last', () => {
-  const report = { state: 'BUILDING_FREE', head: { number: 7 }, blocksKeptBack: 0, outstandingXts: [], alarms: [] };
+  const report = { state: 'BUILDING_FREE', head: { number: 7 }, blocksWithheld: 0, outstandingXts: [], alarms: [] };
   const state = play(configured, { type: 'sequencer/report', chain: 77777, report });
   assert.equal(state.lanes[77777].report, report);
   assert.equal(state.lanes[88888].report, null);

@@ -42,7 +42,7 @@ ALTER TABLE instance ALTER COLUMN candidate SET STORAGE EXTERNAL;
 
 -- A block or candidate block without a verdict yet.
 CREATE TABLE waiting (
-    place    bigint      GENERATED ALWAYS AS IDENTITY,
+    position bigint      GENERATED ALWAYS AS IDENTITY,
     chain_id bigint      NOT NULL,
     hash     bytea       NOT NULL,
     vote     integer     NOT NULL,
@@ -91,14 +91,14 @@ ALTER TABLE block ALTER COLUMN message SET STORAGE EXTERNAL;
 CREATE TABLE placement (
     chain_id bigint  NOT NULL,
     number   bigint  NOT NULL,
-    place    integer NOT NULL,
+    position integer NOT NULL,
     xts      integer NOT NULL,
     start    bytea,
     verdict  bytea   NOT NULL,
-    PRIMARY KEY (chain_id, number, place)
+    PRIMARY KEY (chain_id, number, position)
 );
 COMMENT ON COLUMN placement.start IS 'the StartSC with those of the bundle''s xTs that the block holds';
-COMMENT ON COLUMN placement.verdict IS 'at place 0 the parent''s mailbox roots and the resets; else the xTs'' messages';
+COMMENT ON COLUMN placement.verdict IS 'at position 0 the parent''s mailbox roots and the resets; else the xTs'' messages';
 
 -- A block that was accepted, and that a rewind has dropped. A sequencer reads its lost xTs here.
 CREATE TABLE dropped_block (
@@ -139,14 +139,14 @@ CREATE TABLE event (
 CREATE INDEX event_by_chain ON event (chain_id, id);
 CREATE INDEX event_by_time ON event (at);
 
-CREATE FUNCTION tell_news() RETURNS trigger LANGUAGE plpgsql AS $$
+CREATE FUNCTION notify_news() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
   PERFORM pg_notify(TG_TABLE_SCHEMA || '_news', '');
   RETURN NULL;
 END
 $$;
 
-CREATE TRIGGER tell_news AFTER INSERT ON event FOR EACH STATEMENT EXECUTE FUNCTION tell_news();
+CREATE TRIGGER notify_news AFTER INSERT ON event FOR EACH STATEMENT EXECUTE FUNCTION notify_news();
 
 -- Each block's settlement status. A block is settled by the first superblock with a head at or above it.
 CREATE VIEW block_finality AS

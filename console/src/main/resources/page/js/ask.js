@@ -1,13 +1,13 @@
 // Calls the network's REST API.
 
-const PATIENCE = 8000;
+const TIMEOUT = 8000;
 
 /**
  * Returns the response's JSON, or throws an Error with the service's message, `status` and `json`. While the network is
  * overloaded, retries with the SDKs' backoff until the timeout, then throws the last error.
  */
 export async function ask(url, body) {
-  const end = performance.now() + PATIENCE;
+  const end = performance.now() + TIMEOUT;
   for (let spread = 1000; ; spread *= 2) {
     try {
       return await askOnce(url, body);
@@ -20,7 +20,7 @@ export async function ask(url, body) {
 }
 
 async function askOnce(url, body) {
-  const request = { signal: AbortSignal.timeout(PATIENCE), cache: 'no-store' };
+  const request = { signal: AbortSignal.timeout(TIMEOUT), cache: 'no-store' };
   if (body !== undefined) {
     request.method = 'POST';
     request.headers = { 'Content-Type': 'application/json' };

@@ -3,8 +3,8 @@
 import { ask } from './ask.js';
 import { STATUS_OF } from './state/superblocks.js';
 
-const XT_EVENTS = ['QUEUED', 'REQUEUED', 'PUT_OFF', 'REORGED', 'ROLLED_BACK', 'STARTED', 'COMMITTED', 'ABORTED', 'INCLUDED',
-  'SETTLED', 'PUBLISHED', 'FINALIZED', 'EXPIRED', 'WITHDRAWN', 'REPLACED', 'WITHDRAWING', 'REWOUND', 'BROKEN', 'CORRECTED'];
+const XT_EVENTS = ['QUEUED', 'REQUEUED', 'DEFERRED', 'REORGED', 'ROLLED_BACK', 'STARTED', 'COMMITTED', 'ABORTED', 'INCLUDED',
+  'SETTLED', 'PUBLISHED', 'FINALIZED', 'EXPIRED', 'CANCELLED', 'REPLACED', 'CANCELLING', 'REWOUND', 'BROKEN', 'CORRECTED'];
 const SLOT_EVENTS = ['StartSlot', 'RollBackAndStartSlot', 'StartSc', 'Decided', 'RequestSeal', 'SlotClosed', 'XtsOverdue'];
 const SEQUENCER_EVENTS = ['vote', 'withdrawal', 'block', 'alarm'];
 const GATEWAY_EVENTS = ['SyncChanged', 'PeerBanned'];

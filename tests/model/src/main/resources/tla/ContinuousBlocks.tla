@@ -269,7 +269,7 @@ RejectBlock(r) ==
 
 (* A rollup stayed away too long with xTs of a sealed slot: from now on its  *)
 (* partners settle without it.                                               *)
-LosePatience(r) ==
+ExceedMissedSeals(r) ==
   /\ Cardinality(absent) < MaxAbsent /\ r \notin absent
   /\ Outstanding(r, slot - 1, Len(accepted[r])) # {}
   /\ absent' = absent \cup {r}
@@ -313,7 +313,7 @@ Q7_Withdraw(r) ==
 
 (* Without a response, or while a restarted sequencer still reads, blocks    *)
 (* come, but are not sent.                                                   *)
-Q8_KeepBack(r) ==
+Q8_Withhold(r) ==
   /\ mode[r] \in {"asked", "down"} /\ HasRoom(r)
   /\ chain' = [chain EXCEPT ![r] = Append(@, IF mode[r] = "down" THEN {} ELSE Draft(r))]
   /\ sent' = IF Fault = "blocks without an answer are sent" THEN [sent EXCEPT ![r] = Len(chain'[r])] ELSE sent
@@ -429,11 +429,11 @@ SendAnyBlock(r) ==
 Next ==
   \/ P0_NewLeader \/ P2_StartSC \/ P7_Seal \/ P8_P9_Close
   \/ \E i \in Instances : P3_Commit(i) \/ P5_Abort(i)
-  \/ \E r \in Rollups : P4_ReadVote(r) \/ AcceptCandidate(r) \/ LosePatience(r)
+  \/ \E r \in Rollups : P4_ReadVote(r) \/ AcceptCandidate(r) \/ ExceedMissedSeals(r)
   \/ \E r \in Honest :
        \/ AcceptBlock(r) \/ RejectBlock(r)
        \/ Q3_Vote(r) \/ Q5_ReadDecided(r) \/ Q6_MakeBlock(r) \/ Q7_Withdraw(r)
-       \/ Q7_ReadReleased(r) \/ Q8_KeepBack(r) \/ Q9_Mended(r)
+       \/ Q7_ReadReleased(r) \/ Q8_Withhold(r) \/ Q9_Mended(r)
        \/ Crash(r) \/ LateVoteArrives(r) \/ Restart(r)
   \/ \E r \in Liars : LieInAVote(r) \/ WithdrawForNoReason(r) \/ SendAnyBlock(r)
 
@@ -472,7 +472,7 @@ Ordered ==
 NeverBlocked ==
   \A r \in Honest :
     \/ ~HasRoom(r)
-    \/ ENABLED Q6_MakeBlock(r) \/ ENABLED Q7_Withdraw(r) \/ ENABLED Q8_KeepBack(r)
+    \/ ENABLED Q6_MakeBlock(r) \/ ENABLED Q7_Withdraw(r) \/ ENABLED Q8_Withhold(r)
 
 OneDecision == [][\A i \in Instances : decision[i] # "none" => decision'[i] = decision[i]]_vars
 

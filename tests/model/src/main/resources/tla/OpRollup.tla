@@ -65,10 +65,10 @@ Held(blocks) == UNION {blocks[k].top : k \in DOMAIN blocks}
 (* A block's mempool section invalidates a leg if it mines the leg alone, or *)
 (* changes what the leg has read. The fork keeps blocks of equal content     *)
 (* apart.                                                                    *)
-Block(top, spoils) == [top |-> top, spoils |-> spoils, fork |-> rewinds]
+Block(top, breaks) == [top |-> top, breaks |-> breaks, fork |-> rewinds]
 
 IsRepeatable(x) ==
-  /\ \A k \in DOMAIN chain : x \notin chain[k].spoils
+  /\ \A k \in DOMAIN chain : x \notin chain[k].breaks
   /\ x \in Fragile => Len(chain) = Len(place[x])
 
 (* Both sides derive their lists from what the blocks hold.                  *)
@@ -253,9 +253,9 @@ AtStake == (Committed \cup (IF IsRunning /\ vote # "none" THEN {Last} ELSE {})) 
 (* The operator has pointed op-node at the client.                           *)
 Bypass ==
   /\ bypasses < MaxBypasses /\ Len(chain) < MaxBlocks /\ bypasses' = bypasses + 1
-  /\ \E spoils \in {{}, AtStake} :
-       /\ chain' = Append(chain, Block({}, spoils))
-       /\ excused' = excused \cup spoils
+  /\ \E breaks \in {{}, AtStake} :
+       /\ chain' = Append(chain, Block({}, breaks))
+       /\ excused' = excused \cup breaks
   /\ UNCHANGED <<log, store, abandoned, final, mode, memory, outbox, rewinds, crashes, timeouts, expiries>>
 
 Rewind ==

@@ -17,7 +17,7 @@ CONSTANTS
 
 VARIABLES
   kind,        \* kind[x]: what the legs of x do; never changes
-  status,      \* of each xT: "waiting", "suspect", "committed", "aborted" or "at fault"
+  status,      \* of each xT: "waiting", "throttled", "committed", "aborted" or "at fault"
   top,         \* top[r]: the counter at the top of the next block of r
   draft,       \* draft[r]: the committed xTs that the next block holds, with their messages
   plan,        \* the running xTs with their messages, or <<>>
@@ -93,12 +93,12 @@ PlanBatch == \E batch \in SUBSET With("waiting") : Offer(batch, TRUE)
 
 (* A throttled xT runs alone and first in a block. No vote tells a wrong     *)
 (* node from a liar, so here the planning node must be right.                *)
-PlanSuspect ==
-  /\ NoDrafts \/ Fault = "a suspect runs behind a draft"
-  /\ \E x \in With("suspect") : Offer({x}, Fault = "the planning node errs about a suspect")
+PlanThrottled ==
+  /\ NoDrafts \/ Fault = "a throttled xT runs behind a draft"
+  /\ \E x \in With("throttled") : Offer({x}, Fault = "the planning node errs about a throttled xT")
 
 Abort(x) ==
-  /\ plan = <<>> /\ status[x] \in {"waiting", "suspect"}
+  /\ plan = <<>> /\ status[x] \in {"waiting", "throttled"}
   /\ status' = [status EXCEPT ![x] = "aborted"]
   /\ misjudged' = ~FailsAlone(x, Behind("block"))
   /\ UNCHANGED <<kind, top, draft, plan, stale, vote, isPrefix, moved, changes, errors>>
@@ -106,10 +106,10 @@ Abort(x) ==
 (* A simulated draft may be wrong, and an xT may need what the draft does.  *)
 (* So solo simulation aborts an xT only when blocks hold all that has       *)
 (* committed.                                                               *)
-Screen ==
+SoloSimulation ==
   \E x \in Xts :
-    /\ CASE Fault = "screening simulates the draft" -> FailsAlone(x, Behind("plan"))
-         [] Fault = "screening leaves out the draft" -> FailsAlone(x, top)
+    /\ CASE Fault = "a solo simulation simulates the draft" -> FailsAlone(x, Behind("plan"))
+         [] Fault = "a solo simulation leaves out the draft" -> FailsAlone(x, top)
          [] Fault = "an xT aborts in its batch" -> NoDrafts /\ FailsInBatch(x)
          [] OTHER -> NoDrafts /\ FailsAlone(x, top)
     /\ Abort(x)
@@ -165,8 +165,8 @@ OfferPrefix ==
   LET first == Min({vote[r].first : r \in Against})
       IsFresh(r) ==
         \/ ~vote[r].isStale
-        \/ Fault = "a stale plan makes a suspect" /\ status[plan[1].xt] = "waiting"
-        \/ Fault = "a suspect is at fault on a stale plan" /\ status[plan[1].xt] = "suspect"
+        \/ Fault = "a stale plan makes a throttled xT" /\ status[plan[1].xt] = "waiting"
+        \/ Fault = "a throttled xT is at fault on a stale plan" /\ status[plan[1].xt] = "throttled"
       named == {plan[vote[r].first].xt : r \in {q \in Against : IsFresh(q)}}
       rest == IF Fault = "the xTs behind the first keep their messages"
               THEN SubSeq(plan, first + 1, Len(plan)) ELSE <<>>
@@ -175,13 +175,13 @@ OfferPrefix ==
      /\ plan' = SubSeq(plan, 1, first - 1) \o rest
      /\ status' = [x \in Xts |->
                      IF x \notin named THEN status[x]
-                     ELSE IF status[x] = "suspect" \/ Fault = "the xT that leaves a fresh plan is at fault"
-                     THEN "at fault" ELSE "suspect"]
+                     ELSE IF status[x] = "throttled" \/ Fault = "the xT that leaves a fresh plan is at fault"
+                     THEN "at fault" ELSE "throttled"]
      /\ vote' = NoVotes /\ isPrefix' = (plan' # <<>>)
      /\ IF isPrefix' THEN UNCHANGED <<stale, moved>> ELSE stale' = {} /\ moved' = {}
      /\ UNCHANGED <<kind, top, draft, changes, errors, misjudged>>
 
-Next == PlanBatch \/ PlanSuspect \/ Screen \/ Vote \/ NewHead \/ NewAttributes \/ Commit \/ OfferPrefix
+Next == PlanBatch \/ PlanThrottled \/ SoloSimulation \/ Vote \/ NewHead \/ NewAttributes \/ Commit \/ OfferPrefix
 Spec == Init /\ [][Next]_vars
 
 (* A committed xT has the messages that its legs really exchange, and an    *)
@@ -192,7 +192,7 @@ OwnDecision == ~misjudged
 PrefixCommits == isPrefix => \A r \in Rollups \ moved : vote[r] = NoVote => FirstToLeave(r) > Len(plan)
 
 (* New heads alone make no throttled xT, so they cost nobody reputation.     *)
-StaleIsFree == (\A x \in Xts : kind[x] \in Honest) /\ errors = 0 => With("suspect") \cup With("at fault") = {}
+StaleIsFree == (\A x \in Xts : kind[x] \in Honest) /\ errors = 0 => With("throttled") \cup With("at fault") = {}
 
 OnlyLiarsPay == \A x \in With("at fault") : kind[x] \in {Liar[1], Liar[2]}
 =============================================================================

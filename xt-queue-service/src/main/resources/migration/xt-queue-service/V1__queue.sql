@@ -2,7 +2,7 @@
 -- the bounds hold exactly, and the ids of events grow in the order in which they become visible.
 CREATE TABLE queue (
   single boolean PRIMARY KEY DEFAULT true CHECK (single),
-  -- How many xTs wait; equal to the number of those in QUEUED or WITHDRAWING.
+  -- How many xTs wait; equal to the number of those in QUEUED or CANCELLING.
   waiting integer NOT NULL DEFAULT 0,
   paused_since timestamptz,
   -- The highest id of an event that was deleted.
@@ -29,7 +29,7 @@ CREATE TABLE xt (
   -- The binding hash. A copy of an xT with other signatures has the same one, and so the same row.
   binding bytea NOT NULL UNIQUE,
   -- A cancelled xT never enters the queue again. Its row stays at least until its deadline.
-  withdrawn boolean NOT NULL DEFAULT false,
+  cancelled boolean NOT NULL DEFAULT false,
   -- The canonical XTRequest. Not public before the xT commits.
   request bytea NOT NULL,
   chains bigint[] NOT NULL,
@@ -128,7 +128,7 @@ CREATE TABLE candidate (
   PRIMARY KEY (chain, covered, rank, xt)
 );
 
--- Counts each signer's xTs in QUEUED or WITHDRAWING.
+-- Counts each signer's xTs in QUEUED or CANCELLING.
 CREATE TABLE signer (signer bytea PRIMARY KEY, waiting integer NOT NULL);
 
 -- Each transaction of an xT that has not failed has a row here, so a nonce belongs to one xT.
@@ -191,7 +191,7 @@ CREATE TABLE xt_transaction (
 CREATE INDEX xt_transaction_by_hash ON xt_transaction (hash);
 
 -- A signer's reputation per set of rollups, net of the amounts staked on its xTs.
-CREATE TABLE credit (
+CREATE TABLE reputation (
   signer bytea NOT NULL,
   chains bigint[] NOT NULL,
   gas bigint NOT NULL,
@@ -199,7 +199,7 @@ CREATE TABLE credit (
   PRIMARY KEY (signer, chains)
 );
 
-CREATE INDEX credit_updated ON credit (updated_at);
+CREATE INDEX reputation_updated ON reputation (updated_at);
 
 CREATE TABLE event (
   id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
@@ -244,7 +244,7 @@ CREATE TRIGGER notify_new_event AFTER INSERT ON event FOR EACH STATEMENT EXECUTE
 
 -- These triggers notify the leader of new work, by the names of StoredWork. A transaction sends each name once.
 CREATE TRIGGER notify_candidate AFTER INSERT ON candidate FOR EACH ROW EXECUTE FUNCTION notify_news('CANDIDATE');
-CREATE TRIGGER notify_withdrawn AFTER UPDATE OF withdrawn ON xt FOR EACH ROW EXECUTE FUNCTION notify_news('WITHDRAWN');
+CREATE TRIGGER notify_cancelled AFTER UPDATE OF cancelled ON xt FOR EACH ROW EXECUTE FUNCTION notify_news('CANCELLED');
 CREATE TRIGGER notify_held_back AFTER INSERT OR UPDATE ON xt FOR EACH ROW
   WHEN (NEW.covered IS NULL AND NEW.status = 'QUEUED' AND NEW.offered_slot IS NULL)
   EXECUTE FUNCTION notify_news('HELD_BACK');

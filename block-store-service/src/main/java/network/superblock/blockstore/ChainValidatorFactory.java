@@ -68,7 +68,7 @@ final class ChainValidatorFactory {
    * check of its blocks fails anyway.
    */
   private RollupKind kindOf(ChainId chain) {
-    return registered(chain).map(RegisteredRollup::kind).orElse(RollupKind.OWN_CLOCK);
+    return registered(chain).map(RegisteredRollup::kind).orElse(RollupKind.STANDALONE);
   }
 
   /** Checks each block against the registry's current state. */

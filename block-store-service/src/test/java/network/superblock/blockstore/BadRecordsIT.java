@@ -9,7 +9,7 @@ import network.superblock.messages.Role;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.SettlementEvent.RollBackSeen;
-import network.superblock.testkit.SpoiledTopics;
+import network.superblock.testkit.CorruptedTopics;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,12 +29,12 @@ class BadRecordsIT {
   private final TestRollup a = store.rollup(A);
 
   @Test
-  void arePutAsideWithTheReasonAndChangeNothing() {
+  void areDeadLetteredWithTheReasonAndChangeNothing() {
     acceptsABlock("before");
     store.network.send(TestStore.SUPERBLOCKS, Topic.SUPERBLOCK, new RollBackSeen(1));
-    var spoiled = SpoiledTopics.spoil(store.network.raw(), store.service(), READ);
+    var corrupted = CorruptedTopics.corrupt(store.network.raw(), store.service(), READ);
     acceptsABlock("after");
-    spoiled.awaitPutAside();
+    corrupted.awaitDeadLettered();
   }
 
   private void acceptsABlock(String local) {

@@ -263,32 +263,33 @@ class BlockStoreIT {
 
   /** What its chain has not signed does not get as far as a verdict. */
   @Test
-  void putsAsideWhatIsSignedByAnother() {
+  void deadLettersWhatIsSignedByAnother() {
     var forged = b.next().local("in another's name").seal();
     var sequencer = new Sender.Sequencer(A);
     var key = TestNetwork.keyOf(sequencer);
     var withAnotherKey = new EnvelopeSigner(TestNetwork.ID, new Sender.Sequencer(B), key);
-    putsAside("unknown_key", withAnotherKey.sign(Topic.BLOCK, forged));
+    deadLetters("unknown_key", withAnotherKey.sign(Topic.BLOCK, forged));
     var honest =
         new EnvelopeSigner(TestNetwork.ID, sequencer, key).sign(Topic.BLOCK, a.next().seal());
-    putsAside(
+    deadLetters(
         "bad_signature",
         new SignedRecord(
             Topic.BLOCK, honest.key(), honest.headers(), MessageCodec.encode(sequencer, forged)));
     var impostor = new Impostor(TestNetwork.ID.value(), sequencer, key);
-    putsAside("impersonation", () -> store.network.raw().write(impostor.sign(Topic.BLOCK, forged)));
-    putsAside("bad_head_signature", () -> store.send(B, forged));
+    deadLetters(
+        "impersonation", () -> store.network.raw().write(impostor.sign(Topic.BLOCK, forged)));
+    deadLetters("bad_head_signature", () -> store.send(B, forged));
     var own = b.moveOn("its own");
     store.submit(own);
     assertThat(verdicts.on(own)).isInstanceOf(Accepted.class);
     assertThat(verdicts.soFar(forged)).isEmpty();
   }
 
-  private void putsAside(String reason, SignedRecord lie) {
-    putsAside(reason, () -> store.network.raw().write(lie, store.network.clock().instant()));
+  private void deadLetters(String reason, SignedRecord lie) {
+    deadLetters(reason, () -> store.network.raw().write(lie, store.network.clock().instant()));
   }
 
-  private void putsAside(String reason, Runnable lie) {
+  private void deadLetters(String reason, Runnable lie) {
     var before = refused(reason);
     lie.run();
     eventually(() -> assertThat(refused(reason)).isGreaterThan(before));

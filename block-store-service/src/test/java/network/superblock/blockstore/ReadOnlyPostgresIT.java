@@ -59,7 +59,7 @@ class ReadOnlyPostgresIT {
   /** The store has met the refusal. */
   private static void awaitAttempt(List<ILoggingEvent> log) {
     await()
-        .atMost(TestNetwork.PATIENCE)
+        .atMost(TestNetwork.TIMEOUT)
         .until(() ->
             log.stream()
                 .map(ILoggingEvent::getFormattedMessage)

@@ -109,7 +109,7 @@ final class TestStore {
   /** Waits until the assertion holds. */
   static void eventually(ThrowingRunnable assertion) {
     await()
-        .atMost(TestNetwork.PATIENCE)
+        .atMost(TestNetwork.TIMEOUT)
         .pollInSameThread()
         .dontCatchUncaughtExceptions()
         .pollDelay(Duration.ZERO)

@@ -87,7 +87,7 @@ final class VerdictReader implements AutoCloseable {
         .pollInSameThread()
         .dontCatchUncaughtExceptions()
         .pollInterval(Duration.ofMillis(5))
-        .atMost(TestNetwork.PATIENCE)
+        .atMost(TestNetwork.TIMEOUT)
         .until(found::get, all -> all.size() >= count);
   }
 

@@ -116,16 +116,16 @@ class VerifyingClientIT {
       store.l1.callAsOwner(RegistryContract.waiveVerification(CHAIN, false));
       store.l1.mine(2);
       var registry = alone.getBean(RegistryReader.class);
-      await().atMost(TestNetwork.PATIENCE).until(() -> registry.finalized().mustBeVerified(CHAIN));
+      await().atMost(TestNetwork.TIMEOUT).until(() -> registry.finalized().mustBeVerified(CHAIN));
       var second = adopt(client);
       store.submit(second);
       var waiting = RunningService.of(alone);
       await()
-          .atMost(TestNetwork.PATIENCE)
+          .atMost(TestNetwork.TIMEOUT)
           .untilAsserted(() ->
               assertThat(waiting.prometheus())
-                  .containsPattern("superblock_verifying_client_silent.*77777.* 1.0"));
-      RecordedMetrics.assertRaises("VerifyingClientSilent", waiting.base());
+                  .containsPattern("superblock_verifying_client_unresponsive.*77777.* 1.0"));
+      RecordedMetrics.assertRaises("VerifyingClientUnresponsive", waiting.base());
       assertThat(healthOf(waiting)).contains("the registry demands a verifying client");
       alone.close();
 
@@ -151,7 +151,7 @@ class VerifyingClientIT {
       var third = adopt(client);
       store.submit(third);
       await()
-          .atMost(TestNetwork.PATIENCE)
+          .atMost(TestNetwork.TIMEOUT)
           .until(() -> healthOf(service).contains("\"state\":\"FAILING\""));
       verifier.node().start();
       assertThat(verdicts.on(third)).isInstanceOf(Accepted.class);

@@ -31,7 +31,7 @@ class WriteAheadIT {
     var block = a.moveOn("recorded");
     try (var held = HeldPoint.at("block-store.verdict-recorded")) {
       store.submit(block);
-      assertThat(held.isReachedWithin(TestNetwork.PATIENCE)).isTrue();
+      assertThat(held.isReachedWithin(TestNetwork.TIMEOUT)).isTrue();
 
       assertThat(isRecorded(block)).isTrue();
       assertThat(store.verdicts.soFar(block)).isEmpty();

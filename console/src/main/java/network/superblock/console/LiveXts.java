@@ -29,10 +29,10 @@ final class LiveXts {
   private static final int ROWS_FOR_DECIDED = 8;
 
   private static final int SEARCHED_FOR_DECIDED = 100;
-  private static final Set<String> UNDECIDED = Set.of("QUEUED", "STARTED", "WITHDRAWING");
+  private static final Set<String> UNDECIDED = Set.of("QUEUED", "STARTED", "CANCELLING");
   private static final int MAX_RESPONSE_BYTES = 1 << 20;
   private static final int PARALLEL_READS = 4;
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   /** The xTs, newest first, and the self-reported metadata of their tokens. */
   record Response(List<Row> xts, List<TokenNames.Name> tokens) {}
@@ -96,7 +96,7 @@ final class LiveXts {
   private Mono<List<Row>> rowsOf(List<JsonNode> xts) {
     return Flux.fromIterable(xts)
         .flatMap(xt -> rowOf(xt).map(row -> Map.entry(xt, row)), PARALLEL_READS)
-        .take(PATIENCE)
+        .take(TIMEOUT)
         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue))
         .doOnNext(rows -> known = rows)
         .map(rows -> xts.stream().map(xt -> rows.getOrDefault(xt, new Row(xt, null))).toList());

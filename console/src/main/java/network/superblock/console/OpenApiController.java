@@ -79,7 +79,7 @@ class OpenApiController {
   private static void describe(ObjectNode operation, JsonNode entry) {
     operation.putArray("tags").add(entry.path("tag"));
     addExample(operation.path("requestBody"), entry.path("request"));
-    operation.path("responses").forEach(response -> addExample(response, entry.path("answer")));
+    operation.path("responses").forEach(response -> addExample(response, entry.path("response")));
   }
 
   private static void addExample(JsonNode body, JsonNode example) {

@@ -34,7 +34,7 @@ final class TokenNames {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** How long xT rows wait for token metadata. A late response is cached for the next read. */
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  private static final Duration MAX_WAIT = Duration.ofMillis(500);
 
   /** A token's metadata as raw hex return data. The page validates it. */
   record Name(String chain, String address, String symbol, String decimals) {}
@@ -70,7 +70,7 @@ final class TokenNames {
                 .toList())
         .distinct()
         .flatMap(token -> names.get(token).onErrorComplete())
-        .take(PATIENCE)
+        .take(MAX_WAIT)
         .collectList();
   }
 

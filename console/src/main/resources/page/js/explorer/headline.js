@@ -3,7 +3,7 @@
 import { plural } from '../text.js';
 import { wordOf } from './abi.js';
 import { messagesOf } from './messages.js';
-import { guestOf, onlyCarries, ordersIn, say, transactionsOf } from './summary.js';
+import { sponsoredTxOf, onlyCarries, ordersIn, say, transactionsOf } from './summary.js';
 import { heldOn, isEther, nameOf } from './tokens.js';
 
 const LIST = new Intl.ListFormat('en-GB');
@@ -41,8 +41,8 @@ function ofResults(report, legs) {
 }
 
 function withoutSteps(report, transactions, [view, ...others]) {
-  const guest = guestOf(report, transactions);
-  const start = guest ? say`${{ account: guest.from }} sent a transaction on ${guest.chain}.` : ofSigners(report);
+  const sponsoredTx = sponsoredTxOf(report, transactions);
+  const start = sponsoredTx ? say`${{ account: sponsoredTx.from }} sent a transaction on ${sponsoredTx.chain}.` : ofSigners(report);
   if (!view) return start;
   const { selector, sender, source } = view;
   const more = others.length > 0 ? `, and ${plural(others.length, 'more view')}` : '';

@@ -103,7 +103,7 @@ export const onlyCarries = ({ to, selector }, contracts = {}) =>
   ['serve', 'take', 'answer'].includes(functionName(selector)) && [contracts.router, contracts.orders].includes(to);
 
 /** Finds the xT's sponsored transaction, whose sender is not among the xT's signers. */
-export const guestOf = ({ signers }, transactions) => transactions.find(({ from }) => !signers.includes(from));
+export const sponsoredTxOf = ({ signers }, transactions) => transactions.find(({ from }) => !signers.includes(from));
 
 /** Describes a transaction, omitting the relayer's own calls and calls already described as token transfers. */
 function ofTransaction(transaction, orders, messages) {
@@ -180,9 +180,9 @@ async function fees(report, transactions, orders, rpc) {
   if (!costs.flat().every((number) => typeof number === 'string' && /^0x[0-9a-f]{1,32}$/.test(number))) return [];
   const paid = costs.map(([gas, price, onL1]) => BigInt(gas) * BigInt(price) + BigInt(onL1));
   const total = paid.reduce((sum, each) => sum + each, 0n);
-  const guest = guestOf(report, transactions);
-  if (!guest) return [say`The fee was ${ether(total)} for gas.`];
-  const own = paid[transactions.indexOf(guest)];
+  const sponsoredTx = sponsoredTxOf(report, transactions);
+  if (!sponsoredTx) return [say`The fee was ${ether(total)} for gas.`];
+  const own = paid[transactions.indexOf(sponsoredTx)];
   return [say`The fee was ${ether(own)} for gas. A sponsor paid ${ether(total - own)} more.`];
 }
 

@@ -3,7 +3,7 @@
 import { duration } from '../text.js';
 
 export const STEPS = ['QUEUED', 'STARTED', 'COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED'];
-const FAILURES = new Set(['ABORTED', 'EXPIRED', 'WITHDRAWN', 'REPLACED', 'BROKEN']);
+const FAILURES = new Set(['ABORTED', 'EXPIRED', 'CANCELLED', 'REPLACED', 'BROKEN']);
 
 /** `rows` and `tokens` are the console's last response. `own` labels the xTs sent from this page. */
 export const noXts = { rows: [], tokens: [], own: {} };
@@ -31,7 +31,7 @@ export function timeTaken({ timeline = [] }) {
 /** Returns an xT's progress: 'done', 'now', 'next' or 'failed' for each step, and an overall label. */
 export function progressOf(xt) {
   const failed = FAILURES.has(xt.status);
-  const reached = failed ? lastStep(xt) : STEPS.indexOf(xt.status === 'WITHDRAWING' ? 'QUEUED' : xt.status);
+  const reached = failed ? lastStep(xt) : STEPS.indexOf(xt.status === 'CANCELLING' ? 'QUEUED' : xt.status);
   return {
     failed,
     steps: STEPS.map((name, index) => ({ name, place: placeOf(index, reached, failed, xt.status) })),
@@ -55,7 +55,7 @@ function lastStep(xt) {
 
 const LABELS = {
   QUEUED: 'queued',
-  WITHDRAWING: 'being cancelled',
+  CANCELLING: 'being cancelled',
   STARTED: 'being voted on',
   COMMITTED: 'committed',
   INCLUDED: 'in a block of each rollup',
@@ -65,6 +65,6 @@ const LABELS = {
   BROKEN: 'broken: a rollup could not restore it',
   ABORTED: 'aborted',
   EXPIRED: 'expired',
-  WITHDRAWN: 'cancelled',
+  CANCELLED: 'cancelled',
   REPLACED: 'replaced by an xT with a higher tip',
 };

@@ -39,7 +39,7 @@ function countdown(clock) {
 
 function xtsIn(slot) {
   const outcomes = slot.instances
-    .filter((each) => each.decision !== 'PUT_OFF')
+    .filter((each) => each.decision !== 'DEFERRED')
     .flatMap((each) => Array(each.xtCount).fill(each.decision));
   if (outcomes.length === 0) return 'none yet';
   const committed = outcomes.filter((each) => each === 'COMMITTED').length;

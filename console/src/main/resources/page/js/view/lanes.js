@@ -53,9 +53,9 @@ export function statusTextOf({ chain, report }, slot, now, isHeldUp) {
   if (report.maxBlockDelayMs !== undefined)
     words.push(`waits only ${report.maxBlockDelayMs / 1000} s for a decision, so an outage can break its xTs`);
   if (report.outstandingXts?.length > 0) words.push(`${plural(report.outstandingXts.length, 'xT')} outstanding`);
-  if (report.blocksKeptBack > 0) words.push(`${plural(report.blocksKeptBack, 'block')} withheld`);
+  if (report.blocksWithheld > 0) words.push(`${plural(report.blocksWithheld, 'block')} withheld`);
   if (slot && slot.rollups.length > 0 && !slot.rollups.includes(chain)) words.push('not in this slot');
-  else if (report.outOfStep) words.push(report.outOfStep);
+  else if (report.outOfSync) words.push(report.outOfSync);
   // Truncate the status, so that a third-party sequencer cannot flood the page.
   return words.join(', ').slice(0, 400);
 }

@@ -89,7 +89,7 @@ class ConsoleTest {
     AccessRules access() {
       return AccessRules.of(
           AccessRule.open(HttpMethod.POST, "/"),
-          AccessRule.open(HttpMethod.POST, "/api/v1/xts/*/withdrawal"));
+          AccessRule.open(HttpMethod.POST, "/api/v1/xts/*/cancellation"));
     }
 
     @Bean
@@ -344,7 +344,7 @@ class ConsoleTest {
 
   @Test
   void theServiceDecidesWhetherOtherPagesMayPostWithoutAKey() {
-    for (var path : Map.of("/api/v1/xts/0x01/withdrawal", 200, "/api/v1/xts", 401).entrySet()) {
+    for (var path : Map.of("/api/v1/xts/0x01/cancellation", 200, "/api/v1/xts", 401).entrySet()) {
       var response = post("127.0.0.4", path.getKey(), "Origin", DAPP);
       assertThat(response.status().code()).isEqualTo(path.getValue());
       assertThat(response.responseHeaders().getAll("Access-Control-Allow-Origin"))

@@ -233,7 +233,7 @@ final class BridgedGateways {
 
   static void until(String what, BooleanSupplier condition) {
     await(what)
-        .atMost(TestNetwork.PATIENCE)
+        .atMost(TestNetwork.TIMEOUT)
         .pollInSameThread()
         .dontCatchUncaughtExceptions()
         .pollInterval(Duration.ofMillis(50))

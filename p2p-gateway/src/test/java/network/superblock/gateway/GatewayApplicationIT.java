@@ -1,6 +1,6 @@
 package network.superblock.gateway;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.boot.test.context.SpringBootTest.WebEnvironment.RANDOM_PORT;
 
@@ -50,7 +50,7 @@ class GatewayApplicationIT {
 
     GATEWAYS.order(chain, 0, commitment);
 
-    await().atMost(PATIENCE).until(() -> BridgedGateways.headOf(peer.sdk()) == 1);
+    await().atMost(TIMEOUT).until(() -> BridgedGateways.headOf(peer.sdk()) == 1);
     http.get()
         .uri(
             "/api/v1/chains/{chain}/commitments/{hash}", chain, commitment.preconfirmation().hash())

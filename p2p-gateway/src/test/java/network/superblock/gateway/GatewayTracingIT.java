@@ -70,7 +70,7 @@ class GatewayTracingIT {
             ServiceApplication.start(GatewayApplication.class, GatewayApplication.NAME, settings);
         var peer = Libp2pHost.start(loopback, Identity.generate(), InstantSource.system())) {
       var gateway = context.getBean(GatewayNode.class);
-      patiently().until(() -> !gateway.chains().isEmpty());
+      longWait().until(() -> !gateway.chains().isEmpty());
       var sdk = Objects.requireNonNull(gateway.chains().get(GatewaySettings.CHAIN));
       var protocols = sdk.config().protocols();
       var host = gateway.node().orElseThrow().host();
@@ -89,7 +89,7 @@ class GatewayTracingIT {
 
       var topic = protocols.txListTopic();
       var garbage = ByteString.copyFromUtf8("garbage");
-      patiently()
+      longWait()
           .until(
               () -> peer.gossip().publish(topic, garbage).toCompletableFuture().join(),
               sent -> !sent.recipients().isEmpty());
@@ -107,7 +107,7 @@ class GatewayTracingIT {
   }
 
   private void awaitExport(String... parts) {
-    patiently()
+    longWait()
         .untilAsserted(
             () -> assertThat(received).anySatisfy(batch -> assertThat(batch).contains(parts)));
   }
@@ -118,7 +118,7 @@ class GatewayTracingIT {
     return "%s%c%c%c%c%s".formatted(key, 0x12, text.length() + 2, 0x0a, text.length(), text);
   }
 
-  private static ConditionFactory patiently() {
+  private static ConditionFactory longWait() {
     return await().pollInSameThread().atMost(Duration.ofSeconds(60));
   }
 }

@@ -34,9 +34,9 @@ import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.service.failpoint.HeldPoint;
 import network.superblock.service.postgres.JsonRows;
+import network.superblock.testkit.CorruptedTopics;
 import network.superblock.testkit.RecordedMetrics;
 import network.superblock.testkit.RunningService;
-import network.superblock.testkit.SpoiledTopics;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,7 +93,7 @@ class KafkaBridgeIT {
     var term = new Term(1);
     network.send(BridgedGateways.SLOTS, Topic.SLOT, term, new LeaderClaim(term, "one"));
     network.send(BridgedGateways.SUPERBLOCKS, Topic.SUPERBLOCK, new RollBackSeen(1));
-    var spoiled = SpoiledTopics.spoil(network.raw(), RunningService.of(first), READ);
+    var corrupted = CorruptedTopics.corrupt(network.raw(), RunningService.of(first), READ);
     var filled = new byte[PreconfirmationRecord.Commitment.SIZE];
     Arrays.fill(filled, (byte) 0xff);
     gateways.sequencerWrites(
@@ -122,7 +122,7 @@ class KafkaBridgeIT {
         .containsExactly(
             "[WARN] cannot publish block 1 of chain 77777: wrong_slot_signer",
             "[INFO] chain 77777 is published again");
-    spoiled.awaitPutAside();
+    corrupted.awaitDeadLettered();
 
     // What the second gateway takes over REST is new to Kafka: behind it all others were looked at.
     there.publish(blocks.get(2), Promises.list(2)).join();
@@ -155,7 +155,7 @@ class KafkaBridgeIT {
       for (var i = 0; i < 16; i++) {
         gateways.order(OURS, 3, next);
       }
-      assertThat(saved.isReachedWithin(TestNetwork.PATIENCE)).isTrue();
+      assertThat(saved.isReachedWithin(TestNetwork.TIMEOUT)).isTrue();
       place = position();
       assertThat(records.among(OURS, new JsonRows(idsOf(next, 3))).toIterable()).hasSize(2);
       assertThat(sdk(first, OURS).storage().txList(Promises.list(3).hash())).isPresent();
@@ -174,9 +174,9 @@ class KafkaBridgeIT {
           BridgedGateways.SUPERBLOCKS,
           Topic.SUPERBLOCK,
           new SuperblockStatus.Reorged(new SuperblockNumber(1), hash));
-      var next = events.nextEvent(TestNetwork.PATIENCE);
+      var next = events.nextEvent(TestNetwork.TIMEOUT);
       while (!next.equals(Optional.of(new SdkEvent.ReorgNoticed(UInt256.of(1))))) {
-        next = Optional.of(events.nextEvent(TestNetwork.PATIENCE).orElseThrow());
+        next = Optional.of(events.nextEvent(TestNetwork.TIMEOUT).orElseThrow());
       }
     }
     assertThat(headOf(node)).isEqualTo(4);

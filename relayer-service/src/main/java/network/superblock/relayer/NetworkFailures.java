@@ -13,7 +13,7 @@ final class NetworkFailures implements FailureClassifier {
   private static final Set<Integer> AUTH_FAILURES = Set.of(401, 403);
 
   private static final Set<String> ROLLUP_OUTAGES =
-      Set.of("sequencer-silent", "sequencer-declined", "planning-node-unavailable");
+      Set.of("sequencer-unresponsive", "sequencer-declined", "planning-node-unavailable");
 
   /**
    * Treats every failed API call as an outage, so the order is retried. Expected rejections are

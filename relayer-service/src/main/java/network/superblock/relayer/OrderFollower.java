@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 import network.superblock.ethereum.ChainId;
-import network.superblock.relayer.postgres.GuestRepository;
 import network.superblock.relayer.postgres.OrderRepository;
 import network.superblock.relayer.postgres.OrderRepository.Status;
+import network.superblock.relayer.postgres.SponsoredTxRepository;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
 import network.superblock.service.lifecycle.ServiceTask;
@@ -43,8 +43,8 @@ final class OrderFollower implements ServiceTask {
   private final RelayerProperties settings;
   private final OrderRelay relay;
   private final OrderRepository orders;
-  private final GuestRelay guestRelay;
-  private final GuestRepository guests;
+  private final SponsoredTxRelay sponsoredTxRelay;
+  private final SponsoredTxRepository sponsoredTxs;
   private final KeyFunds funds;
   private final InstantSource clock;
 
@@ -52,15 +52,15 @@ final class OrderFollower implements ServiceTask {
       RelayerProperties settings,
       OrderRelay relay,
       OrderRepository orders,
-      GuestRelay guestRelay,
-      GuestRepository guests,
+      SponsoredTxRelay sponsoredTxRelay,
+      SponsoredTxRepository sponsoredTxs,
       KeyFunds funds,
       InstantSource clock) {
     this.settings = settings;
     this.relay = relay;
     this.orders = orders;
-    this.guestRelay = guestRelay;
-    this.guests = guests;
+    this.sponsoredTxRelay = sponsoredTxRelay;
+    this.sponsoredTxs = sponsoredTxs;
     this.funds = funds;
     this.clock = clock;
   }
@@ -74,12 +74,12 @@ final class OrderFollower implements ServiceTask {
     repeat(
         "deleting old sponsored transactions",
         Duration.ofHours(1),
-        () -> guests.prune(ago(RETENTION), clock.instant()));
+        () -> sponsoredTxs.prune(ago(RETENTION), clock.instant()));
     for (var chain : settings.chains()) {
       repeat(
           "following sponsored transactions on rollup " + chain,
           POLL,
-          () -> followGuests(new ChainId(chain)));
+          () -> followSponsoredTxs(new ChainId(chain)));
       repeat(
           "reading balances on rollup " + chain,
           BALANCE_INTERVAL,
@@ -100,12 +100,12 @@ final class OrderFollower implements ServiceTask {
         .then();
   }
 
-  private Mono<Void> followGuests(ChainId chain) {
-    return guests
+  private Mono<Void> followSponsoredTxs(ChainId chain) {
+    return sponsoredTxs
         .takeDue(chain, clock.instant())
         .collectList()
         .flatMapMany(Flux::fromIterable)
-        .flatMapDelayError(it -> blocking(() -> guestRelay.follow(it)), CONCURRENCY, 1)
+        .flatMapDelayError(it -> blocking(() -> sponsoredTxRelay.follow(it)), CONCURRENCY, 1)
         .then();
   }
 

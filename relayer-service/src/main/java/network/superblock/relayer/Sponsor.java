@@ -33,13 +33,13 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.BindingCheck;
-import network.superblock.protocol.binding.GuestForm;
+import network.superblock.protocol.binding.SponsoredTxForm;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.relayer.KeyPool.Borrower;
-import network.superblock.relayer.postgres.GuestRepository;
+import network.superblock.relayer.postgres.SponsoredTxRepository;
 import network.superblock.service.postgres.JsonRows;
 import org.springframework.stereotype.Component;
 
@@ -66,7 +66,7 @@ final class Sponsor {
   private final Address mailbox;
   private final KeyPool keys;
   private final KeyFunds funds;
-  private final GuestRepository guests;
+  private final SponsoredTxRepository sponsoredTxs;
   private final SuperblockClient network;
   private final InstantSource clock;
   private final MeterRegistry meters;
@@ -76,7 +76,7 @@ final class Sponsor {
       RelayerProperties settings,
       KeyPool keys,
       KeyFunds funds,
-      GuestRepository guests,
+      SponsoredTxRepository sponsoredTxs,
       SuperblockClient network,
       InstantSource clock,
       MeterRegistry meters) {
@@ -85,7 +85,7 @@ final class Sponsor {
     this.mailbox = Address.fromHex(settings.mailbox());
     this.keys = keys;
     this.funds = funds;
-    this.guests = guests;
+    this.sponsoredTxs = sponsoredTxs;
     this.network = network;
     this.clock = clock;
     this.meters = meters;
@@ -100,14 +100,14 @@ final class Sponsor {
 
   /** Returns whether the sponsor would take a transaction of this type, recipient and gas limit. */
   boolean covers(Transaction body) {
-    return GuestForm.mayBeGuest(body, mailbox)
+    return SponsoredTxForm.mayBeSponsored(body, mailbox)
         && sponsored.covers(body.recipient())
-        && body.gasLimit() <= GuestGas.HIGHEST;
+        && body.gasLimit() <= SponsoredTxGas.HIGHEST;
   }
 
   /** Refuses a transaction that no xT of this sponsor could carry. */
   void requireSponsored(Transaction body) {
-    if (!GuestForm.mayBeGuest(body, mailbox)) {
+    if (!SponsoredTxForm.mayBeSponsored(body, mailbox)) {
       throw JsonRpcException.refused(
           "a transaction can be sponsored only with type 0, 1 or 2, and without the mailbox in its access list");
     }
@@ -115,7 +115,7 @@ final class Sponsor {
       throw JsonRpcException.refused(
           "this call crosses rollups, and the relayer does not sponsor its contract; use an order or the SDK");
     }
-    if (body.gasLimit() > GuestGas.HIGHEST) {
+    if (body.gasLimit() > SponsoredTxGas.HIGHEST) {
       throw JsonRpcException.refused(
           "this gas limit is too high for a cross-rollup call; use the estimate");
     }
@@ -129,16 +129,21 @@ final class Sponsor {
    * @return the xT, if it was stored
    */
   Optional<Wrapped> wrap(
-      String caller, ChainId home, SignedTransaction guest, Wei balance, Predicate<Wrapped> store) {
-    requireSponsored(guest.body());
+      String caller,
+      ChainId home,
+      SignedTransaction sponsoredTx,
+      Wei balance,
+      Predicate<Wrapped> store) {
+    requireSponsored(sponsoredTx.body());
     var key =
         keys.take(new Borrower.Sponsored(caller), Map.of(home, OrderRelay.ANY_ETHER))
             .orElseThrow(Sponsor::noKey);
     try {
-      var prepared = prepare(caller, around(home, guest, key.address()));
-      var l1Fee = OrderCost.l1FeeOf(requireNonNull(prepared.legs()).getFirst(), GuestForm.INDEX);
-      requireFunds(balance, guest.body().maxCost().plus(l1Fee));
-      var wrapped = Optional.of(sign(prepared, guest, key)).filter(store);
+      var prepared = prepare(caller, around(home, sponsoredTx, key.address()));
+      var l1Fee =
+          OrderCost.l1FeeOf(requireNonNull(prepared.legs()).getFirst(), SponsoredTxForm.INDEX);
+      requireFunds(balance, sponsoredTx.body().maxCost().plus(l1Fee));
+      var wrapped = Optional.of(sign(prepared, sponsoredTx, key)).filter(store);
       wrapped.ifPresent(
           it -> keys.keep(key.address(), new Borrower.Sponsored(caller), it.xt().chains()));
       return wrapped;
@@ -156,14 +161,14 @@ final class Sponsor {
     }
   }
 
-  private UnsignedXt around(ChainId home, SignedTransaction guest, Address key) {
-    var body = guest.body();
+  private UnsignedXt around(ChainId home, SignedTransaction sponsoredTx, Address key) {
+    var body = sponsoredTx.body();
     var calls =
         List.of(
             UnsignedCall.of(
                 key, CallRouterContract.address(mailbox), CallRouterContract.serve(List.of())),
             new UnsignedCall(
-                guest.sender(),
+                sponsoredTx.sender(),
                 body.recipient().orElse(null),
                 body.value().amount().toString(),
                 body.data(),
@@ -222,14 +227,14 @@ final class Sponsor {
    * Signs a sponsored xT and verifies its format. Trusts the network only for nonces, gas, fees and
    * the router's calldata.
    */
-  private Wrapped sign(PreparedXt prepared, SignedTransaction guest, SigningKey key) {
+  private Wrapped sign(PreparedXt prepared, SignedTransaction sponsoredTx, SigningKey key) {
     var legs = requireNonNull(prepared.legs());
     var networkId = new NetworkId(requireNonNull(prepared.binding()).networkId());
     var xt = new XtBuilder(networkId, mailbox, clock.instant().plus(OrderRelay.XT_LIFETIME));
     var home = legs.getFirst();
     var first = home.transactions().getFirst();
     var baseFee = Wei.of((first.maxFeePerGas() - first.maxPriorityFeePerGas()) / 2);
-    if (guest.body().feeCap().compareTo(baseFee) < 0) {
+    if (sponsoredTx.body().feeCap().compareTo(baseFee) < 0) {
       // An xT below the base fee would wait, and tie up a relayer key at no cost to the sender.
       throw JsonRpcException.limitExceeded("max fee per gas less than block base fee: " + baseFee);
     }
@@ -240,14 +245,14 @@ final class Sponsor {
             Math.ceilDiv(first.maxPriorityFeePerGas(), home.results().getFirst().gasUsed()),
             gasOfBoth);
     var opening = bodyOf(first, requireNonNull(first.gas()), tip);
-    xt.add(home.chainId(), key, opening).addGuest(home.chainId(), guest);
+    xt.add(home.chainId(), key, opening).addSponsoredTx(home.chainId(), sponsoredTx);
     var costs =
         new TreeMap<>(Map.of(home.chainId(), opening.maxCost().plus(OrderCost.l1FeeOf(home, 0))));
-    var gas = GuestGas.of(legs).require(guest.body().gasLimit());
+    var gas = SponsoredTxGas.of(legs).require(sponsoredTx.body().gasLimit());
     for (var leg : legs.subList(1, legs.size())) {
       for (var i = 0; i < leg.transactions().size(); i++) {
         var each = leg.transactions().get(i);
-        if (!GuestForm.servesOneRollup(each.data())
+        if (!SponsoredTxForm.servesOneRollup(each.data())
             && !CallRouterContract.fetchesViews(each.data())) {
           throw JsonRpcException.refused(
               "this call needs an order or the SDK, because rollup %s must do more than serve one caller"
@@ -292,7 +297,7 @@ final class Sponsor {
     }
     var rows =
         JsonRows.of(costs.entrySet(), it -> new CostRow(it.getKey(), it.getValue().amount()));
-    if (!guests
+    if (!sponsoredTxs
         .spend(rows, new BigDecimal(sponsored.hourlyBudget()), clock.instant())
         .blockOptional()
         .orElse(false)) {

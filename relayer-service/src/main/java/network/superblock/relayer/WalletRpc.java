@@ -39,12 +39,12 @@ public final class WalletRpc {
 
   private final RollupNodes nodes;
   private final Sponsor sponsor;
-  private final GuestRelay guests;
+  private final SponsoredTxRelay sponsoredTxs;
 
-  WalletRpc(RollupNodes nodes, Sponsor sponsor, GuestRelay guests) {
+  WalletRpc(RollupNodes nodes, Sponsor sponsor, SponsoredTxRelay sponsoredTxs) {
     this.nodes = nodes;
     this.sponsor = sponsor;
-    this.guests = guests;
+    this.sponsoredTxs = sponsoredTxs;
   }
 
   /** Returns the methods for one of the relayer's rollups. */
@@ -71,9 +71,10 @@ public final class WalletRpc {
       case "eth_estimateGas" ->
           crossing(
               node,
-              () -> quote(caller, chain, params).map(it -> number(GuestGas.of(it).estimate())));
+              () ->
+                  quote(caller, chain, params).map(it -> number(SponsoredTxGas.of(it).estimate())));
       case "eth_getTransactionByHash" -> {
-        var held = guests.find(chain, first(params, Hash32::fromHex));
+        var held = sponsoredTxs.find(chain, first(params, Hash32::fromHex));
         var found = node.get();
         yield found.isNull() && held.isPresent()
             ? TransactionJson.pending(chain, held.get())
@@ -82,7 +83,7 @@ public final class WalletRpc {
       case "eth_getTransactionCount" ->
           params.path(1).asString("").equals("pending")
               ? number(
-                  guests.pendingNonce(
+                  sponsoredTxs.pendingNonce(
                       chain,
                       first(params, Address::fromHex),
                       () -> RollupNodes.quantity(node.get()).longValue()))
@@ -100,7 +101,7 @@ public final class WalletRpc {
         instanceof TransactionDecoding.Decoded(var signed))) {
       return Optional.empty();
     }
-    guests.send(caller, chain, signed);
+    sponsoredTxs.send(caller, chain, signed);
     return Optional.of(NODES.stringNode(signed.hash().toString()));
   }
 

@@ -12,8 +12,8 @@
  * OrderFollower} takes the same steps for stored orders, so a restart needs no recovery of its own.
  *
  * <p>A wallet's transaction comes through {@code WalletRpc}. If it calls another rollup, {@code
- * Sponsor} stores its cost and signs an xT around it, and {@code GuestRelay} stores both before the
- * wallet gets its response.
+ * Sponsor} stores its cost and signs an xT around it, and {@code SponsoredTxRelay} stores both
+ * before the wallet gets its response.
  *
  * <p>The relayer has no inbox and no leader: one thread at a time works on an order, and unique
  * indexes in the schema {@code relayer_service} give each key one xT. It runs as one process,

@@ -71,7 +71,7 @@ class KeyPoolTest {
   }
 
   @Test
-  void guestsOfManyCallersLeaveKeysForOrders() {
+  void sponsoredTxsOfManyCallersLeaveKeysForOrders() {
     assertThat(
             Stream.of("a", "b", "c")
                 .flatMap(it -> pool.take(new Borrower.Sponsored(it), AB).stream()))

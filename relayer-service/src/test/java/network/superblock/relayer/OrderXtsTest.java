@@ -22,7 +22,7 @@ import network.superblock.api.order.SignedOrder;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
 import network.superblock.api.xt.PreparedXt.PreparedTransaction;
-import network.superblock.api.xt.TransactionPlace;
+import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
@@ -48,7 +48,7 @@ class OrderXtsTest {
 
   @Test
   void anOrderMayNotBeUnsafeAlone() {
-    assertThatThrownBy(() -> sign(SIGNED, 10, List.of(new TransactionPlace(A, 0))))
+    assertThatThrownBy(() -> sign(SIGNED, 10, List.of(new TransactionPosition(A, 0))))
         .hasMessageContaining("run alone");
   }
 
@@ -60,13 +60,13 @@ class OrderXtsTest {
   }
 
   /** Signs an answer in which each transaction has 500,000 gas at this price. */
-  private XtRequest sign(SignedOrder order, long feeCap, List<TransactionPlace> unsafeAlone) {
+  private XtRequest sign(SignedOrder order, long feeCap, List<TransactionPosition> unsafeAlone) {
     var calls = xts.calls(order, SENDER, DEADLINE);
     return xts.sign(calls, prepared(calls, feeCap, unsafeAlone));
   }
 
   /** Answers as the queue does for an app that calls B. */
-  static PreparedXt prepared(UnsignedXt calls, long feeCap, List<TransactionPlace> unsafeAlone) {
+  static PreparedXt prepared(UnsignedXt calls, long feeCap, List<TransactionPosition> unsafeAlone) {
     var sender = requireNonNull(calls.serveFrom());
     var deadline =
         Instant.ofEpochSecond(

@@ -61,12 +61,12 @@ final class SequencerLoop {
    * Stops voting, and waits until all committed xTs are in accepted blocks. Must not be called from
    * the inbox's thread.
    *
-   * @return false if that takes longer than {@code patience}, or if the loop has failed
+   * @return false if that takes longer than {@code timeout}, or if the loop has failed
    */
-  boolean drain(Duration patience) {
+  boolean drain(Duration timeout) {
     var _ = inbox.ended().thenRun(() -> drained.complete(false));
     inbox.at(clock.instant(), new SequencerInput.Stopping());
-    return drained.completeOnTimeout(false, patience.toMillis(), TimeUnit.MILLISECONDS).join();
+    return drained.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS).join();
   }
 
   void accept(List<SequencerInput> batch) {

@@ -16,8 +16,8 @@ public class SequencerServiceApplication {
    * Starts a standalone rollup's sequencer. Spring creates this bean first, so blocks are produced
    * while HTTP and the other beans are still loading.
    */
-  SequencerServiceApplication(Optional<ClockedSequencer> sequencer) {
-    sequencer.ifPresent(ClockedSequencer::start);
+  SequencerServiceApplication(Optional<StandaloneSequencer> sequencer) {
+    sequencer.ifPresent(StandaloneSequencer::start);
   }
 
   public static void main(String[] args) {

@@ -95,13 +95,13 @@ class SequencerServiceConfiguration {
    */
   @Bean(destroyMethod = "stop")
   @ConditionalOnMissingBean(EngineProxy.class)
-  ClockedSequencer clockedSequencer(
+  StandaloneSequencer standaloneSequencer(
       SequencerStarter starter,
       BlockClock blockClock,
       InstantSource clock,
       SequencerMonitor monitor,
       ServiceStop serviceStop) {
-    return new ClockedSequencer(starter, blockClock, clock, monitor, serviceStop);
+    return new StandaloneSequencer(starter, blockClock, clock, monitor, serviceStop);
   }
 
   @Bean

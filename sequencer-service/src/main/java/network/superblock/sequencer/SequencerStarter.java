@@ -92,10 +92,10 @@ public final class SequencerStarter {
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final Thread starter;
     private final CompletableFuture<SequencerLoop> loop = new CompletableFuture<>();
-    private final Duration patience;
+    private final Duration timeout;
 
-    private Run(Consumer<Run> begin, Duration patience) {
-      this.patience = patience;
+    private Run(Consumer<Run> begin, Duration timeout) {
+      this.timeout = timeout;
       this.starter = Thread.ofVirtual().name("sequencer-start").unstarted(() -> begin.accept(this));
     }
 
@@ -107,7 +107,7 @@ public final class SequencerStarter {
 
     /** Refuses new xTs, and waits a few seconds until all committed xTs are in accepted blocks. */
     public void drain() {
-      if (loop.isDone() && !loop.join().drain(patience)) {
+      if (loop.isDone() && !loop.join().drain(timeout)) {
         log.warn(
             "the sequencer is stopping although an xT may be outstanding; the next process includes it");
       }

@@ -6,7 +6,7 @@
  * work runs beside it: there is a thread for blocks, one for trials and one for writes to Kafka.
  * The Kafka reader's thread checks that each xT was signed as a whole.
  *
- * <p>A {@code BlockSource} says when blocks are due: {@code ClockedSequencer} on a standalone
+ * <p>A {@code BlockSource} says when blocks are due: {@code StandaloneSequencer} on a standalone
  * rollup, and {@code OpNodeSequencer} on an OP Stack rollup. The package {@code proxy} describes
  * the second case.
  */

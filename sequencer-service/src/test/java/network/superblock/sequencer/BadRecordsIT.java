@@ -1,7 +1,7 @@
 package network.superblock.sequencer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,8 +16,8 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.service.kafka.Impostor;
+import network.superblock.testkit.CorruptedTopics;
 import network.superblock.testkit.RawTopics;
-import network.superblock.testkit.SpoiledTopics;
 import network.superblock.testkit.TestNetwork;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -39,15 +39,15 @@ class BadRecordsIT {
   private final ScriptedPublisher publisher = ScriptedPublisher.start(network);
 
   @Test
-  void arePutAsideAndTheNextXtIsBuilt() {
+  void areDeadLetteredAndTheNextXtIsBuilt() {
     var raw = network.raw();
     try (var rollup = TestRollup.onAnvil(71_051, network.clock());
         var sequencer = RunningSequencer.start(network, rollup)) {
       publisher.open(rollup);
-      sequencer.awaitInStep();
+      sequencer.awaitInSync();
       var first = PingPongXts.next(rollup);
       build(first, publisher.startAndAwaitVote(first, rollup), rollup, sequencer);
-      var spoiled = SpoiledTopics.spoil(raw, sequencer.service(), READ);
+      var corrupted = CorruptedTopics.corrupt(raw, sequencer.service(), READ);
 
       // Signed well, by a sequencer of the network, but it says to come from another chain.
       var xt = PingPongXts.next(rollup);
@@ -59,16 +59,16 @@ class BadRecordsIT {
           new Impostor(TestNetwork.ID.value(), OTHER, TestNetwork.keyOf(OTHER))
               .sign(Topic.VOTE, lie));
       var reason = "IMPERSONATION: " + OTHER + " speaks for chain " + rollup.chain();
-      await().atMost(PATIENCE).until(() -> refusals(raw).contains(reason));
+      await().atMost(TIMEOUT).until(() -> refusals(raw).contains(reason));
 
       build(xt, publisher.vote(instance, VoteNumber.NONE.next()), rollup, sequencer);
-      spoiled.awaitPutAside();
+      corrupted.awaitDeadLettered();
     }
   }
 
   private void build(XtRequest xt, Vote vote, TestRollup rollup, RunningSequencer sequencer) {
     publisher.commit(xt, vote);
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     sequencer.makeBlocks(network.clock(), 1);
     assertThat(publisher.blockWith(rollup, vote.instance()).hash())
         .isEqualTo(ScriptedPublisher.candidateOf(vote));

@@ -3,7 +3,7 @@ package network.superblock.sequencer;
 import static network.superblock.sequencer.PingPongXts.PEER;
 import static network.superblock.sequencer.TestRollup.ALICE;
 import static network.superblock.sequencer.TestRollup.BOB;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -54,7 +54,7 @@ class BindingIT {
       RunningSequencer sequencer,
       Runnable nextBlock) {
     publisher.open(rollup);
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     var delegation = delegation(rollup);
     var xt =
         rollup.newXt().add(rollup.chain(), ALICE, delegation).add(PEER, BOB, delegation).sign();
@@ -73,7 +73,7 @@ class BindingIT {
     rollup.client().submit(leg);
     var local = sequencer.send(rollup.pay(BOB, BOB.address()));
     nextBlock.run();
-    await().atMost(PATIENCE).until(() -> sequencer.isMined(local));
+    await().atMost(TIMEOUT).until(() -> sequencer.isMined(local));
     nextBlock.run();
     var hash = Keccak256.hash(leg).toString();
     assertThat(sequencer.call("eth_getTransactionReceipt", hash).hasNonNull("result")).isFalse();
@@ -81,7 +81,7 @@ class BindingIT {
     var vote = publisher.vote(publisher.start(xt), VoteNumber.NONE.next());
     publisher.awaitCandidateAccepted(vote);
     publisher.commit(xt, vote);
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     nextBlock.run();
     publisher.blockWith(rollup, vote.instance());
     var code = sequencer.call("eth_getCode", ALICE.address().toString(), "latest");

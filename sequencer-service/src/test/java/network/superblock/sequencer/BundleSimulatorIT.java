@@ -126,13 +126,17 @@ class BundleSimulatorIT {
     }
 
     @Test
-    void aGuestRunsOnlyWithItsSendersNextNonceAndBesideNoOtherXtOfThatSender() {
+    void aSponsoredTxRunsOnlyWithItsSendersNextNonceAndBesideNoOtherXtOfThatSender() {
       var next = rollup.client().simulation(block).nonce(ALICE.address());
-      var guest = wrapped(next);
+      var sponsoredTx = wrapped(next);
 
-      assertThat(ran(run(wrapped(next + 1), guest, guest))).containsExactly(false, true, false);
-      assertThat(ran(run(guest, leg(List.of(), payment(FEE))))).containsExactly(false, true);
-      assertThat(ran(run(block, List.of(guest), List.of(guest, wrapped(next + 1))).orElseThrow()))
+      assertThat(ran(run(wrapped(next + 1), sponsoredTx, sponsoredTx)))
+          .containsExactly(false, true, false);
+      assertThat(ran(run(sponsoredTx, leg(List.of(), payment(FEE))))).containsExactly(false, true);
+      assertThat(
+              ran(
+                  run(block, List.of(sponsoredTx), List.of(sponsoredTx, wrapped(next + 1)))
+                      .orElseThrow()))
           .containsExactly(false, true);
     }
 

@@ -1,6 +1,6 @@
 package network.superblock.sequencer;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -55,7 +55,7 @@ class ClientFaultsIT {
     try (var rollup = TestRollup.onGeth(71_061);
         var sequencer = RunningSequencer.start(network, rollup, unfunded)) {
       publisher.open(rollup);
-      sequencer.awaitInStep();
+      sequencer.awaitInSync();
       var xt = PingPongXts.next(rollup);
       var vote = publisher.vote(publisher.start(xt), VoteNumber.NONE.next());
       publisher.abort(xt, vote.instance());
@@ -80,7 +80,7 @@ class ClientFaultsIT {
             RunningSequencer.start(
                 network, rollup, Map.of("superblock.sequencer.node-timeout", "2s"))) {
       publisher.open(rollup);
-      sequencer.awaitInStep();
+      sequencer.awaitInSync();
       rollup.process().pause();
       awaitAlarm(sequencer, "does not respond");
       rollup.process().resume();
@@ -146,7 +146,7 @@ class ClientFaultsIT {
 
       sequencer.makeBlocks(network.clock(), 11);
       assertNoProgress(sequencer, "last 12 blocks are not accepted");
-      assertThat(sequencer.report().blocksKeptBack()).isEqualTo(12);
+      assertThat(sequencer.report().blocksWithheld()).isEqualTo(12);
 
       rollup.process().stop();
       network.clock().advance(Duration.ofSeconds(12));
@@ -209,7 +209,7 @@ class ClientFaultsIT {
 
   private static void awaitAlarm(RunningSequencer sequencer, String... words) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() ->
             assertThat(sequencer.report().alarms())
                 .anySatisfy(alarm -> assertThat(alarm.detail()).contains(words)));

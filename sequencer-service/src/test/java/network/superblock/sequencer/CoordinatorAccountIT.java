@@ -31,13 +31,13 @@ class CoordinatorAccountIT {
                     "superblock.sequencer.coordinator-signer.url", signer.url(),
                     "superblock.sequencer.coordinator-signer.public-key", signer.publicKey()))) {
       publisher.open(rollup);
-      sequencer.awaitInStep();
+      sequencer.awaitInSync();
       awaitPositive(sequencer, "superblock_account_balance_eth");
 
       var xt = PingPongXts.next(rollup);
       var vote = publisher.startAndAwaitVote(xt, rollup);
       publisher.commit(xt, vote);
-      sequencer.awaitInStep();
+      sequencer.awaitInSync();
       sequencer.makeBlocks(network.clock(), 1);
 
       assertThat(publisher.blockWith(rollup, vote.instance()).hash())

@@ -124,11 +124,11 @@ class CredentialsIT {
     var key = TestNetwork.keyOf(QUEUE);
     var now = network.clock().instant();
     var plan = QueueToken.sign(networkId, CHAIN, SimulationPurpose.PLAN, QUEUE, key, now).header();
-    var screening = token(CHAIN, key, Duration.ZERO);
+    var soloToken = token(CHAIN, key, Duration.ZERO);
     var method = SimulationJson.BUNDLE_METHOD;
 
     assertThat(call(method, QueueToken.HEADER, plan).at("/error/code").asInt()).isEqualTo(-32602);
-    assertThat(call(method, QueueToken.HEADER, screening).toString()).contains("only the queue");
+    assertThat(call(method, QueueToken.HEADER, soloToken).toString()).contains("only the queue");
     assertThat(call(method, AUTHORIZATION, "Bearer submit").toString()).contains("only the queue");
   }
 

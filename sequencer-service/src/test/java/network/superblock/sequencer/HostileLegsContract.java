@@ -7,7 +7,7 @@ import static network.superblock.protocol.message.vote.VoteRefusal.Cause.OVER_BU
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.TIPS_TOO_LOW;
 import static network.superblock.sequencer.TestRollup.ALICE;
 import static network.superblock.sequencer.TestRollup.BOB;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -165,7 +165,7 @@ abstract class HostileLegsContract {
   void aCaughtMissWaitsAndNothingWrittenAfterItIsSent() {
     var catching = legs.program().write(1).tryRead(2).write(3);
 
-    var waiting = missing(legs.screen(NOTHING, catching), 2, 1);
+    var waiting = missing(legs.simulateSolo(NOTHING, catching), 2, 1);
 
     assertThat(legs.run(answerTo(waiting), catching))
         .isInstanceOfSatisfying(Succeeded.class, it -> assertThat(it.accesses()).hasSize(3));
@@ -173,15 +173,15 @@ abstract class HostileLegsContract {
 
   @Test
   void theFirstMissCountsWhateverFollowsIt() {
-    missing(legs.screen(NOTHING, legs.program().tryRead(1).write(2).read(3)), 1);
-    missing(legs.screen(NOTHING, legs.program().tryRead(1).write(2).revert()), 1);
-    missing(legs.screen(NOTHING, legs.program().inner(legs.program().read(1)).write(2)), 1);
+    missing(legs.simulateSolo(NOTHING, legs.program().tryRead(1).write(2).read(3)), 1);
+    missing(legs.simulateSolo(NOTHING, legs.program().tryRead(1).write(2).revert()), 1);
+    missing(legs.simulateSolo(NOTHING, legs.program().inner(legs.program().read(1)).write(2)), 1);
   }
 
   @Test
   void aMissHidesTheWritesOfLaterTransactionsButNotOfEarlierOnes() {
     var result =
-        legs.screen(
+        legs.simulateSolo(
             NOTHING,
             legs.program().write(1),
             legs.program().write(2).tryRead(3),
@@ -200,11 +200,12 @@ abstract class HostileLegsContract {
 
   @Test
   void everyOtherFailedReadAbortsAlthoughItIsCaught() {
-    assertRefused(legs.screen(NOTHING, legs.program().tryReadWithoutGas(1)), EXECUTION_FAILED);
+    assertRefused(
+        legs.simulateSolo(NOTHING, legs.program().tryReadWithoutGas(1)), EXECUTION_FAILED);
 
     var twice = legs.program().read(1).tryRead(1);
     var inbox = answerTo(missing(legs.run(NOTHING, twice), 1));
-    assertThat(assertRefused(legs.screen(inbox, twice), EXECUTION_FAILED).detail())
+    assertThat(assertRefused(legs.simulateSolo(inbox, twice), EXECUTION_FAILED).detail())
         .contains("MessageAlreadyRead");
   }
 
@@ -213,7 +214,7 @@ abstract class HostileLegsContract {
     var imitating = legs.program().imitateRead();
 
     assertThat(legs.run(NOTHING, imitating, imitating)).isInstanceOf(Succeeded.class);
-    assertRefused(legs.screen(NOTHING, imitating, imitating, imitating), OVER_BUDGET);
+    assertRefused(legs.simulateSolo(NOTHING, imitating, imitating, imitating), OVER_BUDGET);
   }
 
   @Test
@@ -282,7 +283,7 @@ abstract class HostileLegsContract {
   private BlockAttributes awaitJobWith(Bytes... pool) {
     var started = new AtomicReference<>(legs.next());
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> started.getAndSet(legs.next()),
             job -> unchecked(job).block().transactions().containsAll(List.of(pool)));
@@ -296,7 +297,7 @@ abstract class HostileLegsContract {
   void callsWithLargeInputsAbortTheLeg() {
     var bomb = legs.program().calls(EMPTY_ACCOUNT, 150, 500_000).revert();
 
-    assertRefused(legs.screen(NOTHING, bomb), OVER_BUDGET);
+    assertRefused(legs.simulateSolo(NOTHING, bomb), OVER_BUDGET);
     assertRefused(legs.trial(legs.sign(ALICE, bomb), NOTHING), EXECUTION_FAILED);
   }
 
@@ -304,7 +305,7 @@ abstract class HostileLegsContract {
   void callsThatOnlyTheTracerCountsAbortTheLeg() {
     var withoutInput = legs.program().tryRead(1).calls(EMPTY_ACCOUNT, 1_001, 0);
 
-    assertRefused(legs.screen(NOTHING, withoutInput), OVER_BUDGET);
+    assertRefused(legs.simulateSolo(NOTHING, withoutInput), OVER_BUDGET);
   }
 
   @Test
@@ -313,7 +314,7 @@ abstract class HostileLegsContract {
     assertRefused(legs.run(NOTHING, legs.program().fill(140)), OVER_BUDGET);
     assertRefused(legs.run(NOTHING, legs.program().fill(70), legs.program().fill(70)), OVER_BUDGET);
     assertRefused(legs.run(NOTHING, legs.program().add("fe")), OVER_BUDGET);
-    assertRefused(legs.screen(NOTHING, legs.program().add("621000015ffd")), OVER_BUDGET);
+    assertRefused(legs.simulateSolo(NOTHING, legs.program().add("621000015ffd")), OVER_BUDGET);
   }
 
   @Test

@@ -29,7 +29,7 @@ class HostileLegsOnGethIT extends HostileLegsContract {
   void theTracerGivesUpOnLargeInputsToAPrecompile() {
     var bomb = legs.program().calls(ADD_POINTS, 6_000, 500_000).tryRead(1);
 
-    assertRefused(legs.screen(NOTHING, bomb), OVER_BUDGET);
+    assertRefused(legs.simulateSolo(NOTHING, bomb), OVER_BUDGET);
   }
 
   /** Geth's {@code callTracer} would copy 3 GB for this leg. */
@@ -37,7 +37,7 @@ class HostileLegsOnGethIT extends HostileLegsContract {
   void largeInputsDoNotFillTheClientsMemory() {
     var bomb = legs.program().calls(EMPTY_ACCOUNT, 6_000, 500_000).revert();
 
-    assertRefused(legs.screen(NOTHING, bomb), OVER_BUDGET);
+    assertRefused(legs.simulateSolo(NOTHING, bomb), OVER_BUDGET);
     assertRefused(legs.trial(legs.sign(ALICE, bomb), NOTHING), EXECUTION_FAILED);
 
     assertThat(ProcessMemory.peakOf(rollup.process().handle())).isLessThan(500L << 20);

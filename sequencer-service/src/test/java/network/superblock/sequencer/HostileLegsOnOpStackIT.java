@@ -189,7 +189,7 @@ class HostileLegsOnOpStackIT extends HostileLegsContract {
 
   /** A round leaves the deposits out, so it holds for each block whose deposits leave it alone. */
   @Test
-  void noDepositSpoilsARound() {
+  void noDepositBreaksARound() {
     var node = rollup.opNode();
     var ether = Wei.of(1_000_000_000_000_000_000L);
     var stranger = Address.fromHex("dd".repeat(20));

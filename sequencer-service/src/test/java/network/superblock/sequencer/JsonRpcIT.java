@@ -303,7 +303,7 @@ class JsonRpcIT {
   @Test
   void showsWhereItStandsAndWhatHappened() {
     ScriptedPublisher.start(network).open(rollup);
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     sequencer.makeBlocks(network.clock(), 3);
     var report = sequencer.report();
     assertThat(report.chainId().value()).isEqualTo(71_041);

@@ -121,9 +121,9 @@ class OpInteropIT {
   @Test
   @Order(1)
   void theRollupTakesNoXtAndSaysWhy() {
-    await().atMost(TestNetwork.PATIENCE).until(() -> sequencer.alarms().contains("UnknownFork"));
+    await().atMost(TestNetwork.TIMEOUT).until(() -> sequencer.alarms().contains("UnknownFork"));
 
-    assertThat(sequencer.report().outOfStep().orElse("")).contains("Lagoon with interop");
+    assertThat(sequencer.report().outOfSync().orElse("")).contains("Lagoon with interop");
     assertThat(sequencer.call(AnnouncedBlock.METHOD).at("/error/message").asString())
         .contains("Lagoon with interop");
   }
@@ -133,7 +133,7 @@ class OpInteropIT {
   void blocksGoOnAfterTheRewindForAMessageThatNobodySent() {
     var active = client.timestampOf(0).plus(LAGOON_AFTER).plusSeconds(4);
     await()
-        .atMost(LAGOON_AFTER.plus(TestNetwork.PATIENCE))
+        .atMost(LAGOON_AFTER.plus(TestNetwork.TIMEOUT))
         .until(() -> rollup.client().head().timestamp().isAfter(active));
     var height = rollup.height();
     var message =
@@ -164,10 +164,10 @@ class OpInteropIT {
 
     assertThat(invalid.logs()).hasSize(1);
     var dropped = client.blockAt(invalid.height());
-    await().atMost(TestNetwork.PATIENCE).alias("the rewind").until(() -> !rollup.holds(dropped));
+    await().atMost(TestNetwork.TIMEOUT).alias("the rewind").until(() -> !rollup.holds(dropped));
     var then = Instant.now();
     await()
-        .atMost(TestNetwork.PATIENCE)
+        .atMost(TestNetwork.TIMEOUT)
         .alias("new blocks")
         .until(() -> rollup.client().head().timestamp().isAfter(then));
     assertThat(rollup.holds(dropped)).isFalse();

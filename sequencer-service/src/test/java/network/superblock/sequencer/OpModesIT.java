@@ -2,7 +2,7 @@ package network.superblock.sequencer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -106,7 +106,7 @@ class OpModesIT {
     chain.node().pointAt(port.http());
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> {
           pay();
           return sequencer.api().mode().observed().filter(blocks -> blocks.same() >= 2).isPresent();
@@ -116,11 +116,11 @@ class OpModesIT {
     assertThat(report.mode()).isEqualTo(Mode.OBSERVE);
     assertThat(report.observed().orElseThrow().differences()).isEmpty();
     assertThat(report.addedTime()).allMatch(times -> times.count() > 0);
-    await().atMost(PATIENCE).until(() -> sequencer.service().health("progress").isUp());
+    await().atMost(TIMEOUT).until(() -> sequencer.service().health("progress").isUp());
     assertThat(sequencer.report().headAt()).isPresent();
     sequencer.awaitMetric("superblock_sequencer_block_delay_seconds_count\\S* [1-9]");
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .untilAsserted(() ->
             assertThat(sequencer.call("eth_getBlockByNumber", "safe", false).at("/result/hash"))
@@ -163,14 +163,14 @@ class OpModesIT {
   void claimsTheRollupAgainWithoutAnAlarmWhileItsOpNodeLeads() {
     publisher.open(rollup);
     ask("on");
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
 
     var term = lastClaim().term().next();
     var other = new SequencerClaim(rollup.chain(), term, "another member");
     network.send(new Sender.Sequencer(rollup.chain()), Topic.VOTE, term, other);
 
-    await().atMost(PATIENCE).until(() -> lastClaim().term().compareTo(term) > 0);
-    sequencer.awaitInStep();
+    await().atMost(TIMEOUT).until(() -> lastClaim().term().compareTo(term) > 0);
+    sequencer.awaitInSync();
     assertThat(sequencer.alarms()).isEmpty();
   }
 
@@ -206,7 +206,7 @@ class OpModesIT {
     assertThat(ask("observe").mode()).isEqualTo(Mode.ON);
     publisher.commit(xt, vote);
 
-    await().atMost(PATIENCE).until(() -> sequencer.api().mode().switchingTo().isEmpty());
+    await().atMost(TIMEOUT).until(() -> sequencer.api().mode().switchingTo().isEmpty());
     assertThat(publisher.acceptedOf(rollup)).anyMatch(it -> it.xts().contains(vote.instance()));
     assertThat(modeFile).hasContent("observe");
     assertThat(sequencer.alarms()).isEmpty();
@@ -217,7 +217,7 @@ class OpModesIT {
   @Order(7)
   void aTransactionThatIsSlowOnlyWithoutTheRunningLegStopsNoBlock() {
     ask("on");
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     var xt = PingPongXts.next(rollup);
     var instance = publisher.start(xt, PingPongXts.planOf(xt, rollup));
     sequencer.awaitState("BUILDING_LOCKED");
@@ -236,7 +236,7 @@ class OpModesIT {
         publisher.keepRunning(
             instance,
             () -> {
-              await().atMost(PATIENCE).until(() -> sequencer.isMined(slow));
+              await().atMost(TIMEOUT).until(() -> sequencer.isMined(slow));
               pay();
             });
     publisher.abort(xt, vote.instance());
@@ -253,7 +253,7 @@ class OpModesIT {
 
     chain.loseBlocksAfter(block.head().number().value() - 1);
 
-    await().atMost(PATIENCE).until(() -> rollup.height() > heads.getLast().number().value());
+    await().atMost(TIMEOUT).until(() -> rollup.height() > heads.getLast().number().value());
     assertThat(sequencer.alarms()).doesNotContain("BlocksReplaced");
   }
 
@@ -275,11 +275,11 @@ class OpModesIT {
 
     publisher.commit(committed, vote);
     publisher.blockWith(rollup, vote.instance());
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     assertKeptOut(payment(LOWEST_TIP, 43_000), "2000 bytes");
     chain.batcher().start();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .alias("the announcement has the limit of a batcher that keeps up")
         .until(() ->
             sequencer.call(AnnouncedBlock.METHOD).at("/result/policy/throttle/blockBytes").asLong(0)
@@ -318,7 +318,7 @@ class OpModesIT {
               assertThat(it.refusal().detail()).contains(words);
               assertThat(it.blamed()).isEmpty();
             });
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
   }
 
   /** No op-node sends an unknown attribute yet, so a relay adds one, which the client ignores. */
@@ -334,7 +334,7 @@ class OpModesIT {
                     ? call.replace(
                         "\"suggestedFeeRecipient\"", "\"fresh\":1,\"suggestedFeeRecipient\"")
                     : call));
-    await().atMost(PATIENCE).until(() -> sequencer.alarms().contains("UnknownFork"));
+    await().atMost(TIMEOUT).until(() -> sequencer.alarms().contains("UnknownFork"));
 
     var xt = PingPongXts.next(rollup);
     var instance = publisher.start(xt, PingPongXts.planOf(xt, rollup));
@@ -349,7 +349,7 @@ class OpModesIT {
         .contains("upgrade the sequencer");
     publisher.abort(xt, instance);
     isActive.set(false);
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     rollup.awaitBlocks(2);
   }
 
@@ -382,7 +382,7 @@ class OpModesIT {
     var height = rollup.height();
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() ->
             assertThat(sequencer.service().health("progress").reason())
                 .contains("last block is", "the decision on xT " + xt.id()));
@@ -394,7 +394,7 @@ class OpModesIT {
 
     publisher.abort(xt, vote.instance());
     ask("on");
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     rollup.awaitBlocks(2);
   }
 
@@ -440,8 +440,8 @@ class OpModesIT {
 
     sequencer = start(WITHOUT_KAFKA);
 
-    await().atMost(PATIENCE).until(() -> sequencer.alarms().contains("BlockLate"));
-    assertThat(sequencer.report().outOfStep().orElse("")).contains("mode off --force");
+    await().atMost(TIMEOUT).until(() -> sequencer.alarms().contains("BlockLate"));
+    assertThat(sequencer.report().outOfSync().orElse("")).contains("mode off --force");
     assertThat(rollup.height())
         .as("op-node may have had one block in hand")
         .isLessThanOrEqualTo(height + 1);
@@ -454,9 +454,9 @@ class OpModesIT {
   void aSequencerWithoutTheSettingsForOpNodeBuildsNothing() {
     try (var mistaken = RunningSequencer.start(network, rollup)) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(() ->
-              assertThat(mistaken.report().outOfStep().orElse(""))
+              assertThat(mistaken.report().outOfSync().orElse(""))
                   .contains("set superblock.sequencer.op-stack.port"));
     }
   }
@@ -468,7 +468,7 @@ class OpModesIT {
     chain.node().process().stop();
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() ->
             assertThat(sequencer.service().health("progress").reason())
                 .containsPattern("last block is \\d+ s old"));
@@ -495,7 +495,7 @@ class OpModesIT {
 
   private void pay() {
     var payment = sequencer.send(rollup.pay(TestRollup.BOB, TestRollup.ALICE.address()));
-    await().atMost(PATIENCE).until(() -> sequencer.isMined(payment));
+    await().atMost(TIMEOUT).until(() -> sequencer.isMined(payment));
   }
 
   private ModeReport ask(String mode) {

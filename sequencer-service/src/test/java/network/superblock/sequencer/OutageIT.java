@@ -1,7 +1,7 @@
 package network.superblock.sequencer;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 class OutageIT {
 
   /** How long a due block waits for the answer to a withdrawal. See docs/spec/sequencer.md, Q7. */
-  private static final Duration ANSWER_PATIENCE = Duration.ofMillis(200);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(200);
 
   @AutoClose private static TestNetwork network;
   private static ScriptedPublisher publisher;
@@ -63,7 +63,7 @@ class OutageIT {
       }
       try (sequencer) {
         publisher.open(rollup);
-        sequencer.awaitInStep();
+        sequencer.awaitInSync();
         publisher.assertLogAndChainAgree(rollup);
         assertThat(publisher.acceptedOf(rollup)).hasSize(2);
       }
@@ -77,12 +77,12 @@ class OutageIT {
         var sequencer = RunningSequencer.start(network, rollup)) {
       var xt = PingPongXts.next(rollup);
       var vote = vote(xt, rollup, sequencer);
-      keepThreeBlocksBack(rollup, sequencer);
+      withholdThreeBlocks(rollup, sequencer);
 
       publisher.release(publisher.withdrawal(vote.instance(), vote.number()));
       var again = publisher.vote(vote.instance(), vote.number().next());
       publisher.commit(xt, again);
-      sequencer.awaitInStep();
+      sequencer.awaitInSync();
       sequencer.makeBlocks(clock, 1);
 
       assertThat(publisher.blockWith(rollup, vote.instance()).hash())
@@ -100,13 +100,13 @@ class OutageIT {
         var sequencer = RunningSequencer.start(network, rollup)) {
       var xt = PingPongXts.next(rollup);
       var vote = vote(xt, rollup, sequencer);
-      var local = keepThreeBlocksBack(rollup, sequencer);
+      var local = withholdThreeBlocks(rollup, sequencer);
 
       publisher.commit(xt, vote);
 
       assertThat(publisher.blockWith(rollup, vote.instance()).hash())
           .isEqualTo(ScriptedPublisher.candidateOf(vote));
-      await().atMost(PATIENCE).until(() -> publisher.acceptedOf(rollup).size() == 3);
+      await().atMost(TIMEOUT).until(() -> publisher.acceptedOf(rollup).size() == 3);
       assertThat(sequencer.isMined(local)).as("the payment is in a new block").isTrue();
       assertThat(sequencer.alarms()).containsExactly("BlocksReplaced");
       publisher.assertLogAndChainAgree(rollup);
@@ -115,20 +115,20 @@ class OutageIT {
 
   private static Vote vote(XtRequest xt, TestRollup rollup, RunningSequencer sequencer) {
     publisher.open(rollup);
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     return publisher.startAndAwaitVote(xt, rollup);
   }
 
   /** Kafka is away for three blocks while a vote is open. Returns a payment in these blocks. */
-  private static SignedTransaction keepThreeBlocksBack(
+  private static SignedTransaction withholdThreeBlocks(
       TestRollup rollup, RunningSequencer sequencer) {
     network.stopBroker();
     try {
       clock.set(clock.instant().truncatedTo(SECONDS).plusSeconds(1));
       sequencer.awaitMetric("superblock_sequencer_votes_withdrawn_total.* 1");
-      clock.advance(ANSWER_PATIENCE);
+      clock.advance(RESPONSE_TIMEOUT);
       var local = makeTwoLocalBlocks(rollup, sequencer);
-      assertThat(sequencer.report().blocksKeptBack()).isEqualTo(3);
+      assertThat(sequencer.report().blocksWithheld()).isEqualTo(3);
       return local;
     } finally {
       network.startBroker();

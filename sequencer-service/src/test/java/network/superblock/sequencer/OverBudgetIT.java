@@ -29,7 +29,7 @@ class OverBudgetIT {
     try (var rollup = TestRollup.onGeth(71_273);
         var sequencer = RunningSequencer.start(network, rollup)) {
       publisher.open(rollup);
-      sequencer.awaitInStep();
+      sequencer.awaitInSync();
       var legs = new TestLegs(rollup);
       var largeInputs = legs.program().calls(0xeeee, 150, 500_000).revert();
       var slowGas = legs.program().calls(MAP_TO_CURVE, 5_000, 64);

@@ -1,6 +1,6 @@
 package network.superblock.sequencer;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
@@ -37,7 +37,7 @@ final class PreconfirmationReader implements AutoCloseable {
   /** The commitments of a chain in order, each once; waits until there are so many. */
   List<SignedCommitment> commitments(ChainId chain, int count) {
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> commitments(chain), found -> Objects.requireNonNull(found).size() >= count);
   }
 
@@ -54,7 +54,7 @@ final class PreconfirmationReader implements AutoCloseable {
   void awaitAgain(SignedCommitment promise) {
     var bytes = HexFormat.of().formatHex(promise.encode().toByteArray());
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() ->
             read.stream()
                     .filter(message ->
@@ -67,7 +67,7 @@ final class PreconfirmationReader implements AutoCloseable {
   /** Waits for the list of that name. */
   void awaitList(Hash32 hash) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() ->
             read.stream()
                 .anyMatch(message ->

@@ -34,7 +34,7 @@ class PreconfirmationsIT {
         var reader = new PreconfirmationReader(network.beanOf(gateway, TopicClients.class))) {
       try (var sequencer = RunningSequencer.start(network, rollup)) {
         publisher.open(rollup);
-        sequencer.awaitInStep();
+        sequencer.awaitInSync();
         sequencer.makeBlocks(network.clock(), 3);
         var made = reader.commitments(rollup.chain(), 3);
         assertOneForEachBlock(made, rollup, reader);
@@ -54,7 +54,7 @@ class PreconfirmationsIT {
       try (var sequencer =
           RunningSequencer.start(
               network, rollup, Map.of("superblock.sequencer.preconfirmation.slasher", slasher))) {
-        sequencer.awaitInStep();
+        sequencer.awaitInSync();
         sequencer.makeBlocks(network.clock(), 2);
         var made = reader.commitments(rollup.chain(), 6);
         assertOneForEachBlock(made, rollup, reader);

@@ -1,7 +1,7 @@
 package network.superblock.sequencer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
@@ -47,7 +47,7 @@ class PublicCallsIT {
 
   @AutoClose private static TestNetwork network;
   private static RunningSequencer sequencer;
-  private static final SlowReaders readers = new SlowReaders(UNSENT, PATIENCE.multipliedBy(10));
+  private static final SlowReaders readers = new SlowReaders(UNSENT, TIMEOUT.multipliedBy(10));
 
   @BeforeAll
   static void start() {
@@ -72,7 +72,7 @@ class PublicCallsIT {
         sockets.add(askWithoutReading(request));
       }
 
-      await().atMost(PATIENCE).until(() -> readers.unsentBytes() > 0);
+      await().atMost(TIMEOUT).until(() -> readers.unsentBytes() > 0);
       assertThat(readers.unsentBytes()).isLessThanOrEqualTo(UNSENT);
       assertThat(sequencer.post(CHAIN_ID).has("result")).isTrue();
       assertThat(sequencer.post(LARGE).path("result").asString()).hasSize(5_400_002);
@@ -82,7 +82,7 @@ class PublicCallsIT {
         socket.close();
       }
     }
-    await().atMost(PATIENCE).until(() -> readers.unsentBytes() == 0);
+    await().atMost(TIMEOUT).until(() -> readers.unsentBytes() == 0);
   }
 
   @Test
@@ -106,12 +106,12 @@ class PublicCallsIT {
         out.write(call.concat(Bytes.of(LARGE.getBytes(UTF_8))).toArray());
       }
 
-      await().atMost(PATIENCE).until(() -> readers.unsentBytes() > 0);
+      await().atMost(TIMEOUT).until(() -> readers.unsentBytes() > 0);
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(() -> assertThatIOException().isThrownBy(() -> out.write(pong.toArray())));
     }
-    await().atMost(PATIENCE).until(() -> readers.unsentBytes() == 0);
+    await().atMost(TIMEOUT).until(() -> readers.unsentBytes() == 0);
   }
 
   /** Returns when the answer has begun. */
@@ -121,7 +121,7 @@ class PublicCallsIT {
     socket.connect(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), sequencer.base().getPort()));
     socket.getOutputStream().write(request.getBytes(UTF_8));
-    await().atMost(PATIENCE).until(() -> socket.getInputStream().available() > 0);
+    await().atMost(TIMEOUT).until(() -> socket.getInputStream().available() > 0);
     return socket;
   }
 

@@ -36,7 +36,7 @@ class RealTimeOutageIT {
         var sequencer = RunningSequencer.start(network, rollup)) {
       var publisher = ScriptedPublisher.start(network);
       publisher.open(rollup);
-      sequencer.awaitInStep();
+      sequencer.awaitInSync();
       var xt = PingPongXts.next(rollup);
       var vote = publisher.startAndAwaitVote(xt, rollup);
 
@@ -45,7 +45,7 @@ class RealTimeOutageIT {
         assertOnTimeUntil(stopped::isDone, rollup);
         var end = clock.instant().plus(OUTAGE);
         assertOnTimeUntil(() -> clock.instant().isAfter(end), rollup);
-        RecordedMetrics.assertRaises("BlocksKeptBack", sequencer.base());
+        RecordedMetrics.assertRaises("BlocksWithheld", sequencer.base());
       } finally {
         stopped.join();
         network.startBroker();
@@ -69,14 +69,14 @@ class RealTimeOutageIT {
         var sequencer = RunningSequencer.start(network, rollup)) {
       var publisher = ScriptedPublisher.start(network);
       publisher.open(rollup);
-      sequencer.awaitInStep();
+      sequencer.awaitInSync();
 
       network.stopBroker();
       try {
         var end = clock.instant().plusSeconds(150);
         assertOnTimeUntil(() -> clock.instant().isAfter(end), rollup);
         payInOneBlock(2_800, rollup, sequencer);
-        assertThat(sequencer.report().blocksKeptBack()).isPositive();
+        assertThat(sequencer.report().blocksWithheld()).isPositive();
       } finally {
         network.startBroker();
       }
@@ -96,7 +96,7 @@ class RealTimeOutageIT {
     payments.stream().skip(1).forEach(each -> rollup.client().submit(each.raw()));
     rollup.client().submit(payments.getFirst().raw());
 
-    await().atMost(TestNetwork.PATIENCE).until(() -> sequencer.isMined(payments.getLast()));
+    await().atMost(TestNetwork.TIMEOUT).until(() -> sequencer.isMined(payments.getLast()));
     var receipt =
         rollup.client().read("eth_getTransactionReceipt", payments.getLast().hash().toString());
     assertThat(Hex.quantity(receipt.required("transactionIndex"))).isEqualTo(count - 1);

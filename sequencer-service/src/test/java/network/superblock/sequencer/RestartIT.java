@@ -1,6 +1,6 @@
 package network.superblock.sequencer;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -38,7 +38,7 @@ class RestartIT {
   @BeforeEach
   void openASlot() {
     publisher.open(rollup);
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
   }
 
   private static void startAgain() {
@@ -51,7 +51,7 @@ class RestartIT {
     sequencer.close();
     startAgain();
 
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     publisher.assertLogAndChainAgree(rollup);
   }
 
@@ -65,7 +65,7 @@ class RestartIT {
     var kept = rollup.height();
     rollup.awaitBlocks(1);
     var payment = sequencer.send(rollup.pay(TestRollup.BOB, TestRollup.BOB.address()));
-    await().atMost(PATIENCE).until(() -> sequencer.isMined(payment));
+    await().atMost(TIMEOUT).until(() -> sequencer.isMined(payment));
     publisher.assertLogAndChainAgree(rollup);
     var lost = publisher.acceptedOf(rollup).getLast().head().ref();
 
@@ -77,9 +77,9 @@ class RestartIT {
     }
     assertThat(rollup.holds(lost)).as("the client still has %s", lost).isFalse();
     startAgain();
-    await().atMost(PATIENCE).until(() -> rollup.holds(lost));
+    await().atMost(TIMEOUT).until(() -> rollup.holds(lost));
 
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     publisher.assertLogAndChainAgree(rollup);
   }
 
@@ -101,7 +101,7 @@ class RestartIT {
             abort -> assertThat(abort.refusal().cause()).isEqualTo(VoteRefusal.Cause.RECOVERING));
     publisher.abort(xt, vote.instance());
 
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     publisher.assertLogAndChainAgree(rollup);
   }
 

@@ -1,7 +1,7 @@
 package network.superblock.sequencer;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -47,7 +47,7 @@ record RunningSequencer(RunningService service, Runnable end) implements AutoClo
         .service(SequencerServiceApplication.class, new Sender.Sequencer(rollup.chain()))
         .setAll(rollup.settings())
         // This limit runs in real time, and a busy machine must not look like a failed client.
-        .set("superblock.sequencer.node-timeout", PATIENCE)
+        .set("superblock.sequencer.node-timeout", TIMEOUT)
         // No service listens there. The tests of whole networks cover calls to the publisher.
         .set("superblock.sequencer.publisher", "http://127.0.0.1:1")
         .set("superblock.sequencer.preconfirmation.slasher", SLASHER);
@@ -63,13 +63,13 @@ record RunningSequencer(RunningService service, Runnable end) implements AutoClo
   }
 
   /** Waits until it can take an xT. */
-  void awaitInStep() {
+  void awaitInSync() {
     eventually()
         .untilAsserted(() -> {
           var report = report();
           assertThat(report.state()).as("%s", report).isEqualTo("BUILDING_FREE");
-          assertThat(report.outOfStep()).isEmpty();
-          assertThat(report.blocksKeptBack()).isZero();
+          assertThat(report.outOfSync()).isEmpty();
+          assertThat(report.blocksWithheld()).isZero();
         });
   }
 
@@ -143,7 +143,7 @@ record RunningSequencer(RunningService service, Runnable end) implements AutoClo
   }
 
   private static ConditionFactory eventually() {
-    return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50));
+    return await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50));
   }
 
   @Override

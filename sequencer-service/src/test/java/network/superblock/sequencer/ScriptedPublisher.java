@@ -1,7 +1,7 @@
 package network.superblock.sequencer;
 
 import static java.util.Objects.requireNonNull;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -237,7 +237,7 @@ final class ScriptedPublisher implements AutoCloseable {
     assertThat(vote.ballot()).isInstanceOf(Ballot.Commit.class);
     var verdict =
         Awaitility.await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .until(
                 () ->
                     judgedOf(vote.from()).orElseThrow().verdicts.stream()
@@ -337,7 +337,7 @@ final class ScriptedPublisher implements AutoCloseable {
 
   private <T extends ProtocolMessage> T await(Class<T> type, Predicate<T> wanted) {
     return Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 votes.stream().filter(type::isInstance).map(type::cast).filter(wanted).findFirst(),
@@ -361,7 +361,7 @@ final class ScriptedPublisher implements AutoCloseable {
   /** Waits for the accepted block that holds the instance's xT. */
   BlockVerdict.Accepted blockWith(TestRollup rollup, InstanceId instance) {
     return Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () ->
                 acceptedOf(rollup).stream()
@@ -378,7 +378,7 @@ final class ScriptedPublisher implements AutoCloseable {
   void assertLogAndChainAgree(TestRollup rollup) {
     var head = rollup.client().head().number();
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> last(rollup).filter(b -> b.number().compareTo(head) >= 0).isPresent());
     var parent = rollup.anchor().hash();
     for (var block : acceptedOf(rollup)) {

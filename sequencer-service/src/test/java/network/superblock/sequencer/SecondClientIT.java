@@ -41,11 +41,11 @@ class SecondClientIT {
         sequencer.awaitReady();
         // The sequencer first makes the blocks that fell due while it started, all at once.
         var ready = Instant.now();
-        var patience = Duration.ofMinutes(1);
-        await().atMost(patience).until(() -> rollup.client().head().timestamp().isAfter(ready));
+        var timeout = Duration.ofMinutes(1);
+        await().atMost(timeout).until(() -> rollup.client().head().timestamp().isAfter(ready));
         var height = rollup.client().head().number().value();
         var copy = JsonRpcClient.of(second.node().rpc());
-        await().atMost(patience).until(() -> Hex.quantity(copy.call("eth_blockNumber")) >= height);
+        await().atMost(timeout).until(() -> Hex.quantity(copy.call("eth_blockNumber")) >= height);
         rollup.awaitBlocks(2);
         var head = rollup.client().head();
         var response = sequencer.call("eth_call", PARENT, Hex.of(head.number().value()));

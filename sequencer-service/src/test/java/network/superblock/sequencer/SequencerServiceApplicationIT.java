@@ -1,6 +1,6 @@
 package network.superblock.sequencer;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.boot.test.context.SpringBootTest.WebEnvironment.RANDOM_PORT;
@@ -50,12 +50,12 @@ class SequencerServiceApplicationIT {
     var sequencer = new RunningSequencer(RunningService.of(context), context::close);
     var publisher = ScriptedPublisher.start(NETWORK);
     publisher.open(ROLLUP);
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     var xt = PingPongXts.next(ROLLUP);
 
     var vote = publisher.startAndAwaitVote(xt, ROLLUP);
     publisher.commit(xt, vote);
-    await().atMost(PATIENCE).until(() -> sequencer.report().outstandingXts().contains(xt.id()));
+    await().atMost(TIMEOUT).until(() -> sequencer.report().outstandingXts().contains(xt.id()));
     sequencer.makeBlocks(NETWORK.clock(), 1);
 
     assertThat(publisher.blockWith(ROLLUP, vote.instance()).hash())

@@ -1,6 +1,6 @@
 package network.superblock.sequencer;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -43,11 +43,11 @@ class SequencerServiceIT {
     // Nobody has named the rollup yet: its blocks come all the same.
     var local = sequencer.send(rollup.pay(TestRollup.BOB, TestRollup.BOB.address()));
     rollup.awaitBlocks(1);
-    await().atMost(PATIENCE).until(() -> sequencer.isMined(local));
+    await().atMost(TIMEOUT).until(() -> sequencer.isMined(local));
     assertThat(sequencer.report().state()).isEqualTo("WAITING");
 
     publisher.open(rollup);
-    sequencer.awaitInStep();
+    sequencer.awaitInSync();
     var xt = PingPongXts.next(rollup);
     var vote = publisher.startAndAwaitVote(xt, rollup);
     publisher.commit(xt, vote, () -> awaitOutstanding(sequencer, List.of(xt.id())));
@@ -71,7 +71,7 @@ class SequencerServiceIT {
     try (var rollup = TestRollup.onAnvil(71_005, network.clock());
         var sequencer = RunningSequencer.start(network, rollup)) {
       publisher.open(rollup);
-      sequencer.awaitInStep();
+      sequencer.awaitInSync();
       var xt = PingPongXts.next(rollup);
       var ping = PingPongXts.planOf(xt, rollup).getFirst();
       var pong = PingPongXts.pongTo(xt, rollup);
@@ -103,7 +103,7 @@ class SequencerServiceIT {
     try (var rollup = TestRollup.onGeth(71_003);
         var sequencer = RunningSequencer.start(network, rollup)) {
       publisher.open(rollup);
-      sequencer.awaitInStep();
+      sequencer.awaitInSync();
       var xt = PingPongXts.next(rollup);
       var instance = publisher.start(xt, PingPongXts.planOf(xt, rollup));
       sequencer.awaitState("BUILDING_LOCKED");
@@ -134,10 +134,10 @@ class SequencerServiceIT {
     try (var rollup = TestRollup.onGeth(71_004);
         var first = RunningSequencer.start(network, rollup)) {
       publisher.open(rollup);
-      first.awaitInStep();
+      first.awaitInSync();
       try (var second = RunningSequencer.start(network, rollup)) {
-        await().atMost(PATIENCE).until(Port.fixed(first.base().getPort())::isFree);
-        second.awaitInStep();
+        await().atMost(TIMEOUT).until(Port.fixed(first.base().getPort())::isFree);
+        second.awaitInSync();
         rollup.awaitBlocks(2);
         publisher.assertLogAndChainAgree(rollup);
       }
@@ -150,7 +150,7 @@ class SequencerServiceIT {
 
   private static void awaitOutstanding(RunningSequencer sequencer, List<XtId> xts) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(sequencer.report().outstandingXts()).isEqualTo(xts));
   }
 

@@ -1,6 +1,6 @@
 package network.superblock.sequencer;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -96,7 +96,7 @@ class SettledTagsIT {
     assertThat(sequencer.alarms()).isEmpty();
 
     sequencer.makeBlocks(network.clock(), 30);
-    await().atMost(PATIENCE).until(sequencer::alarms, List.of("ForeignHead")::equals);
+    await().atMost(TIMEOUT).until(sequencer::alarms, List.of("ForeignHead")::equals);
     sequencer.awaitMetric("superblock_sequencer_alarms_total\\{kind=\"ForeignHead\".*} 1");
     awaitUp();
   }
@@ -107,7 +107,7 @@ class SettledTagsIT {
 
   private void awaitTags(long safe, long finalized) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> List.of(hashOf("safe"), hashOf("finalized")),
             List.of(own(safe).hash().toString(), own(finalized).hash().toString())::equals);
@@ -129,7 +129,7 @@ class SettledTagsIT {
 
   private void awaitReason(String words) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> sequencer.service().health("settlement"),
             health -> health.reason().contains(words));
@@ -137,7 +137,7 @@ class SettledTagsIT {
 
   private void awaitUp() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> sequencer.service().health("settlement"), HealthReport::isUp);
   }
 }

@@ -154,7 +154,7 @@ final class TestLegs {
   }
 
   /** Returns the result of Alice's leg in a traced round, which sees more than a trial does. */
-  SimulationResult screen(List<MailboxMessage> inbox, InitCode... programs) {
+  SimulationResult simulateSolo(List<MailboxMessage> inbox, InitCode... programs) {
     return simulate(round(inbox, true), sign(TestRollup.ALICE, programs)).result();
   }
 

@@ -1,7 +1,7 @@
 package network.superblock.sequencer;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -257,7 +257,7 @@ public final class TestRollup implements AutoCloseable {
   /** Waits for more blocks of a rollup that runs in real time. */
   void awaitBlocks(int count) {
     var height = height();
-    await().atMost(PATIENCE).until(() -> height() >= height + count);
+    await().atMost(TIMEOUT).until(() -> height() >= height + count);
   }
 
   /** Whether the client's chain holds the block. */
@@ -312,7 +312,7 @@ public final class TestRollup implements AutoCloseable {
       creations.forEach(client::submit);
       var deployer = DEPLOYER.address().toString();
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() ->
               Hex.quantity(client.read("eth_getTransactionCount", deployer, "latest"))
                   == creations.size());

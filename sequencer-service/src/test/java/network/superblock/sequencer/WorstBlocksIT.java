@@ -145,7 +145,7 @@ class WorstBlocksIT {
     // A mempool takes some milliseconds to sort what it was given.
     var built =
         await()
-            .atMost(TestNetwork.PATIENCE)
+            .atMost(TestNetwork.TIMEOUT)
             .until(
                 () -> ((CommandResponse.Built) builder.run(command)).block(),
                 it -> !it.evidence().laterReceipts().isEmpty());

@@ -14,10 +14,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxUnsettled the number of unsettled xTs at which rollups that cannot settle get no new
  *     xTs
  * @param settleAfter the time after which a superblock is built even without xTs
- * @param patience for how many consecutive slots a rollup may fail to include committed xTs before
- *     its partners settle without it
+ * @param maxMissedSeals for how many consecutive slots a rollup may fail to include committed xTs
+ *     before its partners settle without it
  * @param heartbeat the maximum interval between the leader's writes
- * @param silence how long the leader may be unresponsive before another replica claims leadership
+ * @param leaderTimeout how long the leader may be unresponsive before another replica claims
+ *     leadership
  * @param appendTimeout how long the leader waits for Kafka's acknowledgement before it steps down
  */
 @ConfigurationProperties("superblock.slot")
@@ -25,16 +26,16 @@ public record SlotProperties(
     @DefaultValue("250ms") Duration sealGrace,
     @DefaultValue("20000") int maxUnsettled,
     @DefaultValue("10m") Duration settleAfter,
-    @DefaultValue("25") int patience,
+    @DefaultValue("25") int maxMissedSeals,
     @DefaultValue("500ms") Duration heartbeat,
-    @DefaultValue("1500ms") Duration silence,
+    @DefaultValue("1500ms") Duration leaderTimeout,
     @DefaultValue("5s") Duration appendTimeout) {
 
   SlotRules rules(SlotSchedule schedule) {
-    return new SlotRules(schedule, sealGrace, maxUnsettled, settleAfter, patience);
+    return new SlotRules(schedule, sealGrace, maxUnsettled, settleAfter, maxMissedSeals);
   }
 
   LeadershipRules leadership(String replica) {
-    return new LeadershipRules(replica, heartbeat, silence);
+    return new LeadershipRules(replica, heartbeat, leaderTimeout);
   }
 }

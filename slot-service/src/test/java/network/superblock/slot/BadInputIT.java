@@ -12,8 +12,8 @@ import network.superblock.messages.Topic;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.SettlementEvent.RollBackReorgedOut;
 import network.superblock.protocol.message.SettlementEvent.RollBackSeen;
+import network.superblock.testkit.CorruptedTopics;
 import network.superblock.testkit.RunningService;
-import network.superblock.testkit.SpoiledTopics;
 import network.superblock.testkit.TestNetwork;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,7 @@ class BadInputIT {
           .toList();
 
   @Test
-  void putsAsideWhatItCannotBelieveAndSaysWhatIsWrongWithARequest() {
+  void deadLettersWhatItCannotBelieveAndSaysWhatIsWrongWithARequest() {
     try (var network = TestNetwork.start()) {
       var participants = new Participants(network);
       var leader = new Replica(network, "one").elect();
@@ -42,13 +42,13 @@ class BadInputIT {
       var raw = network.raw();
       participants.tell(leader, new RollBackSeen(1), new RollBackReorgedOut(1));
       participants.buildSuperblock(leader);
-      var spoiled = SpoiledTopics.spoil(raw, service, READ);
+      var corrupted = CorruptedTopics.corrupt(raw, service, READ);
       assertThatThrownBy(() -> raw.write(oversize(Topic.VOTE)))
           .hasMessageContaining("RecordTooLarge");
 
       participants.buildSuperblock(leader);
       participants.buildSuperblock(leader);
-      spoiled.awaitPutAside();
+      corrupted.awaitDeadLettered();
       participants.assertThatNothingContradicts();
       refusesRequests(service);
     }

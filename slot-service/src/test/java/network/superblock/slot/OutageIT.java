@@ -1,6 +1,6 @@
 package network.superblock.slot;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -62,10 +62,8 @@ class OutageIT {
     var before = log.getOut().length();
     var service = start(network, l1, toL1, 5).http;
     service.awaitUp("kafka");
-    await()
-        .atMost(PATIENCE)
-        .until(() -> service.health("dependencies").reason().contains(sentence));
-    await().atMost(PATIENCE).until(() -> log.getOut().contains(sentence));
+    await().atMost(TIMEOUT).until(() -> service.health("dependencies").reason().contains(sentence));
+    await().atMost(TIMEOUT).until(() -> log.getOut().contains(sentence));
     network.clock().advance(Replica.SILENCE);
     // The replica tries again three times in these two seconds.
     Thread.sleep(Duration.ofSeconds(2));
@@ -94,9 +92,9 @@ class OutageIT {
     replica.http.awaitDown("kafka");
     // All replicas share Kafka, so its outage would otherwise take the whole API away.
     assertThat(replica.http.isReady()).as("ready without Kafka").isTrue();
-    await().atMost(PATIENCE).until(() -> !replica.currentSlot().replica().equals("LEADING"));
+    await().atMost(TIMEOUT).until(() -> !replica.currentSlot().replica().equals("LEADING"));
     RecordedMetrics.assertRaises("NoLeader", replica.http.base());
-    RecordedMetrics.assertRaises("SlotsStandStill", replica.http.base());
+    RecordedMetrics.assertRaises("SlotsStalled", replica.http.base());
     network.startBroker();
     replica.http.awaitUp("kafka");
     replica.elect();

@@ -1,6 +1,6 @@
 package network.superblock.slot;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -37,13 +37,13 @@ class PublisherIT {
       participants.buildSuperblock(one);
 
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(() ->
               assertThat(two.currentSlot())
                   .returns("one", CurrentSlot::leader)
                   .returns("FOLLOWING", CurrentSlot::replica));
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(() ->
               assertThat(one.http.prometheus())
                   .contains(
@@ -101,7 +101,7 @@ class PublisherIT {
 
   private static void awaitHeartbeat(TestNetwork network, Callable<Boolean> isSeen) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> {
           network.clock().advance(HEARTBEAT);
           return isSeen.call();

@@ -1,6 +1,6 @@
 package network.superblock.slot;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -81,9 +81,9 @@ final class Replica {
   static ServiceBuilder prepareForL1(TestNetwork network, String name) {
     return network
         .service(SlotServiceApplication.class, sender(name))
-        .set("superblock.slot.silence", SILENCE)
+        .set("superblock.slot.leader-timeout", SILENCE)
         .set("superblock.slot.heartbeat", SILENCE.dividedBy(2))
-        .set("superblock.slot.append-timeout", PATIENCE);
+        .set("superblock.slot.append-timeout", TIMEOUT);
   }
 
   /** Waits until it has read the whole log, and then lets the leader's silence run out. */
@@ -152,7 +152,7 @@ final class Replica {
 
   static void eventually(String what, Callable<Boolean> condition) {
     await(what)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(20))
         .until(condition);

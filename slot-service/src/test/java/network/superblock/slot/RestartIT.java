@@ -1,6 +1,6 @@
 package network.superblock.slot;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -60,7 +60,7 @@ class RestartIT {
       try (var running = new Feed(first)) {
         running.awaitCaughtUp();
         write(second, TWO, new LeaderClaim(TWO, "two"), opening(2), seal(2));
-        await().atMost(PATIENCE).until(() -> first.sharedSlotPosition("slots").read().isPresent());
+        await().atMost(TIMEOUT).until(() -> first.sharedSlotPosition("slots").read().isPresent());
       }
       // A deposed leader wakes up: its claim counts for nobody, also not for who begins after it.
       write(first, ONE, new LeaderClaim(ONE, "one"), opening(3));
@@ -94,7 +94,7 @@ class RestartIT {
     }
 
     void awaitCaughtUp() {
-      await().atMost(PATIENCE).until(() -> read.stream().anyMatch(Feed::isCaughtUp));
+      await().atMost(TIMEOUT).until(() -> read.stream().anyMatch(Feed::isCaughtUp));
     }
 
     private static boolean isCaughtUp(SlotInput input) {

@@ -1,6 +1,6 @@
 package network.superblock.slot;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -23,7 +23,7 @@ class RollupAlertsIT {
     try (var network = TestNetwork.start()) {
       var participants = new Participants(network);
       var leader = new Replica(network, "one").elect();
-      var metrics = new RecordedMetrics(List.of(leader.http.base()), PATIENCE);
+      var metrics = new RecordedMetrics(List.of(leader.http.base()), TIMEOUT);
       participants.buildSuperblock(leader);
       metrics.scrapeAndHold();
       metrics.expect(ALERTS);

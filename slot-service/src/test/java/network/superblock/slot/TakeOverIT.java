@@ -1,6 +1,6 @@
 package network.superblock.slot;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
@@ -27,7 +27,7 @@ class TakeOverIT {
 
       try (var held = HeldPoint.at("slot.acknowledged.Decided")) {
         participants.voteFor(start);
-        assertThat(held.isReachedWithin(PATIENCE)).isTrue();
+        assertThat(held.isReachedWithin(TIMEOUT)).isTrue();
         assertThat(participants.awaitDecision(start).decision().isCommit()).isTrue();
         participants.deliver(start);
         two.elect();

@@ -1,6 +1,6 @@
 package network.superblock.slot;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -40,7 +40,7 @@ class WriteAheadIT {
       leader.awaitRead(network.read(Topic.SLOT).getLast().offset());
       try (var held = HeldPoint.at("slot.decided.Decided")) {
         participants.voteFor(start);
-        assertThat(held.isReachedWithin(PATIENCE)).isTrue();
+        assertThat(held.isReachedWithin(TIMEOUT)).isTrue();
         assertThat(lastRecord(network)).isEqualTo(start);
         assertThat(leader.currentSlot().slot().orElseThrow().instances())
             .map(InstanceReport::decision)
@@ -52,7 +52,7 @@ class WriteAheadIT {
 
       try (var held = HeldPoint.at("slot.acknowledged.StartSc")) {
         start = participants.startXt();
-        assertThat(held.isReachedWithin(PATIENCE)).isTrue();
+        assertThat(held.isReachedWithin(TIMEOUT)).isTrue();
         participants.voteFor(start);
         awaitQueued(network);
         // Whoever takes over finds the start, although this leader was not told of it yet.
@@ -77,7 +77,7 @@ class WriteAheadIT {
     // The votes get into the inbox before the acknowledgement of the instance's start.
     try (var held = HeldPoint.at("slot.decided.StartSc")) {
       var xt = participants.offerXt();
-      assertThat(held.isReachedWithin(PATIENCE)).isTrue();
+      assertThat(held.isReachedWithin(TIMEOUT)).isTrue();
       participants.changeVote(new StartSc(instance, Bundle.of(xt)));
       awaitQueued(network);
     }
@@ -103,7 +103,7 @@ class WriteAheadIT {
       var letters = raw.read(Topic.VOTE.deadLetterTopicName()).size() + partitions.size();
       partitions.forEach(each -> raw.write(new ProducerRecord<>(votes, each, null, new byte[1])));
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .until(() -> raw.read(Topic.VOTE.deadLetterTopicName()).size() == letters);
     }
   }

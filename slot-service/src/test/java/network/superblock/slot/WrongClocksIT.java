@@ -1,6 +1,6 @@
 package network.superblock.slot;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -33,7 +33,7 @@ class WrongClocksIT {
       participants.buildSuperblock(ahead);
       var behind = start(network, "two", WRONG.negated());
       participants.buildSuperblock(ahead);
-      await().atMost(PATIENCE).until(() -> aheadOf(behind, "slot-service/one") == 4_000);
+      await().atMost(TIMEOUT).until(() -> aheadOf(behind, "slot-service/one") == 4_000);
 
       ahead.stop();
       behind.elect();

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 final class Announcer {
 
   private static final int BATCH_SIZE = 256;
-  private static final int PATIENCE_SECONDS = 40;
+  private static final int TIMEOUT_SECONDS = 40;
 
   private final AnnouncementOutbox announcements;
   private final TopicWriter topic;
@@ -54,7 +54,7 @@ final class Announcer {
     var messages =
         batch.stream().map(each -> OutgoingMessage.of(Topic.SUPERBLOCK, each.message())).toList();
     try {
-      var _ = topic.append(messages).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      var _ = topic.append(messages).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new UnavailableException("cannot write announcements to the superblock topic", e);
     }

@@ -202,9 +202,9 @@ class L1FaultsIT {
 
       line.cut();
       // The outage lasts ten seconds, because the driver would warn by then if no monitor had.
-      fixture.awaitPublishing(PublishingState.AWAY);
+      fixture.awaitPublishing(PublishingState.UNAVAILABLE);
       Thread.sleep(Duration.ofSeconds(10));
-      assertThat(fixture.api().settlement().status()).isEqualTo(PublishingState.AWAY);
+      assertThat(fixture.api().settlement().status()).isEqualTo(PublishingState.UNAVAILABLE);
       assertThat(fixture.metric("superblock_publishing_stuck", "")).isEqualTo(1);
       line.heal();
       fixture.mineUntil(fixture.build().number(), FINALIZED);
@@ -235,7 +235,7 @@ class L1FaultsIT {
       restart(Map.of("superblock.l1.url", "http://127.0.0.1:" + line.port()));
 
       line.cut();
-      fixture.awaitPublishing(PublishingState.AWAY);
+      fixture.awaitPublishing(PublishingState.UNAVAILABLE);
       var number = fixture.build().number();
       fixture.awaitStatus(number, QUEUED);
 

@@ -140,7 +140,7 @@ final class PublishingFixture implements AutoCloseable {
   /** Waits for a condition, and moves the clock to the next poll of L1 after each evaluation. */
   ConditionFactory await() {
     return Awaitility.await()
-        .atMost(TestNetwork.PATIENCE)
+        .atMost(TestNetwork.TIMEOUT)
         .pollInterval(POLL)
         .conditionEvaluationListener(_ -> network.clock().advance(POLL));
   }

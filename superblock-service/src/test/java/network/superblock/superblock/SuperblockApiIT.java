@@ -16,8 +16,8 @@ import network.superblock.messages.Role;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
+import network.superblock.testkit.CorruptedTopics;
 import network.superblock.testkit.RawHttp;
-import network.superblock.testkit.SpoiledTopics;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,12 +132,12 @@ class SuperblockApiIT {
   }
 
   @Test
-  void putsAsideWhatItCannotBelieveAndGoesOn() {
+  void deadLettersWhatItCannotBelieveAndGoesOn() {
     fixture.mineUntil(number(fixture.build()), FINALIZED);
-    var spoiled = SpoiledTopics.spoil(fixture.network.raw(), fixture.service(), READ);
+    var corrupted = CorruptedTopics.corrupt(fixture.network.raw(), fixture.service(), READ);
 
     fixture.mineUntil(number(fixture.build()), FINALIZED);
-    spoiled.awaitPutAside();
+    corrupted.awaitDeadLettered();
   }
 
   private static long number(WrittenSlot slot) {

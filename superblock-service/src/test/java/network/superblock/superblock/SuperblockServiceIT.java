@@ -378,7 +378,7 @@ class SuperblockServiceIT {
     var number = number(fixture.build());
     // This wait leaves the clock alone, so the service reads the records at the time they carry.
     Awaitility.await()
-        .atMost(TestNetwork.PATIENCE)
+        .atMost(TestNetwork.TIMEOUT)
         .until(() -> ifFound(() -> fixture.superblock(number)).isPresent());
     assertThat(
             fixture.metric(

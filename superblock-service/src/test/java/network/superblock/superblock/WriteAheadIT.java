@@ -29,7 +29,7 @@ class WriteAheadIT {
   void aSuperblockAndItsTransactionAreStoredBeforeL1HearsOfThem() throws Exception {
     try (var held = HeldPoint.at("superblock.publication-stored")) {
       var written = fixture.build();
-      assertThat(held.isReachedWithin(TestNetwork.PATIENCE)).isTrue();
+      assertThat(held.isReachedWithin(TestNetwork.TIMEOUT)).isTrue();
 
       var slot = written.closed().slot();
       assertThat(fixture.schema().texts("SELECT status FROM superblock WHERE slot = " + slot))
@@ -52,7 +52,7 @@ class WriteAheadIT {
     fixture.awaitNewestBlock();
     try (var held = HeldPoint.at("superblock.publication-sent")) {
       var written = fixture.build();
-      assertThat(held.isReachedWithin(TestNetwork.PATIENCE)).isTrue();
+      assertThat(held.isReachedWithin(TestNetwork.TIMEOUT)).isTrue();
 
       var slot = written.closed().slot();
       assertThat(onL1(fixture.schema().texts(ATTEMPTS.formatted(slot)))).containsExactly(true);

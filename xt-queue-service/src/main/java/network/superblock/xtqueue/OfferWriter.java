@@ -18,8 +18,8 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.kafka.OutgoingMessage;
@@ -91,7 +91,8 @@ final class OfferWriter {
       case PlanningTaskRunner.Announced(var task, var block, var respondedAt) ->
           scheduler.announced(task.chain(), block, respondedAt, now);
       case PlanningTaskRunner.Finished(var task) -> scheduler.finished(task, now);
-      case PlanningTaskRunner.Failed(var task, var culprit) -> scheduler.failed(task, culprit, now);
+      case PlanningTaskRunner.Failed(var task, var offender) ->
+          scheduler.failed(task, offender, now);
     }
   }
 
@@ -129,7 +130,7 @@ final class OfferWriter {
     if (messages.isEmpty()) {
       return;
     }
-    meters.withdrawn(messages.stream().filter(XtWithdrawal.class::isInstance).count());
+    meters.cancelled(messages.stream().filter(XtCancellation.class::isInstance).count());
     var written =
         topic.append(messages.stream().map(each -> OutgoingMessage.of(Topic.XT, each)).toList());
     var _ =
@@ -157,9 +158,9 @@ final class OfferWriter {
     }
 
     @Override
-    public List<XtId> toWithdraw(Slot slot) {
-      return work.contains(StoredWork.WITHDRAWN)
-          ? list(rows.toWithdraw(slot).map(WaitingXt::id))
+    public List<XtId> toCancel(Slot slot) {
+      return work.contains(StoredWork.CANCELLED)
+          ? list(rows.toCancel(slot).map(WaitingXt::id))
           : List.of();
     }
 
@@ -193,8 +194,8 @@ final class OfferWriter {
           work.remove(StoredWork.CANDIDATE);
         }
         // This xT may replace an offered xT whose Postgres notification has not arrived yet.
-        if (each.hasWithdrawn()) {
-          work.add(StoredWork.WITHDRAWN);
+        if (each.hasCancelled()) {
+          work.add(StoredWork.CANCELLED);
         }
       }
       return marked.stream().map(OfferRepository.Marked::xt).toList();

@@ -137,7 +137,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
             store,
             work,
             prepared,
-            this::screenedOut,
+            this::failedSoloSimulation,
             lease,
             offerTopic,
             queue.offerRules(),
@@ -227,7 +227,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
         }
         case TaskEnded(var result) -> {
           offers.ended(result, clock.instant());
-          planningTasks -= result.task() instanceof PlanningTask.Screen ? 0 : 1;
+          planningTasks -= result.task() instanceof PlanningTask.SoloSimulation ? 0 : 1;
         }
         case HeldBackChecked _ -> isChecking = false;
         case Woken(var due) when due.equals(wakeAt) -> wakeAt = Instant.MAX;
@@ -274,7 +274,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   /** Starts asynchronous rollup calls and the scheduler's timer. Results arrive in the inbox. */
   private void startTasks() {
     for (var task : offers.takeTasks()) {
-      planningTasks += task instanceof PlanningTask.Screen ? 0 : 1;
+      planningTasks += task instanceof PlanningTask.SoloSimulation ? 0 : 1;
       tasks.start(task, result -> inbox().at(Instant.EPOCH, new TaskEnded(result)));
     }
     var wanted = offers.wakeAt().orElse(Instant.MAX);
@@ -297,7 +297,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     slotRecords = new ArrayList<>();
     // After a slot change, planned xTs must be marked as offered again before any notification.
     if (changes.stream().anyMatch(change -> change.after().isWaiting())) {
-      work.addAll(List.of(StoredWork.CANDIDATE, StoredWork.WITHDRAWN));
+      work.addAll(List.of(StoredWork.CANDIDATE, StoredWork.CANCELLED));
     }
     needsRefill = true;
     flush.transitions().forEach(this::report);
@@ -332,7 +332,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   }
 
   /** Reports an xT that failed its solo simulation, and triggers a refill of the window. */
-  private void screenedOut(XtTransition transition) {
+  private void failedSoloSimulation(XtTransition transition) {
     report(transition);
     notice(StoredWork.WAITING);
   }

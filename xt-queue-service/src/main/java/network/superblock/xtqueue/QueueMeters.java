@@ -74,20 +74,20 @@ public final class QueueMeters {
   }
 
   /** Counts one solo simulation of an xT, by result. */
-  public void screened(String result) {
-    meters.counter("superblock.queue.screenings", "result", result).increment();
+  public void soloSimulationEnded(String result) {
+    meters.counter("superblock.queue.solo.simulations", "result", result).increment();
   }
 
   /** Records the total time taken to plan one bundle. */
   public void planned(Duration time, boolean responded) {
-    var result = responded ? "answered" : "unanswered";
+    var result = responded ? "responded" : "no_response";
     meters.timer("superblock.queue.plans", "result", result).record(time);
   }
 
   /** Counts a bundle simulation that the planning node completed or rejected as a whole. */
   public void roundRan(ChainId chain, boolean responded, Duration took) {
     var isSlow = took.compareTo(SLOW_ROUND) > 0;
-    var result = isSlow ? "slow" : responded ? "answered" : "refused";
+    var result = isSlow ? "slow" : responded ? "responded" : "refused";
     meters
         .counter("superblock.queue.plan.rounds", "chain", chain.toString(), "result", result)
         .increment();
@@ -116,7 +116,7 @@ public final class QueueMeters {
 
   /** Counts a lookup of one xT's accounts on a chain. */
   public void accountsRead(ChainId chain, boolean responded) {
-    var result = responded ? "answered" : "unanswered";
+    var result = responded ? "responded" : "no_response";
     meters
         .counter("superblock.queue.account.reads", "chain", chain.toString(), "result", result)
         .increment();
@@ -129,8 +129,8 @@ public final class QueueMeters {
         .increment();
   }
 
-  void withdrawn(long offers) {
-    meters.counter("superblock.queue.withdrawals").increment((double) offers);
+  void cancelled(long offers) {
+    meters.counter("superblock.queue.cancellations").increment((double) offers);
   }
 
   /** Queries the queue depth when metrics are scraped. Keeps the last value during an outage. */

@@ -11,7 +11,7 @@
  * <p>Every replica admits xTs, as a mempool does. {@code XtController} passes a submission to
  * {@code AdmissionBatcher}. {@code XtValidator} checks its sizes and signatures, and {@code
  * AccountReader} fetches nonces and balances from the sequencers. {@code QueueStore} then admits a
- * batch in one transaction: {@code NonceBook} assigns each nonce to one xT, {@code CreditBook}
+ * batch in one transaction: {@code NonceBook} assigns each nonce to one xT, {@code ReputationBook}
  * checks whether the signers' reputation covers it, and {@code QueueRank} ranks it by arrival time
  * and tip.
  *
@@ -22,8 +22,8 @@
  *
  * <p>One replica holds an advisory lock in Postgres, and runs {@code QueueLeader}. Its {@code
  * OfferScheduler} keeps the best xTs in an {@code XtWindow}, and schedules the attempts of each
- * group of rollups. {@code AttemptOrder} picks the next {@code RollupGroup}, {@code Pace} sizes the
- * batch, and a {@code TokenBucket} throttles xTs that waste the rollups' time.
+ * group of rollups. {@code AttemptOrder} picks the next {@code RollupGroup}, {@code ExecutionTime}
+ * sizes the batch, and a {@code TokenBucket} throttles xTs that waste the rollups' time.
  *
  * <p>{@code OfferWriter} connects the scheduler to Postgres and Kafka. {@code PlanningTaskRunner}
  * runs its tasks: request a rollup's next block, plan a batch with a {@code BundlePlanner}, or

@@ -2,9 +2,9 @@ package network.superblock.xtqueue;
 
 import static java.util.Objects.requireNonNull;
 import static network.superblock.protocol.queue.StatusName.ABORTED;
+import static network.superblock.protocol.queue.StatusName.CANCELLED;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
 import static network.superblock.protocol.queue.StatusName.STARTED;
-import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
 import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static network.superblock.xtqueue.QueueAssertions.assertKnown;
 import static network.superblock.xtqueue.Wallet.A;
@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigInteger;
 import java.util.List;
-import network.superblock.api.xt.SignedWithdrawal;
+import network.superblock.api.xt.SignedCancellation;
 import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.SuperblockClient;
@@ -24,7 +24,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.binding.WithdrawalSignature;
+import network.superblock.protocol.binding.CancellationSignature;
 import network.superblock.protocol.binding.XtBuilder;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
@@ -69,8 +69,8 @@ class BindingIT {
       this.binding = builder.binding().hash();
     }
 
-    Bytes withdrawalBy(Wallet signer) {
-      return WithdrawalSignature.sign(binding, signer.key()).bytes();
+    Bytes cancellationBy(Wallet signer) {
+      return CancellationSignature.sign(binding, signer.key()).bytes();
     }
 
     XtRequest withBobsLeg(Bytes transaction) {
@@ -131,65 +131,65 @@ class BindingIT {
   }
 
   @Test
-  void onlyASignerWithdrawsAndItStaysWithdrawn() {
+  void onlyASignerCancelsAndItStaysCancelled() {
     var swap = new Swap(2, C);
     scene.submit(swap.xt);
-    var ofAnotherXt = WithdrawalSignature.sign(Hash32.ZERO, swap.alice.key()).bytes();
+    var ofAnotherXt = CancellationSignature.sign(Hash32.ZERO, swap.alice.key()).bytes();
 
-    assertRefused(() -> withdraw(swap, new Wallet(1)), 403, "not-a-signer");
-    assertRefused(() -> withdraw(swap.xt.id(), ofAnotherXt), 403, "not-a-signer");
-    assertRefused(() -> withdraw(swap.xt.id(), Bytes.EMPTY), 403, "not-a-signer");
-    assertThat(raw.post("/api/v1/xts/" + swap.binding + "/withdrawal", "{}").status())
+    assertRefused(() -> cancel(swap, new Wallet(1)), 403, "not-a-signer");
+    assertRefused(() -> cancel(swap.xt.id(), ofAnotherXt), 403, "not-a-signer");
+    assertRefused(() -> cancel(swap.xt.id(), Bytes.EMPTY), 403, "not-a-signer");
+    assertThat(raw.post("/api/v1/xts/" + swap.binding + "/cancellation", "{}").status())
         .isEqualTo(400);
     assertThat(client.xts().get(swap.xt.id()).status()).isEqualTo(QUEUED);
 
-    assertThat(withdraw(swap, swap.alice).status()).isEqualTo(WITHDRAWN);
+    assertThat(cancel(swap, swap.alice).status()).isEqualTo(CANCELLED);
     assertStaysOut(swap);
   }
 
   @Test
-  void aSignerWithdrawsAnAbortedXtSoThatNobodySendsItAgain() {
+  void aSignerCancelsAnAbortedXtSoThatNobodySendsItAgain() {
     var swap = new Swap(3, B);
     scene.submit(swap.xt);
     publisher.awaitStart(swap.xt.id());
     publisher.votesAgainst(swap.xt.id(), B);
     scene.awaitStatus(swap.xt.id(), ABORTED);
 
-    assertThat(httpStatusOfWithdrawal(swap, swap.alice)).isEqualTo(200);
+    assertThat(httpStatusOfCancellation(swap, swap.alice)).isEqualTo(200);
     assertStaysOut(swap);
   }
 
   @Test
-  void noAttemptFollowsTheOneDuringWhichItWasWithdrawn() {
+  void noAttemptFollowsTheOneDuringWhichItWasCancelled() {
     var swap = new Swap(4, B);
     scene.submit(swap.xt);
     publisher.awaitStart(swap.xt.id());
     scene.awaitStatus(swap.xt.id(), STARTED);
 
-    assertThat(httpStatusOfWithdrawal(swap, swap.bob)).isEqualTo(202);
+    assertThat(httpStatusOfCancellation(swap, swap.bob)).isEqualTo(202);
     publisher.timeOut();
 
-    scene.awaitStatus(swap.xt.id(), WITHDRAWN);
+    scene.awaitStatus(swap.xt.id(), CANCELLED);
     assertStaysOut(swap);
   }
 
   private void assertStaysOut(Swap swap) {
     for (var again : List.of(swap.xt, swap.signedAgain())) {
-      assertRefused(() -> client.submit(again), 409, "withdrawn");
+      assertRefused(() -> client.submit(again), 409, "cancelled");
     }
   }
 
   /** The path takes the binding hash in place of the id. */
-  private StatusResponse withdraw(Swap swap, Wallet signer) {
-    return withdraw(new XtId(swap.binding), swap.withdrawalBy(signer));
+  private StatusResponse cancel(Swap swap, Wallet signer) {
+    return cancel(new XtId(swap.binding), swap.cancellationBy(signer));
   }
 
-  private StatusResponse withdraw(XtId xt, Bytes signature) {
-    return client.xts().withdraw(xt, new SignedWithdrawal(signature));
+  private StatusResponse cancel(XtId xt, Bytes signature) {
+    return client.xts().cancel(xt, new SignedCancellation(signature));
   }
 
-  private int httpStatusOfWithdrawal(Swap swap, Wallet signer) {
-    var body = new SignedWithdrawal(swap.withdrawalBy(signer));
-    return raw.post("/api/v1/xts/" + swap.binding + "/withdrawal", body).status();
+  private int httpStatusOfCancellation(Swap swap, Wallet signer) {
+    var body = new SignedCancellation(swap.cancellationBy(signer));
+    return raw.post("/api/v1/xts/" + swap.binding + "/cancellation", body).status();
   }
 }

@@ -2,13 +2,13 @@ package network.superblock.xtqueue;
 
 import static network.superblock.protocol.queue.StatusName.QUEUED;
 import static network.superblock.testkit.ProblemAssertions.assertRefused;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
-import network.superblock.protocol.message.XtWithdrawal;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.queue.XtTraffic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -41,12 +41,12 @@ class HaltSwitchIT {
   void anXtWaitsUntilTheSwitchIsRead() {
     scene.registry.traffic = XtTraffic.NOT_READ_YET;
     var xt = scene.submitted(91);
-    var withdrawn = scene.submitted(92);
+    var cancelled = scene.submitted(92);
     // The leader looks for offers after it has folded the first slot, and before the second.
     scene.nextSlot();
     scene.nextSlot();
 
-    scene.withdraw(withdrawn);
+    scene.cancel(cancelled);
     scene.publisher.takeOffers();
     assertThat(scene.publisher.offered()).isEmpty();
 
@@ -55,14 +55,14 @@ class HaltSwitchIT {
   }
 
   @Test
-  void aHaltWithdrawsTheOffersAndRefusesNewXts() {
+  void aHaltCancelsTheOffersAndRefusesNewXts() {
     var xt = scene.submitted(93);
     scene.awaitOffer(xt);
 
     set(XtTraffic.HALTED);
 
-    var withdrawal = new XtWithdrawal(scene.publisher.slot(), xt);
-    await().atMost(PATIENCE).until(() -> scene.publisher.poll().contains(withdrawal));
+    var cancellation = new XtCancellation(scene.publisher.slot(), xt);
+    await().atMost(TIMEOUT).until(() -> scene.publisher.poll().contains(cancellation));
     assertThat(scene.client.xts().get(xt).status()).isEqualTo(QUEUED);
     var refused = new Wallet(94).xt(Wallet.A, Wallet.B);
     assertRefused(() -> scene.client.submit(refused), 503, "admission-paused");

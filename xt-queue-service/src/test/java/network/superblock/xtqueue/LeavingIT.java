@@ -1,14 +1,14 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.protocol.queue.StatusName.CANCELLED;
+import static network.superblock.protocol.queue.StatusName.CANCELLING;
 import static network.superblock.protocol.queue.StatusName.EXPIRED;
 import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
 import static network.superblock.protocol.queue.StatusName.STARTED;
-import static network.superblock.protocol.queue.StatusName.WITHDRAWING;
-import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
 import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static network.superblock.testkit.ProblemAssertions.ifFound;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
@@ -18,7 +18,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import network.superblock.client.SuperblockClient;
-import network.superblock.protocol.message.XtWithdrawal;
+import network.superblock.protocol.message.XtCancellation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,7 +98,7 @@ class LeavingIT {
   private void forgetAnXtAndSetTheClockBack(int wallet) {
     var xt = new Wallet(wallet).xt(A, C);
     scene.submit(xt);
-    scene.withdraw(xt.id());
+    scene.cancel(xt.id());
     // The leader has then read the clock, so it knows if an earlier test has set it back.
     scene.nextSlot();
     scene.nextSlot();
@@ -107,45 +107,45 @@ class LeavingIT {
     var now = clock.instant();
     try {
       clock.set(now.plus(Duration.ofDays(7)).plusSeconds(1));
-      await().atMost(PATIENCE).until(() -> ifFound(() -> client.xts().get(xt.id())).isEmpty());
+      await().atMost(TIMEOUT).until(() -> ifFound(() -> client.xts().get(xt.id())).isEmpty());
     } finally {
       clock.set(now);
     }
   }
 
   @Test
-  void withdrawsWhatWaits() {
+  void cancelsWhatWaits() {
     var xt = new Wallet(9).xt(A, C);
     scene.submit(xt);
-    assertThat(client.xts().withdrawAsOperator(xt.id()).status()).isEqualTo(WITHDRAWN);
-    assertThat(client.xts().withdrawAsOperator(xt.id()).status()).isEqualTo(WITHDRAWN);
+    assertThat(client.xts().cancelAsOperator(xt.id()).status()).isEqualTo(CANCELLED);
+    assertThat(client.xts().cancelAsOperator(xt.id()).status()).isEqualTo(CANCELLED);
     assertThat(scene.service.raw().send("DELETE", "/api/v1/xts/" + xt.id()).status())
         .isEqualTo(200);
     assertThat(client.xts().get(xt.id()).hasEnded()).isTrue();
   }
 
   @Test
-  void withdrawsWhatWasOfferedWhenTheSlotDidNotStartIt() {
+  void cancelsWhatWasOfferedWhenTheSlotDidNotStartIt() {
     var xt = scene.submitted(10);
     scene.awaitOffer(xt);
-    assertThat(client.xts().withdrawAsOperator(xt).status()).isEqualTo(WITHDRAWING);
-    var withdrawal = new XtWithdrawal(publisher.slot(), xt);
-    await().atMost(PATIENCE).until(() -> publisher.poll().contains(withdrawal));
+    assertThat(client.xts().cancelAsOperator(xt).status()).isEqualTo(CANCELLING);
+    var cancellation = new XtCancellation(publisher.slot(), xt);
+    await().atMost(TIMEOUT).until(() -> publisher.poll().contains(cancellation));
     publisher.nextSlot();
-    scene.awaitStatus(xt, WITHDRAWN);
+    scene.awaitStatus(xt, CANCELLED);
   }
 
   @Test
-  void aStartThatWasFasterThanTheWithdrawalCounts() {
+  void aStartThatWasFasterThanTheCancellationCounts() {
     var xt = scene.submitted(11);
     scene.awaitOffer(xt);
-    assertThat(client.xts().withdrawAsOperator(xt).status()).isEqualTo(WITHDRAWING);
+    assertThat(client.xts().cancelAsOperator(xt).status()).isEqualTo(CANCELLING);
     publisher.take(xt);
     scene.awaitStatus(xt, STARTED);
     assertThat(scene.service.raw().send("DELETE", "/api/v1/xts/" + xt).status()).isEqualTo(202);
     publisher.votesFor(xt);
     publisher.makeBlocks();
     scene.awaitStatus(xt, INCLUDED);
-    assertRefused(() -> client.xts().withdrawAsOperator(xt), 409, "not-queued");
+    assertRefused(() -> client.xts().cancelAsOperator(xt), 409, "not-queued");
   }
 }

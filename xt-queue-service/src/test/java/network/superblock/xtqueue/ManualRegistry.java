@@ -75,7 +75,7 @@ final class ManualRegistry {
         // These run on the machine's clock, so a slow machine must not reach them.
         .withBean(
             Timeouts.class,
-            new Timeouts(TestNetwork.PATIENCE, TestNetwork.PATIENCE, TestNetwork.PATIENCE))
+            new Timeouts(TestNetwork.TIMEOUT, TestNetwork.TIMEOUT, TestNetwork.TIMEOUT))
         .withBean(RollupDirectory.class, chain -> ROLLUPS.getOrDefault(chain, Registration.UNKNOWN))
         .withBean(
             RollupMailboxes.class,

@@ -2,7 +2,7 @@ package network.superblock.xtqueue;
 
 import static java.util.Objects.requireNonNull;
 import static network.superblock.protocol.queue.StatusName.STARTED;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
@@ -32,8 +32,8 @@ import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
@@ -154,7 +154,7 @@ class MempoolIT {
 
     assertThat(timeline(client, first.id())).isEqualTo("QUEUED REPLACED");
     assertThat(client.xts().get(first.id()).replacedBy()).isEqualTo(second);
-    assertRefused(first, 409, "withdrawn");
+    assertRefused(first, 409, "cancelled");
   }
 
   @Test
@@ -167,7 +167,7 @@ class MempoolIT {
 
     scene.awaitAbort(submit(failing));
     scene.awaitAbort(submit(failing));
-    assertThat(scene.creditOf(wallet)).isEqualTo(4 * GAS);
+    assertThat(scene.reputationOf(wallet)).isEqualTo(4 * GAS);
 
     onB = PASSES;
     for (var tip : List.of(GWEI, 2 * GWEI)) {
@@ -177,12 +177,12 @@ class MempoolIT {
   }
 
   @Test
-  void theCreditOfARelayedXtIsItsUsersAndNobodyElseMayNameThatUser() throws SQLException {
+  void theReputationOfARelayedXtIsItsUsersAndNobodyElseMayNameThatUser() throws SQLException {
     var user = new Wallet(WALLETS.incrementAndGet());
     var relayer = client.withApiKey("relayer").xts();
     var first = relayer.submitFor("192.0.2.1", user.address(), XtSubmission.of(xt(0))).xtId();
     scene.settleFor(first, 3 * GAS);
-    assertThat(scene.creditOf(wallet)).isZero();
+    assertThat(scene.reputationOf(wallet)).isZero();
 
     var ofStranger = client.xts().submitFor("192.0.2.1", user.address(), ofNewKey()).xtId();
     var ofUser = relayer.submitFor("192.0.2.1", user.address(), ofNewKey()).xtId();
@@ -194,7 +194,7 @@ class MempoolIT {
     assertThat(List.of(ofStranger, ofUser, ofNobody))
         .map(xt -> client.xts().get(xt).covered())
         .containsExactly(false, true, false);
-    assertThat(scene.creditOf(user)).isEqualTo(4 * GAS);
+    assertThat(scene.reputationOf(user)).isEqualTo(4 * GAS);
     var asked = new ArrayList<>(Collections.nCopies(ApiLimits.STATUSES - 1, xt(9).id()));
     asked.add(first);
     assertThat(relayer.statuses(asked))
@@ -210,7 +210,7 @@ class MempoolIT {
     scene.awaitOffer(second);
     assertThat(publisher.received())
         .containsSubsequence(
-            new XtWithdrawal(publisher.slot(), first), publisher.offersOf(second).getFirst());
+            new XtCancellation(publisher.slot(), first), publisher.offersOf(second).getFirst());
     publisher.take(second);
 
     scene.awaitStatus(second, STARTED);
@@ -218,7 +218,7 @@ class MempoolIT {
     assertRefused(xt(0, 4 * GWEI), 409, "nonce-taken");
     scene.settle(second);
     assertRefused(xt(0, 4 * GWEI), 422, "nonce-too-low");
-    assertThat(timeline(client, first)).isEqualTo("QUEUED WITHDRAWING REPLACED");
+    assertThat(timeline(client, first)).isEqualTo("QUEUED CANCELLING REPLACED");
   }
 
   @Test
@@ -243,7 +243,7 @@ class MempoolIT {
   }
 
   @Test
-  void anXtThatFailsItsScreeningNeverReachesThePublisher() {
+  void anXtThatFailsItsSoloSimulationNeverReachesThePublisher() {
     onB = failure(VoteRefusal.Cause.EXECUTION_FAILED);
 
     var xt = submit(xt(0));
@@ -257,7 +257,7 @@ class MempoolIT {
   }
 
   @Test
-  void aScreeningWithoutAnAnswerNeitherAbortsNorOffersTheXt() {
+  void aSoloSimulationWithoutAnAnswerNeitherAbortsNorOffersTheXt() {
     onB = failure(VoteRefusal.Cause.NODE_UNAVAILABLE);
     var xt = submit(xt(0));
 
@@ -272,14 +272,14 @@ class MempoolIT {
   }
 
   @Test
-  void aRowOfXtsGoesOnAsSoonAsCommitsBringCredit() throws SQLException {
+  void aRowOfXtsGoesOnAsSoonAsCommitsBringReputation() throws SQLException {
     var xts = LongStream.range(0, 4).mapToObj(nonce -> submit(xt(nonce))).toList();
     scene.putOffChecks();
 
     scene.settleFor(xts.getFirst(), 2 * GAS);
     publisher.passTimeUntil(() -> client.xts().get(xts.get(2)).heldBack() == null);
     assertThat(client.xts().get(xts.get(3)).heldBack()).isTrue();
-    assertThat(scene.creditOf(wallet)).isZero();
+    assertThat(scene.reputationOf(wallet)).isZero();
 
     publisher.commitAll(xts.subList(1, 4));
     assertThat(b.singleRounds()).as("only the first one is screened").isOne();
@@ -296,7 +296,7 @@ class MempoolIT {
     has(B, 1, GWEI * GWEI);
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> {
           scene.nextSlot();
           return client.xts().get(xt).covered() != null;
@@ -314,7 +314,7 @@ class MempoolIT {
     has(B, 1, GWEI * GWEI);
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> {
           scene.nextSlot();
           return client.xts().nonces(A, wallet.address(), 1).equals(List.of(1L, 2L));
@@ -350,7 +350,7 @@ class MempoolIT {
 
     assertThat(waiting).isNotDone();
     released.complete(ScriptedSequencer.error(-32000, "too late"));
-    assertThat(waiting).succeedsWithin(PATIENCE);
+    assertThat(waiting).succeedsWithin(TIMEOUT);
   }
 
   private void has(ChainId chain, long nonce, long balance) {

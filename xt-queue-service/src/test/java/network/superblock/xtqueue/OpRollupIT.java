@@ -48,7 +48,7 @@ class OpRollupIT {
   }
 
   @Test
-  void anXtIsFinalOnlyWhenTheRollupHasFinalizedTheBlockThatPutItBack() {
+  void anXtIsFinalOnlyWhenTheRollupHasFinalizedTheBlockThatRestoredIt() {
     var common = publisher.rollup(A).head();
     finalizeUpTo(common.number());
     try {
@@ -65,11 +65,11 @@ class OpRollupIT {
 
       publisher.rewind(A, common, xt);
       Awaitility.await()
-          .atMost(TestNetwork.PATIENCE)
+          .atMost(TestNetwork.TIMEOUT)
           .untilAsserted(() -> assertThat(client.xts().get(xt).blocks()).hasSize(1));
       publisher.makeBlocks();
       Awaitility.await()
-          .atMost(TestNetwork.PATIENCE)
+          .atMost(TestNetwork.TIMEOUT)
           .untilAsserted(() -> assertThat(client.xts().get(xt).blocks()).hasSize(2));
       finalizeUpTo(publisher.rollup(A).head().number());
 

@@ -4,7 +4,7 @@ import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
 import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static network.superblock.testkit.ProblemAssertions.assertUnavailable;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.QueueAssertions.awaitStatus;
 import static network.superblock.xtqueue.Wallet.A;
@@ -58,7 +58,7 @@ class OutageIT {
               .service(XtQueueApplication.class, QUEUE)
               .withDatabase(toPostgres)
               .withL1(l1, toL1)
-              .withBean(Timeouts.class, new Timeouts(PATIENCE, PATIENCE, PATIENCE))
+              .withBean(Timeouts.class, new Timeouts(TIMEOUT, TIMEOUT, TIMEOUT))
               .start()) {
         var service = RunningService.of(queue);
         service.awaitDown("kafka", "postgres", "l1");
@@ -77,7 +77,7 @@ class OutageIT {
         service.awaitReady();
         // The queue looks at the halt switch again each second, but this test's clock stands still.
         await()
-            .atMost(PATIENCE)
+            .atMost(TIMEOUT)
             .ignoreExceptionsMatching(ProblemAssertions::isUnavailable)
             .until(() -> service.client().xts().admission().traffic(), XtTraffic.OPEN::equals);
         try (var publisher = new TestPublisher(network)) {
@@ -101,7 +101,7 @@ class OutageIT {
   private static RegisteredRollup rollup(ChainId chain) {
     return new RegisteredRollup(
         chain,
-        RollupKind.OWN_CLOCK,
+        RollupKind.STANDALONE,
         TestL1.OWNER,
         ManualPublisher.anchorOf(chain),
         TestNetwork.keyOf(new Sender.Sequencer(chain)).address(),

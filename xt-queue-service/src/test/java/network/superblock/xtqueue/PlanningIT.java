@@ -111,11 +111,11 @@ class PlanningIT {
     publisher.votesAgainst(xt, A, VoteRefusal.Cause.STALE_PLAN);
     scene.settle(xt);
 
-    assertThat(timeline(scene.client, xt)).startsWith("QUEUED STARTED PUT_OFF STARTED COMMITTED");
+    assertThat(timeline(scene.client, xt)).startsWith("QUEUED STARTED DEFERRED STARTED COMMITTED");
     assertThat(publisher.bundlesOf(xt).getLast().bases())
         .containsEntry(A, Bundle.baseOf(AbiWord.of(2_000_000), 1, Hash32.ZERO, List.of()));
     assertThat(scene.client.xts().get(xt).attempts()).isOne();
-    assertThat(scene.creditOf(wallet)).isEqualTo(2_000_000);
+    assertThat(scene.reputationOf(wallet)).isEqualTo(2_000_000);
     assertThat(scene.metric("superblock_queue_plan_votes_total", "result=\"stale\"")).isPositive();
   }
 

@@ -104,7 +104,7 @@ class PreparationIT {
   }
 
   @Test
-  void anXtThatIsSignedAsItWasPreparedIsNotScreenedAgain() {
+  void anXtThatIsSignedAsItWasPreparedIsNotSimulatedSoloAgain() {
     var newcomer = new Wallet(713);
     var own = callOf(newcomer, null);
     var calls = request(List.of(own), own);

@@ -2,7 +2,7 @@ package network.superblock.xtqueue;
 
 import static network.superblock.protocol.queue.StatusName.ABORTED;
 import static network.superblock.testkit.ProblemAssertions.assertRefused;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
@@ -57,7 +57,7 @@ class QueueAlertsIT {
   @Test
   void aPlanningNodeThatDoesNotAnswerRaisesAnAlert() {
     var chain = ManualRegistry.VERIFIED;
-    var metrics = new RecordedMetrics(List.of(scene.service.base()), PATIENCE);
+    var metrics = new RecordedMetrics(List.of(scene.service.base()), TIMEOUT);
     var about = "alertname='PlanningNodeFails'";
     try (var sequencer = new ScriptedSequencer()) {
       scene.registry.sequencers.put(chain, sequencer.endpoint());
@@ -81,7 +81,7 @@ class QueueAlertsIT {
   @ParameterizedTest
   @CsvSource({"9004, mailbox_failed", "9005, failed"})
   void aRollupThatCanRunNoLegRaisesAnAlertAndAbortsNothing(int wallet, String result) {
-    var metrics = new RecordedMetrics(List.of(scene.service.base()), PATIENCE);
+    var metrics = new RecordedMetrics(List.of(scene.service.base()), TIMEOUT);
     var series = Pattern.compile("planning_calls_total.*\"" + B + "\".*\"" + result + "\".*} (.*)");
     DoubleSupplier calls =
         () ->
@@ -116,7 +116,7 @@ class QueueAlertsIT {
 
   @Test
   void aSlowPlanningNodeRaisesAnAlert() {
-    var metrics = new RecordedMetrics(List.of(scene.service.base()), PATIENCE);
+    var metrics = new RecordedMetrics(List.of(scene.service.base()), TIMEOUT);
     try (var sequencer = new ScriptedSequencer()) {
       sequencer.plans(round -> {
         scene.network.clock().advance(Duration.ofMillis(1_001));
@@ -142,7 +142,7 @@ class QueueAlertsIT {
   @Test
   void anEndpointThatDoesNotAnswerRaisesAnAlert() {
     scene.registry.sequencers.put(A, URI.create("http://127.0.0.1:1"));
-    var metrics = new RecordedMetrics(List.of(scene.service.base()), PATIENCE);
+    var metrics = new RecordedMetrics(List.of(scene.service.base()), TIMEOUT);
     var aboutA = "alertname='QueueCannotReadAccounts',chain='" + A + "'";
     metrics.scrapeAndHold();
     metrics.expectAmong(aboutA);
@@ -160,7 +160,7 @@ class QueueAlertsIT {
 
   @Test
   void votesThatContradictMostPlansRaiseAnAlert() {
-    var metrics = new RecordedMetrics(List.of(scene.service.base()), PATIENCE);
+    var metrics = new RecordedMetrics(List.of(scene.service.base()), TIMEOUT);
     var about = "alertname='PlansContradicted'";
     metrics.scrapeAndHold();
     metrics.expectAmong(about);

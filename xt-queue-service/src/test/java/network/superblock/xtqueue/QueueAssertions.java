@@ -2,7 +2,7 @@ package network.superblock.xtqueue;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -40,7 +40,7 @@ final class QueueAssertions {
    */
   static void awaitStatus(SuperblockClient client, XtId xt, StatusName status) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsMatching(ProblemAssertions::isUnavailable)
         .until(() -> client.xts().get(xt).status(), status::equals);
   }
@@ -55,7 +55,7 @@ final class QueueAssertions {
   /** Repeats a call while the service is unavailable, and returns its first result. */
   static <T> T onceAvailable(Callable<T> call) {
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .ignoreExceptionsMatching(ProblemAssertions::isUnavailable)
         .until(call, _ -> true);
   }

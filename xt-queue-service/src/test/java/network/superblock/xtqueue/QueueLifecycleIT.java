@@ -8,7 +8,7 @@ import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static network.superblock.protocol.queue.StatusName.PUBLISHED;
 import static network.superblock.protocol.queue.StatusName.SETTLED;
 import static network.superblock.protocol.queue.StatusName.STARTED;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.QueueAssertions.assertKnown;
 import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.B;
@@ -32,7 +32,7 @@ import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.message.vote.VoteRefusal;
-import network.superblock.testkit.SpoiledTopics;
+import network.superblock.testkit.CorruptedTopics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,7 +98,7 @@ class QueueLifecycleIT {
   void theLeaderAsksPostgresForNothingThatItKnows() {
     // With this one's ticks the leader learns that earlier tests have left nothing.
     scene.settle(scene.submitted(5069));
-    var idle = List.of("toWithdraw", "lockExpired", "checkSoon", "finality");
+    var idle = List.of("toCancel", "lockExpired", "checkSoon", "finality");
     var before = idle.stream().map(this::callsOf).toList();
     var marks = callsOf("mark");
 
@@ -160,7 +160,7 @@ class QueueLifecycleIT {
     assertThat(requireNonNull(report.reason()).chains()).containsExactly(B);
     assertThat(requireNonNull(report.reason()).detail()).isEqualTo("no funds");
     assertThat(report.transactions()).isNull();
-    assertThat(scene.creditOf(wallet)).isEqualTo(1_800_000);
+    assertThat(scene.reputationOf(wallet)).isEqualTo(1_800_000);
     assertThat(scene.metric("superblock_queue_plan_votes_total", "result=\"contradicted\""))
         .isPositive();
   }
@@ -229,7 +229,7 @@ class QueueLifecycleIT {
     assertThat(timeline(client, second.id())).isEqualTo("QUEUED");
     assertThat(client.xts().get(second.id()).heldBack()).isTrue();
 
-    scene.withdraw(first.id());
+    scene.cancel(first.id());
     scene.nextSlot();
     scene.settle(second.id());
     assertThat(client.xts().nonces(B, wallet.address(), 0)).containsExactly(2L);
@@ -243,7 +243,7 @@ class QueueLifecycleIT {
     publisher.timeOut();
     // The next start clears the reason.
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(
             () -> client.xts().get(xt).reason(),
             reason -> reason != null && reason.kind() == XtReason.Kind.TIMEOUT);
@@ -276,13 +276,13 @@ class QueueLifecycleIT {
   }
 
   @Test
-  void whatNoReaderMayBelieveIsPutAsideAndTheNextXtRuns() {
+  void whatNoReaderMayBelieveIsDeadLetteredAndTheNextXtRuns() {
     scene.settle(scene.submitted(506));
     var built = publisher.built();
     tell(new SuperblockStatus.Reorged(built.number(), built.hash()));
-    var spoiled = SpoiledTopics.spoil(scene.network.raw(), scene.service, READ);
+    var corrupted = CorruptedTopics.corrupt(scene.network.raw(), scene.service, READ);
     scene.settle(scene.submitted(507));
-    spoiled.awaitPutAside();
+    corrupted.awaitDeadLettered();
   }
 
   private SuperblockStatus included(Outcome.Built built) {
@@ -312,20 +312,20 @@ class QueueLifecycleIT {
 
     publisher.awaitStart(bad);
     publisher.votesAgainst(bad, B);
-    await().atMost(PATIENCE).until(() -> timeline(client, bad).contains("PUT_OFF"));
+    await().atMost(TIMEOUT).until(() -> timeline(client, bad).contains("DEFERRED"));
     publisher.commitAll(List.of(good, bad));
 
     for (var xt : List.of(good, bad)) {
       scene.awaitStatus(xt, COMMITTED);
       var report = client.xts().get(xt);
-      assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED PUT_OFF STARTED COMMITTED");
+      assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED DEFERRED STARTED COMMITTED");
       assertThat(report.attempts()).isOne();
       var putOff = requireNonNull(report.timeline()).get(2);
       assertThat(requireNonNull(putOff.reason()).blamed()).isEqualTo(xt.equals(bad));
     }
     var bundles = requireNonNull(client.xts().get(good).bundles());
     assertThat(bundles.getFirst().ranWith()).containsExactly(bad);
-    assertThat(scene.creditOf(blamed)).as("its stake is forfeit").isEqualTo(1_800_000);
+    assertThat(scene.reputationOf(blamed)).as("its stake is forfeit").isEqualTo(1_800_000);
   }
 
   @Test

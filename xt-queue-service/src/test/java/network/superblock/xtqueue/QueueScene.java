@@ -1,12 +1,12 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.protocol.queue.StatusName.CANCELLED;
+import static network.superblock.protocol.queue.StatusName.CANCELLING;
 import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
 import static network.superblock.protocol.queue.StatusName.SETTLED;
 import static network.superblock.protocol.queue.StatusName.STARTED;
-import static network.superblock.protocol.queue.StatusName.WITHDRAWING;
-import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
@@ -70,15 +70,15 @@ final class QueueScene {
     // The cutover returns running xTs to the queue, and the list must show them.
     nextSlot();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> {
           var waiting = client.xts().withStatus(QUEUED, null, null).items();
-          waiting.forEach(xt -> client.xts().withdrawAsOperator(xt.xtId()));
+          waiting.forEach(xt -> client.xts().cancelAsOperator(xt.xtId()));
           return waiting.isEmpty();
         });
     // An offered xT is withdrawn when the next slot starts.
     nextSlot();
-    for (var status : List.of(QUEUED, WITHDRAWING, STARTED)) {
+    for (var status : List.of(QUEUED, CANCELLING, STARTED)) {
       assertThat(client.xts().withStatus(status, null, null).items()).isEmpty();
     }
   }
@@ -86,7 +86,7 @@ final class QueueScene {
   /** Starts the next slot, and waits until the queue has folded that. */
   void nextSlot() {
     publisher.nextSlot();
-    await().atMost(PATIENCE).until(() -> store.openSlot().slot(), publisher.slot()::equals);
+    await().atMost(TIMEOUT).until(() -> store.openSlot().slot(), publisher.slot()::equals);
   }
 
   XtId submitted(int wallet) {
@@ -100,8 +100,8 @@ final class QueueScene {
   }
 
   /** Withdraws an xT that is not offered. */
-  void withdraw(XtId xt) {
-    assertThat(client.xts().withdrawAsOperator(xt).status()).isEqualTo(WITHDRAWN);
+  void cancel(XtId xt) {
+    assertThat(client.xts().cancelAsOperator(xt).status()).isEqualTo(CANCELLED);
   }
 
   /** The xT goes into a superblock. */
@@ -152,7 +152,7 @@ final class QueueScene {
   /** Returns when the leader has taken a new step. The clock stands still, so no tick comes. */
   void awaitStep(int otherWallet) {
     var xt = submitted(otherWallet);
-    await().atMost(PATIENCE).until(() -> marked().contains(xt));
+    await().atMost(TIMEOUT).until(() -> marked().contains(xt));
   }
 
   private List<XtId> marked() {
@@ -179,8 +179,8 @@ final class QueueScene {
   }
 
   /** Returns the wallet's credit in gas, without what its xTs have staked. */
-  long creditOf(Wallet wallet) throws SQLException {
-    var sql = "SELECT coalesce(sum(gas), 0) FROM xt_queue_service.credit WHERE signer = ?";
+  long reputationOf(Wallet wallet) throws SQLException {
+    var sql = "SELECT coalesce(sum(gas), 0) FROM xt_queue_service.reputation WHERE signer = ?";
     try (var connection =
             DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
         var query = connection.prepareStatement(sql)) {

@@ -100,7 +100,7 @@ class QueueStoreIT {
 
       var rich = Address.fromHex("%040x".formatted(1));
       query(
-          "INSERT INTO credit VALUES ('\\x%040x', '{%s,%s}', 7, '%s') RETURNING 1"
+          "INSERT INTO reputation VALUES ('\\x%040x', '{%s,%s}', 7, '%s') RETURNING 1"
               .formatted(1, Wallet.A, Wallet.B, now));
 
       for (var i = 0; i < BATCHES; i++) {
@@ -116,10 +116,10 @@ class QueueStoreIT {
             .containsExactlyInAnyOrder(
                 StoredWork.WAITING, StoredWork.CANDIDATE, StoredWork.EXPIRED);
         var rows = offers.mark(ids, SLOT, lease.epoch()).toStream().toList();
-        assertThat(rows).noneMatch(row -> row.hasMore() || row.hasWithdrawn());
+        assertThat(rows).noneMatch(row -> row.hasMore() || row.hasCancelled());
         assertThat(store.work(now)).containsExactly(StoredWork.WAITING);
         var marked = rows.stream().map(OfferRepository.Marked::xt).toList();
-        assertThat(marked).allMatch(xt -> xt.credit() == (xt.signers().contains(rich) ? 7 : 0));
+        assertThat(marked).allMatch(xt -> xt.reputation() == (xt.signers().contains(rich) ? 7 : 0));
         assertThat(marked)
             .allMatch(xt -> xt.caller().equals(CALLER) && xt.owners().isEmpty() != xt.covered());
         foldUntilFinalized(store, lease, i, marked.stream().map(xt -> xt.request()).toList(), now);

@@ -1,9 +1,9 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.protocol.queue.StatusName.CANCELLED;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
-import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
 import static network.superblock.testkit.ProblemAssertions.assertRefused;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.QueueAssertions.assertKnown;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.QueueAssertions.timeline;
@@ -48,9 +48,9 @@ class QueueViewIT {
     assertThat(raw.send("POST", "/api/v1/xts", "application/x-protobuf", protobuf).status())
         .isEqualTo(200);
     assertThat(timeline(client, xt.id())).isEqualTo("QUEUED");
-    scene.withdraw(xt.id());
-    assertRefused(() -> client.submit(xt), 409, "withdrawn");
-    assertThat(timeline(client, xt.id())).isEqualTo("QUEUED WITHDRAWN");
+    scene.cancel(xt.id());
+    assertRefused(() -> client.submit(xt), 409, "cancelled");
+    assertThat(timeline(client, xt.id())).isEqualTo("QUEUED CANCELLED");
   }
 
   @Test
@@ -63,7 +63,7 @@ class QueueViewIT {
     var second = client.xts().signedBy(wallet.address(), 2, first.next());
     assertThat(second.items()).map(XtReport::xtId).containsExactly(xts.get(0).id());
     assertThat(second.next()).isNull();
-    xts.forEach(xt -> scene.withdraw(xt.id()));
+    xts.forEach(xt -> scene.cancel(xt.id()));
   }
 
   @Test
@@ -79,21 +79,21 @@ class QueueViewIT {
       seen = event.id();
     }
     // While nobody listens.
-    scene.withdraw(first.id());
+    scene.cancel(first.id());
     var second = wallet.xt(A, C);
     scene.submit(second);
     try (var stream = raw.eventsAfter(events, seen);
         var all = raw.eventsAfter("/api/v1/xts/events", seen)) {
-      assertThat(stream.next().name()).isEqualTo("WITHDRAWN");
+      assertThat(stream.next().name()).isEqualTo("CANCELLED");
       assertThat(all.next().as(EventReport.class))
-          .returns(WITHDRAWN, EventReport::status)
+          .returns(CANCELLED, EventReport::status)
           .returns(first.id(), EventReport::xtId);
       assertThat(all.next().as(EventReport.class))
           .returns(QUEUED, EventReport::status)
           .returns(second.id(), EventReport::xtId);
-      scene.withdraw(second.id());
+      scene.cancel(second.id());
       assertThat(all.next().as(EventReport.class))
-          .returns(WITHDRAWN, EventReport::status)
+          .returns(CANCELLED, EventReport::status)
           .returns(second.id(), EventReport::xtId);
     }
   }
@@ -102,10 +102,10 @@ class QueueViewIT {
   void isMeasured() {
     scene.submitted(14);
     assertThat(scene.metric("superblock_queue_admissions_total", "result=\"queued\"")).isPositive();
-    await().atMost(PATIENCE).until(() -> scene.metric("superblock_queue_leads", "") == 1);
-    await().atMost(PATIENCE).until(() -> scene.metric("superblock_queue_depth", "") > 0);
-    await().atMost(PATIENCE).until(() -> scene.metric("superblock_queue_oldest_seconds", "") >= 0);
+    await().atMost(TIMEOUT).until(() -> scene.metric("superblock_queue_leads", "") == 1);
+    await().atMost(TIMEOUT).until(() -> scene.metric("superblock_queue_depth", "") > 0);
+    await().atMost(TIMEOUT).until(() -> scene.metric("superblock_queue_oldest_seconds", "") >= 0);
     var steps = "superblock_inbox_step_seconds_count";
-    await().atMost(PATIENCE).until(() -> scene.metric(steps, "inbox=\"admission\"") > 0);
+    await().atMost(TIMEOUT).until(() -> scene.metric(steps, "inbox=\"admission\"") > 0);
   }
 }

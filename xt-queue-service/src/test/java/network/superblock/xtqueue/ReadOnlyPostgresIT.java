@@ -3,7 +3,7 @@ package network.superblock.xtqueue;
 import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static network.superblock.testkit.ProblemAssertions.assertUnavailable;
 import static network.superblock.testkit.ProblemAssertions.ifFound;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.QueueAssertions.onceAvailable;
 import static network.superblock.xtqueue.Wallet.A;
@@ -91,6 +91,6 @@ class ReadOnlyPostgresIT {
   }
 
   private static void awaitReason(RunningService service, String reason) {
-    await().atMost(PATIENCE).until(() -> service.health("readiness").reason().contains(reason));
+    await().atMost(TIMEOUT).until(() -> service.health("readiness").reason().contains(reason));
   }
 }

@@ -1,7 +1,7 @@
 package network.superblock.xtqueue;
 
+import static network.superblock.protocol.queue.StatusName.CANCELLED;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
-import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
 import static network.superblock.testkit.ProblemAssertions.assertProblem;
 import static network.superblock.xtqueue.ManualRegistry.IDLE;
 import static network.superblock.xtqueue.QueueAssertions.assertKnown;
@@ -71,7 +71,7 @@ class RefusalIT {
   @AfterEach
   void empty() {
     for (var xt : client.xts().withStatus(QUEUED, null, null).items()) {
-      assertThat(client.xts().withdrawAsOperator(xt.xtId()).status()).isEqualTo(WITHDRAWN);
+      assertThat(client.xts().cancelAsOperator(xt.xtId()).status()).isEqualTo(CANCELLED);
     }
   }
 
@@ -172,7 +172,7 @@ class RefusalIT {
     }
     assertThat(submission).contains("malformed-body", "body-too-large", "\"202\"");
     assertThat(api.at("/paths/~1api~1v1~1xts~1simulate/post/responses").toString())
-        .contains("sequencer-silent", "planning-node-unavailable");
+        .contains("sequencer-unresponsive", "planning-node-unavailable");
     assertThat(api.at("/paths/~1api~1v1~1xts~1prepare/post/responses").toString())
         .contains("PreparedXt", "overloaded", "bad-deadline");
     assertThat(api.at("/paths/~1api~1v1~1xts~1{xtId}/delete/responses").toString())

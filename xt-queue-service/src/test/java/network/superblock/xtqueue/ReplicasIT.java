@@ -2,7 +2,7 @@ package network.superblock.xtqueue;
 
 import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static network.superblock.testkit.ProblemAssertions.ifFound;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.QueueAssertions.assertKnown;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.QueueAssertions.awaitStatus;
@@ -50,7 +50,7 @@ class ReplicasIT {
   void shareTheWorkAndLoseNothing() {
     var first = registry.queue(network, "first").start();
     var one = clientOf(first);
-    await().atMost(PATIENCE).until(() -> leads(one));
+    await().atMost(TIMEOUT).until(() -> leads(one));
     var second = registry.queue(network, "second").start();
     var other = clientOf(second);
     try (var publisher = new TestPublisher(network)) {
@@ -135,13 +135,13 @@ class ReplicasIT {
     }
     var ids = xts.stream().map(XtRequest::id).toList();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> {
           publisher.takeOffers();
           return ids.stream().anyMatch(xt -> publisher.startsOf(xt) > 0);
         });
     leading.close();
-    await().atMost(PATIENCE).until(() -> leads(other));
+    await().atMost(TIMEOUT).until(() -> leads(other));
     return ids;
   }
 
@@ -154,7 +154,7 @@ class ReplicasIT {
     }
     var ids = xts.stream().map(XtRequest::id).toList();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> {
           publisher.takeOffers();
           return ids.stream().anyMatch(publisher.offered()::contains);

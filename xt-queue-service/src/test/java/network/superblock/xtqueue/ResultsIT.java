@@ -5,7 +5,7 @@ import static network.superblock.protocol.queue.StatusName.ABORTED;
 import static network.superblock.protocol.queue.StatusName.COMMITTED;
 import static network.superblock.protocol.queue.StatusName.INCLUDED;
 import static network.superblock.protocol.queue.StatusName.STARTED;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.QueueAssertions.awaitStatus;
 import static network.superblock.xtqueue.QueueAssertions.timeline;
@@ -178,7 +178,7 @@ class ResultsIT {
   }
 
   @Test
-  void anXtThatIsPutBackIsCorrectedOnlyIfItsResultsDiffer() {
+  void anXtThatIsRestoredIsCorrectedOnlyIfItsResultsDiffer() {
     var common = publisher.rollup(A).head();
     var xt = started(5);
     var instance = publisher.instanceOf(xt);
@@ -193,7 +193,7 @@ class ResultsIT {
     }
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() ->
             assertThat(timeline(client, xt))
                 .isEqualTo(
@@ -234,7 +234,7 @@ class ResultsIT {
 
   private EventReport streamed(XtId xt, String name) {
     return requireNonNull(
-        client.events(xt).filter(event -> event.event().equals(name)).blockFirst(PATIENCE));
+        client.events(xt).filter(event -> event.event().equals(name)).blockFirst(TIMEOUT));
   }
 
   private void candidate(ChainId chain, InstanceId instance, int vote, XtId xt, int gas) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.testkit.ProblemAssertions.assertProblem;
 import static network.superblock.testkit.ProblemAssertions.assertRefused;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.xt.SimulationReport;
-import network.superblock.api.xt.TransactionPlace;
+import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.SuperblockClient;
@@ -113,7 +113,8 @@ class SimulationIT {
     onA.measures(_ -> new SimulatedLeg(succeeded(), List.of(usingMailbox), true));
     onB.simulates(_ -> succeeded());
 
-    assertThat(simulate(wallet.xt(A, B)).unsafeAlone()).containsExactly(new TransactionPlace(B, 0));
+    assertThat(simulate(wallet.xt(A, B)).unsafeAlone())
+        .containsExactly(new TransactionPosition(B, 0));
   }
 
   @Test
@@ -231,7 +232,7 @@ class SimulationIT {
 
     for (var number = 0; number < 3; number++) {
       var parent = new BlockRef(new BlockNumber(number), Hash32.ZERO);
-      onB.announces(parent, Wei.ZERO, L1Fees.NONE, number == 0 ? Duration.ZERO : PATIENCE);
+      onB.announces(parent, Wei.ZERO, L1Fees.NONE, number == 0 ? Duration.ZERO : TIMEOUT);
       assertThat(simulate(wallet.xt(A, ManualRegistry.SLOW_BLOCKS)).wouldCommit()).isTrue();
     }
 
@@ -262,7 +263,7 @@ class SimulationIT {
     try {
       takeAllPlacesOf("127.0.0.1", held);
       assertRefused(() -> simulate(xt), 503, "overloaded");
-      assertThat(simulator.simulate("10.0.0.7", Mono.just(xt)).block(PATIENCE)).isNotNull();
+      assertThat(simulator.simulate("10.0.0.7", Mono.just(xt)).block(TIMEOUT)).isNotNull();
       assertThat(onA.lastUser()).isEqualTo("10.0.0.7");
 
       for (var hog = 0; hog < ApiLimits.SIMULATIONS_PER_CALLER; hog++) {
@@ -276,7 +277,7 @@ class SimulationIT {
       held.dispose();
       scene.clear();
     }
-    assertThat(waiting).succeedsWithin(PATIENCE);
+    assertThat(waiting).succeedsWithin(TIMEOUT);
   }
 
   /** Asks for more simulations than the places and the line take. */
@@ -378,7 +379,7 @@ class SimulationIT {
   }
 
   private void assertSilent(XtRequest xt) {
-    var problem = assertRefused(() -> simulate(xt), 503, "sequencer-silent");
+    var problem = assertRefused(() -> simulate(xt), 503, "sequencer-unresponsive");
     assertThat(problem.detail()).contains(B.toString());
   }
 

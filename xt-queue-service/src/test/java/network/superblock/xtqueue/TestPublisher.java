@@ -1,7 +1,7 @@
 package network.superblock.xtqueue;
 
 import static java.util.stream.Collectors.toSet;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static org.awaitility.Awaitility.await;
@@ -236,7 +236,7 @@ final class TestPublisher implements AutoCloseable {
     await()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(50))
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> {
           var holds = condition.getAsBoolean();
           if (!holds) {

@@ -1,6 +1,6 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static network.superblock.xtqueue.QueueAssertions.assertQueued;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
@@ -34,12 +34,12 @@ class WriteAheadIT {
     CompletableFuture<XtId> response;
     try (var held = HeldPoint.at("xt-queue.admitted")) {
       response = CompletableFuture.supplyAsync(() -> assertQueued(scene.client, xt));
-      assertThat(held.isReachedWithin(PATIENCE)).isTrue();
+      assertThat(held.isReachedWithin(TIMEOUT)).isTrue();
 
       assertThat(text("SELECT status FROM xt WHERE id = %s", xt.id())).isEqualTo("QUEUED");
       assertThat(response).isNotDone();
     }
-    assertThat(response).succeedsWithin(PATIENCE);
+    assertThat(response).succeedsWithin(TIMEOUT);
   }
 
   @Test
@@ -47,7 +47,7 @@ class WriteAheadIT {
     XtId xt;
     try (var held = HeldPoint.at("xt-queue.offer-marked")) {
       xt = scene.submitted(82);
-      assertThat(held.isReachedWithin(PATIENCE)).isTrue();
+      assertThat(held.isReachedWithin(TIMEOUT)).isTrue();
 
       assertThat(text("SELECT offered_slot::text FROM xt WHERE id = %s", xt))
           .isEqualTo(scene.publisher.slot().toString());

@@ -1,6 +1,6 @@
 package network.superblock.xtqueue;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.springframework.boot.test.context.SpringBootTest.WebEnvironment.RANDOM_PORT;
@@ -64,7 +64,7 @@ class XtQueueApplicationIT {
     publisher.votesFor(xt.id());
 
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() ->
             http.get()
                 .uri("/api/v1/xts/{id}", xt.id())

@@ -23,6 +23,6 @@ public record ChainRules(
 
   /** Creates the validation rules for a standalone rollup. */
   public ChainRules(BlockCheck check, CheckedBy checkedBy, Duration clockTolerance) {
-    this(check, checkedBy, clockTolerance, RollupKind.OWN_CLOCK);
+    this(check, checkedBy, clockTolerance, RollupKind.STANDALONE);
   }
 }

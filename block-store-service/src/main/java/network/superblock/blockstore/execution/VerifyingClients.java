@@ -138,7 +138,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
         .map(failure -> new VerifyingClientReport(required, State.FAILING, failure + remedy))
         .orElseGet(() ->
             new VerifyingClientReport(
-                required, client.hasResponded() ? State.WORKING : State.UNASKED, ""));
+                required, client.hasResponded() ? State.WORKING : State.NOT_CALLED, ""));
   }
 
   private Optional<RegistryView> registered() {
@@ -150,7 +150,7 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
   }
 
   private void measure(ChainId chain, Supplier<Number> unresponsive) {
-    Gauge.builder("superblock.verifying.client.silent", unresponsive)
+    Gauge.builder("superblock.verifying.client.unresponsive", unresponsive)
         .description("1 while the client gives no verdict, so that no block is accepted")
         .tag("chain", chain.toString())
         .register(meters);

@@ -32,7 +32,7 @@ final class SlotTopicCopier implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(SlotTopicCopier.class);
   private static final Duration POLL = Duration.ofSeconds(1);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final TopicClients clients;
   private final SlotLogRepository copy;
@@ -89,7 +89,7 @@ final class SlotTopicCopier implements ServiceTask {
           records.add(copied(record));
         }
       }
-      copy.add(new JsonRows(records)).block(PATIENCE);
+      copy.add(new JsonRows(records)).block(TIMEOUT);
       return records.size();
     } catch (RuntimeException e) {
       try (var _ = topic) {
@@ -101,7 +101,7 @@ final class SlotTopicCopier implements ServiceTask {
 
   private void seekToEndOfCopy(Consumer<byte[], byte[]> topic) {
     var slots = topic.assignment();
-    var next = copy.extent().blockOptional(PATIENCE).orElseThrow().next();
+    var next = copy.extent().blockOptional(TIMEOUT).orElseThrow().next();
     topic.seekToBeginning(slots);
     for (var partition : slots) {
       noteLoss(next - topic.endOffsets(slots).getOrDefault(partition, 0L));

@@ -20,7 +20,7 @@ interface ChainRepository extends Repository<ChainRow, ChainId> {
   @Query("SELECT * FROM instance WHERE :chain IS NULL OR chain_id = :chain")
   Flux<InstanceRow> instances(@Nullable ChainId chain);
 
-  @Query("SELECT * FROM waiting ORDER BY place")
+  @Query("SELECT * FROM waiting ORDER BY position")
   Flux<WaitingBlockRow> waiting();
 
   @Query("SELECT message FROM unsent_verdict ORDER BY id")

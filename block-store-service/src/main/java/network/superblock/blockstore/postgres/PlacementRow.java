@@ -29,7 +29,7 @@ import org.springframework.data.relational.core.mapping.Table;
 record PlacementRow(
     ChainId chainId,
     BlockNumber number,
-    int place,
+    int position,
     int xts,
     @Nullable StartSc start,
     BlockVerdict verdict) {

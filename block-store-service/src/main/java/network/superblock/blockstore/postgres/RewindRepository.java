@@ -62,7 +62,7 @@ interface RewindRepository extends Repository<PlacementRow, Long> {
           FROM placement WHERE chain_id = :chain AND number > :base
           WINDOW earlier AS (ORDER BY number GROUPS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING)) p
         WHERE xts IS NULL OR (xts <= :maxXts AND coalesce(size, 0) <= :maxBytes))
-      ORDER BY number, place
+      ORDER BY number, position
       """)
   Flux<PlacementRow> above(ChainId chain, BlockNumber base, int maxXts, long maxBytes);
 

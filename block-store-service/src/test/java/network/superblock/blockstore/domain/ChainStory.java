@@ -72,7 +72,7 @@ final class ChainStory {
   List<ChainEffect> effects = List.of();
 
   ChainStory(CheckedBy checkedBy) {
-    this(checkedBy, RollupKind.OWN_CLOCK);
+    this(checkedBy, RollupKind.STANDALONE);
   }
 
   ChainStory(CheckedBy checkedBy, RollupKind kind) {

@@ -241,8 +241,8 @@ class OpJudgeTest {
   }
 
   @Test
-  void refusesARewindOfARollupOnOurOwnClock() {
-    story = opened(CheckedBy.EVIDENCE, RollupKind.OWN_CLOCK);
+  void refusesARewindOfAStandaloneRollup() {
+    story = opened(CheckedBy.EVIDENCE, RollupKind.STANDALONE);
     send(story.next());
     var before = story.state;
 

@@ -8,7 +8,7 @@ import { PLACES, STEP_NAMES } from '../../view/xts.js';
 import { explainReason, explainRevert, isBareRevert, servedCalls } from '../errors.js';
 import { messagesOf } from '../messages.js';
 import { pathOf } from '../paths.js';
-import { guestOf, onlyCarries } from '../summary.js';
+import { sponsoredTxOf, onlyCarries } from '../summary.js';
 import { arrows } from './arrows.js';
 import {
   addressLink, badge, blockLink, bytes, details, facts, functionWords, hashLink, hint, logList, mono, notice, ownExplorer,
@@ -22,7 +22,7 @@ const MOST_EVENTS = 100;
 const EVENT_WORDS = {
   QUEUED: 'Entered the queue',
   REQUEUED: 'Returned to the queue',
-  PUT_OFF: 'Put off',
+  DEFERRED: 'Put off',
   STARTED: 'The rollups began to vote',
   COMMITTED: 'Committed',
   CORRECTED: 'Results corrected',
@@ -33,7 +33,7 @@ const EVENT_WORDS = {
   REORGED: 'L1 dropped its block',
   ROLLED_BACK: 'Settlement rolled back',
   REWOUND: 'A rollup dropped its block',
-  WITHDRAWING: 'Cancellation requested',
+  CANCELLING: 'Cancellation requested',
 };
 
 export async function xt({ network }, id) {
@@ -82,7 +82,7 @@ function draw(network, report, legs, summary) {
 }
 
 function overview(report, legs, progress) {
-  const guest = guestOf(report, legs.flatMap(({ calls }) => calls));
+  const sponsoredTx = sponsoredTxOf(report, legs.flatMap(({ calls }) => calls));
   const role = report.users ? 'Relayed by' : 'Signed by';
   const steps = progress.steps.map(({ name, place }) =>
     el('li', { class: 'step', 'data-place': place }, el('span', { class: 'step-name' }, STEP_NAMES[name]), hidden(PLACES[place])));
@@ -92,9 +92,9 @@ function overview(report, legs, progress) {
     facts([
       ['Status', report.heldBack ? 'queued, and held back by a nonce or a balance' : progress.label],
       ['Rollups', report.chains.join(', ')],
-      ['Order of', !guest && report.users && spaced(report.users.map((user) => addressLink(user)))],
-      ['Transaction of', guest && addressLink(guest.from)],
-      [guest ? 'Sponsored by' : role, spaced(report.signers.map((signer) => addressLink(signer)))],
+      ['Order of', !sponsoredTx && report.users && spaced(report.users.map((user) => addressLink(user)))],
+      ['Transaction of', sponsoredTx && addressLink(sponsoredTx.from)],
+      [sponsoredTx ? 'Sponsored by' : role, spaced(report.signers.map((signer) => addressLink(signer)))],
       ['Submitted', time(report.queuedAt)],
       ['Deadline', !wasCommitted(report.status) && time(report.deadline)],
       ['Superblock', report.superblock !== undefined && superblockLink(report.superblock)],
@@ -111,7 +111,7 @@ function failure(report, legs) {
   const call = leg?.calls.find((each) => each.index === reason.transaction.index);
   const words = {
     EXPIRED: 'It did not commit before its deadline.',
-    WITHDRAWN: 'A signer or an operator cancelled it.',
+    CANCELLED: 'A signer or an operator cancelled it.',
     REPLACED: 'An xT with a higher tip took one of its nonces.',
   }[report.status];
   const bare = call?.to && isBareRevert(reason) ? bareWords(reason, call, leg) : null;

@@ -8,7 +8,7 @@ import {
 } from './parts.js';
 
 const COMMITTED = ['COMMITTED', 'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED', 'BROKEN'];
-const UNDECIDED = ['QUEUED', 'STARTED', 'WITHDRAWING'];
+const UNDECIDED = ['QUEUED', 'STARTED', 'CANCELLING'];
 const FILTERS = [null, 'QUEUED', 'FINALIZED', 'ABORTED', 'EXPIRED'];
 
 export const wasCommitted = (status) => COMMITTED.includes(status);

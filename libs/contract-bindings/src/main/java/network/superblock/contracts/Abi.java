@@ -71,7 +71,7 @@ final class Abi {
       case RollupKind kind ->
           new Uint256(
               switch (kind) {
-                case OWN_CLOCK -> 0;
+                case STANDALONE -> 0;
                 case OP_STACK -> 1;
               });
       case RegisteredRollup r ->

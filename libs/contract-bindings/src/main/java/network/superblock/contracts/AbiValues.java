@@ -67,7 +67,7 @@ final class AbiValues {
   RollupKind kind() {
     var number = number();
     if (number == 0) {
-      return RollupKind.OWN_CLOCK;
+      return RollupKind.STANDALONE;
     }
     if (number == 1) {
       return RollupKind.OP_STACK;

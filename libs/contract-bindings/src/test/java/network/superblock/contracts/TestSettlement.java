@@ -37,7 +37,7 @@ final class TestSettlement {
       var rollup =
           new RegisteredRollup(
               chain,
-              RollupKind.OWN_CLOCK,
+              RollupKind.STANDALONE,
               owner,
               anchor,
               KEY.address(),

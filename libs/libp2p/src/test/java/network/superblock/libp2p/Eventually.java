@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 /** Waits for what happens on other threads. */
 public final class Eventually {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration PAUSE = Duration.ofMillis(5);
 
   private Eventually() {}
@@ -20,7 +20,7 @@ public final class Eventually {
         .dontCatchUncaughtExceptions()
         .pollDelay(Duration.ZERO)
         .pollInterval(PAUSE)
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(condition::getAsBoolean);
   }
 }

@@ -111,9 +111,9 @@ class HostTest {
           awaitUninterruptibly(release);
           return Optional.of(request);
         });
-    var impatient =
+    var shortTimeout =
         new RequestProtocol(ECHO.name(), 1024, 1024, Duration.ofMillis(50), 8, ECHO.window());
-    assertThat(ask(client, server, impatient, ByteString.EMPTY))
+    assertThat(ask(client, server, shortTimeout, ByteString.EMPTY))
         .matches(response -> isFailure(response, RequestResult.RequestFailure.TIMEOUT));
     release.countDown();
   }

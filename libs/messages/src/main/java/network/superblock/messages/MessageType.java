@@ -27,9 +27,9 @@ import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 
 /** The message types, one per case of the protobuf {@code Message}'s oneof. */
 public enum MessageType {
@@ -45,7 +45,7 @@ public enum MessageType {
   LEADER_CLAIM("leader_claim"),
   SLOT_CLOSED("slot_closed"),
   XT_OFFER("xt_offer"),
-  XT_WITHDRAWAL("xt_withdrawal"),
+  XT_CANCELLATION("xt_cancellation"),
   BLOCK_VERDICT("block_verdict"),
   SUPERBLOCK_STATUS("superblock_status"),
   SETTLEMENT_EVENT("settlement_event"),
@@ -90,7 +90,7 @@ public enum MessageType {
       case LeaderClaim _ -> LEADER_CLAIM;
       case SlotClosed _ -> SLOT_CLOSED;
       case XtOffer _ -> XT_OFFER;
-      case XtWithdrawal _ -> XT_WITHDRAWAL;
+      case XtCancellation _ -> XT_CANCELLATION;
       case BlockVerdict _ -> BLOCK_VERDICT;
       case SuperblockStatus _ -> SUPERBLOCK_STATUS;
       case SettlementEvent _ -> SETTLEMENT_EVENT;

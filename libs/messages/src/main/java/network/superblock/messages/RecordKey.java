@@ -19,9 +19,9 @@ import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 
 /**
  * Derives a record's key, so that records which must stay in order share a partition. The key is
@@ -46,7 +46,7 @@ public final class RecordKey {
       case PreconfirmationRecord m -> of(m.chain());
       case XtRequest m -> of(m.id());
       case XtOffer m -> of(m.bundle().firstId());
-      case XtWithdrawal m -> of(m.xt());
+      case XtCancellation m -> of(m.xt());
       case SlotRecord _, SuperblockStatus _, SettlementEvent _ -> Bytes.EMPTY;
     };
   }

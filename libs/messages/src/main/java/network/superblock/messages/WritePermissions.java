@@ -60,7 +60,7 @@ final class WritePermissions {
               role == XT_QUEUE_SERVICE,
               MessageType.XT_REQUEST,
               MessageType.XT_OFFER,
-              MessageType.XT_WITHDRAWAL);
+              MessageType.XT_CANCELLATION);
       case SUPERBLOCK ->
           grant(
               role == SUPERBLOCK_SERVICE,

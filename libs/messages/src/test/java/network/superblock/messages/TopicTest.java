@@ -49,7 +49,7 @@ class TopicTest {
   void keysWhatMustStayInOrderAlike() {
     assertThat(RecordKey.of(Samples.named("vote-commit"))).isEqualTo(ascii("77777"));
     assertThat(RecordKey.of(Samples.named("xt_offer")))
-        .isEqualTo(RecordKey.of(Samples.named("xt_withdrawal")))
+        .isEqualTo(RecordKey.of(Samples.named("xt_cancellation")))
         .isEqualTo(ascii(Samples.XT.id().toString()));
     assertThat(RecordKey.of(Samples.named("start_sc"))).isEqualTo(Bytes.EMPTY);
   }

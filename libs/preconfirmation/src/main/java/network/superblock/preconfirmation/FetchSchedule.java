@@ -52,15 +52,15 @@ final class FetchSchedule {
   /**
    * Replaces the set of missing transaction lists.
    *
-   * @param patience the delay before the first request, during which gossip may deliver the list
+   * @param timeout the delay before the first request, during which gossip may deliver the list
    */
-  synchronized void setMissing(Collection<Hash32> missing, Instant now, Duration patience) {
+  synchronized void setMissing(Collection<Hash32> missing, Instant now, Duration timeout) {
     var current = new HashSet<>(missing);
     List.copyOf(attempts.keySet()).stream()
         .filter(hash -> !current.contains(hash))
         .forEach(this::found);
     // Skip the delay after an overflow: the backlog is too old to still arrive by gossip.
-    var next = wasFull ? now : now.plus(patience);
+    var next = wasFull ? now : now.plus(timeout);
     for (var hash : missing) {
       if (!attempts.containsKey(hash)) {
         put(new FetchAttempt(hash, numbered++, 0, next, false));

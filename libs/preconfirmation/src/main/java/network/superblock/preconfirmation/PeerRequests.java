@@ -37,7 +37,7 @@ final class PeerRequests {
     this.node = node;
 
     this.protocols = config.protocols();
-    this.pacer = new RequestPacer(config.pace());
+    this.pacer = new RequestPacer(config.outboundRate());
     this.metrics = metrics;
   }
 

@@ -19,21 +19,21 @@ final class RequestPacer {
    */
   private static final int WINDOW_MARGIN_DIVISOR = 10;
 
-  private final SdkConfig.RequestRate pace;
+  private final SdkConfig.RequestRate outboundRate;
   private final Map<PeerProtocol, Deque<Long>> starts = new LruMap<>(MAX_TRACKED);
 
   private record PeerProtocol(PeerId peer, String protocol) {}
 
-  RequestPacer(SdkConfig.RequestRate pace) {
-    this.pace = pace;
+  RequestPacer(SdkConfig.RequestRate outboundRate) {
+    this.outboundRate = outboundRate;
   }
 
   /** Reserves the earliest send time within the rate limit, and returns the delay until then. */
   synchronized Duration reserve(PeerId peer, String protocol, long nowNanos) {
     var booked = starts.computeIfAbsent(new PeerProtocol(peer, protocol), _ -> new ArrayDeque<>());
     var start = nowNanos;
-    if (booked.size() >= pace.asked()) {
-      var window = pace.window().toNanos();
+    if (booked.size() >= outboundRate.asked()) {
+      var window = outboundRate.window().toNanos();
       var free = booked.removeFirst() + window + window / WINDOW_MARGIN_DIVISOR;
       if (free - nowNanos > 0) {
         start = free;

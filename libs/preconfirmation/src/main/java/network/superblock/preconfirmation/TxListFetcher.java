@@ -67,7 +67,7 @@ final class TxListFetcher {
     if (present.isEmpty()) {
       return;
     }
-    var concurrency = Math.clamp(config.pace().asked(), MIN_CONCURRENCY, MAX_CONCURRENCY);
+    var concurrency = Math.clamp(config.outboundRate().asked(), MIN_CONCURRENCY, MAX_CONCURRENCY);
     for (var due : schedule.due(clock.instant(), concurrency)) {
       var peer = present.get(Math.floorMod(due.hash().hashCode() + due.attempt(), present.size()));
       var stored = requests.txList(peer, due.hash()).thenCompose(store);

@@ -78,7 +78,7 @@ class JsPeerIT {
 
   @BeforeEach
   void join() {
-    node = TestNode.start(TestNode.patientConfig());
+    node = TestNode.start(TestNode.longTimeoutConfig());
     node.node().host().dial(js.address()).toCompletableFuture().join();
     eventually("our mesh", () -> node.isMeshed(js.id()));
     for (var topic : List.of(PROTOCOLS.commitmentTopic(), PROTOCOLS.txListTopic())) {

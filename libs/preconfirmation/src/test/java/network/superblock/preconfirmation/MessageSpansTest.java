@@ -37,7 +37,7 @@ class MessageSpansTest {
   private final Logger logger = (Logger) LoggerFactory.getLogger(SdkMetrics.class);
   private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
   private final TestNode a = TestNode.start();
-  private final TestNode b = TestNode.start(TestNode.patientConfig()).connect(a);
+  private final TestNode b = TestNode.start(TestNode.longTimeoutConfig()).connect(a);
 
   @BeforeEach
   void listen() {

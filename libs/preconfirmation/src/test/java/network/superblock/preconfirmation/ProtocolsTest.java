@@ -37,7 +37,7 @@ class ProtocolsTest {
     assertThat(CONFIG.maxCommitmentsPerPage()).isEqualTo(256);
     assertThat(CONFIG.rules().executorSlotGrace()).isEqualTo(Duration.ofSeconds(1));
     assertThat(CONFIG.rules().gossipsubValidationSoftFail()).isFalse();
-    assertThat(CONFIG.pace().asked()).isEqualTo(6);
+    assertThat(CONFIG.outboundRate().asked()).isEqualTo(6);
     assertThat(CONFIG.metrics()).isTrue();
     assertThat(CONFIG.storage()).isEqualTo(SdkConfig.StorageKind.MEMORY);
   }

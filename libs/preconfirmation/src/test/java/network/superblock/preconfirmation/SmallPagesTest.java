@@ -35,7 +35,7 @@ class SmallPagesTest {
   @Test
   void asksForTheLastPagesListsAtOnce() {
     try (var peer = TestNode.start();
-        var node = TestNode.start(TestNode.patientConfig())) {
+        var node = TestNode.start(TestNode.longTimeoutConfig())) {
       fill(peer);
       node.connect(peer).sdk().startCatchUp().join();
       eventually("the head", () -> node.headNumber() == LENGTH);

@@ -106,13 +106,13 @@ final class TestNode implements AutoCloseable {
             /* longestBackOff= */ Duration.ofSeconds(1),
             /* publishRetry= */ Duration.ofMillis(50),
             /* publishAttempts= */ 3);
-    settings.pace = new SdkConfig.RequestRate(1000, 2000, Duration.ofSeconds(10));
+    settings.outboundRate = new SdkConfig.RequestRate(1000, 2000, Duration.ofSeconds(10));
     change.accept(settings);
     return settings.build(Samples.CHAIN, Samples.SLASHER);
   }
 
   /** Waits an hour for gossip to bring a list, and before it repeats a request that failed. */
-  static SdkConfig patientConfig() {
+  static SdkConfig longTimeoutConfig() {
     var usual = config().timeouts();
     var hour = Duration.ofHours(1);
     return config(it ->

@@ -53,7 +53,7 @@ class TwoNodesTest {
   @Test
   void gossipsBothKindsAndAnswersAllThreeRequests() {
     var a = start(TestNode.config());
-    var b = start(TestNode.patientConfig()).connect(a);
+    var b = start(TestNode.longTimeoutConfig()).connect(a);
     var block = chain(1).getFirst();
     var receipt = a.sdk().publish(block, txList(1)).join();
     assertThat(receipt.peers()).isEqualTo(1);

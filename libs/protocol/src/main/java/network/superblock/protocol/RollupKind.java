@@ -6,7 +6,7 @@ package network.superblock.protocol;
  */
 public enum RollupKind {
   /** The sequencer produces blocks without op-node. Accepted blocks are never reorged. */
-  OWN_CLOCK,
+  STANDALONE,
 
   /** op-node drives block production, and may reorg blocks that are not finalized. */
   OP_STACK

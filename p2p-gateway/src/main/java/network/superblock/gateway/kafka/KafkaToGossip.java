@@ -143,7 +143,7 @@ final class KafkaToGossip {
       return switch (failure.getCause()) {
         case SdkException.Validation e when LATE.contains(e.reason()) -> "late";
         case SdkException.Timeout _ -> "late";
-        case SdkException.MissingPeer _ -> "unheard";
+        case SdkException.MissingPeer _ -> "no_peers";
         case SdkException.Validation e -> {
           outage.failed(message + ": " + e.reason());
           yield "refused";

@@ -154,7 +154,7 @@ class OrderController implements DeclaresProblems {
   }
 
   private void count(String outcome) {
-    meters.counter("superblock.relayer.orders", "answer", outcome).increment();
+    meters.counter("superblock.relayer.orders", "response", outcome).increment();
   }
 
   private static ProblemType typeOf(Refusal refusal) {

@@ -5,13 +5,13 @@ import io.swagger.v3.oas.annotations.Operation;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import network.superblock.api.order.WalletTransactionReport;
+import network.superblock.api.order.SponsoredTxReport;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.relayer.RelayerProperties;
 import network.superblock.relayer.WalletRpc;
-import network.superblock.relayer.postgres.GuestRepository;
+import network.superblock.relayer.postgres.SponsoredTxRepository;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.jsonrpc.JsonRpcServer;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -29,10 +29,10 @@ class WalletController {
   private static final int MAX_BODY = 1 << 20;
 
   private final Map<Long, JsonRpcServer> servers = new TreeMap<>();
-  private final GuestRepository guests;
+  private final SponsoredTxRepository sponsoredTxs;
 
-  WalletController(RelayerProperties settings, WalletRpc rpc, GuestRepository guests) {
-    this.guests = guests;
+  WalletController(RelayerProperties settings, WalletRpc rpc, SponsoredTxRepository sponsoredTxs) {
+    this.sponsoredTxs = sponsoredTxs;
     for (var chain : settings.chains()) {
       var methods = rpc.on(new ChainId(chain));
       servers.put(
@@ -58,11 +58,11 @@ class WalletController {
   @GetMapping("/api/v1/relayer/transactions/{hash}")
   @Operation(
       summary = "Say what has become of a transaction that a wallet sent to /wallet/{chainId}")
-  Mono<WalletTransactionReport> transaction(@PathVariable String hash) {
+  Mono<SponsoredTxReport> transaction(@PathVariable String hash) {
     if (!hash.matches("0x\\p{XDigit}{64}")) {
       throw ProblemType.INVALID_PARAMETER.exception("a hash is 0x and 64 hex digits");
     }
-    return guests
+    return sponsoredTxs
         .findById(Hash32.fromHex(hash))
         .map(WalletController::reportOf)
         .switchIfEmpty(
@@ -70,11 +70,11 @@ class WalletController {
                 () -> ProblemType.NOT_FOUND.exception("The relayer knows no transaction " + hash)));
   }
 
-  private static WalletTransactionReport reportOf(GuestRepository.GuestRow row) {
-    return new WalletTransactionReport(
+  private static SponsoredTxReport reportOf(SponsoredTxRepository.SponsoredTxRow row) {
+    return new SponsoredTxReport(
         row.hash(),
         row.chain(),
-        row.status() != GuestRepository.Status.ENDED,
+        row.status() != SponsoredTxRepository.Status.ENDED,
         row.xt(),
         row.reason(),
         Objects.equals(row.revertData(), Bytes.EMPTY) ? null : row.revertData());

@@ -58,7 +58,7 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
   @Query(
       """
       SELECT id, caller, sender, xt, false AS sponsored FROM relayed_order WHERE status = 'RELAYING'
-      UNION ALL SELECT hash, caller, sender, xt, true FROM wallet_transaction WHERE status = 'RELAYING'
+      UNION ALL SELECT hash, caller, sender, xt, true FROM sponsored_transaction WHERE status = 'RELAYING'
       """)
   Flux<OpenXt> openXts();
 

@@ -4,8 +4,8 @@ import network.superblock.api.order.OrderQuote;
 import network.superblock.api.order.RelayedOrder;
 import network.superblock.api.order.RelayerTerms;
 import network.superblock.api.order.SignedOrder;
+import network.superblock.api.order.SponsoredTxReport;
 import network.superblock.api.order.UnsignedOrder;
-import network.superblock.api.order.WalletTransactionReport;
 import network.superblock.ethereum.Hash32;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -35,5 +35,5 @@ public interface RelayerApi {
 
   /** Reports on a transaction that a wallet has sent through the relayer. */
   @GetExchange("/relayer/transactions/{hash}")
-  WalletTransactionReport transaction(@PathVariable Hash32 hash);
+  SponsoredTxReport transaction(@PathVariable Hash32 hash);
 }

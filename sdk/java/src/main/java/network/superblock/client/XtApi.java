@@ -6,7 +6,7 @@ import network.superblock.api.order.RelayHeaders;
 import network.superblock.api.xt.AdmissionReport;
 import network.superblock.api.xt.LegCalls;
 import network.superblock.api.xt.PreparedXt;
-import network.superblock.api.xt.SignedWithdrawal;
+import network.superblock.api.xt.SignedCancellation;
 import network.superblock.api.xt.SimulationReport;
 import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.UnsignedXt;
@@ -141,12 +141,12 @@ public interface XtApi {
       @RequestParam ChainId chain, @RequestParam Address signer, @RequestParam long from);
 
   /** Cancels an xT as one of its signers. An xT that is {@code STARTED} may still commit. */
-  @PostExchange("/xts/{xt}/withdrawal")
-  StatusResponse withdraw(@PathVariable XtId xt, @RequestBody SignedWithdrawal signature);
+  @PostExchange("/xts/{xt}/cancellation")
+  StatusResponse cancel(@PathVariable XtId xt, @RequestBody SignedCancellation signature);
 
   /** Cancels any user's xT. Needs an operator's API key. */
   @DeleteExchange("/xts/{xt}")
-  StatusResponse withdrawAsOperator(@PathVariable XtId xt);
+  StatusResponse cancelAsOperator(@PathVariable XtId xt);
 
   /** Says whether the queue admits new xTs. */
   @GetExchange("/admission")

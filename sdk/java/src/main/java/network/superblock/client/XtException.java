@@ -36,7 +36,7 @@ public abstract sealed class XtException extends RuntimeException {
     /** The check that a prepared xT failed before signing. */
     public enum Objection {
       /** The response does not match the requested calls, or adds a call that is unsafe to sign. */
-      WRONG_ANSWER,
+      WRONG_RESPONSE,
       /** The network's mailbox address differs from the signer's trusted one. */
       OTHER_MAILBOX,
       /** The deadline is over an hour away by the signer's clock. */

@@ -11,7 +11,7 @@ import java.util.Optional;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
 import network.superblock.api.xt.PreparedXt.PreparedTransaction;
-import network.superblock.api.xt.TransactionPlace;
+import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
@@ -132,7 +132,7 @@ public final class XtSigner {
         xt.add(leg.chainId(), keyOf(call.from()), body);
         fee = fee.add(body.feeCap().times(body.gasLimit()).amount());
         if (body.data().isEmpty()) {
-          unsafeAlone.add(new TransactionPlace(leg.chainId(), j));
+          unsafeAlone.add(new TransactionPosition(leg.chainId(), j));
         }
       }
     }
@@ -247,7 +247,7 @@ public final class XtSigner {
     }
   }
 
-  private void checkSafeAlone(List<TransactionPlace> unsafe) {
+  private void checkSafeAlone(List<TransactionPosition> unsafe) {
     if (!unsafe.isEmpty()) {
       throw new NotSigned(
           Objection.UNSAFE_ALONE,
@@ -279,6 +279,6 @@ public final class XtSigner {
 
   private static NotSigned wrong(String how) {
     return new NotSigned(
-        Objection.WRONG_ANSWER, "the network's response is not what you asked for: " + how);
+        Objection.WRONG_RESPONSE, "the network's response is not what you asked for: " + how);
   }
 }

@@ -281,7 +281,7 @@ class SuperblockClientTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"ABORTED", "EXPIRED", "WITHDRAWN", "REPLACED", "BROKEN"})
+  @EnumSource(names = {"ABORTED", "EXPIRED", "CANCELLED", "REPLACED", "BROKEN"})
   void aWaitThrowsWithTheReasonOfAnotherEnd(StatusName end) {
     streams.add(begun(200, EVENTS, event(1, end)));
     responses.add(report(end));

@@ -244,7 +244,7 @@ class XtSignerTest {
   }
 
   private void assertWrong(JsonNode response, String words) {
-    assertRefused(response, Objection.WRONG_ANSWER, words);
+    assertRefused(response, Objection.WRONG_RESPONSE, words);
   }
 
   private void assertRefused(JsonNode response, Objection objection, String words) {

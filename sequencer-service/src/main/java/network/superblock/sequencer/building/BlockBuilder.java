@@ -304,22 +304,22 @@ public final class BlockBuilder {
         refused.cause() == BuildResult.Cause.NONCE_TOO_HIGH
             ? VoteRefusal.Cause.NONCE_TOO_HIGH
             : VoteRefusal.Cause.INVALID_TRANSACTION;
-    var suspects =
+    var flagged =
         top.stream()
             .filter(xt -> refused.sender().stream().allMatch(sender -> sends(xt, sender)))
             .map(TopXt::leg)
             .toList();
-    if (suspects.isEmpty()) {
+    if (flagged.isEmpty()) {
       return new Failed(refused.reason());
     }
     var blamed =
-        refused.sender().isPresent() ? suspects.stream().map(Leg::xt).toList() : List.<XtId>of();
+        refused.sender().isPresent() ? flagged.stream().map(Leg::xt).toList() : List.<XtId>of();
     var refusal = new VoteRefusal(cause, refused.reason());
     if (blamed.size() == 1) {
-      refusal = naming(refusal, suspects.getFirst(), refused.sender().orElseThrow());
+      refusal = naming(refusal, flagged.getFirst(), refused.sender().orElseThrow());
     }
     // Blame the last matching leg's bundle: the client already built a block with the earlier legs.
-    return new TopRefused(suspects.getLast().instance(), refusal, blamed);
+    return new TopRefused(flagged.getLast().instance(), refusal, blamed);
   }
 
   /**

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class MailboxRootsReader {
 
   /** The read timeout. While a read still hangs, later blocks do not wait at all. */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** The cache size: several times the number of blocks that may await a verdict. */
   private static final int REMEMBERED_BLOCKS = 512;
@@ -101,7 +101,7 @@ public final class MailboxRootsReader {
     lastRead = task;
     Thread.ofVirtual().name("mailbox-roots").start(task);
     try {
-      var roots = task.get(PATIENCE.toMillis(), MILLISECONDS);
+      var roots = task.get(TIMEOUT.toMillis(), MILLISECONDS);
       outage.worked();
       return Optional.of(roots);
     } catch (ExecutionException | TimeoutException e) {

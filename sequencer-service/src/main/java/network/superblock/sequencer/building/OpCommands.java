@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import network.superblock.clients.execution.BuildResult;
+import network.superblock.clients.execution.MempoolSection;
 import network.superblock.clients.execution.Payload;
-import network.superblock.clients.execution.PoolPart;
 import network.superblock.clients.execution.opstack.OpClient;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.hash.Keccak256;
@@ -81,11 +81,11 @@ final class OpCommands {
     }
     return switch (command.around()) {
       case Around.After(var block) -> speculate(command, first, block);
-      case Around.OldPools(var later) -> putBack(command, first, oldPools(command.first(), later));
+      case Around.OldPools(var later) -> restore(command, first, oldPools(command.first(), later));
     };
   }
 
-  private CommandResponse putBack(Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool) {
+  private CommandResponse restore(Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool) {
     var top = signedAgain(command, first, 0);
     // No timeout at the original height, because later legs may need the old mempool section.
     var built =
@@ -93,7 +93,8 @@ final class OpCommands {
             ? client.build(command.attributes(), top, pool)
             : client.buildInTime(command.attributes(), top, pool);
     if (built instanceof BuildResult.TooSlow) {
-      return putBack(command, first, PoolPart.of(pool, top, OpClient.lowGasOnly(_ -> true)).raw());
+      return restore(
+          command, first, MempoolSection.of(pool, top, OpClient.lowGasOnly(_ -> true)).raw());
     }
     // Retry later: user deposits can fill one block, but the next block has capacity again.
     if (isFull(built) && command.attributes().depositCount() > 1) {
@@ -112,7 +113,7 @@ final class OpCommands {
           }
           return pool.isEmpty()
               ? new Unrepeatable(command.xts().getLast(), "its block is too large now")
-              : putBack(command, first, List.of());
+              : restore(command, first, List.of());
         });
   }
 
@@ -221,7 +222,7 @@ final class OpCommands {
         Stream.concat(Stream.of(first), later.stream())
             .flatMap(block -> poolOf(block).stream())
             .toList();
-    return PoolPart.of(
+    return MempoolSection.of(
             all,
             List.of(),
             it -> !coordinator.hasSigned(it.raw()) && !LegPolicy.namesInteropInbox(it.raw()))

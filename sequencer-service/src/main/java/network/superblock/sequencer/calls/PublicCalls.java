@@ -34,7 +34,7 @@ public final class PublicCalls {
   private final FairCalls largeReads = FairCalls.paced("public-large-read", 2, Duration.ZERO);
   private final FairCalls filterChanges = FairCalls.paced("public-filter", 2, SLOW);
   private final LargeResponses large = new LargeResponses();
-  private final Duration patience;
+  private final Duration totalTimeout;
   private final FairCalls executions;
   private final FairCalls offerSimulations;
   private final FairCalls plans = new FairCalls("plan", 2, 2, ChronoUnit.FOREVER.getDuration());
@@ -52,7 +52,7 @@ public final class PublicCalls {
       PublicClient clients, InstantSource clock, Duration timeout, Set<String> extraMethods) {
     this.extraMethods = Set.copyOf(extraMethods);
     this.clients = clients;
-    this.patience = timeout.multipliedBy(2);
+    this.totalTimeout = timeout.multipliedBy(2);
     var perCaller = clients.hasSecondClient() ? 2 : 1;
     var forOffers = clients.hasSecondClient() ? 4 : 1;
     this.executions = new FairCalls("public-execution", 2 * perCaller, perCaller, SLOW);
@@ -97,7 +97,7 @@ public final class PublicCalls {
               return work.call();
             })
         .timeout(
-            started.asMono().delayElement(patience),
+            started.asMono().delayElement(totalTimeout),
             Mono.error(
                 () -> new UnavailableException("the execution client does not respond in time")));
   }

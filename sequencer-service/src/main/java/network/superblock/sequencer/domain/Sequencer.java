@@ -39,8 +39,8 @@ import network.superblock.sequencer.domain.chain.OpNodeBlocks;
 import network.superblock.sequencer.domain.chain.OutstandingXts;
 import network.superblock.sequencer.domain.chain.RollupBlocks;
 import network.superblock.sequencer.domain.opstack.OpBlocks;
-import network.superblock.sequencer.domain.standalone.ClockBlocks;
-import network.superblock.sequencer.domain.voting.BundleParticipation.PendingWithdrawal;
+import network.superblock.sequencer.domain.standalone.StandaloneBlocks;
+import network.superblock.sequencer.domain.voting.BundleParticipation.PendingCancellation;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Taken;
 
 /**
@@ -85,7 +85,8 @@ public final class Sequencer {
       this.blocks = op;
       this.opNode = Optional.of(op);
     } else {
-      this.blocks = new ClockBlocks(rules, head, timestamp, outstanding, this::send, this::report);
+      this.blocks =
+          new StandaloneBlocks(rules, head, timestamp, outstanding, this::send, this::report);
       this.opNode = Optional.empty();
     }
     blocks.outbox().history().load(sent);
@@ -122,7 +123,7 @@ public final class Sequencer {
       return hasReadHistory && !(recovery.awaitsClaim() && recovery.mayOweXts()) && isAtRest();
     }
     return !(table.state() instanceof BuildingLocked(Taken _))
-        && !(table.state() instanceof BuildingLocked(PendingWithdrawal _))
+        && !(table.state() instanceof BuildingLocked(PendingCancellation _))
         && outstanding.ids().isEmpty()
         && isAtRest();
   }
@@ -145,7 +146,7 @@ public final class Sequencer {
         shownState(),
         blocks.head(),
         blocks.next().timestamp(),
-        whyHeld.or(() -> outOfStep(now)),
+        whyHeld.or(() -> outOfSync(now)),
         whyHeld.isPresent(),
         rules.op().flatMap(OpRules::maxBlockDelay),
         outstanding.ids(),
@@ -229,7 +230,7 @@ public final class Sequencer {
         : table.state();
   }
 
-  private Optional<String> outOfStep(Instant now) {
+  private Optional<String> outOfSync(Instant now) {
     if (recovery.isReplaced()) {
       return Optional.of("another process is the rollup's sequencer");
     }

@@ -58,7 +58,7 @@ import network.superblock.sequencer.domain.chain.VerdictApplier;
 import network.superblock.sequencer.domain.voting.BundleLegs;
 import network.superblock.sequencer.domain.voting.BundleParticipation;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Inherited;
-import network.superblock.sequencer.domain.voting.BundleParticipation.PendingWithdrawal;
+import network.superblock.sequencer.domain.voting.BundleParticipation.PendingCancellation;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Taken;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Unvoted;
 import network.superblock.sequencer.domain.voting.BundleParticipation.Voted;
@@ -72,7 +72,7 @@ import network.superblock.sequencer.domain.voting.XtVoting;
 final class SequencerTable {
 
   /** How long a due block waits for the publisher's response to a vote withdrawal. */
-  static final Duration ANSWER_PATIENCE = Duration.ofMillis(200);
+  static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(200);
 
   private record When(SequencerState state, SequencerEvent event) {}
 
@@ -243,7 +243,7 @@ final class SequencerTable {
     return readiness.isLater(opens.slot()) && !opens.slot().isAfter(inherited.instance().slot());
   }
 
-  private boolean releases(PendingWithdrawal withdrawal, VoteReleased release) {
+  private boolean releases(PendingCancellation withdrawal, VoteReleased release) {
     return release.equals(
         new VoteReleased(withdrawal.instance(), rules.chain(), withdrawal.number()));
   }
@@ -371,7 +371,7 @@ final class SequencerTable {
         highestVoted
             .filter(it -> it.compareTo(unvoted.instance()) > 0)
             .or(() -> Optional.of(unvoted.instance()));
-    var overdueAt = executed.trial().attributes().timestamp().plus(ANSWER_PATIENCE);
+    var overdueAt = executed.trial().attributes().timestamp().plus(RESPONSE_TIMEOUT);
     return new BuildingLocked(voting.vote(unvoted, candidate, overdueAt));
   }
 
@@ -434,7 +434,7 @@ final class SequencerTable {
 
   private SequencerState withdrawForBlock(Voted voted, BlockAttributes block, Instant now) {
     blocks.start(block, state.withheld(), now);
-    return new BuildingLocked(voting.withdraw(voted, now.plus(ANSWER_PATIENCE)));
+    return new BuildingLocked(voting.withdraw(voted, now.plus(RESPONSE_TIMEOUT)));
   }
 
   private SequencerState build(BlockAttributes block, Instant now) {

@@ -6,7 +6,7 @@
  * ClientScheduler} issues commands to the execution client. They are mutable and confined to one
  * thread: in the service, the thread of {@code SequencerLoop}.
  *
- * <p>All three access the rollup's chain through {@code RollupBlocks}. {@code ClockBlocks}
+ * <p>All three access the rollup's chain through {@code RollupBlocks}. {@code StandaloneBlocks}
  * implements it for a standalone rollup, and {@code OpBlocks} for an OP rollup.
  *
  * <p>No subpackage depends on this package, and each uses only those after it in this list: {@code

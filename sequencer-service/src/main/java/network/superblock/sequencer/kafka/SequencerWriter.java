@@ -37,7 +37,7 @@ public final class SequencerWriter implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SequencerWriter.class);
 
   /** The delivery timeout, longer than any expected Kafka outage. */
-  private static final Duration PATIENCE = Duration.ofDays(7);
+  private static final Duration TIMEOUT = Duration.ofDays(7);
 
   private final TopicWriter writer;
   private final HeadSigner heads;
@@ -49,7 +49,7 @@ public final class SequencerWriter implements AutoCloseable {
   public SequencerWriter(TopicClients topics, HeadSigner heads, RecentHeadsFile recent) {
     this.recent = recent;
     this.heads = heads;
-    this.writer = topics.writer("sequencer", PATIENCE);
+    this.writer = topics.writer("sequencer", TIMEOUT);
   }
 
   public void send(Term term, ProtocolMessage message) {

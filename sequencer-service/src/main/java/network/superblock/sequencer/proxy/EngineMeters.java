@@ -33,7 +33,7 @@ final class EngineMeters {
   EngineMeters(MeterRegistry meters, SequencerMonitor monitor, InstantSource clock) {
     this.monitor = monitor;
     this.clock = clock;
-    this.noResponse = meters.counter("superblock.sequencer.engine.unanswered");
+    this.noResponse = meters.counter("superblock.sequencer.engine.no.response");
     for (var kind : EngineCall.Kind.values()) {
       exported.put(
           kind,

@@ -43,7 +43,7 @@ final class BlocksHealth implements HealthIndicator {
     monitor.forkWarning().ifPresent(it -> health.withDetail("forkWarning", it));
     var trouble = standstill(report, age);
     if (monitor.isDisabled()) {
-      report.outOfStep().ifPresent(why -> health.withDetail("resting", why));
+      report.outOfSync().ifPresent(why -> health.withDetail("outOfSync", why));
     } else {
       trouble =
           trouble
@@ -51,7 +51,7 @@ final class BlocksHealth implements HealthIndicator {
               .or(monitor::gasLimitObjection)
               .or(registration::fault)
               .or(() ->
-                  ofLeader(report.outOfStep().map(why -> "the sequencer takes no xT: " + why)));
+                  ofLeader(report.outOfSync().map(why -> "the sequencer takes no xT: " + why)));
     }
     trouble.ifPresent(reason -> health.down().withDetail("reason", reason));
     return health.build();
@@ -64,12 +64,12 @@ final class BlocksHealth implements HealthIndicator {
 
   private Optional<String> standstill(SequencerReport report, Optional<Duration> age) {
     if (age.isEmpty()) {
-      return Optional.of("the rollup makes no blocks yet: " + report.outOfStep().orElse(""));
+      return Optional.of("the rollup makes no blocks yet: " + report.outOfSync().orElse(""));
     }
     if (age.get().compareTo(TOLERATED.plusSeconds(report.blockTime())) > 0) {
       var why =
           report
-              .outOfStep()
+              .outOfSync()
               .filter(_ -> monitor.holdsBlock())
               .orElse("look at its execution client and at the alarms");
       return Optional.of(
@@ -85,14 +85,14 @@ final class BlocksHealth implements HealthIndicator {
           "the block store rejects %s; see docs/operators/alerts.md, \"A rejected block\""
               .formatted(report.rejection().get()));
     }
-    var waiting = report.blocksKeptBack() + report.blocksWithoutVerdict();
+    var waiting = report.blocksWithheld() + report.blocksWithoutVerdict();
     if (blockTime.multipliedBy(waiting - 1).compareTo(TOLERATED) > 0) {
       return Optional.of(
           "the rollup's last %d blocks are not accepted: %s"
               .formatted(
                   waiting,
                   report
-                      .outOfStep()
+                      .outOfSync()
                       .orElse("look at Kafka, block-store-service and the verifying client")));
     }
     return Optional.empty();

@@ -90,8 +90,8 @@ public final class SequencerMonitor {
       meters.counter("superblock.sequencer.alarms", "kind", kind.getSimpleName());
     }
     gauge("superblock.sequencer.outstanding", s -> s.outstanding().size());
-    gauge("superblock.sequencer.kept.back", SequencerStatus::keptBack);
-    gauge("superblock.sequencer.in.step", s -> outOfStep(s).isEmpty() ? 1 : 0);
+    gauge("superblock.sequencer.withheld", SequencerStatus::withheld);
+    gauge("superblock.sequencer.in.sync", s -> outOfSync(s).isEmpty() ? 1 : 0);
   }
 
   /** Records that no sequencer runs although one should, and why. */
@@ -227,7 +227,7 @@ public final class SequencerMonitor {
       last = List.copyOf(alarms);
     }
     return status
-        .map(s -> SequencerReports.of(chain, blockTime, s, outOfStep(s), last))
+        .map(s -> SequencerReports.of(chain, blockTime, s, outOfSync(s), last))
         .orElseGet(() ->
             SequencerReports.waiting(
                 chain,
@@ -241,8 +241,8 @@ public final class SequencerMonitor {
    * Returns why the sequencer is out of sync. A registration fault takes priority as the root
    * cause: an unregistered sequencer cannot even read its own election claim.
    */
-  private Optional<String> outOfStep(SequencerStatus now) {
-    return unknownFork.or(() -> now.outOfStep().map(reason -> registration.fault().orElse(reason)));
+  private Optional<String> outOfSync(SequencerStatus now) {
+    return unknownFork.or(() -> now.outOfSync().map(reason -> registration.fault().orElse(reason)));
   }
 
   public RecentEvents<SequencerStreamEvent> events() {

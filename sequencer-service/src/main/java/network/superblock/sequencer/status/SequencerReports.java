@@ -20,7 +20,7 @@ final class SequencerReports {
       ChainId chain,
       Duration blockTime,
       SequencerStatus status,
-      Optional<String> outOfStep,
+      Optional<String> outOfSync,
       List<AlarmReport> alarms) {
     return new SequencerReport(
         chain,
@@ -29,9 +29,9 @@ final class SequencerReports {
         Optional.of(status.timestamp()),
         blockTime.toSeconds(),
         status.maxBlockDelay().map(Duration::toMillis),
-        outOfStep,
+        outOfSync,
         status.outstanding(),
-        status.keptBack(),
+        status.withheld(),
         status.awaitingVerdict(),
         status
             .rejection()

@@ -18,7 +18,7 @@ class SequencerRestartTest {
 
   @Test
   void beforeItsVote() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.blocksDue(1);
     rollup.holdClient();
     rollup.start("x");
@@ -26,7 +26,7 @@ class SequencerRestartTest {
     rollup.blocksDue(1);
     rollup.readTopics();
     assertThat(rollup.lastSent(VoteWithdrawn.class).number()).isEqualTo(new VoteNumber(1));
-    assertThat(rollup.status().keptBack()).isEqualTo(1);
+    assertThat(rollup.status().withheld()).isEqualTo(1);
     rollup.release();
     rollup.assertSentUpTo(2);
     var vote = rollup.lastSent(Vote.class);
@@ -38,7 +38,7 @@ class SequencerRestartTest {
 
   @Test
   void afterItsVoteWhichIsTakenBack() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.start("x");
     rollup.restart();
     rollup.readTopics();
@@ -51,7 +51,7 @@ class SequencerRestartTest {
 
   @Test
   void afterItsVoteWhichHasCounted() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     rollup.start("x");
     rollup.restart();
@@ -66,7 +66,7 @@ class SequencerRestartTest {
 
   @Test
   void afterTheDecision() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.blocksDue(1);
     rollup.start("x");
     rollup.commit("x");
@@ -82,7 +82,7 @@ class SequencerRestartTest {
 
   @Test
   void afterTheDecisionInASlotThatIsSealed() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.start("x");
     rollup.commit("x");
     rollup.seal();
@@ -98,7 +98,7 @@ class SequencerRestartTest {
 
   @Test
   void whileABlockIsBuilt() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.start("x");
     rollup.commit("x");
     rollup.holdClient();
@@ -112,7 +112,7 @@ class SequencerRestartTest {
 
   @Test
   void afterTheClientHasAdoptedABlockThatIsNotSent() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     adoptWithoutSending(rollup);
     rollup.restart();
@@ -123,7 +123,7 @@ class SequencerRestartTest {
 
   @Test
   void afterTheClientHasAdoptedABlockWithAnXtThatIsNotSent() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     rollup.start("x");
     rollup.commit("x");
@@ -136,7 +136,7 @@ class SequencerRestartTest {
 
   @Test
   void doesNotReplaceASentBlockThatHoldsTheXt() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     rollup.start("x");
     rollup.commit("x");
@@ -149,7 +149,7 @@ class SequencerRestartTest {
 
   @Test
   void offersARejectedBlockAgain() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.blocksDue(1);
     rollup.acceptAll();
     rollup.client.offer("bad");
@@ -165,7 +165,7 @@ class SequencerRestartTest {
 
   @Test
   void givesAClientItsLastBlocksBack() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     rollup.blocksDue(5);
     rollup.client.lose(5);
@@ -179,7 +179,7 @@ class SequencerRestartTest {
 
   @Test
   void givesARestartedClientItsLastBlocksBack() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.blocksDue(5);
     rollup.start("x");
     rollup.commit("x");
@@ -192,7 +192,7 @@ class SequencerRestartTest {
 
   @Test
   void bringsANewClientToTheAcceptedBlock() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     for (var i = 0; i < 6; i++) {
       rollup.blocksDue(50);
       rollup.acceptAll();
@@ -214,7 +214,7 @@ class SequencerRestartTest {
   /** Readers refuse the records of a key that was rotated, and so does the sequencer itself. */
   @Test
   void sendsABlockWithAnXtAgainIfItsOwnRecordsAreGone() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     rollup.start("x");
     rollup.commit("x");
@@ -241,7 +241,7 @@ class SequencerRestartTest {
   /** The power fails while Kafka is away, so only the file knows the block with the xT. */
   @Test
   void anXtSurvivesTheLossOfItsBlockAndTwoRestarts() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.start("x");
     rollup.commit("x");
     rollup.client.offer("a");

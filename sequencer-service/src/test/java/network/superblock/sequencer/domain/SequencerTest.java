@@ -41,11 +41,11 @@ class SequencerTest {
     assertThat(rollup.client.contentOf(1)).isEqualTo("a");
     assertThat(rollup.blocksSent()).isEmpty();
     assertThat(rollup.status().state()).isEqualTo(new Waiting(WaitReason.READING));
-    assertThat(rollup.status().keptBack()).isEqualTo(2);
+    assertThat(rollup.status().withheld()).isEqualTo(2);
   }
 
   @Test
-  void sendsWhatWasKeptBackOnceASlotNamesIt() {
+  void sendsWhatWasWithheldOnceASlotNamesIt() {
     var rollup = TestRollup.started();
     rollup.blocksDue(2);
     rollup.readTopics();
@@ -54,7 +54,7 @@ class SequencerTest {
     rollup.blocksDue(1);
     rollup.assertSentUpTo(3);
     assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
-    assertThat(rollup.status().keptBack()).isZero();
+    assertThat(rollup.status().withheld()).isZero();
   }
 
   @Test
@@ -74,7 +74,7 @@ class SequencerTest {
 
   @Test
   void goesOnWithBlocksInASlotThatDoesNotNameIt() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.startSlot(SlotOpening.VERSION, PEER);
     assertThat(rollup.status().state()).isEqualTo(new Waiting(WaitReason.NOT_NAMED));
     rollup.blocksDue(1);
@@ -84,7 +84,7 @@ class SequencerTest {
   /** Readers refuse blocks while a key is exchanged, and then miss the parent of the next one. */
   @Test
   void sendsLostBlocksAgainAndTakesNoneBack() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     rollup.start("x");
     rollup.commit("x");
@@ -105,7 +105,7 @@ class SequencerTest {
 
   @Test
   void repeatsOnlyOneBlockForAStoreThatWasAway() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.blocksDue(3);
     rollup.startSlot();
     rollup.startSlot();
@@ -117,7 +117,7 @@ class SequencerTest {
 
   @Test
   void skipsTheBlocksUpToANewAnchor() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.blocksDue(100);
     rollup.anchorAtHead();
     rollup.startSlot();
@@ -127,7 +127,7 @@ class SequencerTest {
 
   @Test
   void takesNoXtFromAPublisherWithANewerProtocol() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.startSlot(SlotOpening.VERSION + 1, US, PEER);
     rollup.start("x");
     rollup.blocksDue(1);
@@ -139,7 +139,7 @@ class SequencerTest {
 
   @Test
   void votesWithACandidateBlock() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     rollup.start("x");
     var candidate = rollup.lastSent(CandidateBlock.class);
@@ -154,7 +154,7 @@ class SequencerTest {
 
   @Test
   void buildsWhatWasDecidedBeforeTheMempool() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     rollup.start("x");
     rollup.commit("x");
@@ -171,7 +171,7 @@ class SequencerTest {
 
   @Test
   void neverTakesALegOfARunningXtFromTheMempool() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("x");
     rollup.client.offer("a");
     rollup.start("x");
@@ -181,7 +181,7 @@ class SequencerTest {
 
   @Test
   void votesAgainstAnXtThatFails() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     var why = new VoteRefusal(Cause.EXECUTION_FAILED, "reverted");
     rollup.client.execution = _ -> new SimulationResult.Failed(why);
     rollup.start("x");
@@ -192,7 +192,7 @@ class SequencerTest {
 
   @Test
   void aFailedBeginBlamesNoXtAndRaisesOneAlarm() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     var why = new VoteRefusal(Cause.MAILBOX_FAILED, "out of gas");
     rollup.client.execution = _ -> new SimulationResult.Failed(why);
     rollup.start("x");
@@ -206,7 +206,7 @@ class SequencerTest {
 
   @Test
   void votesAgainstWhileTheClientIsAway() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.holdClient();
     rollup.start("x");
     rollup.answerHeld(new CommandResponse.Failed("away"));
@@ -216,7 +216,7 @@ class SequencerTest {
 
   @Test
   void doesNotVoteRightBeforeABlock() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.advance(Duration.ofMillis(901));
     rollup.start("x");
     assertThat(rollup.sent).isEmpty();
@@ -271,7 +271,7 @@ class SequencerTest {
   }
 
   private static TestRollup afterABlockThatTook(Duration time) {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.holdClient();
     rollup.blockDue();
     rollup.advance(time);
@@ -281,7 +281,7 @@ class SequencerTest {
 
   @Test
   void putsADueBlockBeforeARun() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.advance(Duration.ofMillis(500));
     rollup.holdClient();
     rollup.start("x");
@@ -295,7 +295,7 @@ class SequencerTest {
 
   @Test
   void takesAVoteBackWhenABlockIsDue() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.start("x");
     rollup.blockDue();
     assertThat(rollup.lastSent(VoteWithdrawn.class).number()).isEqualTo(new VoteNumber(1));
@@ -309,7 +309,7 @@ class SequencerTest {
 
   @Test
   void adoptsTheCandidateBlockIfTheWithdrawalCameTooLate() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     rollup.start("x");
     rollup.blockDue();
@@ -322,13 +322,13 @@ class SequencerTest {
   }
 
   @Test
-  void keepsBlocksBackWhileAVoteHasNoAnswer() {
-    var rollup = TestRollup.inStep();
+  void withholdsBlocksWhileAVoteHasNoResponse() {
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     rollup.start("x");
     rollup.blocksDue(3);
     assertThat(rollup.client.head().ref().number().value()).isEqualTo(3);
-    assertThat(rollup.status().keptBack()).isEqualTo(3);
+    assertThat(rollup.status().withheld()).isEqualTo(3);
     assertThat(rollup.blocksSent()).isEmpty();
     rollup.release();
     rollup.assertSentUpTo(3);
@@ -337,8 +337,8 @@ class SequencerTest {
   }
 
   @Test
-  void sendsWhatWasKeptBackAfterADecisionAgainst() {
-    var rollup = TestRollup.inStep();
+  void sendsWhatWasWithheldAfterADecisionAgainst() {
+    var rollup = TestRollup.inSync();
     rollup.start("x");
     rollup.blocksDue(3);
     rollup.abort("x");
@@ -347,8 +347,8 @@ class SequencerTest {
   }
 
   @Test
-  void replacesWhatWasKeptBackByTheCandidateBlock() {
-    var rollup = TestRollup.inStep();
+  void replacesWhatWasWithheldByTheCandidateBlock() {
+    var rollup = TestRollup.inSync();
     rollup.start("w");
     rollup.commit("w");
     rollup.start("x");
@@ -362,19 +362,19 @@ class SequencerTest {
 
   @Test
   void countsOnlyTheAnswerToItsLastWithdrawal() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.start("x");
     rollup.blocksDue(1);
     var response = new VoteReleased(rollup.instanceOf("x"), US, new VoteNumber(1));
     rollup.read(response);
     rollup.blocksDue(1);
     rollup.read(response);
-    assertThat(rollup.status().keptBack()).isEqualTo(1);
+    assertThat(rollup.status().withheld()).isEqualTo(1);
   }
 
   @Test
   void owesTheXtsOfASealedSlotUntilItsBlocksAreAccepted() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.start("x");
     rollup.commit("x");
     rollup.seal();
@@ -388,7 +388,7 @@ class SequencerTest {
 
   @Test
   void doesWithoutTheMempoolIfThatTakesTooLong() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     rollup.start("x");
     rollup.commit("x");
@@ -402,7 +402,7 @@ class SequencerTest {
 
   @Test
   void waitsForTheMempoolAfterABlockWithoutIt() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.client.offer("a");
     for (var i = 0; i < 2; i++) {
       rollup.holdClient();
@@ -416,7 +416,7 @@ class SequencerTest {
 
   @Test
   void asksAClientThatFailsAgainAndSaysSoOnce() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.holdClient();
     rollup.blockDue();
     rollup.answerHeld(new CommandResponse.Failed("syncing"));
@@ -430,20 +430,20 @@ class SequencerTest {
 
   @Test
   void stopsWhenAnotherProcessIsTheSequencer() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.start("x");
     rollup.blockDue();
     rollup.claimByAnother();
     rollup.blocksDue(1);
     assertThat(rollup.alarms).hasSize(1).first().isInstanceOf(SequencerAlert.Replaced.class);
     assertThat(rollup.client.head().ref().number().value()).isZero();
-    assertThat(rollup.status().outOfStep()).isPresent();
+    assertThat(rollup.status().outOfSync()).isPresent();
     assertThat(rollup.status().state()).isInstanceOf(BuildingLocked.class);
   }
 
   @Test
   void readsItsTopicsTwiceWithoutHarm() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.start("x");
     rollup.commit("x");
     rollup.blocksDue(2);
@@ -458,10 +458,10 @@ class SequencerTest {
 
   @Test
   void sendsAtMost64BlocksAheadOfTheVerdicts() {
-    var rollup = TestRollup.inStep();
+    var rollup = TestRollup.inSync();
     rollup.blocksDue(100);
     assertThat(rollup.blocksSent()).hasSize(64);
-    assertThat(rollup.status().keptBack()).isEqualTo(36);
+    assertThat(rollup.status().withheld()).isEqualTo(36);
     assertThat(rollup.client.head().ref().number().value()).isEqualTo(100);
     rollup.acceptAll();
     rollup.assertSentUpTo(100);

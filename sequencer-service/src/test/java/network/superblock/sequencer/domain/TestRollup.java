@@ -154,7 +154,7 @@ public final class TestRollup {
   }
 
   /** A rollup that has started and that slot 1 names. */
-  public static TestRollup inStep() {
+  public static TestRollup inSync() {
     var rollup = new TestRollup();
     rollup.startSlot();
     rollup.readTopics();
@@ -309,7 +309,7 @@ public final class TestRollup {
   public void blocksDue(int count) {
     for (var i = 0; i < count; i++) {
       blockDue();
-      advance(SequencerTable.ANSWER_PATIENCE);
+      advance(SequencerTable.RESPONSE_TIMEOUT);
     }
   }
 

@@ -48,7 +48,7 @@ class PreconfirmationWriterIT {
           key.address(),
           countingSigner(),
           network.closing(
-              network.beanOf(SENDER, TopicClients.class).writer("test", TestNetwork.PATIENCE)));
+              network.beanOf(SENDER, TopicClients.class).writer("test", TestNetwork.TIMEOUT)));
 
   @Test
   void signsNoHeightAgainAfterARewindOfAnyDepth() {

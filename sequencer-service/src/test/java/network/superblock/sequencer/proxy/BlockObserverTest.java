@@ -29,7 +29,7 @@ class BlockObserverTest {
   }
 
   @Test
-  void comparesTheStateOnlyIfTheBlockHasNoPoolPart() {
+  void comparesTheStateOnlyIfTheBlockHasNoMempoolSection() {
     payloadOf(trial).put("stateRoot", Hash32.ZERO.toString());
     assertThat(BlockObserver.differenceOf(trial, own))
         .contains("its trial has a different stateRoot");

@@ -1,7 +1,7 @@
 package network.superblock.sequencer.proxy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -207,16 +207,16 @@ class EngineProxyTest {
     var release = new CompletableFuture<String>();
     responses = request -> request.contains(SECOND) ? release.join() : VALID;
     var moving = CompletableFuture.runAsync(() -> call(forkChoice(SECOND, "null")), threads);
-    await().atMost(PATIENCE).until(() -> received.size() == 2);
+    await().atMost(TIMEOUT).until(() -> received.size() == 2);
 
     var ours = new FutureTask<>(() -> assertDropped(FIRST), true);
     var waiting = Thread.ofPlatform().start(ours);
-    await().atMost(PATIENCE).until(() -> waiting.getState() == Thread.State.WAITING);
+    await().atMost(TIMEOUT).until(() -> waiting.getState() == Thread.State.WAITING);
     assertThat(call("{\"method\":\"eth_chainId\"}").status()).isEqualTo(200);
     release.complete(VALID);
 
     moving.join();
-    assertThat(ours).succeedsWithin(PATIENCE);
+    assertThat(ours).succeedsWithin(TIMEOUT);
   }
 
   @Test
@@ -237,7 +237,7 @@ class EngineProxyTest {
     call(forkChoice(FIRST, "{}"));
 
     var held = CompletableFuture.supplyAsync(() -> call(GET_PAYLOAD), threads);
-    await().atMost(PATIENCE).until(EngineProxyTest::isACallHeld);
+    await().atMost(TIMEOUT).until(EngineProxyTest::isACallHeld);
     proxy.setHandler((call, job, _) -> EngineResponse.error(call, 1, job.orElseThrow().id()));
 
     assertThat(held.join().text())
@@ -492,7 +492,7 @@ class EngineProxyTest {
   }
 
   private void buildOn(String parent) {
-    new JsonRpcClient(engine(), PATIENCE, 1 << 20, CallGuard.NONE, token, proxy.forkChoiceLock())
+    new JsonRpcClient(engine(), TIMEOUT, 1 << 20, CallGuard.NONE, token, proxy.forkChoiceLock())
         .call("engine_forkchoiceUpdatedV3", Map.of("headBlockHash", parent), Map.of());
   }
 

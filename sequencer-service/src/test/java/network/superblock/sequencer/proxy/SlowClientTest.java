@@ -1,7 +1,7 @@
 package network.superblock.sequencer.proxy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -157,7 +157,7 @@ class SlowClientTest {
       head = blockOf(NOW);
 
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(() -> assertThat(folder.resolve("mode")).hasContent("observe"));
     } finally {
       modes.stop();

@@ -10,8 +10,8 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
-import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.slot.domain.PublisherInput.InputRead;
 import network.superblock.slot.domain.SlotEvent.CutoverNear;
@@ -78,7 +78,7 @@ final class SlotDriver {
   void read(InputRead input, Instant now) {
     inputs.merge(input.partition(), input.offset() + 1, Math::max);
     var message = input.message();
-    if (!hasReadInputs && (message instanceof XtOffer || message instanceof XtWithdrawal)) {
+    if (!hasReadInputs && (message instanceof XtOffer || message instanceof XtCancellation)) {
       heldOffers.add(message);
     } else {
       on(new Received(message), now);

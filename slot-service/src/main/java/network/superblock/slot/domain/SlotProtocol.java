@@ -29,8 +29,8 @@ import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
-import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.slot.SlotOpening;
@@ -82,7 +82,7 @@ final class SlotProtocol {
       case When(StartingSlot s, SlotDue e) when e.slot().isAfter(s.ledger().sealed()) -> open(s, e);
       // P2: update the offered bundles and start the eligible ones.
       case When(InSlot s, Received(XtOffer e)) -> offer(s, List.of(e), now);
-      case When(InSlot s, Received(XtWithdrawal e)) -> offer(s, List.of(e), now);
+      case When(InSlot s, Received(XtCancellation e)) -> offer(s, List.of(e), now);
       case When(InSlot s, OffersReplayed(var messages)) -> offer(s, messages, now);
       // P3: count votes and candidate block verdicts.
       case When(InSlot s, Received(Vote vote)) when s.running().containsKey(vote.instance()) ->
@@ -127,7 +127,7 @@ final class SlotProtocol {
 
   private Step<SlotState, SlotRecord> open(StartingSlot s, SlotDue e) {
     var registered =
-        LedgerVerdicts.prepareNextSlot(s.ledger(), rules.patience())
+        LedgerVerdicts.prepareNextSlot(s.ledger(), rules.maxMissedSeals())
             .registered(e.rollups().anchors());
     return switch (registered.superblocks()) {
       case Superblocks.Valid _ -> write(Step.to(s), new StartSlot(opening(registered, e)));
@@ -162,8 +162,9 @@ final class SlotProtocol {
     for (var message : messages) {
       if (message instanceof XtOffer offer && offer.slot().equals(slot)) {
         offers = offers.with(offer);
-      } else if (message instanceof XtWithdrawal withdrawal && withdrawal.slot().equals(slot)) {
-        offers = offers.without(withdrawal.xt());
+      } else if (message instanceof XtCancellation cancellation
+          && cancellation.slot().equals(slot)) {
+        offers = offers.without(cancellation.xt());
       }
     }
     return startOrSeal(Step.to(s.with(s.openSlot().with(offers))), now);
@@ -255,7 +256,7 @@ final class SlotProtocol {
     ledger
         .rollups()
         .forEach((chain, rollup) -> {
-          if (rollup.missedSeals() < rules.patience() || rollup.outstanding().isEmpty()) {
+          if (rollup.missedSeals() < rules.maxMissedSeals() || rollup.outstanding().isEmpty()) {
             return;
           }
           var hasLeft = rollup.membership() != RollupLedger.Membership.ACTIVE;
@@ -278,7 +279,8 @@ final class SlotProtocol {
   private Step<SlotState, SlotRecord> close(Step<SlotState, SlotRecord> step) {
     return write(
         step,
-        SettlementCut.close(step.state().ledger(), rules.settleAfterSlots(), rules.patience()));
+        SettlementCut.close(
+            step.state().ledger(), rules.settleAfterSlots(), rules.maxMissedSeals()));
   }
 
   /** Returns true if the rollback is not applied yet and covers the ledger's last superblock. */

@@ -19,7 +19,7 @@ import network.superblock.service.kafka.TopicWriter;
  */
 public final class SlotLogWriter implements AutoCloseable {
 
-  private static final Duration HEARTBEAT_PATIENCE = Duration.ofMillis(300);
+  private static final Duration HEARTBEAT_TIMEOUT = Duration.ofMillis(300);
 
   private final TopicClients clients;
   private final TopicWriter heartbeats;
@@ -76,7 +76,7 @@ public final class SlotLogWriter implements AutoCloseable {
     // Append on another thread: the producer blocks while it lacks the topic's metadata.
     return CompletableFuture.completedFuture(heartbeat)
         .thenComposeAsync(heartbeats::append, Thread::startVirtualThread)
-        .orTimeout(HEARTBEAT_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .orTimeout(HEARTBEAT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .<Object>thenApply(position -> position)
         .exceptionallyCompose(_ -> appendAfterCheck(claim).thenApply(_ -> claim));
   }

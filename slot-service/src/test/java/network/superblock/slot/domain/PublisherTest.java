@@ -28,8 +28,8 @@ import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
 import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.slot.domain.PublisherInput.LogCaughtUp;
 import network.superblock.slot.domain.PublisherInput.TimePassed;
@@ -153,11 +153,11 @@ class PublisherTest {
   }
 
   @Test
-  void aNewLeaderStartsNoOfferThatWasWithdrawn() {
+  void aNewLeaderStartsNoOfferThatWasCancelled() {
     var one = voting();
-    var withdrawn = xt("withdrawn", A, B);
-    world.inputs.add(offer(FIRST_SLOT, withdrawn, 1));
-    world.inputs.add(new XtWithdrawal(FIRST_SLOT, withdrawn.id()));
+    var cancelled = xt("cancelled", A, B);
+    world.inputs.add(offer(FIRST_SLOT, cancelled, 1));
+    world.inputs.add(new XtCancellation(FIRST_SLOT, cancelled.id()));
     world.run(Duration.ofMillis(200));
 
     takeOverFrom(one);

@@ -48,8 +48,8 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.SlotRecord.VoteReleased;
 import network.superblock.protocol.message.SlotRecord.XtsOverdue;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.Decision;
@@ -183,7 +183,7 @@ class SlotProtocolTest {
         .thenNothing()
         .when(offer(SLOT, xt("first", B, C), 0))
         .when(offer(SLOT, AB, 1))
-        .when(new XtWithdrawal(SLOT, AB.id()))
+        .when(new XtCancellation(SLOT, AB.id()))
         .when(votesAgainst(FIRST, xt("first", B, C), B, Fixtures.REVERTED))
         .then(aborts(FIRST, xt("first", B, C), new AbortReason.VotedDown(B, Fixtures.REVERTED)));
   }
@@ -400,7 +400,7 @@ class SlotProtocolTest {
   void thePartnersOfARollupThatMissesTooManySealsSettleWithoutIt() {
     var scenario = seal(commit(voting(), FIRST, AB), SLOT);
     var slot = SLOT;
-    for (var missed = 1; missed <= RULES.patience(); missed++) {
+    for (var missed = 1; missed <= RULES.maxMissedSeals(); missed++) {
       assertThat(scenario.written()).noneMatch(XtsOverdue.class::isInstance);
       slot = slot.next();
       scenario.opens(slot, A, B, C);

@@ -50,7 +50,7 @@ class PublishingStatusController {
       case Behind _ -> PublishingState.BEHIND;
       case Stuck _ -> PublishingState.STUCK;
       case Halted _ -> PublishingState.HALTED;
-      case Unavailable _ -> PublishingState.AWAY;
+      case Unavailable _ -> PublishingState.UNAVAILABLE;
     };
   }
 }

@@ -87,8 +87,8 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
         INSERT INTO superblock_block SELECT added.slot, chain_id, b.number, b.hash
         FROM added, jsonb_populate_recordset(NULL::superblock_block, :blocks) b
       ), xts AS (
-        INSERT INTO superblock_xt SELECT slot, place - 1, id::bytea
-        FROM added, jsonb_array_elements_text(:xts) WITH ORDINALITY AS x(id, place)
+        INSERT INTO superblock_xt SELECT slot, position - 1, id::bytea
+        FROM added, jsonb_array_elements_text(:xts) WITH ORDINALITY AS x(id, position)
       )
       INSERT INTO superblock_event (type, number, hash, slot, reason, at)
       SELECT :event, * FROM added

@@ -65,12 +65,12 @@ class SettlementReviewTest {
   }
 
   @Test
-  void putsBackWhatAReorgTookAway() {
+  void restoresWhatAReorgTookAway() {
     agrees(new Scene().included(1, 19), new Reorged(number(1), hash(1)), FOLLOWED);
   }
 
   @Test
-  void putsBackEverythingThatAReorgTookAway() {
+  void restoresEverythingThatAReorgTookAway() {
     agrees(
         new Scene().included(1, 18).included(2, 19).included(3, 19).l1Published(1, 18),
         finalized(1, 18),

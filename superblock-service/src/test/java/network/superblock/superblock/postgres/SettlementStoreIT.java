@@ -85,7 +85,7 @@ class SettlementStoreIT {
   }
 
   @Test
-  void putsBackWhatWasReorged() {
+  void restoresWhatWasReorged() {
     apply(included(first));
     apply(new Reorged(first.number(), first.hash()));
 

@@ -60,29 +60,30 @@ class AbortedXtIT {
 
   @Test
   void aBridgeWithoutFundsAbortsOnBothChains() {
-    var reason = assertScreenedOut(bridge);
+    var reason = assertFailsSoloSimulation(bridge);
     assertVotedDown(reason, A, VoteRefusal.Cause.EXECUTION_FAILED);
     assertThat(reason.detail()).contains("ERC20InsufficientBalance");
   }
 
   @Test
   void anXtThatWaitsForAMessageThatNobodySendsAborts() {
-    assertVotedDown(assertScreenedOut(unsent), B, VoteRefusal.Cause.MESSAGE_MISSING);
+    assertVotedDown(assertFailsSoloSimulation(unsent), B, VoteRefusal.Cause.MESSAGE_MISSING);
   }
 
   @Test
   void aWriteThatNobodyReadsAborts() {
-    assertMailboxesDiffer(assertScreenedOut(unread));
+    assertMailboxesDiffer(assertFailsSoloSimulation(unread));
   }
 
   @Test
   void readsInAnotherOrderAbort() {
-    assertMailboxesDiffer(assertScreenedOut(disordered));
+    assertMailboxesDiffer(assertFailsSoloSimulation(disordered));
   }
 
   @Test
   void aWriteToAChainThatTakesNoPartAborts() {
-    assertVotedDown(assertScreenedOut(astray), A, VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT);
+    assertVotedDown(
+        assertFailsSoloSimulation(astray), A, VoteRefusal.Cause.WRITE_TO_NON_PARTICIPANT);
   }
 
   @Test
@@ -104,7 +105,7 @@ class AbortedXtIT {
   }
 
   /** Returns the reason of an xT that has held no rollup. */
-  private XtReason assertScreenedOut(Case sent) {
+  private XtReason assertFailsSoloSimulation(Case sent) {
     assertThat(eventsOf(sent.xt().end())).doesNotContain("STARTED");
     return assertLeftNoTrace(sent);
   }

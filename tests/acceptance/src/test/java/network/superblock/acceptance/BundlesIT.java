@@ -50,7 +50,7 @@ class BundlesIT {
   @Test
   void eachXtEndsAsItWouldAlone() throws SQLException {
     // Only covered xTs of one wallet share a bundle.
-    Credits.grant(network, Stream.of(0, 1, 2).map(it -> Accounts.user(it).address()).toList());
+    Reputations.grant(network, Stream.of(0, 1, 2).map(it -> Accounts.user(it).address()).toList());
     var demos = new Demos(network.devnet().endpoints().sequencers(), new SecureRandom());
     var numbered = create(demos, A, Fixtures.numberedPingCreation());
     var chainedOnA = create(demos, A, Fixtures.chainedPingCreation());

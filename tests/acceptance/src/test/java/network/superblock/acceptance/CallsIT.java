@@ -170,8 +170,8 @@ class CallsIT {
     return ProblemAssertions.assertRefused(() -> console.relayer().relay(order), status, name);
   }
 
-  private Problem assertRefused(JsonNode spoiled, int status, String name) {
-    var response = new RawHttp(console.url()).post("/api/v1/orders", spoiled.toString());
+  private Problem assertRefused(JsonNode corrupted, int status, String name) {
+    var response = new RawHttp(console.url()).post("/api/v1/orders", corrupted.toString());
     ProblemAssertions.assertProblem(response, status, name);
     return response.as(Problem.class);
   }

@@ -175,7 +175,7 @@ class CommittedXtIT {
    */
   private static void assertIsALife(List<Event> events) {
     var names = events.stream().map(Event::name).filter(name -> !name.equals("INCLUDED")).toList();
-    var begin = Math.max(0, Math.max(names.lastIndexOf("REQUEUED"), names.lastIndexOf("PUT_OFF")));
+    var begin = Math.max(0, Math.max(names.lastIndexOf("REQUEUED"), names.lastIndexOf("DEFERRED")));
     assertThat(names.subList(begin + 1, names.size())).isEqualTo(LIFE.subList(1, LIFE.size()));
     assertThat(names.getFirst()).isEqualTo(LIFE.getFirst());
   }

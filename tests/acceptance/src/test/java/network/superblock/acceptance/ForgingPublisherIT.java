@@ -173,7 +173,7 @@ public class ForgingPublisherIT {
     Await.within(LIMIT)
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(() ->
-            assertThat(AuditIT.audit(network, Exit.NO, "--patience=5s"))
+            assertThat(AuditIT.audit(network, Exit.NO, "--lag-timeout=5s"))
                 .contains("split-xt: Rollup %s has run xT %s".formatted(A, xt.id()))
                 .contains("rollup %s went on without it".formatted(B)));
     assertThat(network.rollup(B).minedNonce(user)).isZero();

@@ -6,9 +6,9 @@ import static network.superblock.market.TraderRole.MOVER;
 import static network.superblock.market.TraderRole.NEWCOMER;
 import static network.superblock.market.TraderRole.NONCE_THIEF;
 import static network.superblock.market.TraderRole.ONE_BLOCK;
-import static network.superblock.market.TraderRole.PLAIN_SWAPPER;
 import static network.superblock.market.TraderRole.RELAYED_SWAPPER;
 import static network.superblock.market.TraderRole.ROUTED_SWAPPER;
+import static network.superblock.market.TraderRole.SPONSORED_SWAPPER;
 import static network.superblock.market.TraderRole.SWAPPER;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,11 +58,17 @@ class MarketIT {
             .with(RELAYED_SWAPPER, 1)
             .with(NEWCOMER, 1)
             .with(ROUTED_SWAPPER, 1)
-            .with(PLAIN_SWAPPER, 1);
+            .with(SPONSORED_SWAPPER, 1);
     try (var market = Market.open(network.forMarket(), crowd, SEED)) {
       market.start();
       awaitCommits(
-          market, Instant.MIN, SWAPPER, RELAYED_SWAPPER, NEWCOMER, ROUTED_SWAPPER, PLAIN_SWAPPER);
+          market,
+          Instant.MIN,
+          SWAPPER,
+          RELAYED_SWAPPER,
+          NEWCOMER,
+          ROUTED_SWAPPER,
+          SPONSORED_SWAPPER);
       Await.within(LIMIT)
           .untilAsserted(() ->
               assertThat(market.trades())

@@ -121,14 +121,14 @@ class PlanningNodeIT {
   }
 
   @Test
-  void aRingOfThreeRollupsCommitsWithAndWithoutAScreening() {
+  void aRingOfThreeRollupsCommitsWithAndWithoutASoloSimulation() {
     var user = Accounts.user(4);
     var ring = List.of(A, B, C);
     var labels = List.of(Bytes.fromHex("01"));
 
     for (var isCovered : List.of(false, true)) {
       if (isCovered) {
-        network.earnCredit(user, 6 * 300_000, A, B, C);
+        network.earnReputation(user, 6 * 300_000, A, B, C);
       }
       var builder = network.demos().newXt();
       for (var i = 0; i < 3; i++) {
@@ -255,7 +255,7 @@ class PlanningNodeIT {
   }
 
   private static double awaitFailedCallsOfC(URI queue, double least) {
-    var pattern = Pattern.compile("planning_calls_total.*\"" + C + "\".*\"silent\".*} (.*)");
+    var pattern = Pattern.compile("planning_calls_total.*\"" + C + "\".*\"unresponsive\".*} (.*)");
     Callable<Double> count =
         () ->
             pattern

@@ -168,7 +168,7 @@ class RegistryChangeIT {
   private RegisteredRollup entry(Rollup rollup, String endpoint) {
     return new RegisteredRollup(
         C,
-        RollupKind.OWN_CLOCK,
+        RollupKind.STANDALONE,
         Accounts.owner().address(),
         genesisOf(joining),
         rollup.sequencer().address(),

@@ -3,9 +3,9 @@ package network.superblock.acceptance;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.eventsOf;
+import static network.superblock.protocol.queue.StatusName.CANCELLED;
+import static network.superblock.protocol.queue.StatusName.CANCELLING;
 import static network.superblock.protocol.queue.StatusName.QUEUED;
-import static network.superblock.protocol.queue.StatusName.WITHDRAWING;
-import static network.superblock.protocol.queue.StatusName.WITHDRAWN;
 import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,23 +46,23 @@ class SubmissionIT {
 
     network.finalized(xt.id());
     assertIsKnown(xt);
-    assertRefused(() -> network.queue().xts().withdrawAsOperator(xt.id()), 409, "not-queued");
+    assertRefused(() -> network.queue().xts().cancelAsOperator(xt.id()), 409, "not-queued");
     assertThat(eventsOf(network.report(xt.id()))).containsOnlyOnce("QUEUED");
   }
 
   @Test
-  void aQueuedXtCanBeWithdrawn() {
-    var withdrawn = behindANonceGap();
-    network.submit(withdrawn);
+  void aQueuedXtCanBeCancelled() {
+    var cancelled = behindANonceGap();
+    network.submit(cancelled);
 
-    assertThat(network.queue().xts().withdrawAsOperator(withdrawn.id()).status())
-        .isIn(WITHDRAWING, WITHDRAWN);
+    assertThat(network.queue().xts().cancelAsOperator(cancelled.id()).status())
+        .isIn(CANCELLING, CANCELLED);
 
-    var report = network.waitFor(withdrawn.id(), WITHDRAWN);
+    var report = network.waitFor(cancelled.id(), CANCELLED);
     assertThat(eventsOf(report)).doesNotContain("STARTED");
-    assertThat(network.queue().xts().withdrawAsOperator(withdrawn.id()).status())
-        .isEqualTo(WITHDRAWN);
-    for (var leg : withdrawn.transactions()) {
+    assertThat(network.queue().xts().cancelAsOperator(cancelled.id()).status())
+        .isEqualTo(CANCELLED);
+    for (var leg : cancelled.transactions()) {
       for (var transaction : leg.transactions()) {
         assertThat(network.rollup(leg.chain()).receipt(transaction)).isEmpty();
       }

@@ -206,7 +206,7 @@ public class TestDevnet implements AutoCloseable {
   }
 
   /** Has the user pay at least this much gas in one xT, whose legs call the precompile BLAKE2F. */
-  public void earnCredit(DevKey user, long gas, ChainId... chains) {
+  public void earnReputation(DevKey user, long gas, ChainId... chains) {
     var blake2f = Optional.of(Address.fromHex("%040x".formatted(9)));
     var rounds = gas / chains.length;
     var input = Bytes.fromHex("%08x".formatted(rounds) + "00".repeat(209));

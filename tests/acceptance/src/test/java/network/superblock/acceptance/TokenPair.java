@@ -99,7 +99,7 @@ public final class TokenPair {
   }
 
   /** Signs an ordinary transaction, which moves tokens to the same user on B. */
-  public SignedTransaction plainTransfer(
+  public SignedTransaction sponsoredTransfer(
       DevKey user, long nonce, long amount, long feeCap, long tip) {
     var body =
         Transaction.call(

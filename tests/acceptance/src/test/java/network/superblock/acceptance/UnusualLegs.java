@@ -180,7 +180,7 @@ final class UnusualLegs {
   private List<XtRequest> commitThree(DevKey user, LongFunction<Calls> calls) {
     var first = sign(user, calls.apply(0), 0);
     commit(List.of(first), false);
-    network.earnCredit(user, 4 * GAS, A, B);
+    network.earnReputation(user, 4 * GAS, A, B);
     var second = sign(user, calls.apply(1), 0);
     var third = sign(user, calls.apply(2), 1);
     commit(List.of(second, third), true);
@@ -204,7 +204,7 @@ final class UnusualLegs {
     xts.forEach(network::submit);
     for (var xt : xts) {
       network.waitFor(xt.id(), INCLUDED);
-      assertThat(Credits.hasCovered(network, xt.id())).isEqualTo(isCovered);
+      assertThat(Reputations.hasCovered(network, xt.id())).isEqualTo(isCovered);
       assertThat(accesses(xt, A)).hasExactlyElementsOfTypes(Written.class, Consumed.class);
       assertThat(accesses(xt, B)).hasExactlyElementsOfTypes(Consumed.class, Written.class);
     }

@@ -25,12 +25,12 @@ class ContinuousBlocksIT {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "sequencer-crash, ContinuousBlocks, P0_NewLeader P2_StartSC P3_Commit P4_ReadVote P5_Abort"
-        + " Q3_Vote Q5_ReadDecided Q6_MakeBlock Q7_Withdraw Q7_ReadReleased Q8_KeepBack Restart",
+        + " Q3_Vote Q5_ReadDecided Q6_MakeBlock Q7_Withdraw Q7_ReadReleased Q8_Withhold Restart",
     "rejected-block, ContinuousBlocks, RejectBlock Q9_Mended",
     "settlement, ContinuousBlocks, P7_Seal P8_P9_Close",
     "ring, ContinuousBlocks, P7_Seal P8_P9_Close",
-    "away, ContinuousBlocks, LosePatience P8_P9_Close",
-    "liar, ContinuousBlocks, LieInAVote SendAnyBlock AcceptCandidate LosePatience",
+    "away, ContinuousBlocks, ExceedMissedSeals P8_P9_Close",
+    "liar, ContinuousBlocks, LieInAVote SendAnyBlock AcceptCandidate ExceedMissedSeals",
     "lying-votes, ContinuousBlocks, LieInAVote WithdrawForNoReason SendAnyBlock",
     "lost-records, SlotTopic, Lose ReadAgain Begin",
     "dishonest-publisher, DishonestPublisher, Q1_ReadOpening Q5_ReadCommit Restart LoseBlocks",

@@ -20,8 +20,8 @@ class PlannedCommitIT {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "PlannedMessages, Find Vote Commit",
-    "PlannedBundles, PlanBatch PlanSuspect Screen Vote Change NewAttributes Commit OfferPrefix",
-    "Credit, TailLeavesPlan PrefixCommits PrefixEnds SuspectCommits SuspectFails SuspectEnds",
+    "PlannedBundles, PlanBatch PlanThrottled SoloSimulation Vote Change NewAttributes Commit OfferPrefix",
+    "Reputation, TailLeavesPlan PrefixCommits PrefixEnds ThrottledCommits ThrottledFails ThrottledEnds",
   })
   void everyHistoryIsSafe(String module, String actions) {
     var result = new Tlc(directory, module).check(configurationOf(module));
@@ -36,7 +36,7 @@ class PlannedCommitIT {
     "PlannedMessages, MaxSteps = 2",
     "PlannedBundles, Count = 3",
     "PlannedBundles, MaxChanges = 3; MaxErrors = 1",
-    "Credit, MaxPaid = 12",
+    "Reputation, MaxPaid = 12",
   })
   void everyLongerHistoryIsSafe(String module, String bounds) {
     var result = check(module, "none", bounds.split("; "));
@@ -74,15 +74,15 @@ class PlannedCommitIT {
   @CsvSource({
     "a sequencer trusts the plan, MaxErrors = 0, OwnDecision",
     "an xT aborts in its batch, MaxErrors = 0, OwnDecision",
-    "screening simulates the draft, MaxErrors = 0, OwnDecision",
-    "screening leaves out the draft, MaxErrors = 0, OwnDecision",
+    "a solo simulation simulates the draft, MaxErrors = 0, OwnDecision",
+    "a solo simulation leaves out the draft, MaxErrors = 0, OwnDecision",
     "the first vote 0 sets the prefix, MaxErrors = 0, PrefixCommits",
     "the xTs behind the first keep their messages, MaxErrors = 0, PrefixCommits",
-    "a stale plan makes a suspect, MaxErrors = 0, StaleIsFree",
+    "a stale plan makes a throttled xT, MaxErrors = 0, StaleIsFree",
     "a vote names only its parent, MaxErrors = 0, StaleIsFree",
     "the xT that leaves a fresh plan is at fault, MaxErrors = 0, OnlyLiarsPay",
-    "a suspect runs behind a draft, MaxErrors = 0, OnlyLiarsPay",
-    "a suspect is at fault on a stale plan, MaxErrors = 1, OnlyLiarsPay",
+    "a throttled xT runs behind a draft, MaxErrors = 0, OnlyLiarsPay",
+    "a throttled xT is at fault on a stale plan, MaxErrors = 1, OnlyLiarsPay",
   })
   void everyRuleForBundlesIsNeeded(String fault, String bound, String property) {
     assertThat(check("PlannedBundles", fault, bound).violated()).hasValue(property);
@@ -90,24 +90,24 @@ class PlannedCommitIT {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "an xT reserves no credit, WasteIsPaid",
-    "a fault costs no credit, WasteIsPaid",
-    "a suspect may expire for free, WasteIsPaid",
+    "an xT reserves no reputation, WasteIsPaid",
+    "a fault costs no reputation, WasteIsPaid",
+    "a throttled xT may expire for free, WasteIsPaid",
     "an xT of the prefix may expire for free, WasteIsPaid",
     "the back-off counts only the gas of the tail, FixedShare",
-    "a suspect does not wait for the tail, FixedShare",
+    "a throttled xT does not wait for the tail, FixedShare",
   })
-  void everyRuleForCreditIsNeeded(String fault, String property) {
-    assertThat(check("Credit", fault).violated()).hasValue(property);
+  void everyRuleForReputationIsNeeded(String fault, String property) {
+    assertThat(check("Reputation", fault).violated()).hasValue(property);
   }
 
   /** The last row shows that an attacker wastes a whole bundle for each small xT that it pays. */
   @ParameterizedTest(name = "{0}: {3}")
   @CsvSource({
     "PlannedMessages, a leg looks at its answer before it asks, MaxSteps = 0, WrittenBeforeRead",
-    "PlannedBundles, the planning node errs about a suspect, MaxErrors = 2, OnlyLiarsPay",
-    "Credit, a victim expires while the tail is out, MaxPaid = 5, VictimIsFree",
-    "Credit, none, Factor = 3, WasteIsPaid",
+    "PlannedBundles, the planning node errs about a throttled xT, MaxErrors = 2, OnlyLiarsPay",
+    "Reputation, a victim expires while the tail is out, MaxPaid = 5, VictimIsFree",
+    "Reputation, none, Factor = 3, WasteIsPaid",
   })
   void noRulePreventsTheseHistories(String module, String fault, String bound, String property) {
     assertThat(check(module, fault, bound).violated()).hasValue(property);

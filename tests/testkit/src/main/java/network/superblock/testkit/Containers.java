@@ -31,7 +31,7 @@ final class Containers {
             .withEnv("KAFKA_AUTO_CREATE_TOPICS_ENABLE", "false")
             // Disable time-based retention, because records have the test clock's old timestamps.
             .withEnv("KAFKA_LOG_RETENTION_MS", "-1")
-            .withStartupTimeout(TestNetwork.PATIENCE);
+            .withStartupTimeout(TestNetwork.TIMEOUT);
     kafka.start();
     return kafka.getBootstrapServers();
   }
@@ -44,7 +44,7 @@ final class Containers {
             .withPassword("postgres")
             .withDatabaseName("postgres")
             .withEnv("POSTGRES_HOST_AUTH_METHOD", "trust")
-            .withStartupTimeout(TestNetwork.PATIENCE);
+            .withStartupTimeout(TestNetwork.TIMEOUT);
     postgres.start();
     if (!Set.of("localhost", "127.0.0.1").contains(postgres.getHost())) {
       throw new IllegalStateException(

@@ -143,7 +143,7 @@ public final class RawTopics implements AutoCloseable {
     try (var admin = admin()) {
       var _ = join(admin.createTopics(topics).all());
       Awaitility.await("the topics' leaders")
-          .atMost(TestNetwork.PATIENCE)
+          .atMost(TestNetwork.TIMEOUT)
           .pollDelay(Duration.ZERO)
           .dontCatchUncaughtExceptions()
           .ignoreExceptionsMatching(failure -> failure.getCause() instanceof RetriableException)
@@ -182,40 +182,40 @@ public final class RawTopics implements AutoCloseable {
    * @param position the record's position, as {@code topic-partition-offset}
    * @param reason the rejection reason expected in its dead letter
    */
-  public record Spoiled(String position, String reason) {}
+  public record Corrupted(String position, String reason) {}
 
   /**
    * Writes invalid records to every partition: a null value, garbage and, if the partition has
    * records, copies of the last one that are truncated, have a flipped bit or declare another key.
    */
-  public List<Spoiled> spoil(String topic) {
+  public List<Corrupted> corrupt(String topic) {
     var genuine = new HashMap<Integer, ConsumerRecord<byte[], byte[]>>();
     for (var record : read(topic)) {
       if (record.value() != null) {
         genuine.put(record.partition(), record);
       }
     }
-    var spoiled = new ArrayList<Spoiled>();
+    var corrupted = new ArrayList<Corrupted>();
     for (var partition : producer.partitionsFor(topic)) {
       var number = partition.partition();
       var garbage = new byte[] {-1, 0, 42};
-      spoiled.add(spoil(new ProducerRecord<>(topic, number, null, null), "MALFORMED"));
-      spoiled.add(spoil(new ProducerRecord<>(topic, number, null, garbage), "BAD_HEADER"));
+      corrupted.add(corrupt(new ProducerRecord<>(topic, number, null, null), "MALFORMED"));
+      corrupted.add(corrupt(new ProducerRecord<>(topic, number, null, garbage), "BAD_HEADER"));
       var last = genuine.get(number);
       if (last == null) {
         continue;
       }
       var half = Arrays.copyOf(last.value(), last.value().length / 2);
-      spoiled.add(spoil(copyOf(last, half), "BAD_SIGNATURE"));
-      spoiled.add(spoil(copyOf(last, withOneBitFlipped(last.value())), "BAD_SIGNATURE"));
-      spoiled.add(spoil(underAnotherKey(last), "UNKNOWN_KEY"));
+      corrupted.add(corrupt(copyOf(last, half), "BAD_SIGNATURE"));
+      corrupted.add(corrupt(copyOf(last, withOneBitFlipped(last.value())), "BAD_SIGNATURE"));
+      corrupted.add(corrupt(underAnotherKey(last), "UNKNOWN_KEY"));
     }
-    return spoiled;
+    return corrupted;
   }
 
-  private Spoiled spoil(ProducerRecord<byte[], byte[]> record, String reason) {
+  private Corrupted corrupt(ProducerRecord<byte[], byte[]> record, String reason) {
     var where = write(record);
-    return new Spoiled(where.topic() + "-" + where.partition() + "-" + where.offset(), reason);
+    return new Corrupted(where.topic() + "-" + where.partition() + "-" + where.offset(), reason);
   }
 
   /**

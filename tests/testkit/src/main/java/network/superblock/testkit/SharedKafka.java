@@ -39,7 +39,7 @@ public final class SharedKafka {
       admin.deleteTopics(admin.listTopics().names().get()).all().get();
       // The broker learns of the deletion after the controller has confirmed it.
       Awaitility.await("no topics and no committed offsets")
-          .atMost(TestNetwork.PATIENCE)
+          .atMost(TestNetwork.TIMEOUT)
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofMillis(20))
           .dontCatchUncaughtExceptions()

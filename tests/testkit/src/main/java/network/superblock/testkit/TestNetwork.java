@@ -95,7 +95,7 @@ public final class TestNetwork implements AutoCloseable {
           Duration.ofSeconds(3));
 
   /** The timeout for expected events in tests, generous enough for a busy machine. */
-  public static final Duration PATIENCE = Duration.ofSeconds(90);
+  public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   // Referenced by name to avoid a dependency cycle: service-kafka's tests use this class.
   private static final List<String> KAFKA_CONFIGURATIONS =
@@ -188,7 +188,7 @@ public final class TestNetwork implements AutoCloseable {
   public static RegisteredRollup rollup(ChainId chain, BlockRef anchor, Address mailbox) {
     return new RegisteredRollup(
         chain,
-        RollupKind.OWN_CLOCK,
+        RollupKind.STANDALONE,
         TestL1.OWNER,
         anchor,
         keyOf(new Sender.Sequencer(chain)).address(),

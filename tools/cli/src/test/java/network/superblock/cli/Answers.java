@@ -56,7 +56,7 @@ public final class Answers {
   public static RollupReport rollup(long chain, boolean active, boolean inSlot, Address mailbox) {
     return new RollupReport(
         new ChainId(chain),
-        RollupKind.OWN_CLOCK,
+        RollupKind.STANDALONE,
         Address.ZERO,
         active,
         inSlot,

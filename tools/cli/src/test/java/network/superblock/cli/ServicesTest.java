@@ -26,7 +26,7 @@ import network.superblock.embedded.Port;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.binding.WithdrawalSignature;
+import network.superblock.protocol.binding.CancellationSignature;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.queue.XtTraffic;
 import org.junit.jupiter.api.AfterEach;
@@ -196,20 +196,20 @@ class ServicesTest {
   }
 
   @Test
-  void withdrawsWithASignersKey() throws IOException {
+  void cancelsWithASignersKey() throws IOException {
     var key = SigningKey.fromHex("46".repeat(32));
     var file = Files.writeString(directory.resolve("key"), key.exportHex());
     var binding = Answers.HASH;
     var path = "/api/v1/xts/" + XT;
     responses.put(path, Answers.json(Answers.xt(ID, StatusName.QUEUED)));
-    responses.put(path + "/withdrawal", Answers.json(new StatusResponse(ID, StatusName.WITHDRAWN)));
+    responses.put(
+        path + "/cancellation", Answers.json(new StatusResponse(ID, StatusName.CANCELLED)));
 
-    var withdrawn =
-        Terminal.run("xt", "withdraw", XT, "--key-file", file.toString(), "--url", url());
+    var cancelled = Terminal.run("xt", "cancel", XT, "--key-file", file.toString(), "--url", url());
 
-    assertThat(withdrawn.out()).contains("WITHDRAWN");
-    assertThat(posted.get(path + "/withdrawal"))
-        .contains(WithdrawalSignature.sign(binding, key).bytes().toString());
+    assertThat(cancelled.out()).contains("CANCELLED");
+    assertThat(posted.get(path + "/cancellation"))
+        .contains(CancellationSignature.sign(binding, key).bytes().toString());
   }
 
   @Test
@@ -220,7 +220,7 @@ class ServicesTest {
     assertThat(Terminal.run("resume", "--url", url()).out()).contains("paused           false");
     for (var status :
         List.of(
-            "QUEUED", "WITHDRAWING", "STARTED", "COMMITTED", "INCLUDED", "SETTLED", "PUBLISHED")) {
+            "QUEUED", "CANCELLING", "STARTED", "COMMITTED", "INCLUDED", "SETTLED", "PUBLISHED")) {
       responses.put("/api/v1/xts?status=" + status + "&limit=1", "{\"items\":[]}");
     }
     posted.clear();

@@ -83,7 +83,7 @@ public final class Devnet implements AutoCloseable {
     conducted.ifPresent(ConductedRollup::sequence);
     // Do not wait for op-conductor members, because followers never report being in sync.
     var members = conducted.map(ConductedRollup::sequencers).orElse(List.of());
-    services.awaitInStep(all.stream().filter(it -> !members.contains(it)).toList());
+    services.awaitInSync(all.stream().filter(it -> !members.contains(it)).toList());
   }
 
   /**

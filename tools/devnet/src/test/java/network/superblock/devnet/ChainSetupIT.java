@@ -90,7 +90,7 @@ class ChainSetupIT {
       var onL1 = ChainSetup.prepareL1(l1, GENESIS, new NetworkId("test"));
       var entry =
           ChainSetup.registration(
-              rollup, RollupKind.OWN_CLOCK, l2.genesis(), URI.create("http://first.invalid"));
+              rollup, RollupKind.STANDALONE, l2.genesis(), URI.create("http://first.invalid"));
       ChainSetup.register(l1, List.of(entry), Set.of());
       ChainSetup.prepareL1(l1, GENESIS, new NetworkId("test"));
       var sent = l1.nextNonce(Accounts.owner().address());
@@ -108,7 +108,7 @@ class ChainSetupIT {
       var moved = URI.create("http://second.invalid");
       ChainSetup.register(
           l1,
-          List.of(ChainSetup.registration(rollup, RollupKind.OWN_CLOCK, entry.anchor(), moved)),
+          List.of(ChainSetup.registration(rollup, RollupKind.STANDALONE, entry.anchor(), moved)),
           Set.of());
       assertThat(l1.read(onL1.registry(), RegistryContract.rollups()))
           .singleElement()

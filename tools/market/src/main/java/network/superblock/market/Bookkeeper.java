@@ -41,7 +41,7 @@ final class Bookkeeper {
   private final Map<XtId, XtRequest> signed = new ConcurrentHashMap<>();
   private final Set<XtId> relayed = ConcurrentHashMap.newKeySet();
   private final Set<Address> orderers = ConcurrentHashMap.newKeySet();
-  private final Set<Hash32> guests = ConcurrentHashMap.newKeySet();
+  private final Set<Hash32> sponsoredTxs = ConcurrentHashMap.newKeySet();
 
   /** Caches the reports of finalized xTs, to avoid thousands of repeated requests in a long run. */
   private final Map<XtId, XtReport> finalized = new ConcurrentHashMap<>();
@@ -65,9 +65,9 @@ final class Bookkeeper {
     orderers.add(user);
   }
 
-  SignedTransaction guest(SignedTransaction plain) {
-    guests.add(plain.hash());
-    return plain;
+  SignedTransaction sponsoredTx(SignedTransaction userTx) {
+    sponsoredTxs.add(userTx.hash());
+    return userTx;
   }
 
   void relayed(XtId xt) {
@@ -102,7 +102,8 @@ final class Bookkeeper {
   private SortedSet<XtId> allIds() {
     var ids = new TreeSet<>(signed.keySet());
     ids.addAll(relayed);
-    guests.forEach(hash -> queue.withHash(hash, null).items().forEach(xt -> ids.add(xt.xtId())));
+    sponsoredTxs.forEach(
+        hash -> queue.withHash(hash, null).items().forEach(xt -> ids.add(xt.xtId())));
     for (var user : orderers) {
       String cursor = null;
       do {

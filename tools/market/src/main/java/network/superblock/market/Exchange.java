@@ -117,7 +117,7 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
                 default -> 1_000;
               });
       onA.pay(user.address(), ether);
-      if (role != TraderRole.PLAIN_SWAPPER) {
+      if (role != TraderRole.SPONSORED_SWAPPER) {
         onB.pay(user.address(), ether);
       }
     }
@@ -126,7 +126,7 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
       give(onB, goldOn(b), user, FUNDS);
     }
     switch (role) {
-      case SWAPPER, PLAIN_SWAPPER, MOVER, NONCE_THIEF -> allow(onA, a, goldOn(a), user, bridge);
+      case SWAPPER, SPONSORED_SWAPPER, MOVER, NONCE_THIEF -> allow(onA, a, goldOn(a), user, bridge);
       case RELAYED_SWAPPER, ROUTED_SWAPPER -> allow(onA, a, goldOn(a), user, Permit2.ADDRESS);
       case ONE_BLOCK -> {
         allow(onA, a, goldOn(a), user, a.oneBlockTransfer());

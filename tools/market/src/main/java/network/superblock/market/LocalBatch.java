@@ -79,16 +79,16 @@ final class LocalBatch {
   }
 
   /** Waits for the last transaction, and throws {@link NodeException} if it fails or is late. */
-  void awaitLast(Duration patience) {
-    rollup.best().awaitSuccess(signed.getLast().hash(), patience, Duration.ofMillis(250));
+  void awaitLast(Duration timeout) {
+    rollup.best().awaitSuccess(signed.getLast().hash(), timeout, Duration.ofMillis(250));
   }
 
   /** Waits for the last transaction, then checks that all transactions succeeded. */
-  void awaitAll(Duration patience) {
+  void awaitAll(Duration timeout) {
     if (signed.isEmpty()) {
       return;
     }
-    awaitLast(patience);
+    awaitLast(timeout);
     var node = rollup.best();
     signed.forEach(it -> node.awaitSuccess(it.hash()));
   }

@@ -332,10 +332,10 @@ public final class Market implements AutoCloseable {
    *
    * @throws IllegalStateException if a trade does not finish in time, or a user or listener threw
    */
-  public void stop(Duration patience) {
+  public void stop(Duration timeout) {
     stop.countDown();
     await(
-        patience,
+        timeout,
         Duration.ofMillis(50),
         "trades have not finished",
         () ->
@@ -385,10 +385,10 @@ public final class Market implements AutoCloseable {
    *
    * @throws IllegalStateException on timeout, listing the faults
    */
-  public Books awaitBalancedBooks(Duration patience) {
+  public Books awaitBalancedBooks(Duration timeout) {
     var last = new AtomicReference<Books>();
     await(
-        patience,
+        timeout,
         POLL_INTERVAL,
         "the books do not balance",
         () -> {
@@ -440,14 +440,14 @@ public final class Market implements AutoCloseable {
   }
 
   private static void await(
-      Duration patience, Duration pause, String complaint, Supplier<List<String>> obstacles) {
-    var end = Instant.now().plus(patience);
+      Duration timeout, Duration pause, String complaint, Supplier<List<String>> obstacles) {
+    var end = Instant.now().plus(timeout);
     for (var left = obstacles.get(); !left.isEmpty(); left = obstacles.get()) {
       if (Instant.now().isAfter(end) || Thread.currentThread().isInterrupted()) {
         var shown = left.stream().limit(FAULTS_SHOWN).collect(Collectors.joining("\n"));
         throw new IllegalStateException(
             "%s after %d s (%d in all):%n%s"
-                .formatted(complaint, patience.toSeconds(), left.size(), shown));
+                .formatted(complaint, timeout.toSeconds(), left.size(), shown));
       }
       LockSupport.parkNanos(pause.toNanos());
     }

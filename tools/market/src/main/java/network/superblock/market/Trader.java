@@ -60,7 +60,7 @@ final class Trader {
   /**
    * Geth's minimum tip, so that a failing sponsored transaction is still mined and gets a receipt.
    */
-  private static final Wei PLAIN_TIP = Wei.of(1_000_000);
+  private static final Wei SPONSORED_TIP = Wei.of(1_000_000);
 
   private final TraderRole role;
   private final Random random;
@@ -153,7 +153,7 @@ final class Trader {
     return switch (role) {
       case SWAPPER -> Optional.of(swap(key, signer, executor, amount, beginSwap(isWanted)));
       case RELAYED_SWAPPER, ROUTED_SWAPPER -> Optional.of(order(amount, beginSwap(isWanted)));
-      case PLAIN_SWAPPER -> Optional.of(swapSponsored(amount, beginSwap(isWanted)));
+      case SPONSORED_SWAPPER -> Optional.of(swapSponsored(amount, beginSwap(isWanted)));
       case MOVER, NONCE_THIEF, ONE_BLOCK -> Optional.of(move(amount, isWanted));
       case NEWCOMER -> {
         var wallet = newKey();
@@ -208,11 +208,11 @@ final class Trader {
               Transaction.call(
                   wallet.minedNonce(user),
                   gas,
-                  wallet.gasPrice().times(2).plus(PLAIN_TIP),
-                  PLAIN_TIP,
+                  wallet.gasPrice().times(2).plus(SPONSORED_TIP),
+                  SPONSORED_TIP,
                   exchange.bridge(),
                   input);
-          return books.guest(SignedTransaction.sign(body, key, home));
+          return books.sponsoredTx(SignedTransaction.sign(body, key, home));
         });
   }
 

@@ -21,11 +21,11 @@ public enum TraderRole {
    */
   ROUTED_SWAPPER,
   /** Swaps with a sponsored transaction via the relayer's JSON-RPC. Has ether only on rollup A. */
-  PLAIN_SWAPPER;
+  SPONSORED_SWAPPER;
 
   /** Says whether this user's xTs are swaps. */
   public boolean swaps() {
-    return this == SWAPPER || this == PLAIN_SWAPPER || orders() || this == NEWCOMER;
+    return this == SWAPPER || this == SPONSORED_SWAPPER || orders() || this == NEWCOMER;
   }
 
   /** Says whether this user goes through the relayer, and so needs no ether. */

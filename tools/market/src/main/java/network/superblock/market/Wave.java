@@ -82,8 +82,8 @@ public final class Wave {
    *
    * @throws IllegalStateException if a swap does not finish in time or throws
    */
-  public List<Trade> awaitTrades(Duration patience) throws InterruptedException {
-    var deadline = System.nanoTime() + patience.toNanos();
+  public List<Trade> awaitTrades(Duration timeout) throws InterruptedException {
+    var deadline = System.nanoTime() + timeout.toNanos();
     var trades = new ArrayList<Trade>();
     try {
       for (var visit : visits) {

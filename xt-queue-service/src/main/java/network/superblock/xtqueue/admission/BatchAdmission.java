@@ -20,11 +20,11 @@ import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.domain.mempool.AccountChecks;
 import network.superblock.xtqueue.domain.mempool.AdmissionRefusal;
 import network.superblock.xtqueue.domain.mempool.Clearance;
-import network.superblock.xtqueue.domain.mempool.CreditBook;
 import network.superblock.xtqueue.domain.mempool.NonceBook;
 import network.superblock.xtqueue.domain.mempool.Objection;
 import network.superblock.xtqueue.domain.mempool.QueueRank;
 import network.superblock.xtqueue.domain.mempool.QueueRules;
+import network.superblock.xtqueue.domain.mempool.ReputationBook;
 
 /** Applies the queue's rules to one batch of requests, in their order of arrival. */
 public final class BatchAdmission {
@@ -34,7 +34,7 @@ public final class BatchAdmission {
 
   /** The stored xT that has this binding hash. Copies with other signatures share its row. */
   public record KnownXt(
-      Hash32 binding, XtId id, StatusName status, boolean failed, boolean withdrawn) {}
+      Hash32 binding, XtId id, StatusName status, boolean failed, boolean cancelled) {}
 
   /** An xT that enters the queue. */
   public record NewXt(
@@ -54,7 +54,7 @@ public final class BatchAdmission {
       int waiting,
       List<KnownXt> known,
       Map<Address, Integer> waitingOfSigners,
-      CreditBook credits,
+      ReputationBook reputations,
       NonceBook nonces,
       Set<ChainPair> suspended) {}
 
@@ -77,9 +77,9 @@ public final class BatchAdmission {
   public AdmissionResult admit(Request request) {
     var xt = request.xt();
     var before = known.get(xt.binding().hash());
-    if (before != null && before.withdrawn() && before.failed()) {
+    if (before != null && before.cancelled() && before.failed()) {
       return new Refused(
-          AdmissionRefusal.WITHDRAWN, "xT " + before.id() + " was cancelled or replaced");
+          AdmissionRefusal.CANCELLED, "xT " + before.id() + " was cancelled or replaced");
     }
     if (before != null && !before.failed()) {
       return new AdmissionResult.AlreadyKnown(before.id(), before.status());
@@ -101,16 +101,16 @@ public final class BatchAdmission {
     var isResent = before != null;
     var signed = xt.signed(isResent ? List.of() : request.origin().ownersOf(xt));
     var now = xt.receivedAt();
-    var hasCredit = stored.credits().covers(signed);
-    var clearance = nonces.clear(id, xt.nonces(), hasCredit, request.accounts(), now, now);
+    var hasReputation = stored.reputations().covers(signed);
+    var clearance = nonces.clear(id, xt.nonces(), hasReputation, request.accounts(), now, now);
     var objection = objectionTo(request, isResent, clearance);
     if (objection.isPresent()) {
       return new Refused(objection.get().reason(), objection.get().detail());
     }
     if (clearance.isCovered()) {
-      stored.credits().stake(signed);
+      stored.reputations().stake(signed);
     }
-    enter(id, request, clearance, stored.credits().stakeOf(signed));
+    enter(id, request, clearance, stored.reputations().stakeOf(signed));
     return new AdmissionResult.Queued(id);
   }
 

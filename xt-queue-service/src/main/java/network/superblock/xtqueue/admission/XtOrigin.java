@@ -6,7 +6,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.protocol.queue.CallerName;
 
 /**
- * Identifies who submitted an xT. See docs/policy/credit.md, "Penalties".
+ * Identifies who submitted an xT. See docs/policy/reputation.md, "Penalties".
  *
  * @param namedOwners present if a trusted relayer submitted it: the order's user, or an empty list
  */

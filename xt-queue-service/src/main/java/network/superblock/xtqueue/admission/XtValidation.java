@@ -10,8 +10,8 @@ import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.protocol.scp.LegBudget;
-import network.superblock.xtqueue.domain.mempool.CreditBook;
 import network.superblock.xtqueue.domain.mempool.NonceUse;
+import network.superblock.xtqueue.domain.mempool.ReputationBook;
 
 /** The result of checking a submission by itself, without looking at the queue. */
 public sealed interface XtValidation permits XtValidation.Passed, AdmissionResult.Refused {
@@ -49,9 +49,9 @@ public sealed interface XtValidation permits XtValidation.Passed, AdmissionResul
       return nonces.stream().map(use -> use.account().signer()).distinct().sorted().toList();
     }
 
-    public CreditBook.SignedXt signed(List<Address> owners) {
+    public ReputationBook.SignedXt signed(List<Address> owners) {
       var gasLimits = LegBudget.gasLimitOf(xt);
-      return new CreditBook.SignedXt(id, owners, xt.chains(), gasLimits, 0, 0);
+      return new ReputationBook.SignedXt(id, owners, xt.chains(), gasLimits, 0, 0);
     }
   }
 }

@@ -32,7 +32,7 @@ final class RefusalProblems {
       case TOO_MANY_TRANSACTIONS -> invalid(refusal, "Too many transactions for a chain");
       case UNBOUND -> invalid(refusal, "A transaction is not bound to this xT");
       case BAD_DEADLINE -> invalid(refusal, "The deadline is past or too far away");
-      case WITHDRAWN -> type(refusal, HttpStatus.CONFLICT, "The xT has been cancelled");
+      case CANCELLED -> type(refusal, HttpStatus.CONFLICT, "The xT has been cancelled");
       case GAS_TOO_LOW -> invalid(refusal, "A gas limit is below the intrinsic gas");
       case GAS_TOO_HIGH -> invalid(refusal, "The gas limits of a leg are too high");
       case FEE_TOO_LOW -> invalid(refusal, "A fee cap is too low");
@@ -55,9 +55,11 @@ final class RefusalProblems {
 
   static ProblemType of(SimulationException.Kind failure) {
     return switch (failure) {
-      case SEQUENCER_SILENT ->
+      case SEQUENCER_UNRESPONSIVE ->
           new ProblemType(
-              "sequencer-silent", HttpStatus.SERVICE_UNAVAILABLE, "A sequencer does not respond");
+              "sequencer-unresponsive",
+              HttpStatus.SERVICE_UNAVAILABLE,
+              "A sequencer does not respond");
       case SEQUENCER_DECLINED ->
           new ProblemType(
               "sequencer-declined", HttpStatus.BAD_GATEWAY, "A sequencer cannot simulate it");
@@ -69,7 +71,7 @@ final class RefusalProblems {
       case TOO_SLOW ->
           new ProblemType(
               "simulation-too-slow", HttpStatus.GATEWAY_TIMEOUT, "The simulation took too long");
-      case OVERLOADED, LINE_TOO_LONG -> of(AdmissionRefusal.OVERLOADED);
+      case OVERLOADED, BACKLOG_TOO_LONG -> of(AdmissionRefusal.OVERLOADED);
     };
   }
 

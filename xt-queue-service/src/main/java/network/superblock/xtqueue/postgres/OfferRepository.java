@@ -18,17 +18,17 @@ public interface OfferRepository extends Repository<XtRow, Long> {
       """
       SELECT request, signers, rank, expires_at, covered, status = 'QUEUED' AS queued, caller, owners,
         (SELECT cardinality(x.owners) * coalesce(min(coalesce(
-            (SELECT gas FROM credit WHERE signer = s AND chains = x.chains), 0)), 0)
-          FROM unnest(x.owners) AS s) AS credit
+            (SELECT gas FROM reputation WHERE signer = s AND chains = x.chains), 0)), 0)
+          FROM unnest(x.owners) AS s) AS reputation
       """;
 
   /**
    * An xT that has just been marked as offered.
    *
    * @param hasMore whether any eligible xT is left
-   * @param hasWithdrawn whether a previously marked xT is cancelled or replaced
+   * @param hasCancelled whether a previously marked xT is cancelled or replaced
    */
-  record Marked(WindowXt xt, Hash32 binding, boolean hasMore, boolean hasWithdrawn) {}
+  record Marked(WindowXt xt, Hash32 binding, boolean hasMore, boolean hasCancelled) {}
 
   @Query(OFFERS + "FROM xt x WHERE offered_slot = :slot ORDER BY rank, seq")
   Flux<WindowXt> offered(Slot slot);
@@ -36,9 +36,9 @@ public interface OfferRepository extends Repository<XtRow, Long> {
   @Query(
       """
       SELECT id, rank, chains, covered, caller FROM xt
-      WHERE offered_slot = :slot AND withdrawn
+      WHERE offered_slot = :slot AND cancelled
       """)
-  Flux<WaitingXt> toWithdraw(Slot slot);
+  Flux<WaitingXt> toCancel(Slot slot);
 
   /**
    * Returns each query's best-ranked xTs whose rollups are all active in the slot and include no
@@ -47,18 +47,18 @@ public interface OfferRepository extends Repository<XtRow, Long> {
   @Query(
       """
       SELECT DISTINCT best.*
-      FROM jsonb_to_recordset(:rooms) AS room(chain bigint, covered boolean, places int, "without" text[]),
+      FROM jsonb_to_recordset(:queries) AS wanted(chain bigint, covered boolean, capacity int, "without" text[]),
       LATERAL (
         SELECT x.* FROM candidate c, LATERAL (
           SELECT id, rank, chains, covered, caller FROM xt x
           WHERE seq = c.xt AND chains <@ (SELECT chains FROM queue) AND expires_at > :now
             AND NOT EXISTS (SELECT FROM suspended_pair p WHERE ARRAY[p.first, p.second] <@ chains)
           LIMIT 1) x
-        WHERE c.chain = room.chain AND c.covered = room.covered
-          AND c.caller <> ALL (room."without")
-        ORDER BY c.rank, c.xt LIMIT room.places) AS best
+        WHERE c.chain = wanted.chain AND c.covered = wanted.covered
+          AND c.caller <> ALL (wanted."without")
+        ORDER BY c.rank, c.xt LIMIT wanted.capacity) AS best
       """)
-  Flux<WaitingXt> candidates(JsonRows rooms, Instant now);
+  Flux<WaitingXt> candidates(JsonRows queries, Instant now);
 
   /**
    * Marks the still eligible xTs as offered, and returns them. A deposed leader marks none. Skips
@@ -85,7 +85,7 @@ public interface OfferRepository extends Repository<XtRow, Long> {
           + """
           , binding,
             EXISTS (SELECT FROM candidate WHERE xt NOT IN (SELECT seq FROM marked)) AS has_more,
-            (SELECT bool_or(withdrawn) FROM xt WHERE offered_slot = :slot) IS TRUE AS has_withdrawn
+            (SELECT bool_or(cancelled) FROM xt WHERE offered_slot = :slot) IS TRUE AS has_cancelled
           FROM marked x ORDER BY rank, seq
           """)
   Flux<Marked> mark(JsonRows ids, Slot slot, long epoch);

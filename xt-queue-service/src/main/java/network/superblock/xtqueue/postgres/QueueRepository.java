@@ -42,8 +42,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
       """
       SELECT 'WAITING' FROM queue WHERE waiting > 0
       UNION ALL SELECT 'CANDIDATE' WHERE EXISTS (SELECT FROM candidate)
-      UNION ALL SELECT 'WITHDRAWN' WHERE (
-        SELECT bool_or(withdrawn) FROM xt WHERE offered_slot IS NOT NULL)
+      UNION ALL SELECT 'CANCELLED' WHERE (
+        SELECT bool_or(cancelled) FROM xt WHERE offered_slot IS NOT NULL)
       UNION ALL SELECT 'EXPIRED' WHERE :now >= (
         SELECT min(expires_at) FROM xt WHERE status = 'QUEUED' AND offered_slot IS NULL)
       UNION ALL SELECT 'HELD_BACK' WHERE
@@ -75,16 +75,16 @@ interface QueueRepository extends Repository<XtRow, Long> {
   Mono<Void> saveOpenSlot(Slot slot, JsonRows chains);
 
   @Query(
-      "SELECT binding, id, status, withdrawn, status IN "
+      "SELECT binding, id, status, cancelled, status IN "
           + XtRow.FAILED
           + " AS failed FROM xt"
           + " WHERE binding = ANY (ARRAY(SELECT jsonb_array_elements_text(:bindings)::bytea))")
   Flux<BatchAdmission.KnownXt> known(JsonRows bindings);
 
-  /** Marks xTs as replaced and cancelled. Locks their rows, like {@link #markWithdrawn}. */
+  /** Marks xTs as replaced and cancelled. Locks their rows, like {@link #markCancelled}. */
   @Query(
       """
-      UPDATE xt x SET withdrawn = true, replaced_by = i.successor
+      UPDATE xt x SET cancelled = true, replaced_by = i.successor
       FROM (SELECT id AS replaced, replaced_by AS successor
             FROM jsonb_to_recordset(:replacements) AS r(id bytea, replaced_by bytea)) i
       WHERE x.id = i.replaced RETURNING
@@ -145,15 +145,15 @@ interface QueueRepository extends Repository<XtRow, Long> {
         UPDATE queue SET waiting = waiting + (SELECT count(*) FROM entered)
       )
       """
-          + CreditRepository.SAVE)
-  Mono<Void> enter(JsonRows xts, JsonRows credits);
+          + ReputationRepository.SAVE)
+  Mono<Void> enter(JsonRows xts, JsonRows reputations);
 
   /**
    * Marks an xT as cancelled. That also locks its row, which matters because the leader marks
    * offers without the queue's lock.
    */
-  @Query("UPDATE xt SET withdrawn = true WHERE id = :id RETURNING" + XtRow.COLUMNS)
-  Mono<XtRow> markWithdrawn(XtId id);
+  @Query("UPDATE xt SET cancelled = true WHERE id = :id RETURNING" + XtRow.COLUMNS)
+  Mono<XtRow> markCancelled(XtId id);
 
   @Query(
       XTS
@@ -192,7 +192,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
           slot = coalesce(u.slot, x.slot), sequence = coalesce(u.sequence, x.sequence),
           superblock = u.superblock, l1_transaction = u.l1_transaction,
           offered_slot = u.offered_slot,
-          caller = CASE WHEN u.status IN ('QUEUED', 'WITHDRAWING', 'STARTED') THEN x.caller ELSE '' END,
+          caller = CASE WHEN u.status IN ('QUEUED', 'CANCELLING', 'STARTED') THEN x.caller ELSE '' END,
           reason = CASE WHEN u.at IS NULL THEN x.reason ELSE u.reason END,
           ended_at = CASE WHEN u.final THEN coalesce(x.ended_at, u.at) END
         FROM jsonb_to_recordset(:xts) AS u(seq bigint, status text, final boolean, attempts int,
@@ -287,7 +287,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
   /** Deletes the rows that no xT needs any more. */
   @Query(
       """
-      WITH credits AS (DELETE FROM credit WHERE updated_at < :creditsBefore),
+      WITH reputations AS (DELETE FROM reputation WHERE updated_at < :reputationsBefore),
       signers AS (DELETE FROM signer WHERE waiting = 0),
       inclusions AS (
         DELETE FROM inclusion
@@ -295,5 +295,5 @@ interface QueueRepository extends Repository<XtRow, Long> {
       DELETE FROM superblock s
       WHERE seen_at < :before AND NOT EXISTS (SELECT FROM xt WHERE xt.superblock = s.number)
       """)
-  Mono<Void> pruneRest(Instant before, Instant creditsBefore);
+  Mono<Void> pruneRest(Instant before, Instant reputationsBefore);
 }

@@ -38,8 +38,8 @@ import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.admission.XtOrigin;
 import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.domain.mempool.Clearance;
-import network.superblock.xtqueue.domain.mempool.Credit;
 import network.superblock.xtqueue.domain.mempool.QueueRank;
+import network.superblock.xtqueue.domain.mempool.Reputation;
 import network.superblock.xtqueue.domain.status.Inclusion;
 import network.superblock.xtqueue.domain.status.OpenSlot;
 import network.superblock.xtqueue.domain.status.RecordBatch;
@@ -129,9 +129,9 @@ public final class QueueStore {
               var batch = new BatchAdmission(queue.queueRules(), stored);
               var responses = requests.stream().map(batch::admit).toList();
               var entered = JsonRows.of(batch.entered(), NewXtRow::of);
-              var credits = SignerBooks.changedRows(stored.credits(), now);
+              var reputations = SignerBooks.changedRows(stored.reputations(), now);
               return replace(batch.replacements(), now)
-                  .thenMany(entered.ifAny(xts -> rows.enter(xts, credits)))
+                  .thenMany(entered.ifAny(xts -> rows.enter(xts, reputations)))
                   .then(Mono.just(responses));
             });
     return result(transactions.transactional(work));
@@ -148,7 +148,7 @@ public final class QueueStore {
         .ifAny(all ->
             rows.markReplaced(all)
                 .collectList()
-                .flatMap(xts -> save(applierOf(xts, List.of(), List.of()).withdrawAll(now), now)));
+                .flatMap(xts -> save(applierOf(xts, List.of(), List.of()).cancelAll(now), now)));
   }
 
   /**
@@ -180,12 +180,14 @@ public final class QueueStore {
    * Cancels an xT permanently. A running attempt may still commit, but none follows. Returns the
    * resulting status, or empty if the xT is unknown.
    */
-  public Mono<StatusName> withdraw(XtId id, Instant now) {
+  public Mono<StatusName> cancel(XtId id, Instant now) {
     var work =
-        rows.markWithdrawn(id)
+        rows.markCancelled(id)
             .flatMap(row ->
                 apply(
-                    List.of(row), new XtEvent.WithdrawalRequested(row.offeredSlot() != null), now));
+                    List.of(row),
+                    new XtEvent.CancellationRequested(row.offeredSlot() != null),
+                    now));
     return locked(work).timeout(TIMEOUT).map(update -> update.entry(id).status().statusName());
   }
 
@@ -307,7 +309,7 @@ public final class QueueStore {
    */
   public int prune(Lease lease, LogPosition position, Instant now) {
     var before = now.minus(queue.retention());
-    var rest = rows.pruneRest(before, now.minus(Credit.RETENTION));
+    var rest = rows.pruneRest(before, now.minus(Reputation.RETENTION));
     var work =
         rows.pruneXts(before, now, BATCH_SIZE)
             .delayUntil(count -> count < BATCH_SIZE ? rest : Mono.empty());

@@ -21,13 +21,13 @@ import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.AccountStates;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.xtqueue.admission.BatchAdmission;
-import network.superblock.xtqueue.domain.mempool.CreditBook;
-import network.superblock.xtqueue.domain.mempool.CreditBook.SignedXt;
 import network.superblock.xtqueue.domain.mempool.NonceBook;
 import network.superblock.xtqueue.domain.mempool.NonceUse;
+import network.superblock.xtqueue.domain.mempool.ReputationBook;
+import network.superblock.xtqueue.domain.mempool.ReputationBook.SignedXt;
 import network.superblock.xtqueue.domain.status.XtEventApplier.XtChange;
 import network.superblock.xtqueue.domain.status.XtStatus;
-import network.superblock.xtqueue.postgres.CreditRepository.SignerRow;
+import network.superblock.xtqueue.postgres.ReputationRepository.SignerRow;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -42,7 +42,7 @@ final class SignerBooks {
   record QueueState(
       QueueRepository.QueueRow row, List<BatchAdmission.KnownXt> known, Set<ChainPair> suspended) {}
 
-  private record Books(CreditBook credits, NonceBook nonces) {}
+  private record Books(ReputationBook reputations, NonceBook nonces) {}
 
   private record NonceKey(ChainId chain, Address signer, long nonce) {
 
@@ -51,7 +51,7 @@ final class SignerBooks {
     }
   }
 
-  private record CreditRow(
+  private record ReputationRow(
       Address signer, SortedSet<ChainId> chains, long gas, Instant updatedAt) {}
 
   private record Stake(XtId id, long stake) {}
@@ -59,11 +59,11 @@ final class SignerBooks {
   private record Check(XtId id, long rank, @JsonUnwrapped ClearanceColumns clearance) {}
 
   private final NonceRepository nonces;
-  private final CreditRepository credits;
+  private final ReputationRepository reputations;
 
-  SignerBooks(NonceRepository nonces, CreditRepository credits) {
+  SignerBooks(NonceRepository nonces, ReputationRepository reputations) {
     this.nonces = nonces;
-    this.credits = credits;
+    this.reputations = reputations;
   }
 
   /** Loads what the admission of a batch must know about its signers. */
@@ -103,8 +103,8 @@ final class SignerBooks {
 
   /** Applies xT changes to the signers' nonces and reputation. Call before storing the xTs. */
   Mono<Void> account(List<XtChange> changes, Instant now) {
-    var toRecheck = changes.stream().filter(CreditBook::needsNewCheck).toList();
-    var counting = changes.stream().filter(CreditBook::counts).toList();
+    var toRecheck = changes.stream().filter(ReputationBook::needsNewCheck).toList();
+    var counting = changes.stream().filter(ReputationBook::counts).toList();
     return JsonRows.of(toRecheck, change -> change.after().seq())
         .ifAny(seqs -> nonces.holdBack(seqs, now).then(nonces.checkSoon(seqs, now)))
         .then(counting.isEmpty() ? Mono.empty() : count(counting, now));
@@ -162,21 +162,22 @@ final class SignerBooks {
         .flatMap(signed ->
             Mono.zip(signers(signed.values()).map(SignerBooks::bookOf), held, Books::new)
                 .flatMap(books -> {
-                  var credit = books.credits();
+                  var reputation = books.reputations();
                   var book = books.nonces();
                   var checks = new ArrayList<Check>();
                   for (var xt : xts) {
                     var own = requireNonNull(signed.get(xt.id()));
-                    var hasCredit = credit.covers(own);
+                    var hasReputation = reputation.covers(own);
                     var result =
-                        book.clear(xt.id(), xt.nonces(), hasCredit, accounts, xt.queuedAt(), now);
+                        book.clear(
+                            xt.id(), xt.nonces(), hasReputation, accounts, xt.queuedAt(), now);
                     if (result.isCovered()) {
-                      credit.stake(own);
+                      reputation.stake(own);
                     }
                     var rank = book.rank(xt.id(), xt.nonces(), xt.rank());
                     checks.add(new Check(xt.id(), rank, ClearanceColumns.of(result)));
                   }
-                  return nonces.saveChecks(new JsonRows(checks)).then(save(credit, now));
+                  return nonces.saveChecks(new JsonRows(checks)).then(save(reputation, now));
                 }));
   }
 
@@ -187,29 +188,31 @@ final class SignerBooks {
   }
 
   private Mono<Map<XtId, SignedXt>> signed(List<XtId> ids) {
-    return credits.signed(new JsonRows(ids)).collectMap(SignedXt::id);
+    return reputations.signed(new JsonRows(ids)).collectMap(SignedXt::id);
   }
 
   private Mono<List<SignerRow>> signers(Collection<SignedXt> xts) {
     var keys = xts.stream().flatMap(xt -> xt.keys().stream()).distinct().toList();
-    return credits.signers(new JsonRows(keys)).collectList();
+    return reputations.signers(new JsonRows(keys)).collectList();
   }
 
-  private Mono<Void> save(CreditBook book, Instant now) {
+  private Mono<Void> save(ReputationBook book, Instant now) {
     var stakes = JsonRows.of(book.stakes().entrySet(), it -> new Stake(it.getKey(), it.getValue()));
     return book.changed().isEmpty() && book.stakes().isEmpty()
         ? Mono.empty()
-        : credits.save(changedRows(book, now), stakes);
+        : reputations.save(changedRows(book, now), stakes);
   }
 
-  private static CreditBook bookOf(List<SignerRow> rows) {
-    return new CreditBook(rows.stream().collect(toMap(SignerRow::key, SignerRow::credit)));
+  private static ReputationBook bookOf(List<SignerRow> rows) {
+    return new ReputationBook(rows.stream().collect(toMap(SignerRow::key, SignerRow::reputation)));
   }
 
   /** Returns the reputation rows that have changed. */
-  static JsonRows changedRows(CreditBook book, Instant now) {
+  static JsonRows changedRows(ReputationBook book, Instant now) {
     return JsonRows.of(
         book.changed().entrySet(),
-        it -> new CreditRow(it.getKey().signer(), it.getKey().chains(), it.getValue().gas(), now));
+        it ->
+            new ReputationRow(
+                it.getKey().signer(), it.getKey().chains(), it.getValue().gas(), now));
   }
 }

@@ -10,7 +10,7 @@ public enum StoredWork {
   /** An xT is eligible to be offered in a slot. */
   CANDIDATE,
   /** An offered xT has been cancelled or replaced. */
-  WITHDRAWN,
+  CANCELLED,
   /** An xT waits for a check of its nonces. */
   HELD_BACK,
   /** The deadline of an xT without an open offer has passed. */

@@ -28,18 +28,18 @@ record XtRow(
     XtId id,
     SortedSet<ChainId> chains,
     Instant expiresAt,
-    boolean withdrawn,
+    boolean cancelled,
     boolean replaced,
     XtStatusColumns columns,
     @Nullable String reason,
     @Nullable Slot offeredSlot) {
 
   static final String COLUMNS =
-      " seq, id, chains, expires_at, withdrawn, status, attempts, slot, sequence, superblock,"
+      " seq, id, chains, expires_at, cancelled, status, attempts, slot, sequence, superblock,"
           + " l1_transaction, reason, offered_slot, replaced_by ";
 
   /** An xT in one of these statuses has ended, and no rollup has executed it. */
-  static final String FAILED = "('ABORTED', 'EXPIRED', 'WITHDRAWN', 'REPLACED')";
+  static final String FAILED = "('ABORTED', 'EXPIRED', 'CANCELLED', 'REPLACED')";
 
   /** An xT in one of these statuses has committed. */
   static final String COMMITTED =
@@ -54,7 +54,7 @@ record XtRow(
     return new XtEntry(
         seq,
         id,
-        new XtLifecycle.XtConstraints(chains, expiresAt, withdrawn),
+        new XtLifecycle.XtConstraints(chains, expiresAt, cancelled),
         status,
         Optional.ofNullable(offeredSlot),
         replaced);

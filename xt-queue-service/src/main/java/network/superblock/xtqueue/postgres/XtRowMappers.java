@@ -27,10 +27,10 @@ import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.service.postgres.ProtocolConverters;
 import network.superblock.xtqueue.domain.mempool.Clearance;
-import network.superblock.xtqueue.domain.mempool.Credit;
-import network.superblock.xtqueue.domain.mempool.CreditBook;
 import network.superblock.xtqueue.domain.mempool.NonceBook;
 import network.superblock.xtqueue.domain.mempool.NonceUse;
+import network.superblock.xtqueue.domain.mempool.Reputation;
+import network.superblock.xtqueue.domain.mempool.ReputationBook;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WaitingXt;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WindowXt;
 import network.superblock.xtqueue.xt.XtStatusColumns;
@@ -58,8 +58,9 @@ class XtRowMappers {
         ConverterBuilder.reading(Row.class, NonceBook.Reserved.class, XtRowMappers::reserved),
         ConverterBuilder.reading(
             Row.class, NonceRepository.HeldBackRow.class, XtRowMappers::heldBack),
-        ConverterBuilder.reading(Row.class, CreditRepository.SignerRow.class, XtRowMappers::signer),
-        ConverterBuilder.reading(Row.class, CreditBook.SignedXt.class, XtRowMappers::signed),
+        ConverterBuilder.reading(
+            Row.class, ReputationRepository.SignerRow.class, XtRowMappers::signer),
+        ConverterBuilder.reading(Row.class, ReputationBook.SignedXt.class, XtRowMappers::signed),
         ConverterBuilder.reading(Row.class, ReportRepository.ReportRow.class, XtRowMappers::report),
         ConverterBuilder.reading(Row.class, ReportRepository.EventRow.class, XtRowMappers::event),
         ConverterBuilder.reading(Row.class, QueueRepository.QueueRow.class, XtRowMappers::queue),
@@ -124,7 +125,7 @@ class XtRowMappers {
         marked(row),
         hash(row, "binding"),
         get(row, "has_more", Boolean.class),
-        get(row, "has_withdrawn", Boolean.class));
+        get(row, "has_cancelled", Boolean.class));
   }
 
   private static XtRow xt(Row row) {
@@ -133,7 +134,7 @@ class XtRowMappers {
         id(row),
         chains(row),
         get(row, "expires_at", Instant.class),
-        get(row, "withdrawn", Boolean.class),
+        get(row, "cancelled", Boolean.class),
         row.get("replaced_by", byte[].class) != null,
         status(row),
         row.get("reason", String.class),
@@ -150,7 +151,7 @@ class XtRowMappers {
         switch (StatusName.valueOf(get(row, "status", String.class))) {
           case QUEUED ->
               row.get("offered_slot") == null ? NonceBook.Stage.WAITING : NonceBook.Stage.OFFERED;
-          case WITHDRAWING -> NonceBook.Stage.LEAVING;
+          case CANCELLING -> NonceBook.Stage.LEAVING;
           case STARTED -> NonceBook.Stage.STARTED;
           // An xT that has failed holds no nonce.
           default -> NonceBook.Stage.COMMITTED;
@@ -187,15 +188,15 @@ class XtRowMappers {
         id(row), get(row, "rank", Long.class), get(row, "queued_at", Instant.class), use);
   }
 
-  private static CreditRepository.SignerRow signer(Row row) {
-    return new CreditRepository.SignerRow(
-        new CreditBook.Key(Address.of(get(row, "signer", byte[].class)), chains(row)),
-        new Credit(get(row, "gas", Long.class)),
+  private static ReputationRepository.SignerRow signer(Row row) {
+    return new ReputationRepository.SignerRow(
+        new ReputationBook.Key(Address.of(get(row, "signer", byte[].class)), chains(row)),
+        new Reputation(get(row, "gas", Long.class)),
         get(row, "waiting", Integer.class));
   }
 
-  private static CreditBook.SignedXt signed(Row row) {
-    return new CreditBook.SignedXt(
+  private static ReputationBook.SignedXt signed(Row row) {
+    return new ReputationBook.SignedXt(
         id(row),
         addresses(row, "owners"),
         chains(row),
@@ -238,7 +239,7 @@ class XtRowMappers {
         addresses(row, "owners"),
         caller(row),
         isCovered(row),
-        get(row, "credit", Long.class),
+        get(row, "reputation", Long.class),
         get(row, "queued", Boolean.class));
   }
 

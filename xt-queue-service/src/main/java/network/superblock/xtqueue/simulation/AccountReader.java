@@ -52,14 +52,14 @@ public final class AccountReader {
 
   private final SequencerClients sequencers;
   private final QueueMeters meters;
-  private final Duration patience;
+  private final Duration timeout;
   private final Map<ChainId, Batcher> batchers = new ConcurrentHashMap<>();
 
   AccountReader(
       SequencerClients sequencers, QueueMeters meters, Optional<XtSimulator.Timeouts> timeouts) {
     this.sequencers = sequencers;
     this.meters = meters;
-    this.patience = timeouts.map(XtSimulator.Timeouts::call).orElse(Duration.ofSeconds(1));
+    this.timeout = timeouts.map(XtSimulator.Timeouts::call).orElse(Duration.ofSeconds(1));
   }
 
   /**
@@ -84,7 +84,7 @@ public final class AccountReader {
     batchers.computeIfAbsent(chain, Batcher::new).add(request);
     // The timeout cancels the future, so the request is left out of the next batch.
     return Mono.fromFuture(request.response())
-        .timeout(patience, Mono.just(AccountStates.UNKNOWN))
+        .timeout(timeout, Mono.just(AccountStates.UNKNOWN))
         .doOnNext(states -> meters.accountsRead(chain, !states.states().isEmpty()));
   }
 

@@ -123,8 +123,8 @@ final class LegPreparation {
     return simulation
         .run(round, (again, block) -> SimulateLegRequest.unsigned(again, block, calls))
         .flatMap(response -> {
-          var suspects = shortOfGas(response);
-          if (suspects.isEmpty()) {
+          var mayLackGas = shortOfGas(response);
+          if (mayLackGas.isEmpty()) {
             return Mono.fromCallable(() -> fill(limits, response))
                 .onErrorMap(
                     IllegalArgumentException.class,
@@ -132,7 +132,7 @@ final class LegPreparation {
                         SimulationException.at(
                             leg.chainId(), Kind.SEQUENCER_DECLINED, "its response cannot be read"));
           }
-          return trial < GAS_TRIALS && raise(limits, suspects)
+          return trial < GAS_TRIALS && raise(limits, mayLackGas)
               ? tryWith(limits, trial + 1)
               : giveUp(response);
         });
@@ -173,9 +173,9 @@ final class LegPreparation {
   }
 
   /** Raises these calls' gas limits up to fivefold. Returns false if none could be raised. */
-  private boolean raise(long[] limits, List<Integer> suspects) {
+  private boolean raise(long[] limits, List<Integer> mayLackGas) {
     var remaining = LegBudget.GAS_LIMITS - withBindings(limits);
-    var open = suspects.stream().filter(i -> call(i).gas() == null).toList();
+    var open = mayLackGas.stream().filter(i -> call(i).gas() == null).toList();
     if (open.isEmpty() || remaining < open.size()) {
       return false;
     }

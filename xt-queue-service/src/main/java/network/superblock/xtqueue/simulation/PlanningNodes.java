@@ -66,7 +66,7 @@ final class PlanningNodes {
       JsonRpcClient rpc,
       JsonRpcClient planning,
       FairCalls forUsers,
-      FairCalls forScreening,
+      FairCalls forSoloSimulation,
       FairCalls forPlans) {}
 
   private record Mailbox(ChainId chain, Address address) {}
@@ -212,7 +212,7 @@ final class PlanningNodes {
     var response =
         requester.purpose() == SimulationPurpose.USER
             ? node.forUsers().run(requester.name(), () -> runAfterPlans(chain, leg))
-            : node.forScreening().run(requester.name(), leg::run);
+            : node.forSoloSimulation().run(requester.name(), leg::run);
     return response
         .doOnNext(it -> recordResponse(chain, List.of(it)))
         .transform(call -> explained(chain, call));
@@ -252,8 +252,8 @@ final class PlanningNodes {
             SimulationException.class,
             e -> {
               if (requester.purpose() != SimulationPurpose.USER) {
-                var isUnresponsive = e.kind() == SimulationException.Kind.SEQUENCER_SILENT;
-                meters.recordPlanningCall(chain, isUnresponsive ? "silent" : "failed");
+                var isUnresponsive = e.kind() == SimulationException.Kind.SEQUENCER_UNRESPONSIVE;
+                meters.recordPlanningCall(chain, isUnresponsive ? "unresponsive" : "failed");
               }
             });
   }
@@ -268,7 +268,7 @@ final class PlanningNodes {
             .anyMatch(leg ->
                 leg.result() instanceof SimulationResult.Failed(var why)
                     && why.cause() == VoteRefusal.Cause.MAILBOX_FAILED);
-    meters.recordPlanningCall(chain, hasMailboxFailed ? "mailbox_failed" : "answered");
+    meters.recordPlanningCall(chain, hasMailboxFailed ? "mailbox_failed" : "responded");
   }
 
   private BundleSimulator simulatorOf(ChainId chain) {
@@ -312,7 +312,7 @@ final class PlanningNodes {
   }
 
   private <T> Mono<T> unresponsive(ChainId chain) {
-    return unavailable(chain, "silent", "it does not respond");
+    return unavailable(chain, "unresponsive", "it does not respond");
   }
 
   private <T> Mono<T> unavailable(ChainId chain, String result, String detail) {

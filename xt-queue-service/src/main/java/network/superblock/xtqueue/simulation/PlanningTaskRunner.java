@@ -44,7 +44,7 @@ public final class PlanningTaskRunner {
   /**
    * The task got no definite result from the given rollup, which is empty for an internal error.
    */
-  public record Failed(PlanningTask task, Optional<ChainId> culprit) implements Result {}
+  public record Failed(PlanningTask task, Optional<ChainId> offender) implements Result {}
 
   private static final class NoResponseException extends RuntimeException {
 
@@ -85,9 +85,10 @@ public final class PlanningTaskRunner {
     switch (task) {
       case PlanningTask.Announce _ -> {}
       case PlanningTask.Plan _ -> meters.planned(since(start), isFinished);
-      case PlanningTask.Screen _ when !isFinished -> meters.screened("unanswered");
-      case PlanningTask.Screen screen ->
-          meters.screened(screen.planner().objection().isEmpty() ? "passed" : "failed");
+      case PlanningTask.SoloSimulation _ when !isFinished ->
+          meters.soloSimulationEnded("no_response");
+      case PlanningTask.SoloSimulation solo ->
+          meters.soloSimulationEnded(solo.planner().objection().isEmpty() ? "passed" : "failed");
     }
     return result;
   }
@@ -100,8 +101,8 @@ public final class PlanningTaskRunner {
           plan(planner, start);
           yield new Finished(task);
         }
-        case PlanningTask.Screen screen -> {
-          screen(screen, start);
+        case PlanningTask.SoloSimulation solo -> {
+          simulateSolo(solo, start);
           yield new Finished(task);
         }
       };
@@ -146,7 +147,7 @@ public final class PlanningTaskRunner {
     }
   }
 
-  private void screen(PlanningTask.Screen task, long start) {
+  private void simulateSolo(PlanningTask.SoloSimulation task, long start) {
     var planner = task.planner();
     for (var next = planner.next(); next.isPresent(); next = planner.next()) {
       var round = next.get();

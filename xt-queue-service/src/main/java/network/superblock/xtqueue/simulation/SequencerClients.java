@@ -78,13 +78,13 @@ final class SequencerClients {
    */
   <T> Mono<T> ask(ChainId chain, Requester requester, Function<JsonRpcClient, T> calls) {
     return Mono.defer(() -> Mono.justOrEmpty(endpoints.endpointOf(chain)))
-        .switchIfEmpty(fail(Kind.SEQUENCER_SILENT, chain, "no endpoint is registered for it"))
+        .switchIfEmpty(fail(Kind.SEQUENCER_UNRESPONSIVE, chain, "no endpoint is registered for it"))
         .publishOn(THREADS)
         .map(endpoint -> calls.apply(client(chain, requester, endpoint)))
         .onErrorResume(failure ->
             switch (failure) {
               case UnavailableException _ ->
-                  fail(Kind.SEQUENCER_SILENT, chain, "it does not respond");
+                  fail(Kind.SEQUENCER_UNRESPONSIVE, chain, "it does not respond");
               case JsonRpcException e ->
                   fail(Kind.SEQUENCER_DECLINED, chain, UntrustedText.clean(e.nodeMessage()));
               case MalformedResponseException _, IllegalArgumentException _ ->

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import network.superblock.api.xt.TransactionPlace;
+import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
@@ -175,7 +175,7 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   /** Returns whether a transaction depends on a remote view, which mailbox events do not show. */
-  boolean needsAView(TransactionPlace position) {
+  boolean needsAView(TransactionPosition position) {
     return callAt(position.chainId(), position.index()).filter(needingViews::contains).isPresent();
   }
 

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import network.superblock.api.xt.TransactionPlace;
+import network.superblock.api.xt.TransactionPosition;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.ReasonText;
@@ -86,13 +86,13 @@ final class Simulation {
   }
 
   /** Lists the transactions of these legs that were not seen to use the mailbox. */
-  static List<TransactionPlace> unsafeAlone(Planner planner, List<ChainId> chains) {
-    var positions = new ArrayList<TransactionPlace>();
+  static List<TransactionPosition> unsafeAlone(Planner planner, List<ChainId> chains) {
+    var positions = new ArrayList<TransactionPosition>();
     for (var chain : chains) {
       var results = planner.lastResultOf(chain).transactions();
       for (var index = 0; index < results.size(); index++) {
         if (!results.get(index).usedMailbox()) {
-          positions.add(new TransactionPlace(chain, index));
+          positions.add(new TransactionPosition(chain, index));
         }
       }
     }

@@ -8,14 +8,14 @@ public final class SimulationException extends RuntimeException {
 
   /** The causes of a failed simulation. The names are used as metric tag values. */
   public enum Kind {
-    SEQUENCER_SILENT,
+    SEQUENCER_UNRESPONSIVE,
     SEQUENCER_DECLINED,
     PLANNING_NODE_UNAVAILABLE,
     TOO_SLOW,
     /** Too many xTs are waiting for the requested rollups. */
     OVERLOADED,
     /** Too many simulations wait. */
-    LINE_TOO_LONG
+    BACKLOG_TOO_LONG
   }
 
   private final Kind kind;

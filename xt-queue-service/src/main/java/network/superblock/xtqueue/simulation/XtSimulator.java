@@ -97,8 +97,8 @@ public final class XtSimulator {
                 hasBegun.set(true);
                 return running.blockOptional();
               })
-          .timeout(waitedTooLong, failure(Kind.LINE_TOO_LONG))
-          .onErrorResume(JsonRpcException.class, _ -> failure(Kind.LINE_TOO_LONG))
+          .timeout(waitedTooLong, failure(Kind.BACKLOG_TOO_LONG))
+          .onErrorResume(JsonRpcException.class, _ -> failure(Kind.BACKLOG_TOO_LONG))
           .flatMap(Mono::justOrEmpty)
           .doOnCancel(() -> {
             var _ = disconnected.tryEmitValue(true);

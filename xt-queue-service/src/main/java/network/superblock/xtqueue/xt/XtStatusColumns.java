@@ -31,7 +31,7 @@ public record XtStatusColumns(
     var name = status.statusName();
     return switch (status) {
       case XtStatus.Queued s -> tried(name, s.attempts());
-      case XtStatus.Withdrawing s -> tried(name, s.attempts());
+      case XtStatus.Cancelling s -> tried(name, s.attempts());
       case XtStatus.Started s -> inInstance(name, s.attempts(), s.instance());
       case XtStatus.Committed s -> inInstance(name, null, s.blocks().instance());
       case XtStatus.Included s -> inInstance(name, null, s.blocks().instance());
@@ -41,7 +41,7 @@ public record XtStatusColumns(
       case XtStatus.Broken s -> inInstance(name, null, s.blocks().instance());
       case XtStatus.Aborted _ -> ended(name);
       case XtStatus.Expired _ -> ended(name);
-      case XtStatus.Withdrawn _ -> ended(name);
+      case XtStatus.Cancelled _ -> ended(name);
       case XtStatus.Replaced _ -> ended(name);
     };
   }
@@ -79,7 +79,7 @@ public record XtStatusColumns(
   public XtStatus toStatus(@Nullable XtReason reason, SortedMap<ChainId, BlockRef> blocks) {
     return switch (status) {
       case QUEUED -> new XtStatus.Queued(known(attempts));
-      case WITHDRAWING -> new XtStatus.Withdrawing(known(attempts));
+      case CANCELLING -> new XtStatus.Cancelling(known(attempts));
       case STARTED -> new XtStatus.Started(known(attempts), instance().orElseThrow());
       case COMMITTED -> new XtStatus.Committed(in(blocks));
       case INCLUDED -> new XtStatus.Included(in(blocks));
@@ -89,7 +89,7 @@ public record XtStatusColumns(
       case BROKEN -> new XtStatus.Broken(in(blocks));
       case ABORTED -> new XtStatus.Aborted(XtReasons.toAbortReason(known(reason)));
       case EXPIRED -> new XtStatus.Expired();
-      case WITHDRAWN -> new XtStatus.Withdrawn();
+      case CANCELLED -> new XtStatus.Cancelled();
       case REPLACED -> new XtStatus.Replaced();
     };
   }

@@ -209,7 +209,7 @@ class RegistryIT {
     hash[0] = (byte) chain.value();
     return new RegisteredRollup(
         chain,
-        RollupKind.OWN_CLOCK,
+        RollupKind.STANDALONE,
         TestL1.OWNER,
         new BlockRef(new BlockNumber(0), Hash32.of(hash)),
         TestL1.OWNER,

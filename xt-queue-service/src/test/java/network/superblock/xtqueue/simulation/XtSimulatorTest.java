@@ -1,6 +1,6 @@
 package network.superblock.xtqueue.simulation;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -28,8 +28,9 @@ class XtSimulatorTest {
       }
 
       assertThatExceptionOfType(SimulationException.class)
-          .isThrownBy(() -> simulator.forUser("user", _ -> Mono.just("ran")).block(PATIENCE))
-          .satisfies(e -> assertThat(e.kind()).isEqualTo(SimulationException.Kind.LINE_TOO_LONG));
+          .isThrownBy(() -> simulator.forUser("user", _ -> Mono.just("ran")).block(TIMEOUT))
+          .satisfies(
+              e -> assertThat(e.kind()).isEqualTo(SimulationException.Kind.BACKLOG_TOO_LONG));
     } finally {
       end.complete(Mono.empty());
     }
@@ -41,8 +42,8 @@ class XtSimulatorTest {
     var endless = Mono.never().doOnCancel(() -> stopped.complete(true));
 
     assertThatExceptionOfType(SimulationException.class)
-        .isThrownBy(() -> simulator.forUser("user", _ -> endless).block(PATIENCE))
+        .isThrownBy(() -> simulator.forUser("user", _ -> endless).block(TIMEOUT))
         .satisfies(e -> assertThat(e.kind()).isEqualTo(SimulationException.Kind.TOO_SLOW));
-    assertThat(stopped).succeedsWithin(PATIENCE);
+    assertThat(stopped).succeedsWithin(TIMEOUT);
   }
 }

@@ -45,7 +45,7 @@ public record ExpectedBlock(
   /** Creates the requirements on a standalone rollup's block. */
   public ExpectedBlock(
       ChainId chain, ChainHead parent, SortedMap<InstanceId, Bundle> bundles, Instant latest) {
-    this(chain, parent, bundles, latest, RollupKind.OWN_CLOCK, Collections.emptySortedSet());
+    this(chain, parent, bundles, latest, RollupKind.STANDALONE, Collections.emptySortedSet());
   }
 
   /** Lists the xTs whose binding and deadline the block must respect, in order. */

@@ -79,9 +79,9 @@ class BlockValidationTest {
 
   @ParameterizedTest(name = "{0}: {1}")
   @MethodSource
-  void refuses(BlockFault fault, String what, Consumer<BlockScenario> spoil) {
+  void refuses(BlockFault fault, String what, Consumer<BlockScenario> corrupt) {
     var scenario = new BlockScenario();
-    spoil.accept(scenario);
+    corrupt.accept(scenario);
     assertThat(scenario.check())
         .isInstanceOfSatisfying(
             Invalid.class,
@@ -97,23 +97,23 @@ class BlockValidationTest {
 
   private static Stream<Arguments> header() {
     return Stream.of(
-        spoiled(WRONG_NUMBER, "a number ahead", s -> s.block.number = new BlockNumber(42)),
-        spoiled(WRONG_PARENT, "a fork", s -> s.block.parentHash = Vectors.hash("fork")),
-        spoiled(
+        corrupted(WRONG_NUMBER, "a number ahead", s -> s.block.number = new BlockNumber(42)),
+        corrupted(WRONG_PARENT, "a fork", s -> s.block.parentHash = Vectors.hash("fork")),
+        corrupted(
             WRONG_TIMESTAMP, "its parent's time", s -> s.block.timestamp = s.parent.timestamp()),
-        spoiled(
+        corrupted(
             FROM_THE_FUTURE,
             "a second too early",
             s -> s.block.timestamp = s.expected().latest().plusSeconds(1)),
-        spoiled(WRONG_SLOT, "a later slot", s -> s.block.slot = s.block.slot.next()),
-        spoiled(NOT_DECIDED, "an aborted xT", s -> s.block.includedXts.add(xt(PEER, "x").id())),
-        spoiled(MISSING_XT, "an xT not named", s -> s.block.includedXts.removeLast()),
-        spoiled(
+        corrupted(WRONG_SLOT, "a later slot", s -> s.block.slot = s.block.slot.next()),
+        corrupted(NOT_DECIDED, "an aborted xT", s -> s.block.includedXts.add(xt(PEER, "x").id())),
+        corrupted(MISSING_XT, "an xT not named", s -> s.block.includedXts.removeLast()),
+        corrupted(
             MISSING_XT,
             "xTs named in another order",
             s -> s.block.includedXts.add(s.block.includedXts.removeFirst())),
-        spoiled(MALFORMED_RECEIPTS, "a receipt too few", s -> s.block.receipts.removeLast()),
-        spoiled(
+        corrupted(MALFORMED_RECEIPTS, "a receipt too few", s -> s.block.receipts.removeLast()),
+        corrupted(
             MALFORMED_RECEIPTS,
             "a receipt that is none",
             s -> s.block.receipts.set(LOCAL, Bytes.fromHex("02c0"))));
@@ -121,26 +121,28 @@ class BlockValidationTest {
 
   private static Stream<Arguments> top() {
     return Stream.of(
-        spoiled(MISSING_XT, "a committed leg is left out", s -> s.reorder(0, 1, 2, 5, 6, 7)),
-        spoiled(MISSING_XT, "half a leg", s -> s.reorder(0, 1, 2, 3, 5, 6, 7)),
-        spoiled(MISSING_XT, "a leg's transactions swapped", s -> s.reorder(0, 1, 2, 4, 3, 5, 6, 7)),
-        spoiled(MISSING_XT, "xTs in another order", s -> s.reorder(2, 3, 4, 0, 1, 5, 6, 7)),
-        spoiled(MISSING_XT, "a leg without begin", s -> s.reorder(1, 2, 3, 4, 5, 6, 7)),
-        spoiled(MISSING_XT, "behind the pool's transactions", s -> s.reorder(6, 0, 1, 2, 3, 4, 5)),
-        spoiled(MISSING_XT, "a local one inside", s -> s.reorder(0, 1, 2, 3, 6, 4, 5, 7)),
-        spoiled(MISSING_XT, "cut off", s -> s.reorder(0, 1, 2)),
-        spoiled(
+        corrupted(MISSING_XT, "a committed leg is left out", s -> s.reorder(0, 1, 2, 5, 6, 7)),
+        corrupted(MISSING_XT, "half a leg", s -> s.reorder(0, 1, 2, 3, 5, 6, 7)),
+        corrupted(
+            MISSING_XT, "a leg's transactions swapped", s -> s.reorder(0, 1, 2, 4, 3, 5, 6, 7)),
+        corrupted(MISSING_XT, "xTs in another order", s -> s.reorder(2, 3, 4, 0, 1, 5, 6, 7)),
+        corrupted(MISSING_XT, "a leg without begin", s -> s.reorder(1, 2, 3, 4, 5, 6, 7)),
+        corrupted(
+            MISSING_XT, "behind the pool's transactions", s -> s.reorder(6, 0, 1, 2, 3, 4, 5)),
+        corrupted(MISSING_XT, "a local one inside", s -> s.reorder(0, 1, 2, 3, 6, 4, 5, 7)),
+        corrupted(MISSING_XT, "cut off", s -> s.reorder(0, 1, 2)),
+        corrupted(
             MISSING_XT, "begin fails", s -> s.block.receipts.set(SECOND_BEGIN, Receipts.failure())),
-        spoiled(
+        corrupted(
             FAILED_XT_TRANSACTION,
             "the second fails",
             s -> s.block.receipts.set(SECOND_XT, Receipts.failure())),
-        spoiled(
+        corrupted(
             STRAY_XT_TRANSACTION,
             "a leg twice",
             s -> s.block.transactions.set(FAILED_LOCAL, transaction("first"))),
-        spoiled(STRAY_COORDINATOR_CALL, "no end", s -> s.reorder(0, 1, 2, 3, 4, 6, 7)),
-        spoiled(STRAY_COORDINATOR_CALL, "two ends", s -> s.block.ended()),
+        corrupted(STRAY_COORDINATOR_CALL, "no end", s -> s.reorder(0, 1, 2, 3, 4, 6, 7)),
+        corrupted(STRAY_COORDINATOR_CALL, "two ends", s -> s.block.ended()),
         logs(STRAY_COORDINATOR_CALL, "a begin behind the top", LOCAL, begun(xt(PEER, "x"))),
         logs(STRAY_COORDINATOR_CALL, "a leg that ends", FIRST_XT, Receipts.ended()));
   }
@@ -165,14 +167,14 @@ class BlockValidationTest {
 
   private static Stream<Arguments> proofs() {
     return Stream.of(
-        spoiled(WRONG_PROOFS, "a pair not proven", s -> s.block.provenPeers.removeLast()),
-        spoiled(WRONG_PROOFS, "a pair too many", s -> s.block.provenPeers.add(new ChainId(5))),
-        spoiled(
+        corrupted(WRONG_PROOFS, "a pair not proven", s -> s.block.provenPeers.removeLast()),
+        corrupted(WRONG_PROOFS, "a pair too many", s -> s.block.provenPeers.add(new ChainId(5))),
+        corrupted(
             INVALID_PROOF,
             "no mailbox there",
             s -> s.block.mailboxContract = s.block.provenContract = at(9)),
-        spoiled(INVALID_PROOF, "another account", s -> s.block.provenContract = at(100)),
-        spoiled(
+        corrupted(INVALID_PROOF, "another account", s -> s.block.provenContract = at(100)),
+        corrupted(
             WRONG_MAILBOX,
             "a message that no contract wrote",
             s ->
@@ -182,28 +184,29 @@ class BlockValidationTest {
                     (old, _) ->
                         new PairRoots(
                             old.inbox(), MailboxHashChain.append(old.outbox(), FURTHER)))),
-        spoiled(
+        corrupted(
             WRONG_MAILBOX,
             "a begin without its partner",
             s -> s.block.receipts.set(SECOND_BEGIN, Receipts.success(begun(s.second, PEER)))),
-        spoiled(
+        corrupted(
             WRONG_MAILBOX,
             "a begin that also changes a stranger's roots",
             s ->
                 s.block.receipts.set(
                     SECOND_BEGIN, Receipts.success(begun(s.second, THIRD, new ChainId(5))))),
-        spoiled(WRONG_MAILBOX, "a root gone", s -> s.block.mailbox.remove(PEER)),
+        corrupted(WRONG_MAILBOX, "a root gone", s -> s.block.mailbox.remove(PEER)),
         logs(WRONG_MAILBOX, "a log without its fold", SECOND_XT, Receipts.of(new Written(TWICE))));
   }
 
   private static final MailboxMessage TWICE = message(CHAIN, THIRD, "X", "x");
 
   private static Arguments logs(BlockFault fault, String what, int position, ContractLog... logs) {
-    return spoiled(fault, what, s -> s.block.receipts.set(position, Receipts.success(logs)));
+    return corrupted(fault, what, s -> s.block.receipts.set(position, Receipts.success(logs)));
   }
 
-  private static Arguments spoiled(BlockFault fault, String what, Consumer<BlockScenario> spoil) {
-    return arguments(fault, what, spoil);
+  private static Arguments corrupted(
+      BlockFault fault, String what, Consumer<BlockScenario> corrupt) {
+    return arguments(fault, what, corrupt);
   }
 
   private static Address at(int number) {

@@ -38,7 +38,7 @@ class MailboxCodeCheckTest {
   }
 
   @Test
-  void aUserWhoFundsTheAddressAndFillsTheBloomFilterSpoilsNoBlock() {
+  void aUserWhoFundsTheAddressAndFillsTheBloomFilterGriefsNoBlock() {
     var block =
         new SyntheticBlock(scenario.parent).withCode(Keccak256.hash(Bytes.EMPTY)).local("user");
     block.bloom = Bytes.fromHex("ff".repeat(256));

@@ -35,7 +35,7 @@ class PoolEvidenceTest {
   }
 
   @Test
-  void acceptsATopWhateverThePoolPartHasLogged() {
+  void acceptsATopWhateverTheMempoolSectionHasLogged() {
     scenario.block.receipts.set(BlockScenario.LOCAL, Receipts.success(emptyLogs(132_000)));
 
     assertThat(scenario.check()).isEqualTo(scenario.valid());
@@ -52,7 +52,7 @@ class PoolEvidenceTest {
   }
 
   @Test
-  void refusesAPoolPartThatOpensTheMailboxAgain() {
+  void refusesAMempoolSectionThatOpensTheMailboxAgain() {
     scenario.block.begins = 3;
     assertFault(STRAY_COORDINATOR_CALL, scenario.check());
   }
@@ -64,7 +64,7 @@ class PoolEvidenceTest {
   }
 
   @Test
-  void refusesALegInThePoolPart() {
+  void refusesALegInTheMempoolSection() {
     scenario.block.transactions.set(BlockScenario.LOCAL, SyntheticBlock.transaction("first"));
     assertFault(STRAY_XT_TRANSACTION, scenario.check());
   }

@@ -19,10 +19,12 @@ public record VerifyingClientReport(boolean required, State state, String reason
   /** The key under which the {@code verifyingClients} health check lists these reports. */
   public static final String DETAIL = "rollups";
 
-  /** A verifying client's state. Only the leader calls clients; others report {@code UNASKED}. */
+  /**
+   * A verifying client's state. Only the leader calls clients; others report {@code NOT_CALLED}.
+   */
   public enum State {
     NOT_CONFIGURED,
-    UNASKED,
+    NOT_CALLED,
     WORKING,
     FAILING
   }

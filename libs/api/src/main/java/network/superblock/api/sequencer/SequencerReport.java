@@ -20,9 +20,9 @@ import network.superblock.protocol.block.WaitingTransaction;
  * @param blockTime the time between the rollup's blocks, in seconds
  * @param maxBlockDelayMs how long an OP Stack rollup waits for a decision, in milliseconds; absent
  *     unless its operator has set a limit. With one, an outage can break its partners' xTs
- * @param outOfStep why no xT can run now; absent when one can
+ * @param outOfSync why no xT can run now; absent when one can
  * @param outstandingXts committed xTs that no accepted block of the rollup holds yet
- * @param blocksKeptBack how many blocks of its chain it has not sent to the block store yet
+ * @param blocksWithheld how many blocks of its chain it has not sent to the block store yet
  * @param blocksWithoutVerdict how many blocks are sent and wait for the block store's verdict
  * @param rejection the block that the block store rejects, and why; absent if there is none. The
  *     rollup keeps its chain and gets no xTs until the cause is fixed
@@ -38,9 +38,9 @@ public record SequencerReport(
     Optional<Instant> headAt,
     long blockTime,
     Optional<Long> maxBlockDelayMs,
-    Optional<String> outOfStep,
+    Optional<String> outOfSync,
     List<XtId> outstandingXts,
-    long blocksKeptBack,
+    long blocksWithheld,
     int blocksWithoutVerdict,
     Optional<String> rejection,
     List<WaitingTransaction> waitingTransactions,

@@ -19,9 +19,9 @@ import network.superblock.protocol.message.vote.ReasonText;
  * @param xtCount how many xTs the bundle has
  * @param sequence its position in the slot, from 0
  * @param chains the rollups that vote on it
- * @param decision {@code VOTING}, {@code COMMITTED}, {@code ABORTED}, or {@code PUT_OFF} if its xTs
- *     run again in other bundles
- * @param reason why it did not commit, for people; only with {@code ABORTED} and {@code PUT_OFF}
+ * @param decision {@code VOTING}, {@code COMMITTED}, {@code ABORTED}, or {@code DEFERRED} if its
+ *     xTs run again in other bundles
+ * @param reason why it did not commit, for people; only with {@code ABORTED} and {@code DEFERRED}
  * @param decidedAt absent while it is {@code VOTING}
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)
@@ -58,7 +58,7 @@ public record InstanceReport(
 
   public static String decisionOf(SlotRecord.Decided end) {
     if (end.defersXts()) {
-      return "PUT_OFF";
+      return "DEFERRED";
     }
     return end.decision().isCommit() ? "COMMITTED" : "ABORTED";
   }

@@ -19,7 +19,7 @@ import network.superblock.protocol.XtId;
  * @param at when the record was written
  * @param xts the xTs that the record starts, decides, seals or settles; empty for other records
  * @param chains the rollups of the bundle that the record starts; empty for other records
- * @param decision {@code COMMITTED}, {@code ABORTED} or {@code PUT_OFF}; only in the event {@code
+ * @param decision {@code COMMITTED}, {@code ABORTED} or {@code DEFERRED}; only in the event {@code
  *     Decided}
  * @param superblock the superblock that was built; only in the event {@code SlotClosed}, if there
  *     is one

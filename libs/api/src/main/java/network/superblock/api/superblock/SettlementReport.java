@@ -31,7 +31,7 @@ public record SettlementReport(
     /** Publishing has stopped until an operator acts. */
     HALTED,
     /** L1 or the database does not respond. */
-    AWAY
+    UNAVAILABLE
   }
 
   /**
@@ -44,7 +44,7 @@ public record SettlementReport(
    * @param next in {@code STUCK}: the superblock that L1 does not take
    * @param at in {@code HALTED}: the superblock that has failed a check
    * @param lastValid in {@code HALTED}: the superblock to roll back to
-   * @param reason in {@code STUCK}, {@code HALTED} and {@code AWAY}: the cause, for people
+   * @param reason in {@code STUCK}, {@code HALTED} and {@code UNAVAILABLE}: the cause, for people
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record PublishingFacts(

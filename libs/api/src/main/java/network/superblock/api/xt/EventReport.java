@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param id grows with each event of the queue; send it as {@code Last-Event-ID} to resume a stream
  *     after this event
  * @param at when the step happened
- * @param event the name of the new status; or {@code PUT_OFF}, {@code REQUEUED}, {@code REORGED},
+ * @param event the name of the new status; or {@code DEFERRED}, {@code REQUEUED}, {@code REORGED},
  *     {@code ROLLED_BACK} or {@code REWOUND} for a step back; or {@code CORRECTED} for new results
  * @param status the xT's status after the step
  * @param attempts how often the xT has started; absent once it has committed or ended
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param l1Transaction the L1 transaction that published its superblock; only in the statuses
  *     {@code PUBLISHED} and {@code FINALIZED}
  * @param hasEnded whether the xT has ended, as {@code FINALIZED}, {@code BROKEN}, {@code ABORTED},
- *     {@code EXPIRED}, {@code WITHDRAWN} or {@code REPLACED}
+ *     {@code EXPIRED}, {@code CANCELLED} or {@code REPLACED}
  * @param reason why the step aborted the xT, set it back or broke it; absent for an ordinary step
  * @param results the receipts of each leg; only in the event {@code COMMITTED}, if they are known
  *     by then, and in the xT's last event {@code CORRECTED}

@@ -28,7 +28,7 @@ public record PreparedXt(
     @Nullable XtReason reason,
     @Nullable Binding binding,
     @Nullable List<PreparedLeg> legs,
-    @Nullable List<TransactionPlace> unsafeAlone) {
+    @Nullable List<TransactionPosition> unsafeAlone) {
 
   /** Selects the gas limit's field name, on which signing libraries are incompatible. */
   public enum Format {

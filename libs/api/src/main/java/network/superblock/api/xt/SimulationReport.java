@@ -23,7 +23,7 @@ public record SimulationReport(
     boolean wouldCommit,
     @Nullable XtReason reason,
     List<VoteReport> votes,
-    @Nullable List<TransactionPlace> unsafeAlone) {
+    @Nullable List<TransactionPosition> unsafeAlone) {
 
   /**
    * The simulated outcome of one leg.

@@ -85,7 +85,7 @@ final class ResilientCallGuard implements CallGuard {
       } finally {
         sample.stop(
             meters.timer(
-                "superblock.rpc.calls", "node", name, "method", method, "answer", response));
+                "superblock.rpc.calls", "node", name, "method", method, "response", response));
       }
     };
   }

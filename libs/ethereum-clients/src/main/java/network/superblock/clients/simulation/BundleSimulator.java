@@ -16,7 +16,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.TransactionDecoding;
-import network.superblock.protocol.binding.GuestForm;
+import network.superblock.protocol.binding.SponsoredTxForm;
 import network.superblock.protocol.message.LogsDigest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.AnnouncedBlock;
@@ -74,7 +74,7 @@ public final class BundleSimulator {
     var calls = new ArrayList<Call>();
     round.draft().forEach(leg -> calls.addAll(callsOf(prepare(leg, round.block()))));
     var ofDraft = calls.size();
-    var legs = withValidGuests(block, round, calls);
+    var legs = withValidSponsoredTxs(block, round, calls);
     legs.forEach(leg -> calls.addAll(callsOf(leg)));
     if (calls.size() == ofDraft) {
       return Optional.of(read(round, legs, List.of()));
@@ -90,31 +90,32 @@ public final class BundleSimulator {
    * would blame all xTs of its sender, who may not have asked for the sponsorship. For the same
    * reason, the sender's other xTs take precedence.
    */
-  private List<PreparedLeg> withValidGuests(
+  private List<PreparedLeg> withValidSponsoredTxs(
       BlockSimulation block, BundleRound round, List<Call> draft) {
     var legs = new ArrayList<PreparedLeg>();
-    var guests = new TreeMap<Integer, Call>();
+    var sponsoredTxs = new TreeMap<Integer, Call>();
     var senders = new HashSet<Address>();
     for (var leg : round.legs()) {
       var prepared = prepareNew(leg, round.block());
       var calls = new ArrayList<>(callsOf(prepared));
       if (!calls.isEmpty()
-          && !GuestForm.withoutGuest(leg.transactions()).equals(leg.transactions())) {
-        guests.put(legs.size(), calls.removeLast());
+          && !SponsoredTxForm.withoutSponsoredTx(leg.transactions()).equals(leg.transactions())) {
+        sponsoredTxs.put(legs.size(), calls.removeLast());
       }
       calls.forEach(call -> senders.add(call.sender()));
       legs.add(prepared);
     }
-    guests.forEach((position, guest) -> {
-      var drafted = draft.stream().filter(it -> it.sender().equals(guest.sender())).count();
-      if (guest.body().nonce() != block.nonce(guest.sender()) + drafted
-          || !senders.add(guest.sender())) {
+    sponsoredTxs.forEach((position, sponsoredTx) -> {
+      var drafted = draft.stream().filter(it -> it.sender().equals(sponsoredTx.sender())).count();
+      if (sponsoredTx.body().nonce() != block.nonce(sponsoredTx.sender()) + drafted
+          || !senders.add(sponsoredTx.sender())) {
         var invalid =
             new VoteRefusal(
                 INVALID_TRANSACTION, "the sponsored transaction's nonce is not free, or not next");
         legs.set(
             position,
-            new Excluded(withTransaction(round.legs().get(position), invalid, GuestForm.INDEX)));
+            new Excluded(
+                withTransaction(round.legs().get(position), invalid, SponsoredTxForm.INDEX)));
       }
     });
     return legs;

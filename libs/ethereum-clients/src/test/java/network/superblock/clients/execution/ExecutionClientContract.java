@@ -199,10 +199,11 @@ public abstract class ExecutionClientContract {
     client.submit(fine.raw());
     var top = new ArrayList<SignedTransaction>();
     for (var sender : List.of(BOB, CAROL, DAVE, ERIN)) {
-      var spoiled = node.pay(sender, SOMEBODY);
-      client.submit(spoiled.raw());
+      var invalidated = node.pay(sender, SOMEBODY);
+      client.submit(invalidated.raw());
       top.add(
-          TestClient.sign(sender, spoiled.nonce(), Optional.of(SOMEBODY), Bytes.EMPTY, 2, 21_000));
+          TestClient.sign(
+              sender, invalidated.nonce(), Optional.of(SOMEBODY), Bytes.EMPTY, 2, 21_000));
     }
     var expected = new ArrayList<>(top);
     expected.add(fine);

@@ -269,7 +269,7 @@ class RegistryReaderIT {
   private static RegisteredRollup rollup(long startingSlot, Address sequencer, boolean active) {
     return new RegisteredRollup(
         A,
-        RollupKind.OWN_CLOCK,
+        RollupKind.STANDALONE,
         L1Chain.OWNER,
         new BlockRef(new BlockNumber(0), Hash32.fromHex("0x" + "11".repeat(32))),
         sequencer,

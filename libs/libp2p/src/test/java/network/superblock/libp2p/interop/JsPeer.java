@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class JsPeer implements AutoCloseable {
 
   private static final JsonMapper JSON = new JsonMapper();
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final Process process;
   private final Writer commands;
@@ -135,7 +135,7 @@ public final class JsPeer implements AutoCloseable {
   }
 
   private synchronized JsonNode awaitAny(Predicate<JsonNode> test) {
-    var deadline = System.nanoTime() + PATIENCE_NANOS;
+    var deadline = System.nanoTime() + TIMEOUT_NANOS;
     while (true) {
       var found = events.stream().filter(test).findFirst();
       if (found.isPresent()) {

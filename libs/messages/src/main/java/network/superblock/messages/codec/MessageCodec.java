@@ -30,9 +30,9 @@ import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 
 /**
  * Converts protocol messages to and from Kafka record values. Decoding is strict and bounded, and
@@ -121,7 +121,7 @@ public final class MessageCodec {
       case LeaderClaim m -> out.setLeaderClaim(SlotCodec.toWire(m));
       case SlotClosed m -> out.setSlotClosed(SlotCodec.toWire(m));
       case XtOffer m -> out.setXtOffer(BundleCodec.toWire(m));
-      case XtWithdrawal m -> out.setXtWithdrawal(XtCodec.toWire(m));
+      case XtCancellation m -> out.setXtCancellation(XtCodec.toWire(m));
       case BlockVerdict m -> out.setBlockVerdict(BlockCodec.toWire(m));
       case SuperblockStatus m -> out.setSuperblockStatus(SettlementCodec.toWire(m));
       case SettlementEvent m -> out.setSettlementEvent(SettlementCodec.toWire(m));
@@ -150,7 +150,7 @@ public final class MessageCodec {
       case LEADER_CLAIM -> SlotCodec.fromWire(in.getLeaderClaim());
       case SLOT_CLOSED -> SlotCodec.fromWire(in.getSlotClosed());
       case XT_OFFER -> BundleCodec.fromWire(in.getXtOffer());
-      case XT_WITHDRAWAL -> XtCodec.fromWire(in.getXtWithdrawal());
+      case XT_CANCELLATION -> XtCodec.fromWire(in.getXtCancellation());
       case BLOCK_VERDICT -> BlockCodec.fromWire(in.getBlockVerdict());
       case SUPERBLOCK_STATUS -> SettlementCodec.fromWire(in.getSuperblockStatus());
       case SETTLEMENT_EVENT -> SettlementCodec.fromWire(in.getSettlementEvent());

@@ -116,7 +116,7 @@ final class ReasonCodec {
       case AbortReason.RootsDiffer(var one, var other) ->
           out.getRootsDifferBuilder().setOneChainId(write(one)).setOtherChainId(write(other));
       case AbortReason.TimedOut(var unresponsive) ->
-          out.getTimedOutBuilder().addAllSilentChainIds(writeChains(unresponsive));
+          out.getTimedOutBuilder().addAllUnresponsiveChainIds(writeChains(unresponsive));
       case AbortReason.CutOff _ -> out.getCutOffBuilder();
       case AbortReason.LeaderChanged _ -> out.getLeaderChangedBuilder();
       case AbortReason.CandidateRejected(var chain, var candidate, var fault) ->
@@ -145,7 +145,7 @@ final class ReasonCodec {
               chainId(in.getRootsDiffer().getOtherChainId(), "other_chain_id"));
       case TIMED_OUT ->
           new AbortReason.TimedOut(
-              chainIds(in.getTimedOut().getSilentChainIdsList(), "silent_chain_ids"));
+              chainIds(in.getTimedOut().getUnresponsiveChainIdsList(), "unresponsive_chain_ids"));
       case CUT_OFF -> new AbortReason.CutOff();
       case LEADER_CHANGED -> new AbortReason.LeaderChanged();
       case CANDIDATE_REJECTED ->

@@ -9,8 +9,8 @@ import static network.superblock.messages.codec.Scalars.xtId;
 import network.superblock.messages.v1.RollupV1;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 
 /** Converts xT requests and cancellations to and from protobuf. */
 final class XtCodec {
@@ -54,14 +54,14 @@ final class XtCodec {
     return xtId(in.getHash());
   }
 
-  static RollupV1.XtWithdrawal toWire(XtWithdrawal withdrawal) {
-    return RollupV1.XtWithdrawal.newBuilder()
-        .setSlot(withdrawal.slot().value())
-        .setXtId(write(withdrawal.xt()))
+  static RollupV1.XtCancellation toWire(XtCancellation cancellation) {
+    return RollupV1.XtCancellation.newBuilder()
+        .setSlot(cancellation.slot().value())
+        .setXtId(write(cancellation.xt()))
         .build();
   }
 
-  static XtWithdrawal fromWire(RollupV1.XtWithdrawal in) {
-    return new XtWithdrawal(slot(in.getSlot()), xtId(in.getXtId()));
+  static XtCancellation fromWire(RollupV1.XtCancellation in) {
+    return new XtCancellation(slot(in.getSlot()), xtId(in.getXtId()));
   }
 }

@@ -23,9 +23,9 @@ import network.superblock.protocol.message.SlotRecord.LeaderClaim;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 
 /** Checks that a sender does not impersonate another role, chain, replica or leadership term. */
 final class SenderAuthorization {
@@ -95,7 +95,7 @@ final class SenderAuthorization {
           SlotRecord _,
           BlockVerdict _,
           XtOffer _,
-          XtWithdrawal _,
+          XtCancellation _,
           SuperblockStatus _,
           SettlementEvent _ ->
           Optional.empty();

@@ -47,9 +47,9 @@ import network.superblock.protocol.message.SlotRecord.StartSlot;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.block.BlockEvidence;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.HeadSignature;
@@ -167,7 +167,7 @@ public final class Samples {
     all.put("sequencer_claim", new SequencerClaim(A, new Term(4), "sequencer-0"));
     all.put("leader_claim", new LeaderClaim(new Term(4), "slot-1"));
     all.put("xt_offer", new XtOffer(INSTANCE, planned(circMessage())));
-    all.put("xt_withdrawal", new XtWithdrawal(SLOT, XT.id()));
+    all.put("xt_cancellation", new XtCancellation(SLOT, XT.id()));
     all.put("preconf_commitment", new PreconfirmationRecord.Commitment(A, Bytes.of(new byte[382])));
     all.put(
         "preconf_txlist", new PreconfirmationRecord.TxList(A, hash(0x71), Bytes.fromHex("789c03")));

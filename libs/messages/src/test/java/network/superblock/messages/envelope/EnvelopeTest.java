@@ -88,7 +88,7 @@ class EnvelopeTest {
   @EnumSource(
       value = EnvelopeHeader.class,
       names = {"MESSAGE_TYPE", "SENDER", "KEY_ID", "SIGNATURE", "TERM"})
-  void refusesEveryHeaderThatIsMissingRepeatedOrSpoilt(EnvelopeHeader name) {
+  void refusesEveryHeaderThatIsMissingRepeatedOrCorrupted(EnvelopeHeader name) {
     var signed = sequencerA.sign(Topic.VOTE, vote);
     var text = signed.header(name).orElseThrow();
     var without =
@@ -97,8 +97,8 @@ class EnvelopeTest {
 
     assertRefused(withHeaders(signed, without), Fault.BAD_HEADER);
     assertRefused(withHeaders(signed, repeated.toList()), Fault.BAD_HEADER);
-    for (var spoilt : List.of("", text + " ", " " + text, "0" + text, text + "\u00e9", "X")) {
-      assertRefused(signed.with(name, spoilt), Fault.BAD_HEADER);
+    for (var corrupted : List.of("", text + " ", " " + text, "0" + text, text + "\u00e9", "X")) {
+      assertRefused(signed.with(name, corrupted), Fault.BAD_HEADER);
     }
     for (var i = 0; i < text.length(); i++) {
       var other = text.charAt(i) == '1' ? '2' : '1';

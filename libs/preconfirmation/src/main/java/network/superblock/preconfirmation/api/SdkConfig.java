@@ -23,7 +23,7 @@ public record SdkConfig(
     Caches caches,
     Timeouts timeouts,
     Rules rules,
-    RequestRate pace,
+    RequestRate outboundRate,
     int maxCommitmentsPerPage,
     boolean metrics,
     StorageKind storage) {
@@ -180,7 +180,7 @@ public record SdkConfig(
             /* gossipsubValidationSoftFail= */ false,
             /* executorSlotGrace= */ Duration.ofSeconds(1),
             /* sameNumberAfterEop= */ false);
-    public RequestRate pace =
+    public RequestRate outboundRate =
         new RequestRate(/* asked= */ 6, /* served= */ 8, Duration.ofSeconds(10));
     public int maxCommitmentsPerPage = CommitmentsPage.MAX_COMMITMENTS;
     public boolean metrics = true;
@@ -195,7 +195,7 @@ public record SdkConfig(
           caches,
           timeouts,
           rules,
-          pace,
+          outboundRate,
           maxCommitmentsPerPage,
           metrics,
           storage);
@@ -220,7 +220,12 @@ public record SdkConfig(
   private RequestProtocol protocol(String name, int maxRequest, int maxResponse) {
     var id = "/taiko/" + chain + "/preconf/1/" + name;
     return new RequestProtocol(
-        id, maxRequest, maxResponse, timeouts.request(), pace.served(), pace.window());
+        id,
+        maxRequest,
+        maxResponse,
+        timeouts.request(),
+        outboundRate.served(),
+        outboundRate.window());
   }
 
   private static void require(boolean holds, String complaint) {

@@ -74,7 +74,9 @@ public sealed interface BindingCheck {
 
     /** Returns the transactions that carry the binding: all except a sponsored transaction. */
     public List<SignedTransaction> bound() {
-      return GuestForm.isHome(this) ? transactions.subList(0, GuestForm.INDEX) : transactions;
+      return SponsoredTxForm.isHome(this)
+          ? transactions.subList(0, SponsoredTxForm.INDEX)
+          : transactions;
     }
   }
 

@@ -71,9 +71,9 @@ final class BindingReader {
         var body = signed.body().withAccessList(entries.subList(0, entries.size() - 1));
         parts.add(new XtBinding.Unsigned(leg.chain(), signed.sender(), body));
       }
-      if (GuestForm.isHome(leg)) {
-        var guest = leg.transactions().getLast();
-        parts.add(new XtBinding.Guest(leg.chain(), guest.sender(), guest.hash()));
+      if (SponsoredTxForm.isHome(leg)) {
+        var sponsoredTx = leg.transactions().getLast();
+        parts.add(new XtBinding.SponsoredTx(leg.chain(), sponsoredTx.sender(), sponsoredTx.hash()));
       }
     }
     var seconds = deadlineIn(entryOf(legs.getFirst().transactions().getFirst()));
@@ -92,13 +92,13 @@ final class BindingReader {
       }
     }
     // A second leg with a sponsored transaction fails the format check for remote legs.
-    var home = legs.stream().filter(GuestForm::isHome).findFirst();
-    return home.<BindingCheck>flatMap(it -> GuestForm.refusalOf(it, legs))
+    var home = legs.stream().filter(SponsoredTxForm::isHome).findFirst();
+    return home.<BindingCheck>flatMap(it -> SponsoredTxForm.refusalOf(it, legs))
         .orElseGet(() ->
             new Bound(
                 binding,
                 legs,
-                home.map(it -> new BindingCheck.Home(it.chain(), GuestForm.routerOf(it)))));
+                home.map(it -> new BindingCheck.Home(it.chain(), SponsoredTxForm.routerOf(it)))));
   }
 
   /** Returns the format error in a transaction's binding entry, if any. */

@@ -47,11 +47,11 @@ public record XtBinding(Hash32 hash, Instant deadline) {
   }
 
   /**
-   * A sponsored transaction, the only kind without a binding entry; see {@link GuestForm}.
+   * A sponsored transaction, the only kind without a binding entry; see {@link SponsoredTxForm}.
    *
    * @param digest the transaction's hash
    */
-  public record Guest(ChainId chain, Address sender, Hash32 digest) implements Part {}
+  public record SponsoredTx(ChainId chain, Address sender, Hash32 digest) implements Part {}
 
   /**
    * One transaction of an xT before it is bound and signed.

@@ -50,9 +50,13 @@ public final class XtBuilder {
         binding -> SignedTransaction.sign(binding.attachTo(body, mailbox), key, chain).raw());
   }
 
-  /** Appends a signed sponsored transaction unchanged. The xT must match {@link GuestForm}. */
-  public XtBuilder addGuest(ChainId chain, SignedTransaction guest) {
-    return append(new XtBinding.Guest(chain, guest.sender(), guest.hash()), _ -> guest.raw());
+  /**
+   * Appends a signed sponsored transaction unchanged. The xT must match {@link SponsoredTxForm}.
+   */
+  public XtBuilder addSponsoredTx(ChainId chain, SignedTransaction sponsoredTx) {
+    return append(
+        new XtBinding.SponsoredTx(chain, sponsoredTx.sender(), sponsoredTx.hash()),
+        _ -> sponsoredTx.raw());
   }
 
   private XtBuilder append(XtBinding.Part part, Function<XtBinding, Bytes> signing) {

@@ -17,4 +17,4 @@ public sealed interface ProtocolMessage
         VoteWithdrawn,
         XtOffer,
         XtRequest,
-        XtWithdrawal {}
+        XtCancellation {}

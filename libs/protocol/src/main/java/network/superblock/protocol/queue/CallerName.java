@@ -1,7 +1,7 @@
 package network.superblock.protocol.queue;
 
 /**
- * Identifies the sender of a request, which is never a wallet. See docs/policy/credit.md,
+ * Identifies the sender of a request, which is never a wallet. See docs/policy/reputation.md,
  * "Penalties".
  */
 public sealed interface CallerName {

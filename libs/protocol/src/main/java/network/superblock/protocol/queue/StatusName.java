@@ -5,7 +5,7 @@ import java.util.List;
 /** The names of an xT's statuses, in the API and in the tables. */
 public enum StatusName {
   QUEUED,
-  WITHDRAWING,
+  CANCELLING,
   STARTED,
   COMMITTED,
   INCLUDED,
@@ -15,14 +15,14 @@ public enum StatusName {
   BROKEN,
   ABORTED,
   EXPIRED,
-  WITHDRAWN,
+  CANCELLED,
   REPLACED;
 
   /** Returns whether only a settlement rollback or a new submission can still change the status. */
   public boolean hasEnded() {
     return switch (this) {
-      case FINALIZED, BROKEN, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> true;
-      case QUEUED, WITHDRAWING, STARTED, COMMITTED, INCLUDED, SETTLED, PUBLISHED -> false;
+      case FINALIZED, BROKEN, ABORTED, EXPIRED, CANCELLED, REPLACED -> true;
+      case QUEUED, CANCELLING, STARTED, COMMITTED, INCLUDED, SETTLED, PUBLISHED -> false;
     };
   }
 
@@ -30,7 +30,7 @@ public enum StatusName {
   public boolean wasCommitted() {
     return switch (this) {
       case COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED, BROKEN -> true;
-      case QUEUED, WITHDRAWING, STARTED, ABORTED, EXPIRED, WITHDRAWN, REPLACED -> false;
+      case QUEUED, CANCELLING, STARTED, ABORTED, EXPIRED, CANCELLED, REPLACED -> false;
     };
   }
 

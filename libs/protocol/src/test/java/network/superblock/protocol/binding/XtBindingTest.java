@@ -216,18 +216,18 @@ class XtBindingTest {
   }
 
   @Test
-  void aWithdrawalIsAnOrdinarySignedMessage() {
+  void aCancellationIsAnOrdinarySignedMessage() {
     var viem =
         Bytes.fromHex(
-            "0x63382e920aedcd4e140592b9ba90df3784da8e2fca6f3cafddaca013286af5e13a8fe76a638119"
-                + "8568c903fd7fce80a18c86eb1beb7dce798033407225ba3dcd1c");
+            "0x7812fe4e6521b8ea8d993e4b2d8ca3c5632f9926b5a686c143d479991e5baa7e7532dbd7e8e185"
+                + "d86e08b68efe37a4c2dbdf0eee7d47bc2a673ae67a70e021cb1c");
 
-    assertThat(WithdrawalSignature.sign(VECTOR, ALICE).bytes()).isEqualTo(viem);
-    assertThat(new WithdrawalSignature(viem).signerFor(VECTOR)).contains(ALICE.address());
-    assertThat(new WithdrawalSignature(viem).signerFor(Hash32.ZERO))
+    assertThat(CancellationSignature.sign(VECTOR, ALICE).bytes()).isEqualTo(viem);
+    assertThat(new CancellationSignature(viem).signerFor(VECTOR)).contains(ALICE.address());
+    assertThat(new CancellationSignature(viem).signerFor(Hash32.ZERO))
         .isNotEqualTo(Optional.of(ALICE.address()));
-    assertThat(new WithdrawalSignature(viem.slice(0, 64)).signerFor(VECTOR)).isEmpty();
-    assertThat(new WithdrawalSignature(Bytes.of(new byte[65])).signerFor(VECTOR)).isEmpty();
+    assertThat(new CancellationSignature(viem.slice(0, 64)).signerFor(VECTOR)).isEmpty();
+    assertThat(new CancellationSignature(Bytes.of(new byte[65])).signerFor(VECTOR)).isEmpty();
   }
 
   /** Returns the swap after Bob has signed his last transaction with this access list. */

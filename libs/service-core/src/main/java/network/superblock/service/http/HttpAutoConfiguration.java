@@ -39,7 +39,7 @@ public class HttpAutoConfiguration {
           "/api/v1/xts",
           "/api/v1/xts/prepare",
           "/api/v1/xts/simulate",
-          "/api/v1/xts/*/withdrawal",
+          "/api/v1/xts/*/cancellation",
           "/api/v1/orders",
           "/api/v1/orders/quote");
 

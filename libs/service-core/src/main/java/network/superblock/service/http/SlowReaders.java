@@ -24,7 +24,7 @@ import reactor.netty.http.server.HttpServer;
 public final class SlowReaders implements NettyServerCustomizer {
 
   private final long maxBytes;
-  private final Duration patience;
+  private final Duration timeout;
 
   /** Holds each connection's unsent bytes, in the order in which the connections fell behind. */
   private final SequencedMap<Channel, Long> behind = new LinkedHashMap<>();
@@ -35,11 +35,11 @@ public final class SlowReaders implements NettyServerCustomizer {
    * Creates the limit for one server.
    *
    * @param maxBytes the maximum of unsent bytes across all connections
-   * @param patience how long a lagging connection may go without completing a write
+   * @param timeout how long a lagging connection may go without completing a write
    */
-  public SlowReaders(long maxBytes, Duration patience) {
+  public SlowReaders(long maxBytes, Duration timeout) {
     this.maxBytes = maxBytes;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   @Override
@@ -130,7 +130,7 @@ public final class SlowReaders implements NettyServerCustomizer {
       deadline =
           channel
               .eventLoop()
-              .schedule(() -> reset(channel), patience.toMillis(), TimeUnit.MILLISECONDS);
+              .schedule(() -> reset(channel), timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 }

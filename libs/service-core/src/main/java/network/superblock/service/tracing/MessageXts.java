@@ -27,9 +27,9 @@ import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 
@@ -55,7 +55,7 @@ final class MessageXts {
     return switch (message) {
       case XtRequest request -> List.of(request.id());
       case XtOffer offer -> offer.bundle().ids();
-      case XtWithdrawal withdrawal -> List.of(withdrawal.xt());
+      case XtCancellation cancellation -> List.of(cancellation.xt());
       case StartSc start -> start.bundle().ids();
       case Vote vote -> List.of(vote.xt());
       case Decided decided -> decided.xts();

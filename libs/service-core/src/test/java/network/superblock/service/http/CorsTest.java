@@ -120,7 +120,7 @@ class CorsTest {
       assertThat(postAsWallet(client, base.resolve("/"))).isEqualTo(status);
       assertThat(postAsWallet(client, base.resolve("/api/hello"))).isEqualTo(403);
 
-      for (var path : List.of("", "/prepare", "/simulate", "/0x01/withdrawal")) {
+      for (var path : List.of("", "/prepare", "/simulate", "/0x01/cancellation")) {
         var uri = base.resolve("/api/v1/xts" + path);
         assertThat(preflight(client, uri, "POST", "content-type")).as(path).isEqualTo(status);
         assertThat(postAsWallet(client, uri)).as(path).isEqualTo(status);

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.XtWithdrawal;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.service.lifecycle.ServiceApplication;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +35,7 @@ class TracingTest {
 
   // These bytes are letters, so they can be seen in a protobuf message.
   private static final XtId XT = XtId.fromHex("0x" + "61".repeat(16) + "62".repeat(16));
-  private static final XtWithdrawal RECORD = new XtWithdrawal(new Slot(7), XT);
+  private static final XtCancellation RECORD = new XtCancellation(new Slot(7), XT);
 
   private final List<String> received = new CopyOnWriteArrayList<>();
   private HttpServer collector;

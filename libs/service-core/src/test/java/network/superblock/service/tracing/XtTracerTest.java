@@ -13,7 +13,7 @@ import java.util.Optional;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.XtWithdrawal;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.service.clock.ManualClock;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class XtTracerTest {
   private static final XtId XT = XtId.fromHex("0x" + "0123456789abcdef".repeat(4));
   private static final String TRACE = "0123456789abcdef".repeat(2);
   private static final String ROOT = "0123456789abcdef";
-  private static final XtWithdrawal ABOUT_IT = new XtWithdrawal(new Slot(7), XT);
+  private static final XtCancellation ABOUT_IT = new XtCancellation(new Slot(7), XT);
 
   private final InMemorySpanExporter exported = InMemorySpanExporter.create();
   private final XtTracer tracer = tracer(1);
@@ -60,7 +60,7 @@ class XtTracerTest {
     assertThat(header).contains("00-" + TRACE + "-" + sent.getSpanId() + "-01");
 
     tracer.received(Topic.XT, ABOUT_IT, NOW, header);
-    assertThat(last().getName()).isEqualTo("receive xt_withdrawal");
+    assertThat(last().getName()).isEqualTo("receive xt_cancellation");
     assertThat(last().getParentSpanId()).isEqualTo(sent.getSpanId());
   }
 

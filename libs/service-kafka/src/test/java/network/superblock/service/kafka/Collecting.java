@@ -1,6 +1,6 @@
 package network.superblock.service.kafka;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
@@ -18,7 +18,7 @@ final class Collecting implements Receiver {
   }
 
   List<ReceivedRecord> awaitSize(int size) {
-    await().atMost(PATIENCE).until(() -> all.size() >= size);
+    await().atMost(TIMEOUT).until(() -> all.size() >= size);
     return all;
   }
 }

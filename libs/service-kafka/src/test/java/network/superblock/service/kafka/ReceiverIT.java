@@ -1,7 +1,7 @@
 package network.superblock.service.kafka;
 
 import static network.superblock.service.kafka.Messages.outgoing;
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
@@ -45,7 +45,7 @@ class ReceiverIT extends TopicReading {
         _ -> {
           throw failure;
         });
-    assertThat(factory.stopped.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isSameAs(failure);
+    assertThat(factory.stopped.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isSameAs(failure);
   }
 
   @Test

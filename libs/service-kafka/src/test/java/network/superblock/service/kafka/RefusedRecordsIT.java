@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Timeout;
 class RefusedRecordsIT extends TopicReading {
 
   @Test
-  void putsAsideWhatIsForgedOrUnreadableAndGoesOn() throws Exception {
+  void deadLettersWhatIsForgedOrUnreadableAndGoesOn() throws Exception {
     var writer = closing(queue.writer("test"));
     writer.append(outgoing(1)).get();
     var stranger =
@@ -88,7 +88,7 @@ class RefusedRecordsIT extends TopicReading {
 
   /** Somebody has raised the topic's limit: what the broker lets pass, no reader takes. */
   @Test
-  void putsAsideTheBeginningOfWhatIsTooLarge() throws Exception {
+  void deadLettersTheBeginningOfWhatIsTooLarge() throws Exception {
     var topic = Topic.XT.topicName();
     var larger = 3 * Topic.XT.maxMessageBytes();
     limit(topic, larger);

@@ -24,15 +24,15 @@ class RegistrationTest {
   @ExtendWith(OutputCaptureExtension.class)
   void aSequencerSaysThatItsRollupIsNotRegisteredUntilItIs(CapturedOutput log) {
     var registration = new Registration(SEQUENCER, key, registry);
-    var patiently = await().atMost(TestNetwork.PATIENCE);
+    var longWait = await().atMost(TestNetwork.TIMEOUT);
     registration.start();
     try {
-      patiently.until(() -> log.getAll().contains("this rollup is not registered"));
+      longWait.until(() -> log.getAll().contains("this rollup is not registered"));
       assertThat(registration.health().getStatus()).isEqualTo(Status.DOWN);
 
       registry.register(SEQUENCER, key, Long.MAX_VALUE);
 
-      patiently.until(() -> log.getAll().contains("the registry holds this service's key now"));
+      longWait.until(() -> log.getAll().contains("the registry holds this service's key now"));
       assertThat(registration.health().getStatus()).isEqualTo(Status.UP);
     } finally {
       registration.stop();

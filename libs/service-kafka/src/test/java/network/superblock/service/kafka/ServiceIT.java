@@ -1,6 +1,6 @@
 package network.superblock.service.kafka;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -123,7 +123,7 @@ class ServiceIT {
     assertThat(unready.statusCode()).isEqualTo(503);
     for (var missing : List.of("kafka", "postgres", "l1")) {
       await()
-          .atMost(PATIENCE)
+          .atMost(TIMEOUT)
           .untilAsserted(() ->
               assertThat(
                       health(service).at("/components/" + missing + "/details/reason").asString())
@@ -145,10 +145,10 @@ class ServiceIT {
 
     postgres.close();
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> get(service, "/actuator/health/readiness").statusCode() == 503);
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() ->
             assertThat(health(service).at("/components/kafka/status").asString()).isEqualTo("UP"));
     closing(EmbeddedPostgres.start(PostgresOptions.keptIn(directory).on(postgresPort)));
@@ -175,7 +175,7 @@ class ServiceIT {
     var stopping = one.getBean(Work.class);
     one.getBean(ServiceStop.class)
         .because("A test cannot go on", new IllegalStateException("cannot know"));
-    await().atMost(PATIENCE).until(() -> !one.isActive());
+    await().atMost(TIMEOUT).until(() -> !one.isActive());
     assertThat(stopping.calls).containsExactly("start", "stop");
     awaitReady(two);
   }
@@ -211,7 +211,7 @@ class ServiceIT {
 
   private void awaitReady(ConfigurableApplicationContext service) {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> {
           var readiness = get(service, "/actuator/health/readiness");
           assertThat(readiness.statusCode()).as(readiness.body()).isEqualTo(200);

@@ -1,6 +1,6 @@
 package network.superblock.service.kafka;
 
-import static network.superblock.testkit.TestNetwork.PATIENCE;
+import static network.superblock.testkit.TestNetwork.TIMEOUT;
 
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -57,10 +57,10 @@ abstract class TopicReading {
   }
 
   static void awaitCaughtUp(TopicReader reader) throws Exception {
-    reader.caughtUp().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    reader.caughtUp().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   static ConditionFactory await() {
-    return Awaitility.await().atMost(PATIENCE);
+    return Awaitility.await().atMost(TIMEOUT);
   }
 }

@@ -116,9 +116,9 @@ final class PooledSessions {
    * @param server opens a new connection for each statement
    */
   Mono<Void> closeUnresponsive(DatabaseClient server) {
-    var suspects = new HashMap<>(loans);
-    suspects.values().removeIf(loan -> !isOlder(loan.sinceNanos(), INACTIVITY_TIMEOUT));
-    if (suspects.isEmpty()) {
+    var overdue = new HashMap<>(loans);
+    overdue.values().removeIf(loan -> !isOlder(loan.sinceNanos(), INACTIVITY_TIMEOUT));
+    if (overdue.isEmpty()) {
       return Mono.empty();
     }
     return server
@@ -127,7 +127,7 @@ final class PooledSessions {
         .all()
         .collectList()
         .flatMapIterable(working ->
-            suspects.entrySet().stream()
+            overdue.entrySet().stream()
                 .filter(it -> !working.contains(it.getValue().session()))
                 .toList())
         .concatMap(it -> end(it.getKey(), it.getValue(), server))

@@ -45,13 +45,13 @@ public class PostgresAutoConfiguration {
         .option(ConnectionFactoryOptions.PASSWORD, requireNonNull(settings.getPassword()))
         .from(ConnectionFactoryOptions.parse(requireNonNull(settings.getUrl())));
     var pool = settings.getPool();
-    var patience = requireNonNull(pool.getMaxAcquireTime());
+    var timeout = requireNonNull(pool.getMaxAcquireTime());
     return new ConnectionPool(
         ConnectionPoolConfiguration.builder(ConnectionFactories.get(options.build()))
             .initialSize(pool.getInitialSize())
             .maxSize(pool.getMaxSize())
-            .maxAcquireTime(patience)
-            .maxCreateConnectionTime(patience)
+            .maxAcquireTime(timeout)
+            .maxCreateConnectionTime(timeout)
             .postAllocate(sessions::lend)
             .preRelease(sessions::takeBack)
             .build());

@@ -8,19 +8,19 @@ import network.superblock.ethereum.Bytes;
  *
  * @param holdsCoordinatorCall whether the coordinator signed one of its transactions, or an
  *     authorization in one
- * @param suspects its signed transactions, or at least all that may belong to a leg
+ * @param flagged its signed transactions, or at least all that may belong to a leg
  */
-public record ClientsBlock(boolean holdsCoordinatorCall, Set<Bytes> suspects) {
+public record ClientsBlock(boolean holdsCoordinatorCall, Set<Bytes> flagged) {
 
   /** A block without any xT-related transaction. */
   public static final ClientsBlock PLAIN = new ClientsBlock(false, Set.of());
 
   public ClientsBlock {
-    suspects = Set.copyOf(suspects);
+    flagged = Set.copyOf(flagged);
   }
 
   /** Returns whether the block contains neither a coordinator call nor any of these legs. */
   public boolean isFreeOf(Set<Bytes> legs) {
-    return !holdsCoordinatorCall && legs.stream().noneMatch(suspects::contains);
+    return !holdsCoordinatorCall && legs.stream().noneMatch(flagged::contains);
   }
 }

@@ -3,7 +3,7 @@ package network.superblock.sequencer.domain.api;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import network.superblock.ethereum.Bytes;
-import network.superblock.protocol.binding.GuestForm;
+import network.superblock.protocol.binding.SponsoredTxForm;
 import network.superblock.sequencer.domain.voting.BundleParticipation;
 
 /**
@@ -20,7 +20,7 @@ public sealed interface SequencerState {
     var transactions = new TreeSet<Bytes>();
     if (this instanceof BuildingLocked(BundleParticipation.Taken taken)) {
       for (var each : taken.legs().top()) {
-        transactions.addAll(GuestForm.withoutGuest(each.leg().transactions()));
+        transactions.addAll(SponsoredTxForm.withoutSponsoredTx(each.leg().transactions()));
       }
     }
     return transactions;

@@ -14,11 +14,11 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
  *
  * @param head the execution client's head
  * @param timestamp the head's timestamp
- * @param outOfStep why no xT can run now; empty when one can
- * @param holdsBlock whether the next block waits for the network; {@code outOfStep} says why
+ * @param outOfSync why no xT can run now; empty when one can
+ * @param holdsBlock whether the next block waits for the network; {@code outOfSync} says why
  * @param maxBlockDelay the operator's timeout for a decision, if any
  * @param outstanding committed xTs that are in no accepted block of the rollup yet
- * @param keptBack blocks that the client has adopted but that are not sent, for any reason
+ * @param withheld blocks that the client has adopted but that are not sent, for any reason
  * @param awaitingVerdict sent blocks without a verdict
  * @param rejection the verdict that stops block sending until an operator fixes its cause (Q9)
  * @param waiting the first local transactions that stay in the mempool while a vote is in doubt
@@ -27,11 +27,11 @@ public record SequencerStatus(
     SequencerState state,
     BlockRef head,
     Instant timestamp,
-    Optional<String> outOfStep,
+    Optional<String> outOfSync,
     boolean holdsBlock,
     Optional<Duration> maxBlockDelay,
     List<XtId> outstanding,
-    long keptBack,
+    long withheld,
     int awaitingVerdict,
     Optional<Rejected> rejection,
     List<WaitingTransaction> waiting) {

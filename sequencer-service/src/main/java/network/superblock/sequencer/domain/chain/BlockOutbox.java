@@ -27,7 +27,7 @@ import network.superblock.protocol.message.L2Block;
 public final class BlockOutbox {
 
   /**
-   * Flow control state. A rejection leads to {@code KeptBack}, and the next slot from there to
+   * Flow control state. A rejection leads to {@code Withheld}, and the next slot from there to
    * {@code Retrying}. An accepted block, a rewind or {@link #restartAfter} returns to {@code
    * Streaming}.
    */
@@ -40,7 +40,7 @@ public final class BlockOutbox {
      * Sending is paused, so a rejected block is retried only once per slot. Invariant: {@code sent}
      * equals {@code accepted}, and no block awaits a verdict.
      */
-    record KeptBack(Rejected verdict) implements Flow {}
+    record Withheld(Rejected verdict) implements Flow {}
 
     /** The block at the rejected height is resent. At most one block awaits a verdict. */
     record Retrying(Rejected verdict) implements Flow {}
@@ -127,7 +127,7 @@ public final class BlockOutbox {
   public Optional<Rejected> rejection() {
     return switch (flow) {
       case Flow.Streaming _ -> Optional.empty();
-      case Flow.KeptBack(var verdict) -> Optional.of(verdict);
+      case Flow.Withheld(var verdict) -> Optional.of(verdict);
       case Flow.Retrying(var verdict) -> Optional.of(verdict);
     };
   }
@@ -215,7 +215,7 @@ public final class BlockOutbox {
   private boolean isFull() {
     return switch (flow) {
       case Flow.Streaming _ -> fillsWindow(awaitingVerdict);
-      case Flow.KeptBack _ -> true;
+      case Flow.Withheld _ -> true;
       case Flow.Retrying _ -> !awaitingVerdict.isEmpty();
     };
   }
@@ -250,7 +250,7 @@ public final class BlockOutbox {
    * when a slot begins. Only this block is resent, because the block store may just be down.
    */
   public Optional<L2Block> probe() {
-    if (flow instanceof Flow.KeptBack(var verdict)) {
+    if (flow instanceof Flow.Withheld(var verdict)) {
       flow = new Flow.Retrying(verdict);
     }
     var first = awaitingVerdict.values().stream().findFirst();
@@ -302,14 +302,14 @@ public final class BlockOutbox {
    * Withholds the rejected block and all later blocks. They are read from the execution client
    * again, so they get fresh receipts and proofs, and an operator may rewind the client meanwhile.
    */
-  public void keepBack(Rejected verdict) {
+  public void withhold(Rejected verdict) {
     awaitingVerdict.values().forEach(this::retainForRetry);
     unsent.values().forEach(this::retainForRetry);
     awaitingVerdict.clear();
     unsent.clear();
     sent = accepted;
     probe = new Probe.Idle();
-    flow = new Flow.KeptBack(verdict);
+    flow = new Flow.Withheld(verdict);
   }
 
   private void retainForRetry(L2Block block) {

@@ -19,7 +19,7 @@ import network.superblock.sequencer.domain.api.SequencerState.WaitReason;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
 import network.superblock.sequencer.domain.client.CommandResponse;
-import network.superblock.sequencer.domain.voting.BundleParticipation.PendingWithdrawal;
+import network.superblock.sequencer.domain.voting.BundleParticipation.PendingCancellation;
 
 /**
  * Produces the rollup's blocks and sends those that the execution client has adopted. A standalone
@@ -108,6 +108,6 @@ public interface RollupBlocks {
    * vote, because the next accepted block may still have to include the xT.
    */
   default boolean maySend(SequencerState state) {
-    return isJoined() && !(state instanceof BuildingLocked(PendingWithdrawal _));
+    return isJoined() && !(state instanceof BuildingLocked(PendingCancellation _));
   }
 }

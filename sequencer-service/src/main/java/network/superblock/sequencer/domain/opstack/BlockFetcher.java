@@ -16,7 +16,7 @@ import network.superblock.sequencer.domain.api.SequencerRules;
  */
 final class BlockFetcher {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private sealed interface State {}
 
@@ -84,6 +84,6 @@ final class BlockFetcher {
       return open.retryAt();
     }
     topics.accept(new BlockRequest(rules.chain(), block));
-    return now.plus(PATIENCE);
+    return now.plus(TIMEOUT);
   }
 }

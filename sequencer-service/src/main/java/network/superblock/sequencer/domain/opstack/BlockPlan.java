@@ -27,7 +27,7 @@ sealed interface BlockPlan {
   /** The block is the committed candidate block, which has no mempool section. */
   record Candidate(L2Block block) implements Fallback {}
 
-  record PutBack(Repeat command) implements BlockPlan {}
+  record Restore(Repeat command) implements BlockPlan {}
 
   /** The block contains only deposits, because mempool transactions could break an xT. */
   record Empty(BlockAttributes attributes) implements Fallback {}

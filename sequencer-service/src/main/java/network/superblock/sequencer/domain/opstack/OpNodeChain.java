@@ -311,7 +311,7 @@ final class OpNodeChain {
     if (!isJoined()) {
       outbox.markRejected(verdict.block());
     } else if (outbox.parentOfRejected(verdict.block()).isPresent()) {
-      outbox.keepBack(verdict);
+      outbox.withhold(verdict);
     }
   }
 

@@ -137,7 +137,7 @@ final class OpPlanner {
       return chain
           .owed()
           .repeat(job)
-          .<BlockPlan>map(BlockPlan.PutBack::new)
+          .<BlockPlan>map(BlockPlan.Restore::new)
           .orElseGet(() -> new BlockPlan.Empty(job));
     }
     if (!isDraftComplete()) {

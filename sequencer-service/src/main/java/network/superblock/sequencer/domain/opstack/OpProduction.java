@@ -29,10 +29,10 @@ import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
 final class OpProduction {
 
   /** How long getPayload waits for the mempool section. */
-  static final Duration POOL_PATIENCE = Duration.ofMillis(500);
+  static final Duration POOL_TIMEOUT = Duration.ofMillis(500);
 
   /** The getPayload timeout if the block restores xTs or its parent had no mempool section. */
-  private static final Duration LONG_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(2);
 
   private final SequencerRules rules;
   private final OwedXts owed;
@@ -90,7 +90,7 @@ final class OpProduction {
 
   /** Returns the command that built the block, if the block restores xTs. */
   Optional<Repeat> repeat() {
-    return plan instanceof BlockPlan.PutBack(var command)
+    return plan instanceof BlockPlan.Restore(var command)
         ? built.map(_ -> command)
         : Optional.empty();
   }
@@ -108,7 +108,7 @@ final class OpProduction {
       case BlockPlan _ when hasFailed -> Optional.empty();
       case BlockPlan.WithDraft block when isDue -> Optional.of(build(block));
       case BlockPlan.InDoubt(var block, var doubt) when isDue -> doubt.command(build(block));
-      case BlockPlan.PutBack(var command) -> Optional.of(command);
+      case BlockPlan.Restore(var command) -> Optional.of(command);
       case BlockPlan.WithDraft _, BlockPlan.InDoubt _, BlockPlan.Unknown _, BlockPlan.Fallback _ ->
           Optional.empty();
     };
@@ -145,15 +145,15 @@ final class OpProduction {
         built = doubt.block();
         return !hasFailed;
       }
-      case BlockPlan.PutBack(var repeat) when response instanceof Built a ->
+      case BlockPlan.Restore(var repeat) when response instanceof Built a ->
           built = Optional.of(rules.blockWith(a.block(), repeat.xts()));
-      case BlockPlan.PutBack(var repeat)
+      case BlockPlan.Restore(var repeat)
           when response instanceof Unrepeatable a && repeat.xts().contains(a.xt()) -> {
         owed.fail(a);
         return true;
       }
       // Retry the command, because the next height may be too late to restore a leg.
-      case BlockPlan.PutBack _, BlockPlan.Unknown _, BlockPlan.Fallback _ -> {}
+      case BlockPlan.Restore _, BlockPlan.Unknown _, BlockPlan.Fallback _ -> {}
     }
     return built.isPresent();
   }
@@ -193,16 +193,16 @@ final class OpProduction {
   /** Returns when a getPayload received at {@code requestedAt} gets the fallback block instead. */
   Instant deadline(Instant requestedAt) {
     var start = Collections.max(List.of(requestedAt, plannedAt));
-    if (plan instanceof BlockPlan.PutBack
+    if (plan instanceof BlockPlan.Restore
         || (isLastChance() && !(plan instanceof BlockPlan.Unknown))) {
-      return requestedAt.plus(LONG_PATIENCE);
+      return requestedAt.plus(LONG_TIMEOUT);
     }
     // Cap the timeout, so that a late decision cannot delay the block beyond max-block-delay.
-    var end = start.plus(POOL_PATIENCE);
+    var end = start.plus(POOL_TIMEOUT);
     return rules
         .op()
         .flatMap(OpRules::maxBlockDelay)
-        .map(delay -> requestedAt.plus(Collections.max(List.of(delay, POOL_PATIENCE))))
+        .map(delay -> requestedAt.plus(Collections.max(List.of(delay, POOL_TIMEOUT))))
         .filter(end::isAfter)
         .orElse(end);
   }

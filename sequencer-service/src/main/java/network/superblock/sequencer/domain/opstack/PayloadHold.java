@@ -89,7 +89,7 @@ final class PayloadHold {
    */
   boolean isInDoubt(Instant now) {
     return endsAt()
-        .filter(end -> !now.isBefore(end.minus(OpProduction.POOL_PATIENCE)))
+        .filter(end -> !now.isBefore(end.minus(OpProduction.POOL_TIMEOUT)))
         .filter(end -> now.isBefore(end.plus(rules.maxDoubt())))
         .isPresent();
   }
@@ -101,7 +101,7 @@ final class PayloadHold {
   Stream<Instant> wakeTimes() {
     return Stream.concat(
         Stream.of(pausedUntil, holds(lastSeen) ? lastSeen.plus(LONG_HOLD) : Instant.MIN),
-        endsAt().stream().flatMap(end -> Stream.of(end.minus(OpProduction.POOL_PATIENCE), end)));
+        endsAt().stream().flatMap(end -> Stream.of(end.minus(OpProduction.POOL_TIMEOUT), end)));
   }
 
   private Optional<Instant> endsAt() {

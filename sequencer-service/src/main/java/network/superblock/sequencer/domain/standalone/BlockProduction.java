@@ -31,7 +31,7 @@ final class BlockProduction {
    * How long a due block waits for its mempool section. After a timeout the next block waits
    * indefinitely; otherwise a slow client would never include mempool transactions.
    */
-  private static final Duration POOL_PATIENCE = Duration.ofMillis(500);
+  private static final Duration POOL_TIMEOUT = Duration.ofMillis(500);
 
   private sealed interface Stage {}
 
@@ -102,7 +102,7 @@ final class BlockProduction {
     return stage instanceof Building(var build, _)
             && build.pool() instanceof Pool.Mempool
             && !hadMempoolTimeout
-        ? next.dueSince().map(since -> since.plus(POOL_PATIENCE))
+        ? next.dueSince().map(since -> since.plus(POOL_TIMEOUT))
         : Optional.empty();
   }
 

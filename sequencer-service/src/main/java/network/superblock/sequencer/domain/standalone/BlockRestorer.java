@@ -20,7 +20,7 @@ import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
 final class BlockRestorer {
 
   private static final int MAX_PATH_LENGTH = 10_000;
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final KnownBlocks known;
 
@@ -119,7 +119,7 @@ final class BlockRestorer {
     }
     var missing = missing();
     if (missing.isPresent()) {
-      nextRequestAt = now.plus(PATIENCE);
+      nextRequestAt = now.plus(TIMEOUT);
     }
     return missing;
   }

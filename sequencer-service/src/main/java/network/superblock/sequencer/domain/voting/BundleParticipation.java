@@ -31,7 +31,7 @@ public sealed interface BundleParticipation {
   }
 
   /** The publisher has not confirmed a vote withdrawal, so the xT may still commit. */
-  sealed interface PendingWithdrawal extends BundleParticipation {
+  sealed interface PendingCancellation extends BundleParticipation {
 
     /** Returns the withdrawal's number. */
     VoteNumber number();
@@ -45,10 +45,11 @@ public sealed interface BundleParticipation {
 
   /** The vote was withdrawn for a due block, which awaits the response until {@code until}. */
   record Withdrawn(BundleLegs legs, VoteNumber number, Instant until)
-      implements Taken, PendingWithdrawal {}
+      implements Taken, PendingCancellation {}
 
   /** The sequencer has withdrawn all votes that an earlier process may have cast. */
-  record Inherited(InstanceId instance, XtId xt, VoteNumber number) implements PendingWithdrawal {}
+  record Inherited(InstanceId instance, XtId xt, VoteNumber number)
+      implements PendingCancellation {}
 
   record Refused(InstanceId instance, XtId xt) implements BundleParticipation {}
 }

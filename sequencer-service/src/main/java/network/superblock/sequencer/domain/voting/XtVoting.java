@@ -36,7 +36,7 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 public final class XtVoting {
 
   /** The abort reason for a griefer. It contains no details of the victim's failure. */
-  private static final VoteRefusal SPOILED =
+  private static final VoteRefusal BLAMED =
       new VoteRefusal(
           VoteRefusal.Cause.EXECUTION_FAILED,
           "its logs differ from its plan, and a later xT fails");
@@ -75,9 +75,9 @@ public final class XtVoting {
       var why =
           PlanChecks.checkResult(leg, legs.bundle().messages().get(index), ofBundle.get(index));
       if (why.isPresent()) {
-        var spoiler = spoilerBefore(index, legs, trial, built.logs());
-        return spoiler.isPresent()
-            ? refuse(participation, SPOILED, List.of(spoiler.get()))
+        var griefer = grieferBefore(index, legs, trial, built.logs());
+        return griefer.isPresent()
+            ? refuse(participation, BLAMED, List.of(griefer.get()))
             : refuse(participation, StalePlans.excuse(why.get(), legs, trial), List.of(leg.xt()));
       }
     }
@@ -88,7 +88,7 @@ public final class XtVoting {
   /**
    * Finds the first xT before the failed one whose logs differ from the plan, unless it is stale.
    */
-  private Optional<XtId> spoilerBefore(
+  private Optional<XtId> grieferBefore(
       int failed, BundleLegs legs, Build trial, List<LogsDigest> logs) {
     var planned = legs.bundle().logs().get(chain);
     if (planned == null || logs.isEmpty() || StalePlans.isStale(legs, trial)) {
@@ -111,12 +111,12 @@ public final class XtVoting {
         Collections.max(participation.legs().top(), Comparator.comparingLong(XtVoting::gasLimitOf));
     // The first deposit sets the L1 attributes. Further deposits run user code that may be slow.
     var wasFair = time.isEarly(begunAt) && trial.attributes().depositCount() <= 1;
-    var isSuspect =
+    var isLikelyOffender =
         trial.top().size() == 1 || LegBudget.mayOutlast(gasLimitOf(heaviest), time.length());
     return refuse(
         participation,
         new VoteRefusal(VoteRefusal.Cause.TOO_SLOW, ""),
-        wasFair && isSuspect ? List.of(heaviest.leg().xt()) : List.of());
+        wasFair && isLikelyOffender ? List.of(heaviest.leg().xt()) : List.of());
   }
 
   private static long gasLimitOf(TopXt xt) {

@@ -17,12 +17,12 @@ class RejectedBlocksTest {
 
   private static final String DISPUTED = "invalid_execution";
 
-  private final TestRollup rollup = TestRollup.inStep();
+  private final TestRollup rollup = TestRollup.inSync();
 
   @ParameterizedTest
   @ValueSource(
       strings = {DISPUTED, "missing_xt", "height_taken", "from_the_future", "of_a_newer_store"})
-  void keepsItsChainAndSaysWhatIsKeptBack(String reason) {
+  void keepsItsChainAndSaysWhatIsWithheld(String reason) {
     rollup.client.offer("a");
     rollup.blocksDue(3);
 
@@ -32,7 +32,7 @@ class RejectedBlocksTest {
     assertThat(rollup.client.contentOf(1)).isEqualTo("a");
     assertThat(rollup.client.head().ref().number().value()).isEqualTo(5);
     assertThat(rollup.alarms).hasExactlyElementsOfTypes(BlockRejected.class);
-    assertThat(rollup.status().keptBack()).isEqualTo(5);
+    assertThat(rollup.status().withheld()).isEqualTo(5);
     assertThat(rollup.status().rejection().orElseThrow().reason()).isEqualTo(reason);
     assertThat(rollup.blocksSent()).hasSize(3);
   }
@@ -45,7 +45,7 @@ class RejectedBlocksTest {
     rollup.start("x");
 
     assertThat(rollup.lastSent(Vote.class).ballot()).isInstanceOf(Ballot.Abort.class);
-    assertThat(rollup.status().outOfStep()).isPresent();
+    assertThat(rollup.status().outOfSync()).isPresent();
   }
 
   @Test
@@ -62,7 +62,7 @@ class RejectedBlocksTest {
     rollup.accept(first);
 
     assertThat(rollup.lastSent(L2Block.class).ref()).isEqualTo(rollup.client.head().ref());
-    assertThat(rollup.status().keptBack()).isZero();
+    assertThat(rollup.status().withheld()).isZero();
     assertThat(rollup.status().state()).isEqualTo(new BuildingFree());
     assertThat(rollup.alarms).hasOnlyElementsOfType(BlockRejected.class);
   }
@@ -107,7 +107,7 @@ class RejectedBlocksTest {
     rollup.client.offer("a");
     rollup.blocksDue(1);
     var own = rollup.lastSent(L2Block.class);
-    var thief = TestRollup.inStep();
+    var thief = TestRollup.inSync();
     thief.blocksDue(1);
     var second = thief.lastSent(L2Block.class);
     rollup.addToTopic(second);
@@ -153,7 +153,7 @@ class RejectedBlocksTest {
     }
 
     assertThat(rollup.status().awaitingVerdict()).isEqualTo(4);
-    assertThat(rollup.status().keptBack()).isEqualTo(2);
+    assertThat(rollup.status().withheld()).isEqualTo(2);
   }
 
   private L2Block rejectedBlockWithAnXt() {

@@ -64,8 +64,8 @@ class OpDishonestPublisherTest {
   }
 
   @Test
-  void anAnchorInPlaceOfABlockThatIsKeptBackIsRefused() {
-    keepBlocksBack();
+  void anAnchorInPlaceOfABlockThatIsWithheldIsRefused() {
+    withholdBlocks();
     var anchor = invented(4);
 
     rollup.nameAsAccepted(anchor);
@@ -78,7 +78,7 @@ class OpDishonestPublisherTest {
 
   @Test
   void anAnchorOnTheRollupsChainCounts() {
-    keepBlocksBack();
+    withholdBlocks();
 
     rollup.anchorAtHead();
     rollup.startSlot();
@@ -158,7 +158,7 @@ class OpDishonestPublisherTest {
   }
 
   @Test
-  void suchAProcessStillPutsBackWhatItHasSeenGo() {
+  void suchAProcessStillRestoresWhatItHasSeenGo() {
     makeBlocksFor(MAX_RESTORE);
     var common = node.client.head().ref().number().value();
     node.commit("x");
@@ -202,7 +202,7 @@ class OpDishonestPublisherTest {
   }
 
   /** Block 2 is sent and rejected, so the blocks 3 to 5 stay with the rollup. */
-  private void keepBlocksBack() {
+  private void withholdBlocks() {
     node.makeBlock();
     rollup.reject(node.lastBlockSent(), "missing_xt");
     makeBlocksFor(Duration.ofSeconds(4));

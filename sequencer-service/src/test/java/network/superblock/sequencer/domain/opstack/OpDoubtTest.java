@@ -49,19 +49,19 @@ class OpDoubtTest {
   }
 
   @Test
-  void aVoteInDoubtLeavesOnlyTheDepositsAndThenALightPoolPart() {
+  void aVoteInDoubtLeavesOnlyTheDepositsAndThenALowGasMempoolSection() {
     rollup.start("a");
     node.client.offer("local");
     rollup.holdClient();
     node.ask();
     rollup.advance(Duration.ofMillis(2_500));
-    assertThat(node.runUntilThePoolPart().isLowGas()).isFalse();
+    assertThat(node.runUntilTheMempoolSection().isLowGas()).isFalse();
 
-    rollup.advance(OpProduction.POOL_PATIENCE);
+    rollup.advance(OpProduction.POOL_TIMEOUT);
     assertThat(node.adopt()).isEmpty();
 
     node.ask();
-    assertThat(node.runUntilThePoolPart().isLowGas()).isTrue();
+    assertThat(node.runUntilTheMempoolSection().isLowGas()).isTrue();
     rollup.releaseClient();
     assertThat(node.adopt()).isEqualTo("local");
   }
@@ -104,7 +104,7 @@ class OpDoubtTest {
   }
 
   @Test
-  void minesIndependentTransactionsAndPutsTheXtBackAheadOfTheOthers() {
+  void minesIndependentTransactionsAndRestoresTheXtAheadOfTheOthers() {
     node.client.offer("swap");
     node.client.offer("other");
     node.commit("earlier");
@@ -135,7 +135,7 @@ class OpDoubtTest {
   }
 
   @Test
-  void dropsAPoolPartThatChangesTheXtButNeverTwiceInARow() {
+  void dropsAMempoolSectionThatChangesTheXtButNeverTwiceInARow() {
     node.client.repeats = (_, before) -> !before.contains("hidden");
     node.client.offer("hidden");
 
@@ -160,7 +160,7 @@ class OpDoubtTest {
   }
 
   @Test
-  void endsAfterMaxDoubtAndStillPutsTheXtBack() {
+  void endsAfterMaxDoubtAndStillRestoresTheXt() {
     node.client.offer("swap");
     enterDoubt();
     for (var i = 0; i < 61; i++) {

@@ -30,17 +30,17 @@ class OpFallbackTest {
   }
 
   @Test
-  void aCallOfTheCoordinatorLeavesOnlyTheDepositsAndThenALightPoolPart() {
+  void aCallOfTheCoordinatorLeavesOnlyTheDepositsAndThenALowGasMempoolSection() {
     node.client.offer("begin");
     rollup.holdClient();
     node.ask();
-    assertThat(node.runUntilThePoolPart().isLowGas()).isFalse();
+    assertThat(node.runUntilTheMempoolSection().isLowGas()).isFalse();
 
-    rollup.advance(OpProduction.POOL_PATIENCE);
+    rollup.advance(OpProduction.POOL_TIMEOUT);
     assertThat(node.adopt()).isEmpty();
 
     node.ask();
-    assertThat(node.runUntilThePoolPart().isLowGas()).isTrue();
+    assertThat(node.runUntilTheMempoolSection().isLowGas()).isTrue();
   }
 
   @Test
@@ -69,8 +69,8 @@ class OpFallbackTest {
     node.client.offer("begin");
     rollup.holdClient();
     node.ask();
-    node.runUntilThePoolPart();
-    rollup.advance(OpProduction.POOL_PATIENCE);
+    node.runUntilTheMempoolSection();
+    rollup.advance(OpProduction.POOL_TIMEOUT);
 
     rollup.answerHeld(new CommandResponse.Failed("op-node has another head"));
 

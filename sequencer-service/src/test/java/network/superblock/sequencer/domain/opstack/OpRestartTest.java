@@ -36,7 +36,7 @@ class OpRestartTest {
     assertThat(node.ask()).isEmpty();
     rollup.advance(LONG);
     assertThat(node.answer()).isEmpty();
-    assertThat(rollup.status().outOfStep()).contains(OpBlocks.WITHHOLDING);
+    assertThat(rollup.status().outOfSync()).contains(OpBlocks.WITHHOLDING);
   }
 
   @Test

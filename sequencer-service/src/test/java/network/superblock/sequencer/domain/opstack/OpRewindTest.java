@@ -103,7 +103,7 @@ class OpRewindTest {
   }
 
   @Test
-  void putsNothingBackThatOpNodeBringsBackItself() {
+  void restoresNothingThatOpNodeBringsBackItself() {
     node.rewindTo(2);
     rollup.dropBlocks();
     node.choose(oldHead);
@@ -127,7 +127,7 @@ class OpRewindTest {
   }
 
   @Test
-  void putsBackAnXtThatCommitsAfterTheRewind() {
+  void restoresAnXtThatCommitsAfterTheRewind() {
     rollup.start("d");
     node.rewindTo(4);
     rollup.commit("d");
@@ -341,7 +341,7 @@ class OpRewindTest {
   }
 
   @Test
-  void makesAnEmptyBlockIfPuttingBackTakesTooLong() {
+  void makesAnEmptyBlockIfRestoringTakesTooLong() {
     rollup.holdClient();
     node.rewindTo(4);
     assertThat(node.ask()).isEmpty();

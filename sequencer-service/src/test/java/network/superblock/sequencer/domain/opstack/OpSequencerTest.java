@@ -65,7 +65,7 @@ class OpSequencerTest {
   }
 
   @Test
-  void holdsTheBlockForADecisionAndStillGivesItAPoolPart() {
+  void holdsTheBlockForADecisionAndStillGivesItAMempoolSection() {
     rollup.start("a");
     node.client.offer("local");
 
@@ -94,11 +94,11 @@ class OpSequencerTest {
   void aHeldBlockRaisesAnAlarmAndSaysWhatItWaitsFor() {
     rollup.start("a");
     node.ask();
-    assertThat(rollup.status().outOfStep()).isEmpty();
+    assertThat(rollup.status().outOfSync()).isEmpty();
 
     rollup.advance(Duration.ofMinutes(1));
 
-    var why = rollup.status().outOfStep().orElseThrow();
+    var why = rollup.status().outOfSync().orElseThrow();
     assertThat(why).contains(TestRollup.xt("a").id().toString(), "Kafka", "mode off --force");
     assertThat(rollup.status().holdsBlock()).isTrue();
     assertThat(rollup.alarms)
@@ -145,7 +145,7 @@ class OpSequencerTest {
   }
 
   @Test
-  void answersWithTheCandidateIfThePoolPartIsSlowAndLeavesTheNextBlockToUsers() {
+  void answersWithTheCandidateIfTheMempoolSectionIsSlowAndLeavesTheNextBlockToUsers() {
     node.commit("a");
     node.client.offer("local");
     rollup.holdClient();
@@ -162,7 +162,7 @@ class OpSequencerTest {
   }
 
   @Test
-  void answersAtOnceAndRaisesNoAlarmIfTheClientFindsThePoolPartTooSlow() {
+  void answersAtOnceAndRaisesNoAlarmIfTheClientFindsTheMempoolSectionTooSlow() {
     node.commit("a");
     node.client.offer("local");
     rollup.holdClient();
@@ -276,7 +276,7 @@ class OpSequencerTest {
     follower.startJob(true);
     assertThat(follower.ask()).contains(new PayloadResponse.ClientsOwn());
     assertThat(follower.rollup.hasClaimed()).isFalse();
-    assertThat(follower.rollup.status().keptBack()).isZero();
+    assertThat(follower.rollup.status().withheld()).isZero();
     var following = new SequencerState.Waiting(SequencerState.WaitReason.FOLLOWING);
     assertThat(follower.rollup.status().state()).isEqualTo(following);
 

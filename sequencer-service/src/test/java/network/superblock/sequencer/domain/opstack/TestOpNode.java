@@ -180,7 +180,7 @@ final class TestOpNode {
   }
 
   /** The client carries out all commands up to the one that reads the mempool. */
-  ClientCommand.Pool.Mempool runUntilThePoolPart() {
+  ClientCommand.Pool.Mempool runUntilTheMempoolSection() {
     while (true) {
       var command = rollup.heldCommand();
       if (command instanceof ClientCommand.Build(_, _, ClientCommand.Pool.Mempool pool)) {

@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class DishonestPublisherTest {
 
-  private final TestRollup rollup = TestRollup.inStep();
+  private final TestRollup rollup = TestRollup.inSync();
 
   @Test
   void aCommitNeedsThePartnersSignature() {
@@ -342,7 +342,7 @@ class DishonestPublisherTest {
     rollup.client.offer("a");
     rollup.blocksDue(2);
     var own = rollup.blocksSent().getLast().ref();
-    var thief = TestRollup.inStep();
+    var thief = TestRollup.inSync();
     thief.blocksDue(9);
     thief.blocksSent().forEach(rollup::storeSigned);
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The sequencer does not rely on the queue's checks. Its next block is due one second in. */
 class SequencerBindingTest {
 
-  private final TestRollup rollup = TestRollup.inStep();
+  private final TestRollup rollup = TestRollup.inSync();
 
   @Test
   void refusesAnUnboundXtForGoodWithoutRunningIt() {

@@ -51,7 +51,7 @@ class SequencerBundlesTest {
   private static final XtId X = TestRollup.xt("x").id();
   private static final XtId Y = TestRollup.xt("y").id();
 
-  private final TestRollup rollup = TestRollup.inStep();
+  private final TestRollup rollup = TestRollup.inSync();
 
   @Test
   void runsTheBundleOnceAndSendsOneCandidateBlockAndOneVote() {

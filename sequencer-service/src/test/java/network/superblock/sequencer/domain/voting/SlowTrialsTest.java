@@ -45,7 +45,7 @@ class SlowTrialsTest {
   private static final XtRequest LIGHT = xt(300_000);
   private static final XtRequest HEAVY = xt(LegBudget.GAS_LIMITS);
 
-  private final TestRollup rollup = TestRollup.inStep();
+  private final TestRollup rollup = TestRollup.inSync();
 
   @Test
   void aLoneLegIsBlamedWhenTheVotingTimeEnds() {

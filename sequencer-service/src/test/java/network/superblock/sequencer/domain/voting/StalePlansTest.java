@@ -46,7 +46,7 @@ class StalePlansTest {
           .withTransaction(0, Bytes.fromHex("01"))
           .withRevertData(Bytes.fromHex("abcd"));
 
-  private final TestRollup rollup = TestRollup.inStep();
+  private final TestRollup rollup = TestRollup.inSync();
 
   StalePlansTest() {
     rollup.client.execution =

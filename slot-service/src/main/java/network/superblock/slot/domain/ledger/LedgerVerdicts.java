@@ -103,8 +103,8 @@ public final class LedgerVerdicts {
   }
 
   /** Prepares the ledger for the next slot: prunes broken xTs, and suspends or resumes pairs. */
-  public static LedgerState prepareNextSlot(LedgerState ledger, int patience) {
-    var next = withoutEndlessRewinds(withoutBroken(ledger), patience);
+  public static LedgerState prepareNextSlot(LedgerState ledger, int maxMissedSeals) {
+    var next = withoutEndlessRewinds(withoutBroken(ledger), maxMissedSeals);
     return next.with(next.suspensions().resumed(next.rollups(), next.unsettled().values()));
   }
 
@@ -132,12 +132,13 @@ public final class LedgerVerdicts {
    * Suspends an overdue rollup that keeps rewinding from the partners of its unsettled xTs.
    * Otherwise it could block their settlement forever, even while restoring every xT.
    */
-  private static LedgerState withoutEndlessRewinds(LedgerState ledger, int patience) {
+  private static LedgerState withoutEndlessRewinds(LedgerState ledger, int maxMissedSeals) {
     var pairs = new TreeSet<ChainPair>();
     ledger
         .rollups()
         .forEach((chain, rollup) -> {
-          if (rollup.missedSeals() >= patience && rollup.rewinds().last().equals(ledger.sealed())) {
+          if (rollup.missedSeals() >= maxMissedSeals
+              && rollup.rewinds().last().equals(ledger.sealed())) {
             ledger.unsettled().values().stream()
                 .filter(xt -> xt.participants().contains(chain))
                 .forEach(xt -> pairs.addAll(pairsOf(ledger, chain, xt.participants())));

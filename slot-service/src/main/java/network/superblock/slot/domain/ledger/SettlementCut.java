@@ -30,9 +30,9 @@ public final class SettlementCut {
    * Closes the last sealed slot, and builds its superblock if one is due.
    *
    * @param settleAfter the number of slots after which a superblock is built even without xTs
-   * @param patience how many slots a rollup may be late before its partners settle without it
+   * @param maxMissedSeals how many slots a rollup may be late before its partners settle without it
    */
-  public static SlotClosed close(LedgerState ledger, long settleAfter, int patience) {
+  public static SlotClosed close(LedgerState ledger, long settleAfter, int maxMissedSeals) {
     var slot = ledger.sealed();
     var due = new TreeMap<InstanceId, CommittedBundle>();
     ledger
@@ -42,7 +42,8 @@ public final class SettlementCut {
             xt.unbroken().ifPresent(rest -> due.put(instance, rest));
           }
         });
-    var apart = ledger.with(ledger.suspensions().withNew(pairsOfAbsent(ledger, due, patience)));
+    var apart =
+        ledger.with(ledger.suspensions().withNew(pairsOfAbsent(ledger, due, maxMissedSeals)));
     var leftOut = leaveOut(apart, due);
     return new SlotClosed(slot, outcome(apart, due, leftOut, settleAfter), leftOut);
   }
@@ -53,12 +54,13 @@ public final class SettlementCut {
    * outstanding xTs".
    */
   private static SortedSet<ChainPair> pairsOfAbsent(
-      LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due, int patience) {
+      LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due, int maxMissedSeals) {
     var absent = new TreeSet<ChainId>();
     ledger
         .rollups()
         .forEach((chain, rollup) -> {
-          if (rollup.missedSeals() >= patience && RollupLedgers.owes(rollup, ledger.sealed())) {
+          if (rollup.missedSeals() >= maxMissedSeals
+              && RollupLedgers.owes(rollup, ledger.sealed())) {
             absent.add(chain);
           }
         });

@@ -11,15 +11,15 @@ import network.superblock.protocol.SlotSchedule;
  * @param maxUnsettled the number of unsettled xTs at which rollups that cannot settle get no new
  *     xTs
  * @param settleAfter the time after which a superblock is built even without xTs
- * @param patience for how many consecutive slots a rollup may fail to include committed xTs before
- *     its partners settle without it
+ * @param maxMissedSeals for how many consecutive slots a rollup may fail to include committed xTs
+ *     before its partners settle without it
  */
 public record SlotRules(
     SlotSchedule schedule,
     Duration sealGrace,
     int maxUnsettled,
     Duration settleAfter,
-    int patience) {
+    int maxMissedSeals) {
 
   public SlotRules {
     if (sealGrace.isNegative() || sealGrace.compareTo(schedule.sealCutover()) >= 0) {
@@ -28,8 +28,8 @@ public record SlotRules(
     if (settleAfter.isNegative()) {
       throw new IllegalArgumentException("settleAfter must not be negative");
     }
-    if (maxUnsettled < 1 || patience < 1) {
-      throw new IllegalArgumentException("maxUnsettled and patience must be at least 1");
+    if (maxUnsettled < 1 || maxMissedSeals < 1) {
+      throw new IllegalArgumentException("maxUnsettled and maxMissedSeals must be at least 1");
     }
   }
 

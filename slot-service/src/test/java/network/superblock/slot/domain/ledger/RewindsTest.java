@@ -89,7 +89,7 @@ class RewindsTest {
   }
 
   @Test
-  void putsBackAnXtThatHasSettledAndMovesTheSettledHeadDown() {
+  void restoresAnXtThatHasSettledAndMovesTheSettledHeadDown() {
     accept(A);
     accept(A);
     nextSlot();
@@ -204,7 +204,7 @@ class RewindsTest {
 
   @Test
   void letsThePartnerOfARollupSettleThatNeverStopsRewinding() {
-    for (var i = 0; i <= RULES.patience() + 2; i++) {
+    for (var i = 0; i <= RULES.maxMissedSeals() + 2; i++) {
       // In the first two slots the xT stays lost, or it would settle.
       if (i > 1) {
         accept(A, roots(B, SENT), PairChanges.NONE, X);

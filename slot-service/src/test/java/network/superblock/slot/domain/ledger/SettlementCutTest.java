@@ -69,7 +69,7 @@ class SettlementCutTest {
 
   private SlotClosed seal(Slot slot) {
     ledger = ledger.sealed(slot);
-    var closed = SettlementCut.close(ledger, SETTLE_AFTER, SlotFixtures.RULES.patience());
+    var closed = SettlementCut.close(ledger, SETTLE_AFTER, SlotFixtures.RULES.maxMissedSeals());
     ledger = ledger.closed(closed);
     return closed;
   }

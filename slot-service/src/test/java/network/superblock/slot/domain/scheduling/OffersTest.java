@@ -21,8 +21,8 @@ import network.superblock.protocol.Fixtures;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.SlotRecord.StartSc;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.slot.domain.SlotFixtures;
 import network.superblock.slot.domain.SlotScenario;
 import org.junit.jupiter.api.Test;
@@ -92,12 +92,14 @@ class OffersTest {
   }
 
   @Test
-  void aWithdrawalOfAnyXtDropsItsWholeOfferAndNoOther() {
+  void aCancellationOfAnyXtDropsItsWholeOfferAndNoOther() {
     var running = start(ALL);
     var second = xt("second", A, B);
     leader.whenOffered(AB, second).whenOffered(CD);
 
-    leader.when(new XtWithdrawal(SLOT, second.id())).when(new XtWithdrawal(SLOT.next(), CD.id()));
+    leader
+        .when(new XtCancellation(SLOT, second.id()))
+        .when(new XtCancellation(SLOT.next(), CD.id()));
 
     assertThat(commit(running)).containsExactly(startSc(instance(SLOT, 1), CD));
   }

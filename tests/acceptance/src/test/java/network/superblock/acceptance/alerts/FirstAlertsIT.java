@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 class FirstAlertsIT {
   private static final String ALERTS =
-      "SequencerAlarm|DeadLetters|L1Reorged|BalanceLow|ServiceDown|RollupStandsStill|GatewayDown|NoLeader";
+      "SequencerAlarm|DeadLetters|L1Reorged|BalanceLow|ServiceDown|RollupStalled|GatewayDown|NoLeader";
   private static final String RELAYER = "relayer-service";
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -86,7 +86,7 @@ class FirstAlertsIT {
       metrics.scrape(14);
       awaitAbove(at.superblockService(), "superblock_assembly_slots_total", slots + 2);
       assertThat(l1.nextNonce(publisher)).as("after three idle slots").isEqualTo(nonce);
-      metrics.expect(ALERTS + "|RollupSilent|L1Away|DependencyAway");
+      metrics.expect(ALERTS + "|RollupUnresponsive|L1Unavailable|DependencyUnavailable");
       assertThat(new RunningService(sequencer).prometheus())
           .as("counters exist from the start")
           .contains("superblock_sequencer_alarms_total{", "superblock_dead_letters_total{");
@@ -129,19 +129,19 @@ class FirstAlertsIT {
           "{alertname='L1Reorged'}",
           "{alertname='BalanceLow',replica='superblock-service/devnet'}",
           "{alertname='ServiceDown'}",
-          "{alertname='RollupStandsStill',replica='sequencer/" + chain + "'}",
+          "{alertname='RollupStalled',replica='sequencer/" + chain + "'}",
           "{alertname='GatewayDown',replica='p2p-gateway/" + chain + "'}");
       metrics.expectAmong(
-          "alertname='RollupSilent',chain='" + chain + "'",
-          "{alertname='RollupSilent',chain='" + chain + "'}");
+          "alertname='RollupUnresponsive',chain='" + chain + "'",
+          "{alertname='RollupUnresponsive',chain='" + chain + "'}");
 
       stopTheRest(network.devnet(), metrics);
       metrics.expect(
-          "NoLeader|L1Away|DependencyAway",
+          "NoLeader|L1Unavailable|DependencyUnavailable",
           "{alertname='NoLeader'}",
-          "{alertname='L1Away'}",
-          "{alertname='DependencyAway',dependency='kafka'}",
-          "{alertname='DependencyAway',dependency='postgres'}");
+          "{alertname='L1Unavailable'}",
+          "{alertname='DependencyUnavailable',dependency='kafka'}",
+          "{alertname='DependencyUnavailable',dependency='postgres'}");
       metrics.expectFired("GatewayLostItsPeers");
       loseTheRelayer(network.devnet(), chain, relayerMetrics);
       assumeTrue(RecordedMetrics.HAS_PROMTOOL, "promtool is missing: apt install prometheus");

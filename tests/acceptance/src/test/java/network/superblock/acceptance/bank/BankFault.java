@@ -12,7 +12,7 @@ import network.superblock.ethereum.ChainId;
  * Signals that reach some processes at the same moment. As text: {@code COMMIT KILL sequencer-A +
  * STOP kafka 8}.
  */
-record BankFault(Moment moment, List<Strike> strikes) {
+record BankFault(Moment moment, List<Injection> injections) {
 
   enum Moment {
     /** A greedy user has just read its commit. */
@@ -60,12 +60,12 @@ record BankFault(Moment moment, List<Strike> strikes) {
    *     of one of {@link BankNetwork#operations}
    * @param pause how long {@code STOP} or {@code PARTITION} lasts; zero for the other signals
    */
-  record Strike(Signal signal, String process, Duration pause) {
+  record Injection(Signal signal, String process, Duration pause) {
 
-    static Strike parse(String text) {
+    static Injection parse(String text) {
       var words = text.strip().split(" ", -1);
       var signal = Signal.valueOf(words[0]);
-      return new Strike(
+      return new Injection(
           signal,
           words[1],
           Duration.ofSeconds(
@@ -97,29 +97,29 @@ record BankFault(Moment moment, List<Strike> strikes) {
   static BankFault parse(String text) {
     var parts = text.strip().split(" ", 2);
     return new BankFault(
-        Moment.valueOf(parts[0]), Stream.of(parts[1].split("\\+")).map(Strike::parse).toList());
+        Moment.valueOf(parts[0]), Stream.of(parts[1].split("\\+")).map(Injection::parse).toList());
   }
 
   /** Returns the promised end of the pause in xTs, if the fault is nothing but silence. */
   Optional<Duration> longestPause() {
 
-    var seconds = strikes.stream().anyMatch(Strike::silencesPublisher) ? 60 : 30;
+    var seconds = injections.stream().anyMatch(Injection::silencesPublisher) ? 60 : 30;
     return Optional.of(Duration.ofSeconds(seconds))
         .filter(_ ->
-            strikes.stream()
+            injections.stream()
                 .allMatch(it -> it.signal() == Signal.SILENCE || it.signal() == Signal.PROMOTE));
   }
 
   boolean stops(ChainId rollup) {
-    return strikes.stream().anyMatch(it -> it.stops(rollup));
+    return injections.stream().anyMatch(it -> it.stops(rollup));
   }
 
   boolean hidesDecisionFrom(ChainId rollup) {
-    return strikes.stream().anyMatch(it -> it.hidesDecisionFrom(rollup));
+    return injections.stream().anyMatch(it -> it.hidesDecisionFrom(rollup));
   }
 
   @Override
   public String toString() {
-    return moment + " " + strikes.stream().map(Strike::toString).collect(joining(" + "));
+    return moment + " " + injections.stream().map(Injection::toString).collect(joining(" + "));
   }
 }

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.Handbook;
 import network.superblock.acceptance.TestDevnet;
+import network.superblock.acceptance.bank.BankFault.Injection;
 import network.superblock.acceptance.bank.BankFault.Signal;
-import network.superblock.acceptance.bank.BankFault.Strike;
 import network.superblock.client.ApiException;
 import network.superblock.devnet.ConductedRollup;
 import network.superblock.devnet.DevnetOptions;
@@ -84,7 +84,7 @@ final class BankNetwork extends TestDevnet {
   private final SortedMap<ChainId, List<URI>> clients = new TreeMap<>();
 
   private final SortedMap<String, String> labels = new TreeMap<>();
-  private final Map<Strike, Runnable> operations = new LinkedHashMap<>();
+  private final Map<Injection, Runnable> operations = new LinkedHashMap<>();
 
   /** These processes have no supervisor. */
   private final Map<String, Runnable> restarts = new HashMap<>();
@@ -152,7 +152,7 @@ final class BankNetwork extends TestDevnet {
         network -> {
           network.labels.forEach((name, label) ->
               network.operations.put(
-                  Strike.parse("UPGRADE " + name),
+                  Injection.parse("UPGRADE " + name),
                   () -> {
                     network.devnet().stop(label);
                     network.devnet().restart(label);
@@ -212,20 +212,20 @@ final class BankNetwork extends TestDevnet {
           processes.put(name, () -> stores.postgres().process(server));
           restarts.put(name, () -> stores.postgres().restart(server));
         });
-    operations.put(Strike.parse("ROLL kafka"), kafka.cluster()::roll);
-    operations.put(Strike.parse("PROMOTE postgres"), stores.postgres()::failOver);
+    operations.put(Injection.parse("ROLL kafka"), kafka.cluster()::roll);
+    operations.put(Injection.parse("PROMOTE postgres"), stores.postgres()::failOver);
     stores
         .links()
         .forEach((name, link) ->
             operations.put(
-                Strike.parse("SILENCE " + name), () -> link.forEach(TcpProxy::blackhole)));
+                Injection.parse("SILENCE " + name), () -> link.forEach(TcpProxy::blackhole)));
   }
 
   /** Takes a backup, and offers the operation that restores it. */
   void backUpPostgres() {
     postgres.orElseThrow().backUp();
     operations.put(
-        Strike.parse("RESTORE postgres"),
+        Injection.parse("RESTORE postgres"),
         () -> {
           try {
             restorePostgres();
@@ -352,11 +352,11 @@ final class BankNetwork extends TestDevnet {
   /** Says whether the fault is only a planned restart under op-conductor, which stops no rollup. */
   boolean movesLeadFirst(BankFault fault) {
     return devnet().conducted().isPresent()
-        && fault.strikes().equals(List.of(Strike.parse("TERM sequencer-A")));
+        && fault.injections().equals(List.of(Injection.parse("TERM sequencer-A")));
   }
 
   /** Lists the strikes that this network offers beside signals. */
-  List<Strike> operations() {
+  List<Injection> operations() {
     return List.copyOf(operations.keySet());
   }
 
@@ -400,15 +400,15 @@ final class BankNetwork extends TestDevnet {
    * Sends the signals now, and then lets a held decision go. Returns when the fault has ended: each
    * pause and partition is over, and each process that has ended is ready again.
    */
-  void strike(BankFault fault) {
+  void inject(BankFault fault) {
     // After the first signal Kafka may no longer say which broker leads.
-    var families = new HashMap<Strike, List<ServerProcess>>();
-    fault.strikes().stream()
+    var families = new HashMap<Injection, List<ServerProcess>>();
+    fault.injections().stream()
         .filter(it -> !operations.containsKey(it) && it.signal() != Signal.PARTITION)
         .forEach(it -> families.put(it, familyOf(it.process())));
     try (var threads = Executors.newCachedThreadPool()) {
       var ends =
-          fault.strikes().stream()
+          fault.injections().stream()
               .map(it -> CompletableFuture.runAsync(begin(it, families), threads))
               .toList();
       slotReplicas.release();
@@ -427,30 +427,30 @@ final class BankNetwork extends TestDevnet {
   }
 
   /** Begins a strike, and returns the part of it that takes time. */
-  private Runnable begin(Strike strike, Map<Strike, List<ServerProcess>> families) {
-    if (strike.signal() == Signal.PARTITION) {
-      var link = Objects.requireNonNull(links.get(strike.process()), strike.process()).get();
+  private Runnable begin(Injection injection, Map<Injection, List<ServerProcess>> families) {
+    if (injection.signal() == Signal.PARTITION) {
+      var link = Objects.requireNonNull(links.get(injection.process()), injection.process()).get();
       link.forEach(TcpProxy::partition);
       return () -> {
-        sleep(strike.pause());
+        sleep(injection.pause());
         link.forEach(TcpProxy::heal);
       };
     }
-    var family = families.get(strike);
+    var family = families.get(injection);
     if (family == null) {
-      return Objects.requireNonNull(operations.get(strike));
+      return Objects.requireNonNull(operations.get(injection));
     }
-    family.forEach(it -> it.signal(strike.signal().name()));
-    return () -> finish(strike, family);
+    family.forEach(it -> it.signal(injection.signal().name()));
+    return () -> finish(injection, family);
   }
 
-  private void finish(Strike strike, List<ServerProcess> family) {
-    if (strike.signal() == Signal.STOP) {
-      sleep(strike.pause());
+  private void finish(Injection injection, List<ServerProcess> family) {
+    if (injection.signal() == Signal.STOP) {
+      sleep(injection.pause());
       family.forEach(it -> it.signal("CONT"));
     } else {
       family.forEach(ServerProcess::awaitEnd);
-      restarts.getOrDefault(strike.process(), () -> {}).run();
+      restarts.getOrDefault(injection.process(), () -> {}).run();
       // A process that has just been killed may still take connections.
       Await.within(LIMIT)
           .until(() ->

@@ -28,7 +28,7 @@ record BankOperator(BankNetwork network) {
         "--settlement=" + TestDevnet.ON_L1.settlement(),
         "--rollup=" + network.clientsOf(A).getFirst(),
         "--rollup=" + network.clientsOf(B).getFirst(),
-        "--patience=10s");
+        "--lag-timeout=10s");
   }
 
   private static String run(int exit, String... line) {

@@ -39,7 +39,7 @@ final class BankRun implements AutoCloseable {
       Crowd.NOBODY
           .with(TraderRole.SWAPPER, 1)
           .with(TraderRole.RELAYED_SWAPPER, 1)
-          .with(TraderRole.PLAIN_SWAPPER, 1)
+          .with(TraderRole.SPONSORED_SWAPPER, 1)
           .with(TraderRole.MOVER, 1)
           .with(TraderRole.NEWCOMER, 1)
           .with(TraderRole.LOCAL_TRADER, 1)
@@ -119,7 +119,7 @@ final class BankRun implements AutoCloseable {
 
   /** Strikes, waits until the network has healed, and prints the fault's row. */
   void survive(BankFault fault) {
-    step("the fault '" + fault + "'", () -> strike(fault));
+    step("the fault '" + fault + "'", () -> inject(fault));
   }
 
   /**
@@ -140,7 +140,7 @@ final class BankRun implements AutoCloseable {
     }
   }
 
-  private void strike(BankFault fault) {
+  private void inject(BankFault fault) {
     switch (fault.moment()) {
       case COMMIT -> greedyCommits.awaitNext("a greedy user's commit");
       case BLOCK -> {
@@ -152,7 +152,7 @@ final class BankRun implements AutoCloseable {
       case ANY -> {}
     }
     var began = Instant.now();
-    network.strike(fault);
+    network.inject(fault);
     var ended = Instant.now();
     faults++;
     if (fault.moment() == BankFault.Moment.RUSH) {

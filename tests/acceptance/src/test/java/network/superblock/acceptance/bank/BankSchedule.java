@@ -9,9 +9,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import network.superblock.acceptance.bank.BankFault.Injection;
 import network.superblock.acceptance.bank.BankFault.Moment;
 import network.superblock.acceptance.bank.BankFault.Signal;
-import network.superblock.acceptance.bank.BankFault.Strike;
 
 /**
  * Draws faults from a seed. In each round every process and operation has one turn, and every link
@@ -28,10 +28,10 @@ final class BankSchedule {
   private final Random random;
   private final List<String> processes;
   private final List<String> links;
-  private final List<Strike> operations;
-  private final List<Strike> waiting = new ArrayList<>();
+  private final List<Injection> operations;
+  private final List<Injection> waiting = new ArrayList<>();
 
-  BankSchedule(long seed, List<String> processes, List<String> links, List<Strike> operations) {
+  BankSchedule(long seed, List<String> processes, List<String> links, List<Injection> operations) {
     this.operations = operations;
     this.random = new Random(seed);
     this.processes = processes;
@@ -40,7 +40,7 @@ final class BankSchedule {
 
   BankFault next() {
     if (waiting.isEmpty()) {
-      processes.forEach(it -> waiting.add(strike(it)));
+      processes.forEach(it -> waiting.add(injection(it)));
       links.forEach(it -> waiting.addAll(List.of(partition(it), partition(it))));
       waiting.addAll(operations);
       Collections.shuffle(waiting, random);
@@ -50,7 +50,7 @@ final class BankSchedule {
         oneOf(
             Stream.concat(
                     processes.stream()
-                        .map(this::strike)
+                        .map(this::injection)
                         .filter(it -> it.stops(A) || it.stops(B) || it.silencesPublisher()),
                     links.stream().map(this::partition))
                 .filter(it -> !it.process().equals(first.process()))
@@ -60,14 +60,14 @@ final class BankSchedule {
         random.nextBoolean() ? List.of(first) : List.of(first, second));
   }
 
-  private Strike strike(String process) {
+  private Injection injection(String process) {
     var signal = oneOf(List.of(Signal.TERM, Signal.KILL, Signal.STOP));
     var seconds = signal == Signal.STOP ? 1 + random.nextInt(LONGEST_PAUSE_SECONDS) : 0;
-    return new Strike(signal, process, Duration.ofSeconds(seconds));
+    return new Injection(signal, process, Duration.ofSeconds(seconds));
   }
 
-  private Strike partition(String link) {
-    return new Strike(
+  private Injection partition(String link) {
+    return new Injection(
         Signal.PARTITION, link, Duration.ofSeconds(1 + random.nextInt(LONGEST_PARTITION_SECONDS)));
   }
 

@@ -168,11 +168,11 @@ public final class FirstApp implements AutoCloseable {
   }
 
   /** Buys GOLD with one plain transaction, and finds its xT by the transaction's hash. */
-  public void assertThePlainPageSwapsIn(Browser browser) throws Exception {
-    assertThat(folder.resolve("plain/main.tsx")).content().doesNotContain("@superblock", "../");
-    run(command("node plain/deploy.mjs"));
-    run("npm run check -- --project plain");
-    connect(browser, "npm run plain");
+  public void assertTheSponsoredPageSwapsIn(Browser browser) throws Exception {
+    assertThat(folder.resolve("sponsored/main.tsx")).content().doesNotContain("@superblock", "../");
+    run(command("node sponsored/deploy.mjs"));
+    run("npm run check -- --project sponsored");
+    connect(browser, "npm run sponsored");
     browser.awaitText("#GOLD", "100");
     browser.awaitParts("#quote", "0.09995 ETH arrive on rollup 88888, and buy 9.95");
 
@@ -201,9 +201,9 @@ public final class FirstApp implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log("wallet").toFile())
             .start());
-    var patient = Await.within(TestDevnet.LIMIT).ignoreExceptions();
-    patient.alias("the wallet starts").until(() -> signed().isEmpty());
-    patient.untilAsserted(() -> assertThat(log("page")).content().contains("" + page.http()));
+    var longWait = Await.within(TestDevnet.LIMIT).ignoreExceptions();
+    longWait.alias("the wallet starts").until(() -> signed().isEmpty());
+    longWait.untilAsserted(() -> assertThat(log("page")).content().contains("" + page.http()));
     browser.inject(
         Files.readString(WALLETS.resolve("metamask-inpage.js"))
             .replace("WALLET_URL", wallet.http().toString()));

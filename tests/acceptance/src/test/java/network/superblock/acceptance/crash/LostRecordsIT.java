@@ -67,7 +67,7 @@ class LostRecordsIT {
   }
 
   @Test
-  void recordsThatWereLostInAnOutageArePutBack(@TempDir Path old) throws IOException {
+  void recordsThatWereLostInAnOutageAreRestored(@TempDir Path old) throws IOException {
     var heads = loseRecords(old, OUTAGE);
     var xt = submitInVain();
 

@@ -100,14 +100,14 @@ class RelayerCrashIT {
   }
 
   @Test
-  void guestsThatWereStoredCrossWithoutTheirWallet() {
+  void sponsoredTxsThatWereStoredCrossWithoutTheirWallet() {
     var sender = token.newWallet(100);
     var wallet = new NodeClient(network.clientOf(RELAYER).walletRpcUrl(A));
-    var second = wallet.send(token.plainTransfer(sender, 1, 20, 10_000_000_000L, 1).raw());
-    var first = token.plainTransfer(sender, 0, 10, 10_000_000_000L, 1);
-    network.arm(RELAYER, "relayer.guest-stored", "pause");
+    var second = wallet.send(token.sponsoredTransfer(sender, 1, 20, 10_000_000_000L, 1).raw());
+    var first = token.sponsoredTransfer(sender, 0, 10, 10_000_000_000L, 1);
+    network.arm(RELAYER, "relayer.sponsored-tx-stored", "pause");
     var _ = CompletableFuture.supplyAsync(() -> wallet.send(first.raw()));
-    network.awaitReached(RELAYER, "relayer.guest-stored");
+    network.awaitReached(RELAYER, "relayer.sponsored-tx-stored");
     network.kill(RELAYER);
 
     network.restart(RELAYER);

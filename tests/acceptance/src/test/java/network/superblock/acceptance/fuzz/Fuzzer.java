@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
-import network.superblock.acceptance.Credits;
 import network.superblock.acceptance.Refusals;
+import network.superblock.acceptance.Reputations;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.bench.attacks.BlobTransaction;
@@ -107,7 +107,7 @@ final class Fuzzer {
       xts.add(network.submit(network.demos().newXt().add(A, key, call).add(B, key, call).sign()));
     }
     xts.forEach(xt -> network.waitFor(xt, INCLUDED));
-    Credits.grant(network, trusted.stream().map(SigningKey::address).toList());
+    Reputations.grant(network, trusted.stream().map(SigningKey::address).toList());
     return trusted;
   }
 

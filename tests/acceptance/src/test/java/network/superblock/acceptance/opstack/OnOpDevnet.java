@@ -52,15 +52,15 @@ abstract class OnOpDevnet {
   void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path data) {
     network = OpDevnet.startIn(data);
     sequencerOfA = new SequencerProcess(network.devnet(), A, data);
-    sequencerOfA.awaitInStep();
+    sequencerOfA.awaitInSync();
   }
 
   /** After a held block, a sequencer pauses its votes for up to a minute. */
   @BeforeEach
-  void awaitBothInStep() {
+  void awaitBothInSync() {
     sequencerOfA.useDefaults();
     var ofB = clientAt(network.sequencer(B)).sequencer();
-    Await.within(TestDevnet.LIMIT).until(ofB::report, it -> it.outOfStep().isEmpty());
+    Await.within(TestDevnet.LIMIT).until(ofB::report, it -> it.outOfSync().isEmpty());
   }
 
   @AfterAll

@@ -80,7 +80,7 @@ class OpFaultsIT extends OnOpDevnet {
 
   /** Follows docs/rollups/repair.md. */
   @Test
-  void anXtThatCannotBePutBackSuspendsOnlyItsPairUntilTheAdminsResumeIt() {
+  void anXtThatCannotBeRestoredSuspendsOnlyItsPairUntilTheAdminsResumeIt() {
     // A new chain first catches up with the clock, and would pass the deadline too soon.
     commitsAnXt();
     Await.within(LIMIT)
@@ -117,7 +117,7 @@ class OpFaultsIT extends OnOpDevnet {
 
     var at = network.devnet().endpoints();
     var audit =
-        "audit --l1 %s --settlement %s --patience 10s --rollup %s %s %s"
+        "audit --l1 %s --settlement %s --lag-timeout 10s --rollup %s %s %s"
             .formatted(
                 at.l1(),
                 TestDevnet.ON_L1.settlement(),
@@ -329,7 +329,7 @@ class OpFaultsIT extends OnOpDevnet {
           sleep(Duration.ofSeconds(10));
         });
 
-    sequencerOfA.awaitInStep();
+    sequencerOfA.awaitInSync();
     blocks.assertOnTime();
     commitsAnXt();
   }

@@ -241,7 +241,7 @@ class OpSetupsIT {
   private void sequenceAlone() {
     devnet.services().launch(sequencers);
     chain.sequence(devnet.plan().proxy(rollup).http());
-    devnet.services().awaitInStep(sequencers);
+    devnet.services().awaitInSync(sequencers);
   }
 
   /** Plans one more sequencer with the same keys, on a client of its own. */

@@ -89,7 +89,7 @@ class OpStackIT extends OnOpDevnet {
   }
 
   @Test
-  void anXtRunsBetweenAnOpRollupAndOneOnOurOwnClock() {
+  void anXtRunsBetweenAnOpRollupAndAStandaloneOne() {
     network.awaitMined(submit(Demo.BRIDGE, B, C), B);
   }
 
@@ -136,7 +136,7 @@ class OpStackIT extends OnOpDevnet {
   }
 
   @Test
-  void withALimitALateCommitIsPutBackWhileOtherUsersGoOnAndDoctorWarns() {
+  void withALimitALateCommitIsRestoredWhileOtherUsersGoOnAndDoctorWarns() {
     decidesLate(0, true);
 
     var doctor = "doctor --wait 1m --url " + network.devnet().endpoints().console();
@@ -168,18 +168,18 @@ class OpStackIT extends OnOpDevnet {
   void survives(String call, Fault fault, Owed owed) {
     var point = "sequencer.engine." + call;
     var xt = GreedyUser.signForOneBlock(network, network.nextUser());
-    Runnable strike =
+    Runnable inject =
         () -> {
           sequencerOfA.awaitReached(point);
-          strike(fault);
+          inject(fault);
           sequencerOfA.release(point);
         };
 
     switch (owed) {
       case NOTHING -> {
         sequencerOfA.pauseAt(point);
-        strike.run();
-        sequencerOfA.awaitInStep();
+        inject.run();
+        sequencerOfA.awaitInSync();
         submitGreedily(xt);
       }
       case A_COMMITTED_XT -> {
@@ -189,7 +189,7 @@ class OpStackIT extends OnOpDevnet {
         sequencerOfA.awaitReached(decision);
         sequencerOfA.pauseAt(point);
         sequencerOfA.release(decision);
-        strike.run();
+        inject.run();
       }
       case A_COMMITTED_XT_THAT_IT_HAS_NOT_READ ->
           network
@@ -199,15 +199,15 @@ class OpStackIT extends OnOpDevnet {
               .withoutDecisions(() -> {
                 network.waitFor(submitGreedily(xt).id(), COMMITTED);
                 sequencerOfA.pauseAt(point);
-                strike.run();
+                inject.run();
               });
     }
 
     awaitMined(xt);
-    sequencerOfA.awaitInStep();
+    sequencerOfA.awaitInSync();
   }
 
-  private void strike(Fault fault) {
+  private void inject(Fault fault) {
     switch (fault) {
       case KILL -> {
         sequencerOfA.signal("KILL");
@@ -291,7 +291,7 @@ class OpStackIT extends OnOpDevnet {
     } else {
       // The pause after a held block begins only when the sequencer has read the decision.
       Await.within(LIMIT).until(() -> !sequencerOfA.status().state().equals("BUILDING_LOCKED"));
-      awaitBothInStep();
+      awaitBothInSync();
       commitsAnXt();
       assertThat(network.client(A).blockOf(hashOf(xt.transactionsOn(A).getFirst()))).isEmpty();
     }

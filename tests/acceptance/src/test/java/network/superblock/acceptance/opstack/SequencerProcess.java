@@ -56,7 +56,7 @@ final class SequencerProcess implements AutoCloseable {
       service = wanted;
       restart();
     }
-    awaitInStep();
+    awaitInSync();
   }
 
   /** Makes the thread that comes to a point wait there until {@link #release}. */
@@ -101,10 +101,10 @@ final class SequencerProcess implements AutoCloseable {
     return api.report();
   }
 
-  void awaitInStep() {
+  void awaitInSync() {
     Await.within(LIMIT)
         .ignoreExceptions()
-        .untilAsserted(() -> assertThat(status().outOfStep()).isEmpty());
+        .untilAsserted(() -> assertThat(status().outOfSync()).isEmpty());
   }
 
   private Path failpoint(String file) {

@@ -35,7 +35,7 @@ final class SoakLoad implements AutoCloseable {
   private static final Duration LONGEST = Duration.ofMinutes(5);
 
   /** Without a fixed pace, the size of the tables would follow the speed of the machine. */
-  private static final Duration PACE = Duration.ofSeconds(8);
+  private static final Duration SEND_INTERVAL = Duration.ofSeconds(8);
 
   private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -95,7 +95,7 @@ final class SoakLoad implements AutoCloseable {
       var due = System.nanoTime();
       for (var turn = number; !isOver; turn++) {
         submit(kinds[turn % kinds.length], user, chains);
-        due += PACE.toNanos();
+        due += SEND_INTERVAL.toNanos();
         TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
       }
     } catch (InterruptedException _) {
@@ -151,7 +151,7 @@ final class SoakLoad implements AutoCloseable {
 
   /** How many xTs the users submit in that time if the network keeps up with them. */
   static long plannedIn(Duration time) {
-    return Accounts.USERS * time.dividedBy(PACE);
+    return Accounts.USERS * time.dividedBy(SEND_INTERVAL);
   }
 
   synchronized long submitted() {

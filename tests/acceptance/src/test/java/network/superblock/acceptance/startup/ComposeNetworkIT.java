@@ -81,7 +81,7 @@ class ComposeNetworkIT {
             assertThat(readiness.status()).as("%s", readiness).isEqualTo(200);
             for (var name : List.of("sequencer-a", "sequencer-b")) {
               var sequencer = clientAt(port(name + ":8080").http()).sequencer();
-              assertThat(sequencer.report().outOfStep()).isEmpty();
+              assertThat(sequencer.report().outOfSync()).isEmpty();
             }
           });
 

@@ -101,9 +101,9 @@ class WalletsOnAnvilIT extends WalletsIT {
         .replace("http://127.0.0.1:8080", devnet.endpoints().console().toString());
   }
 
-  private String refusal(Consumer<ObjectNode> spoilSecondLeg) {
+  private String refusal(Consumer<ObjectNode> breakSecondLeg) {
     JsonNode xt = ApiJson.MAPPER.valueToTree(XtSubmission.of(sign(4)));
-    spoilSecondLeg.accept((ObjectNode) xt.at("/transactions/1"));
+    breakSecondLeg.accept((ObjectNode) xt.at("/transactions/1"));
     return refusalOf(xt);
   }
 

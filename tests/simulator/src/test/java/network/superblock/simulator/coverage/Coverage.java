@@ -73,7 +73,7 @@ public final class Coverage {
       SequencerInput input,
       List<SequencerEffect> effects,
       SequencerStatus after) {
-    for (var row : SequencerRow.of(before.state(), input, after.state(), before.keptBack())) {
+    for (var row : SequencerRow.of(before.state(), input, after.state(), before.withheld())) {
       sequencer.merge(row, 1, Integer::sum);
     }
     for (var effect : effects) {

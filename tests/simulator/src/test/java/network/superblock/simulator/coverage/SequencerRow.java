@@ -25,7 +25,7 @@ import network.superblock.sequencer.domain.voting.BundleParticipation;
 
 /** The rows of docs/spec/sequencer.md, "The sequencer", told apart by how they end. */
 public enum SequencerRow {
-  Q1_IN_STEP,
+  Q1_IN_SYNC,
   Q1_FETCH_BLOCK,
   Q1B_NOT_NAMED,
   Q2_RUN,
@@ -46,7 +46,7 @@ public enum SequencerRow {
   Q7_WITHDRAW,
   Q7_RELEASED,
   Q7_DECIDED,
-  Q8_KEPT_BACK,
+  Q8_WITHHELD,
   Q8_DECIDED_AFTER_ALL,
   Q9_REJECTED,
 
@@ -54,17 +54,17 @@ public enum SequencerRow {
   REPLACED_BY_ANOTHER_PROCESS;
 
   static List<SequencerRow> of(
-      SequencerState before, SequencerInput input, SequencerState after, long keptBack) {
+      SequencerState before, SequencerInput input, SequencerState after, long withheld) {
     var rows = new ArrayList<SequencerRow>();
     if (input instanceof SequencerInput.BlockDue) {
       rows.add(Q6_BLOCK_DUE);
     }
-    if (keptBack > 0) {
-      rows.add(Q8_KEPT_BACK);
+    if (withheld > 0) {
+      rows.add(Q8_WITHHELD);
     }
     if (input instanceof SlotRecordRead(Opens _)) {
       if (after instanceof Ready) {
-        rows.add(Q1_IN_STEP);
+        rows.add(Q1_IN_SYNC);
       }
       if (after instanceof Waiting(var reason) && reason == WaitReason.NOT_NAMED) {
         rows.add(Q1B_NOT_NAMED);
@@ -78,13 +78,13 @@ public enum SequencerRow {
       rows.add(SUBMISSION);
     }
     if (before instanceof BuildingLocked(var run)) {
-      rows.addAll(answered(run, input, keptBack));
+      rows.addAll(answered(run, input, withheld));
     }
     return rows;
   }
 
   private static List<SequencerRow> answered(
-      BundleParticipation run, SequencerInput input, long keptBack) {
+      BundleParticipation run, SequencerInput input, long withheld) {
     if (!(input instanceof SlotRecordRead(var record))) {
       return List.of();
     }
@@ -92,10 +92,10 @@ public enum SequencerRow {
       case VoteReleased _ when run instanceof BundleParticipation.Withdrawn -> List.of(Q7_RELEASED);
       case Decided decided when decided.instance().equals(run.instance()) -> {
         var isCommit = decided.decision() instanceof Decision.Commit;
-        if (!(run instanceof BundleParticipation.PendingWithdrawal)) {
+        if (!(run instanceof BundleParticipation.PendingCancellation)) {
           yield List.of(isCommit ? Q5_COMMIT : Q5_FORGET);
         }
-        yield isCommit && keptBack > 0
+        yield isCommit && withheld > 0
             ? List.of(Q7_DECIDED, Q8_DECIDED_AFTER_ALL)
             : List.of(Q7_DECIDED);
       }

@@ -36,7 +36,7 @@ public final class ClientConnection {
   private final ExecutionClient client;
   private final Map<XtId, Long> firstTrials = new HashMap<>();
   private long slowness;
-  private Pace pace = Pace.USUAL;
+  private ExecutionTime executionTime = ExecutionTime.USUAL;
   private long awayUntil;
   private Optional<Call> next = Optional.empty();
   private boolean isBusy;
@@ -68,8 +68,8 @@ public final class ClientConnection {
   }
 
   /** From now on the client builds blocks at this pace. */
-  public void workAt(Pace slower) {
-    pace = slower;
+  public void workAt(ExecutionTime slower) {
+    executionTime = slower;
   }
 
   /** Ends all faults, and slow legs are among them. */
@@ -138,7 +138,9 @@ public final class ClientConnection {
       return dice.pick(List.of(250, 900)) + slowness;
     }
     var building =
-        command instanceof ClientCommand.Build build ? pace.millisFor(build.top().size()) : 0;
+        command instanceof ClientCommand.Build build
+            ? executionTime.millisFor(build.top().size())
+            : 0;
     return dice.between(3, 10) + slowness + building;
   }
 

@@ -74,7 +74,7 @@ public final class PlanningNode {
   private final Consumer<Consumer<AnnouncedBlock>> sequencer;
   private final Map<XtId, Claim> deceptions = new HashMap<>();
   private Claim claim = Claim.TRUTH;
-  private Pace pace = Pace.USUAL;
+  private ExecutionTime executionTime = ExecutionTime.USUAL;
   private long slowness;
   private long awayUntil;
 
@@ -104,8 +104,8 @@ public final class PlanningNode {
     clock.after(duration, () -> slowness = 0);
   }
 
-  public void workAt(Pace slower) {
-    pace = slower;
+  public void workAt(ExecutionTime slower) {
+    executionTime = slower;
   }
 
   /** From now on the node says this about every leg. */
@@ -161,7 +161,7 @@ public final class PlanningNode {
   }
 
   private long millisFor(int legs) {
-    return dice.between(3, 8) + legs / 2L + pace.millisFor(legs);
+    return dice.between(3, 8) + legs / 2L + executionTime.millisFor(legs);
   }
 
   private RoundAnswer answer(BundleRound round) {

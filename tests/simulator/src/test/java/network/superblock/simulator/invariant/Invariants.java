@@ -42,11 +42,11 @@ public final class Invariants {
   private LeaderFilter filter = LeaderFilter.atStart();
 
   public Invariants(
-      Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis, int patience) {
+      Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis, int maxMissedSeals) {
     this.blocks = blocks;
     this.sentBlocks = new SentBlocks();
     this.cut = new ConsistentCut(blocks, opNodes.keySet());
-    this.opChains = new OpChains(blocks, opNodes, patience);
+    this.opChains = new OpChains(blocks, opNodes, maxMissedSeals);
     this.committed = new CommittedXts(blocks, opNodes.keySet());
     this.room = new RoomForUsers(blocks, opNodes, blocksOnTime);
     this.all =

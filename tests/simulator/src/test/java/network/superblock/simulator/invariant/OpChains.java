@@ -28,7 +28,7 @@ import network.superblock.simulator.opstack.OpNode;
 final class OpChains extends Invariant {
 
   private final Blocks blocks;
-  private final int patience;
+  private final int maxMissedSeals;
   private final Map<ChainId, OpNode> nodes;
   private final Map<InstanceId, Set<ChainId>> participants = new HashMap<>();
   private final Map<ChainId, List<XtId>> committed = new HashMap<>();
@@ -42,11 +42,11 @@ final class OpChains extends Invariant {
 
   private Set<ChainPair> suspended = Set.of();
 
-  OpChains(Blocks blocks, Map<ChainId, OpNode> nodes, int patience) {
+  OpChains(Blocks blocks, Map<ChainId, OpNode> nodes, int maxMissedSeals) {
     super("an OP rollup holds each committed xT once, or the xT is broken");
     this.blocks = blocks;
     this.nodes = nodes;
-    this.patience = patience;
+    this.maxMissedSeals = maxMissedSeals;
   }
 
   @Override
@@ -58,7 +58,7 @@ final class OpChains extends Invariant {
           .ledger()
           .rollups()
           .forEach((chain, rollup) -> {
-            if (rollup.missedSeals() >= patience && rollup.rewinds().count() > 0) {
+            if (rollup.missedSeals() >= maxMissedSeals && rollup.rewinds().count() > 0) {
               suspended.stream()
                   .filter(pair -> pair.first().equals(chain) || pair.second().equals(chain))
                   .forEach(brokenPairs::add);

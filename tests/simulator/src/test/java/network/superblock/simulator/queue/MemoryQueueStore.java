@@ -32,10 +32,10 @@ import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.scp.LegBudget;
-import network.superblock.xtqueue.domain.mempool.Credit;
-import network.superblock.xtqueue.domain.mempool.CreditBook;
 import network.superblock.xtqueue.domain.mempool.QueueRank;
 import network.superblock.xtqueue.domain.mempool.QueueRules;
+import network.superblock.xtqueue.domain.mempool.Reputation;
+import network.superblock.xtqueue.domain.mempool.ReputationBook;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WaitingXt;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler.WindowXt;
@@ -62,7 +62,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
   private static final class Row {
     final XtRequest request;
     final CallerName caller;
-    final CreditBook.SignedXt signed;
+    final ReputationBook.SignedXt signed;
     final long rank;
 
     XtEntry entry;
@@ -71,7 +71,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     Row(
         XtRequest request,
         CallerName caller,
-        CreditBook.SignedXt signed,
+        ReputationBook.SignedXt signed,
         boolean covered,
         long rank,
         XtEntry entry) {
@@ -106,7 +106,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
   private final Map<XtId, Row> xts = new LinkedHashMap<>();
   private final Map<Hash32, SuperblockEntry> superblocks = new HashMap<>();
   private final List<Inclusion> inclusions = new ArrayList<>();
-  private final CreditBook credits = new CreditBook(Map.of());
+  private final ReputationBook reputations = new ReputationBook(Map.of());
   private boolean trustsAll;
   private final Set<Address> trusted = new HashSet<>();
   private final Map<ChainId, RollupFinality> finality = new TreeMap<>();
@@ -146,7 +146,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     }
     var gas = LegBudget.gasLimitOf(xt);
     // The simulated clients count no gas, so each xT uses as much as a prepared one would.
-    var signed = new CreditBook.SignedXt(xt.id(), signers, xt.chains(), gas, gas * 2 / 3, 0);
+    var signed = new ReputationBook.SignedXt(xt.id(), signers, xt.chains(), gas, gas * 2 / 3, 0);
     var covered = cover(signed) || trusted.containsAll(signers);
     var rank = QueueRank.of(now, tip, covered, QueueRules.DEFAULT);
     var constraints = new XtLifecycle.XtConstraints(xt.chains(), expiresAt);
@@ -156,10 +156,10 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     xts.put(entry.id(), new Row(xt, caller, signed, covered, rank, entry));
   }
 
-  private boolean cover(CreditBook.SignedXt xt) {
-    var covers = credits.covers(xt);
+  private boolean cover(ReputationBook.SignedXt xt) {
+    var covers = reputations.covers(xt);
     if (covers) {
-      credits.stake(xt);
+      reputations.stake(xt);
     }
     return covers || trustsAll;
   }
@@ -173,14 +173,14 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     }
   }
 
-  void withdraw(XtId id, Instant now) {
+  void cancel(XtId id, Instant now) {
     var row = xts.get(id);
     if (row != null) {
       var xt = row.entry;
-      var withdrawn =
+      var cancelled =
           new XtLifecycle.XtConstraints(row.chains(), xt.constraints().expiresAt(), true);
-      row.entry = new XtEntry(xt.seq(), xt.id(), withdrawn, xt.status(), xt.offeredIn(), false);
-      var event = new XtEvent.WithdrawalRequested(row.entry.offeredIn().isPresent());
+      row.entry = new XtEntry(xt.seq(), xt.id(), cancelled, xt.status(), xt.offeredIn(), false);
+      var event = new XtEvent.CancellationRequested(row.entry.offeredIn().isPresent());
       apply(List.of(row.entry), event, now);
     }
   }
@@ -228,9 +228,9 @@ final class MemoryQueueStore implements OfferScheduler.Store {
   }
 
   @Override
-  public List<XtId> toWithdraw(Slot slot) {
+  public List<XtId> toCancel(Slot slot) {
     return offeredIn(slot)
-        .filter(row -> row.entry.constraints().withdrawn())
+        .filter(row -> row.entry.constraints().cancelled())
         .map(row -> row.entry.id())
         .toList();
   }
@@ -251,7 +251,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
                 .filter(row -> row.covered == room.covered())
                 .filter(row -> row.chains().contains(room.chain()))
                 .filter(row -> !room.without().contains(row.caller.value()))
-                .limit(room.places()))
+                .limit(room.capacity()))
         .distinct()
         .map(it -> new WaitingXt(it.entry.id(), it.rank, it.chains(), it.covered, it.caller))
         .toList();
@@ -288,13 +288,13 @@ final class MemoryQueueStore implements OfferScheduler.Store {
 
   private List<XtEventApplier.XtChange> save(XtEventApplier fold) {
     var changes = fold.changes();
-    var signed = new HashMap<XtId, CreditBook.SignedXt>();
+    var signed = new HashMap<XtId, ReputationBook.SignedXt>();
     changes.forEach(change -> signed.put(change.after().id(), row(change.after().id()).signed));
-    credits.apply(changes.stream().filter(CreditBook::counts).toList(), signed);
+    reputations.apply(changes.stream().filter(ReputationBook::counts).toList(), signed);
     for (var change : changes) {
       var row = row(change.after().id());
       row.entry = change.after();
-      if (CreditBook.needsNewCheck(change) && !row.entry.isLeaving()) {
+      if (ReputationBook.needsNewCheck(change) && !row.entry.isLeaving()) {
         row.covered = cover(row.signed);
       }
     }
@@ -313,7 +313,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     var signers = row.signed.keys();
     var least =
         signers.stream()
-            .mapToLong(it -> credits.changed().getOrDefault(it, Credit.NONE).gas())
+            .mapToLong(it -> reputations.changed().getOrDefault(it, Reputation.NONE).gas())
             .min();
     return new WindowXt(
         row.request,

@@ -103,8 +103,8 @@ public final class XtQueue {
   }
 
   /** A user wants the xT back. */
-  public void withdraw(XtId id) {
-    store.withdraw(id, leader().process.now());
+  public void cancel(XtId id) {
+    store.cancel(id, leader().process.now());
     leader().storeChanged();
   }
 
@@ -217,11 +217,8 @@ public final class XtQueue {
             planner
                 .next(process.now())
                 .ifPresentOrElse(round -> run(task, planner, round), () -> finish(task));
-        case PlanningTask.Screen screen ->
-            screen
-                .planner()
-                .next()
-                .ifPresentOrElse(round -> run(screen, round), () -> finish(task));
+        case PlanningTask.SoloSimulation solo ->
+            solo.planner().next().ifPresentOrElse(round -> run(solo, round), () -> finish(task));
       }
     }
 
@@ -237,7 +234,7 @@ public final class XtQueue {
       nodes.apply(round.chain()).run(process, round, orFail(task, round.chain(), goOn));
     }
 
-    private void run(PlanningTask.Screen task, Round round) {
+    private void run(PlanningTask.SoloSimulation task, Round round) {
       var chain = round.chain();
       Consumer<SimulatedLeg> goOn =
           response -> {
@@ -260,7 +257,7 @@ public final class XtQueue {
     private void end(PlanningTask task, Runnable report) {
       step(() -> {
         report.run();
-        if (task instanceof PlanningTask.Screen) {
+        if (task instanceof PlanningTask.SoloSimulation) {
           refill();
         }
       });

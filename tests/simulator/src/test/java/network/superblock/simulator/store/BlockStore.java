@@ -35,7 +35,7 @@ import network.superblock.protocol.message.SequencerClaim;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.ethereum.Blocks;
-import network.superblock.simulator.ethereum.Pace;
+import network.superblock.simulator.ethereum.ExecutionTime;
 import network.superblock.simulator.kafka.Published;
 import network.superblock.simulator.kafka.Signed;
 import network.superblock.simulator.kafka.Topics;
@@ -96,7 +96,7 @@ public final class BlockStore {
     this.verifyingClient = new VerifyingClient(executed, dice);
     for (var chain : chains) {
       var checkedBy = verified.contains(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
-      var kind = isOpStack.test(chain) ? RollupKind.OP_STACK : RollupKind.OWN_CLOCK;
+      var kind = isOpStack.test(chain) ? RollupKind.OP_STACK : RollupKind.STANDALONE;
       var rules = new ChainRules(check, checkedBy, CLOCK_TOLERANCE, kind);
       rollups.put(chain, new Rollup(chain, rules, executed));
       topics
@@ -111,7 +111,7 @@ public final class BlockStore {
   }
 
   /** From now on the verifying clients execute blocks at this pace. */
-  public void workAt(Pace slower) {
+  public void workAt(ExecutionTime slower) {
     verifyingClient.workAt(slower);
   }
 

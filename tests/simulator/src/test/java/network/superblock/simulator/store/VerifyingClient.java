@@ -9,14 +9,14 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.clock.RunningProcess;
 import network.superblock.simulator.ethereum.Blocks;
-import network.superblock.simulator.ethereum.Pace;
+import network.superblock.simulator.ethereum.ExecutionTime;
 
 /** A second execution client of a rollup, which nobody but the block store uses. */
 final class VerifyingClient {
 
   private final Blocks blocks;
   private final Dice dice;
-  private Pace pace = Pace.USUAL;
+  private ExecutionTime executionTime = ExecutionTime.USUAL;
 
   /** A wrong setting makes the client call every block of these rollups invalid. */
   final List<ChainId> misjudged = new ArrayList<>();
@@ -26,8 +26,8 @@ final class VerifyingClient {
     this.dice = dice;
   }
 
-  void workAt(Pace slower) {
-    pace = slower;
+  void workAt(ExecutionTime slower) {
+    executionTime = slower;
   }
 
   /** Executes a block; the answer comes a little later. */
@@ -36,7 +36,7 @@ final class VerifyingClient {
         blocks.of(block.hash()).isSound() && !misjudged.contains(block.chain())
             ? new ChainInput.FoundValid(block.hash())
             : new ChainInput.FoundInvalid(block.hash(), "invalid merkle root");
-    var millis = dice.between(5, 20) + pace.millisFor(block.includedXts().size());
+    var millis = dice.between(5, 20) + executionTime.millisFor(block.includedXts().size());
     caller.after(millis, () -> response.accept(result));
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class AbsenceTest {
 
   private static final int THREE_SLOTS = 9_000;
-  private static final int SLOTS_BEYOND_PATIENCE = 7;
+  private static final int SLOTS_BEYOND_MAX_MISSED_SEALS = 7;
 
   @Test
   void itComesBackAfterThreeSlots() {
@@ -45,9 +45,9 @@ class AbsenceTest {
   }
 
   @Test
-  void itKeepsItsBlocksIfItIsCutOffForLongerThanThePublishersPatience() {
+  void itKeepsItsBlocksIfItIsCutOffForLongerThanMaxMissedSeals() {
     Scene.playForSlots(
-        SLOTS_BEYOND_PATIENCE,
+        SLOTS_BEYOND_MAX_MISSED_SEALS,
         s ->
             s.upon(
                 Decided.class::isInstance,

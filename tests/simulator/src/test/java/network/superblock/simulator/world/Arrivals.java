@@ -133,7 +133,7 @@ final class Arrivals {
   }
 
   /** Returns an attacker's wallet whose credit just covers each xT. */
-  Wallet walletWithCredit(int attacker) {
+  Wallet walletWithReputation(int attacker) {
     var wallet = walletOf(attacker);
     world.xts().trust(wallet.address);
     return wallet;

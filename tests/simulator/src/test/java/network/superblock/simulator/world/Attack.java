@@ -10,7 +10,7 @@ enum Attack {
   /** The same, with messages that never settle. */
   RESTLESS_PLANS,
   /** Thirty wallets with credit, one after the other, send an xT that fails only in a block. */
-  SPENT_CREDIT,
+  SPENT_REPUTATION,
   /** Two wallets keep sending xTs of 32 messages. */
   LONG_CONVERSATIONS,
   /** Every four seconds a new wallet's xT fails only in a block. */
@@ -18,9 +18,9 @@ enum Attack {
   /** Five such xTs come each second. */
   FLOOD_OF_FAILURES,
   /** Each second a paying xT moves the pool only in a block. */
-  SPOILERS,
+  GRIEFERS,
   /** The same leaves no log, so the votes blame its victims. */
-  QUIET_SPOILERS,
+  QUIET_GRIEFERS,
   /** More good xTs than the network can take try to make it refuse the others. */
   HOLDING_THE_DOOR;
 
@@ -28,17 +28,18 @@ enum Attack {
 
   Arrivals on(Arrivals scene) {
     switch (this) {
-      case SLOW_TRIALS -> send(scene, scene::walletWithCredit, XtKind.SLOW_IN_BLOCK, 8, 0);
-      case RESTLESS_PLANS -> send(scene, scene::walletWithCredit, XtKind.RESTLESS, 8, 0);
-      case SPENT_CREDIT -> send(scene, scene::walletWithCredit, XtKind.FAILING_IN_BLOCK, 30, 2);
+      case SLOW_TRIALS -> send(scene, scene::walletWithReputation, XtKind.SLOW_IN_BLOCK, 8, 0);
+      case RESTLESS_PLANS -> send(scene, scene::walletWithReputation, XtKind.RESTLESS, 8, 0);
+      case SPENT_REPUTATION ->
+          send(scene, scene::walletWithReputation, XtKind.FAILING_IN_BLOCK, 30, 2);
       case LONG_CONVERSATIONS ->
           IntStream.range(0, 2)
-              .mapToObj(scene::walletWithCredit)
+              .mapToObj(scene::walletWithReputation)
               .forEach(wallet -> scene.at(0, () -> keepTalking(wallet)));
       case RARE_FAILURES -> send(scene, scene::walletOf, XtKind.FAILING_IN_BLOCK, 15, 4);
       case FLOOD_OF_FAILURES -> send(scene, scene::walletOf, XtKind.FAILING_IN_BLOCK, 300, 0.2);
-      case SPOILERS -> send(scene, scene::walletOf, XtKind.SPOILING, 60, 1);
-      case QUIET_SPOILERS -> send(scene, scene::walletOf, XtKind.SPOILING_QUIETLY, 60, 1);
+      case GRIEFERS -> send(scene, scene::walletOf, XtKind.GRIEFING, 60, 1);
+      case QUIET_GRIEFERS -> send(scene, scene::walletOf, XtKind.GRIEFING_QUIETLY, 60, 1);
       case HOLDING_THE_DOOR -> send(scene, scene::walletOf, XtKind.PING_PONG, 1_200, 0.05);
     }
     return scene;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
 import network.superblock.protocol.message.vote.Decision;
-import network.superblock.simulator.ethereum.Pace;
+import network.superblock.simulator.ethereum.ExecutionTime;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -12,12 +12,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BlameTest {
 
   @ParameterizedTest
-  @EnumSource(names = {"SPOILING", "SLOW_IN_BLOCK"})
-  void onlyTheCulpritsAreBlamed(XtKind culprits) {
+  @EnumSource(names = {"GRIEFING", "SLOW_IN_BLOCK"})
+  void onlyTheOffendersAreBlamed(XtKind offenders) {
     var load =
-        new Load(1, new Pace(20, 4), new Pace(20, 4), 10)
-            .ofSignersWithCredit()
-            .offering(culprits, 0.5)
+        new Load(1, new ExecutionTime(20, 4), new ExecutionTime(20, 4), 10)
+            .ofSignersWithReputation()
+            .offering(offenders, 0.5)
             .offering(XtKind.HOT, 6);
 
     load.run();
@@ -28,6 +28,6 @@ class BlameTest {
                 each.decision() instanceof Decision.Abort abort && !abort.isForStalePlan()
                     ? abort.blamed().stream()
                     : Stream.empty());
-    assertThat(blamed.map(load.world().users().kinds()::get)).containsOnly(culprits);
+    assertThat(blamed.map(load.world().users().kinds()::get)).containsOnly(offenders);
   }
 }

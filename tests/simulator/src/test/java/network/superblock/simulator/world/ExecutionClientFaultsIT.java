@@ -19,13 +19,13 @@ class ExecutionClientFaultsIT {
 
   @Test
   void itIsAway() {
-    strikesAtEachStep(s -> s.rollup(A).connection().goAwayFor(s.downtime()));
+    injectsAtEachStep(s -> s.rollup(A).connection().goAwayFor(s.downtime()));
   }
 
   @Test
   void itIsSlow() {
     for (var slowness : List.of(90, 400, 5_000)) {
-      strikesAtEachStep(s -> {
+      injectsAtEachStep(s -> {
         s.world()
             .invariants()
             .excuseDelay(
@@ -38,7 +38,7 @@ class ExecutionClientFaultsIT {
   @Test
   void itLosesItsLastBlocks() {
     for (var lost : List.of(1, 3)) {
-      strikesAtEachStep(s -> {
+      injectsAtEachStep(s -> {
         s.rollup(A).connection().goAwayFor(s.downtime());
         s.rollup(A).client().loseBlocks(lost);
       });
@@ -48,13 +48,13 @@ class ExecutionClientFaultsIT {
   /** The coordinator has no funds: the client builds blocks without xTs only. */
   @Test
   void itRefusesTheTop() {
-    strikesAtEachStep(s -> {
+    injectsAtEachStep(s -> {
       s.rollup(A).client().refuseTops(true);
       s.after(s.downtime(), () -> s.rollup(A).client().refuseTops(false));
     });
   }
 
-  private static void strikesAtEachStep(Consumer<Scene> fault) {
+  private static void injectsAtEachStep(Consumer<Scene> fault) {
     for (var step : STEPS) {
       Predicate<Object> isThere = step::isInstance;
       Scene.play(s ->

@@ -91,7 +91,7 @@ final class FinalChecks {
     return isSettled(status)
         || status instanceof XtStatus.Aborted
         || status instanceof XtStatus.Expired
-        || status instanceof XtStatus.Withdrawn;
+        || status instanceof XtStatus.Cancelled;
   }
 
   static boolean isSettled(XtStatus status) {

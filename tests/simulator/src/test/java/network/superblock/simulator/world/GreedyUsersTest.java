@@ -52,7 +52,7 @@ class GreedyUsersTest {
           downtime,
           s -> {
             s.world().addStandby(s.rollup(A));
-            onCommit(s, () -> strike(s, fault, downtime));
+            onCommit(s, () -> inject(s, fault, downtime));
           });
     }
   }
@@ -92,7 +92,7 @@ class GreedyUsersTest {
             effect instanceof SequencerEffect.WriteNote
                 ? new SequencerEffect.WriteNote(false)
                 : effect),
-        s -> onCommit(s, () -> strikeWithoutKafka(s, Fault.KILL)));
+        s -> onCommit(s, () -> injectWithoutKafka(s, Fault.KILL)));
   }
 
   @ParameterizedTest
@@ -103,7 +103,7 @@ class GreedyUsersTest {
         readingNote(choice -> new RestartNote(false, List.of(choice.head().hash()))),
         s -> {
           s.world().addStandby(s.rollup(A));
-          onCommit(s, () -> strikeWithoutKafka(s, fault));
+          onCommit(s, () -> injectWithoutKafka(s, fault));
         });
   }
 
@@ -130,9 +130,9 @@ class GreedyUsersTest {
         at,
         () -> {
           s.rollup(A).sequencer().cutOffFor(OUTAGE);
-          strike(s, away, 0);
+          inject(s, away, 0);
         });
-    onCommit(s, () -> strike(s, Fault.LEAD_MOVES, 0));
+    onCommit(s, () -> inject(s, Fault.LEAD_MOVES, 0));
   }
 
   @Test
@@ -144,7 +144,7 @@ class GreedyUsersTest {
             onCommit(
                 s,
                 () -> {
-                  strike(s, Fault.STOP, 3_000);
+                  inject(s, Fault.STOP, 3_000);
                   s.after(
                       2_900,
                       () -> {
@@ -156,7 +156,7 @@ class GreedyUsersTest {
   }
 
   @Test
-  void aSequencerOnOurOwnClockDeliversBeforeItStops() {
+  void aStandaloneSequencerDeliversBeforeItStops() {
     Scene.playFor(
         4_000,
         s ->
@@ -237,16 +237,16 @@ class GreedyUsersTest {
     s.upon(said -> said instanceof SlotRecord.Decided end && end.decision().isCommit(), fault);
   }
 
-  private static void strike(Scene s, Fault fault, int millis) {
-    OpRestarts.strike(s.world(), s.rollup(A), fault, millis);
+  private static void inject(Scene s, Fault fault, int millis) {
+    OpRestarts.inject(s.world(), s.rollup(A), fault, millis);
   }
 
-  private static void strikeWithoutKafka(Scene s, Fault fault) {
+  private static void injectWithoutKafka(Scene s, Fault fault) {
     s.after(
         50,
         () -> {
           s.world().stage().kafka().goAwayFor(OUTAGE);
-          strike(s, fault, 60);
+          inject(s, fault, 60);
         });
   }
 

@@ -18,14 +18,14 @@ import network.superblock.ethereum.Address;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.vote.Decision;
-import network.superblock.simulator.ethereum.Pace;
+import network.superblock.simulator.ethereum.ExecutionTime;
 import network.superblock.simulator.ethereum.Transaction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Honest wallets keep their share of the rollups. See docs/policy/credit.md, "Reputation". */
+/** Honest wallets keep their share of the rollups. See docs/policy/reputation.md, "Reputation". */
 @Tag("acceptance")
 class HostileSignersIT {
 
@@ -65,18 +65,18 @@ class HostileSignersIT {
     }
 
     assertThat(network.honestCommits()).isGreaterThanOrEqualTo(SHARE * undisturbed(6));
-    assertThat(network.load.decisions()).anyMatch(HostileSignersIT::isSpoiled);
+    assertThat(network.load.decisions()).anyMatch(HostileSignersIT::isGriefed);
   }
 
   @Test
-  void aKeyWithMuchCreditTakesOnlyItsShareToo() {
+  void aKeyWithMuchReputationTakesOnlyItsShareToo() {
     var network = new Network(6);
     var wallet = Transaction.account(5_000);
     var commits = 12;
     network.at(-ATTACK_SECONDS - 9, () -> network.payAndThenFail(wallet, 0, commits));
 
     assertThat(network.honestCommits()).isGreaterThanOrEqualTo(SHARE * undisturbed(6));
-    assertThat(network.load.decisions()).anyMatch(HostileSignersIT::isSpoiled);
+    assertThat(network.load.decisions()).anyMatch(HostileSignersIT::isGriefed);
   }
 
   @Test
@@ -90,11 +90,11 @@ class HostileSignersIT {
     network.at(-10, () -> network.send(XtKind.PING_PONG, Transaction.account(999), 0, note));
 
     assertThat(network.honestCommits()).isGreaterThanOrEqualTo(SHARE * undisturbed(6));
-    assertThat(network.load.decisions()).noneMatch(HostileSignersIT::isSpoiled);
+    assertThat(network.load.decisions()).noneMatch(HostileSignersIT::isGriefed);
     assertThat(committedAt.getFirst()).isBefore(world.endOfFaults().minusSeconds(10 - 2));
   }
 
-  private static boolean isSpoiled(SlotRecord.Decided end) {
+  private static boolean isGriefed(SlotRecord.Decided end) {
     return end.decision() instanceof Decision.Abort abort
         && (abort.isCausedByAnXt() || abort.isForStalePlan())
         && (!end.defersXts() || !abort.blamed().isEmpty());
@@ -107,7 +107,7 @@ class HostileSignersIT {
   /** Honest wallets that each send the next xT when the last one has committed. */
   private static final class Network {
 
-    final Load load = new Load(1, new Pace(20, 4), new Pace(20, 4), 10);
+    final Load load = new Load(1, new ExecutionTime(20, 4), new ExecutionTime(20, 4), 10);
     private final World world = load.world();
     private final Map<XtId, Runnable> onCommit = new HashMap<>();
     private final Set<XtId> honest = new HashSet<>();

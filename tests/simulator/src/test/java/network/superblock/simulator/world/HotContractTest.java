@@ -12,8 +12,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.simulator.ethereum.ExecutionTime;
 import network.superblock.simulator.ethereum.Op;
-import network.superblock.simulator.ethereum.Pace;
 import network.superblock.xtqueue.domain.status.XtStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +38,9 @@ class HotContractTest {
   @ParameterizedTest
   @EnumSource(names = {"HOT", "CHAINED"})
   void theyAllCommitAlthoughALocalUserMovesTheCounterInEachBlock(XtKind kind) {
-    var load = new Load(1, new Pace(20, 4), new Pace(20, 4), 10).offering(kind, PER_SECOND);
+    var load =
+        new Load(1, new ExecutionTime(20, 4), new ExecutionTime(20, 4), 10)
+            .offering(kind, PER_SECOND);
     var world = load.world();
     world.onAdoption(block -> {
       for (var rollup : world.rollups()) {
@@ -56,9 +58,9 @@ class HotContractTest {
   @Test
   void aNeighbourThatMovesTheCounterOnlyInABlockAbortsNobody() {
     var load =
-        new Load(1, new Pace(20, 4), new Pace(20, 4), 10)
-            .ofSignersWithCredit()
-            .offering(XtKind.SPOILING, 0.5)
+        new Load(1, new ExecutionTime(20, 4), new ExecutionTime(20, 4), 10)
+            .ofSignersWithReputation()
+            .offering(XtKind.GRIEFING, 0.5)
             .offering(XtKind.HOT, PER_SECOND);
 
     assertThat(load.run()).isGreaterThan(0.7 * PER_SECOND);
@@ -67,7 +69,7 @@ class HotContractTest {
     assertThat(load.world().xts().statuses().entrySet())
         .filteredOn(it -> !FinalChecks.isSettled(it.getValue()))
         .allMatch(it ->
-            kinds.get(it.getKey()) == XtKind.SPOILING && it.getValue() instanceof XtStatus.Expired);
+            kinds.get(it.getKey()) == XtKind.GRIEFING && it.getValue() instanceof XtStatus.Expired);
   }
 
   private static void assertCommitTogether(XtKind kind, List<ChainId> chains) {

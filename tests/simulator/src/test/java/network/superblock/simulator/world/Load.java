@@ -10,7 +10,7 @@ import java.util.List;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.simulator.Parts;
 import network.superblock.simulator.Plan;
-import network.superblock.simulator.ethereum.Pace;
+import network.superblock.simulator.ethereum.ExecutionTime;
 import network.superblock.simulator.kafka.Weather;
 
 /** Steady streams of xTs between two rollups, in a network with the shipped settings. */
@@ -29,19 +29,29 @@ final class Load {
   private final List<Decided> decisions = new ArrayList<>();
 
   /** Each record takes up to {@code kafkaMillis} to the brokers, and again to its reader. */
-  Load(long seed, Pace clients, Pace verifyingClients, int kafkaMillis) {
+  Load(long seed, ExecutionTime clients, ExecutionTime verifyingClients, int kafkaMillis) {
     this(seed, Settings.SHIPPED, clients, verifyingClients, kafkaMillis);
   }
 
-  Load(long seed, Settings settings, Pace clients, Pace verifyingClients, int kafkaMillis) {
+  Load(
+      long seed,
+      Settings settings,
+      ExecutionTime clients,
+      ExecutionTime verifyingClients,
+      int kafkaMillis) {
     this(Plan.quiet(seed, 2), settings, clients, verifyingClients, kafkaMillis);
   }
 
-  Load(Plan plan, Settings settings, Pace clients, Pace verifyingClients, int kafkaMillis) {
+  Load(
+      Plan plan,
+      Settings settings,
+      ExecutionTime clients,
+      ExecutionTime verifyingClients,
+      int kafkaMillis) {
     world = new World(plan, Parts.SOUND, settings);
     world.rollups().forEach(rollup -> rollup.connection().workAt(clients));
     // A round neither builds nor imports a block.
-    var rounds = new Pace(clients.perBlock() / 4, clients.perLeg() / 4);
+    var rounds = new ExecutionTime(clients.perBlock() / 4, clients.perLeg() / 4);
     world.rollups().forEach(rollup -> rollup.planningNode().workAt(rounds));
     world.blockStore().workAt(verifyingClients);
     world.stage().kafka().become(new Weather(kafkaMillis / 2, kafkaMillis, 0, 0, 0));
@@ -57,7 +67,7 @@ final class Load {
   }
 
   /** Lets the streams come from signers with credit, although each xT has a new key. */
-  Load ofSignersWithCredit() {
+  Load ofSignersWithReputation() {
     world.xts().trustAllSigners();
     return this;
   }

@@ -1,7 +1,7 @@
 package network.superblock.simulator.world;
 
 import network.superblock.simulator.Plan;
-import network.superblock.simulator.ethereum.Pace;
+import network.superblock.simulator.ethereum.ExecutionTime;
 
 /** A machine on which a whole network runs, with the shipped settings. */
 enum Machine {
@@ -24,12 +24,20 @@ enum Machine {
   Load load(Plan plan) {
     var usual = Settings.SHIPPED;
     return switch (this) {
-      case FAST -> new Load(plan, usual, new Pace(20, 4), new Pace(20, 4), 10);
-      case SLOW_BLOCK_STORE -> new Load(plan, usual, new Pace(30, 5), new Pace(100, 30), 30);
-      case SLOW_KAFKA -> new Load(plan, usual, new Pace(40, 8), new Pace(100, 10), 80);
-      case SLOW_CLIENTS -> new Load(plan, usual, new Pace(60, 8), new Pace(200, 10), 40);
+      case FAST -> new Load(plan, usual, new ExecutionTime(20, 4), new ExecutionTime(20, 4), 10);
+      case SLOW_BLOCK_STORE ->
+          new Load(plan, usual, new ExecutionTime(30, 5), new ExecutionTime(100, 30), 30);
+      case SLOW_KAFKA ->
+          new Load(plan, usual, new ExecutionTime(40, 8), new ExecutionTime(100, 10), 80);
+      case SLOW_CLIENTS ->
+          new Load(plan, usual, new ExecutionTime(60, 8), new ExecutionTime(200, 10), 40);
       case LONG_BLOCKS ->
-          new Load(plan, usual.withSlowBlocks(1), new Pace(60, 8), new Pace(350, 60), 40);
+          new Load(
+              plan,
+              usual.withSlowBlocks(1),
+              new ExecutionTime(60, 8),
+              new ExecutionTime(350, 60),
+              40);
     };
   }
 }

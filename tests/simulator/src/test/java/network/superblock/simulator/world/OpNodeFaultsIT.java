@@ -92,8 +92,8 @@ class OpNodeFaultsIT {
             s.upon(
                 Decided.class::isInstance,
                 () -> {
-                  OpRestarts.strike(s.world(), s.rollup(A), Fault.STOP, s.downtime());
-                  OpRestarts.strike(s.world(), s.rollup(A), Fault.PAUSE, s.downtime());
+                  OpRestarts.inject(s.world(), s.rollup(A), Fault.STOP, s.downtime());
+                  OpRestarts.inject(s.world(), s.rollup(A), Fault.PAUSE, s.downtime());
                 }),
         s -> {
           assertWhole(s);
@@ -145,7 +145,7 @@ class OpNodeFaultsIT {
   }
 
   @Test
-  void aBlockThatOpNodeDerivesAgainIsNotPutBackTwice() {
+  void aBlockThatOpNodeDerivesAgainIsNotRestoredTwice() {
     Scene.playOnOpStack(
         0, s -> onceIncluded(s, () -> node(s).deriveAgain(3)), OpNodeFaultsIT::assertWhole);
   }

@@ -53,14 +53,14 @@ final class OpRestarts {
             if (signed.message() instanceof Vote vote
                 && vote.ballot() instanceof Ballot.Commit
                 && dice.chance(0.3)) {
-              strikeSoon(rollup);
+              injectSoon(rollup);
             }
           });
     }
   }
 
   /** Often a further fault follows, or the network is away too. */
-  private void strikeSoon(Rollup rollup) {
+  private void injectSoon(Rollup rollup) {
     world
         .stage()
         .clock()
@@ -70,7 +70,7 @@ final class OpRestarts {
               if (world.isCalm()) {
                 return;
               }
-              strike(world, rollup, dice.pick(List.of(Fault.values())), duration());
+              inject(world, rollup, dice.pick(List.of(Fault.values())), duration());
               var outage = duration();
               if (dice.chance(0.15)) {
                 world.tell("Kafka is away for " + outage + " ms");
@@ -80,7 +80,7 @@ final class OpRestarts {
                 world.replicas().forEach(replica -> replica.crashFor(outage));
               }
               if (dice.chance(0.5)) {
-                strikeSoon(rollup);
+                injectSoon(rollup);
               }
             });
   }
@@ -104,7 +104,7 @@ final class OpRestarts {
   /**
    * Strikes the member that leads. Without a second member, a move of the lead only ends the job.
    */
-  static void strike(World world, Rollup rollup, Fault fault, int millis) {
+  static void inject(World world, Rollup rollup, Fault fault, int millis) {
     world.tell("chain " + rollup.chain() + ": " + fault + " for " + millis + " ms");
     world.excuse(rollup, fault == Fault.STOP ? DRAIN : millis);
     var node = rollup.node().orElseThrow();

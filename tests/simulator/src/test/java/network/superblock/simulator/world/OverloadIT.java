@@ -7,7 +7,7 @@ import java.util.stream.DoubleStream;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
-import network.superblock.simulator.ethereum.Pace;
+import network.superblock.simulator.ethereum.ExecutionTime;
 import network.superblock.xtqueue.domain.status.XtStatus;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,11 @@ class OverloadIT {
     var commits =
         DoubleStream.of(0.7, 1, 3)
             .map(share ->
-                new Load(1, new Pace(build, perLeg), new Pace(verify, verifyPerLeg), kafka)
+                new Load(
+                        1,
+                        new ExecutionTime(build, perLeg),
+                        new ExecutionTime(verify, verifyPerLeg),
+                        kafka)
                     .offering(XtKind.BRIDGE, share * capacity)
                     .run())
             .toArray();
@@ -55,8 +59,8 @@ class OverloadIT {
   @Test
   void aStarvedNetworkKeepsCommittingAndEndsNoXtBeforeItsDeadline() {
     var load =
-        new Load(1, new Pace(20, 2), new Pace(350, 15), 20)
-            .ofSignersWithCredit()
+        new Load(1, new ExecutionTime(20, 2), new ExecutionTime(350, 15), 20)
+            .ofSignersWithReputation()
             .offering(XtKind.BRIDGE, 12);
 
     assertThat(load.run()).isGreaterThan(3.5);
@@ -72,7 +76,12 @@ class OverloadIT {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void onePauseOfTheQueueDoesNotMakeAllLaterPlansLate(long seed) {
     var load =
-        new Load(seed, Settings.SHIPPED.withSlowBlocks(0.5), Pace.USUAL, Pace.USUAL, 4)
+        new Load(
+                seed,
+                Settings.SHIPPED.withSlowBlocks(0.5),
+                ExecutionTime.USUAL,
+                ExecutionTime.USUAL,
+                4)
             .offering(XtKind.TELLING_HEIGHT, 1);
     var hasPaused = new AtomicBoolean();
     load.world()
@@ -92,7 +101,9 @@ class OverloadIT {
   @EnumSource(names = {"DEADLOCK", "NEVER_SENT"})
   void xtsThatWaitInVainAbortAtOnceAndStarveNobody(XtKind stuck) {
     var load =
-        new Load(1, Pace.USUAL, Pace.USUAL, 4).offering(XtKind.PING_PONG, 3).offering(stuck, 2);
+        new Load(1, ExecutionTime.USUAL, ExecutionTime.USUAL, 4)
+            .offering(XtKind.PING_PONG, 3)
+            .offering(stuck, 2);
 
     assertThat(load.run()).isGreaterThan(2.9);
 

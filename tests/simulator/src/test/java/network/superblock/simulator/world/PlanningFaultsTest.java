@@ -31,7 +31,7 @@ class PlanningFaultsTest {
   @Test
   void withoutAPlanningNodeNothingIsOfferedAndNothingAborted() {
     Scene.play(s -> {
-      strike(s, () -> s.rollup(A).planningNode().goAwayFor(s.downtime()));
+      inject(s, () -> s.rollup(A).planningNode().goAwayFor(s.downtime()));
       s.after(BEFORE_THE_XT + s.downtime() - 1, () -> assertThat(s.said(StartSc.class)).isEmpty());
     });
   }
@@ -40,14 +40,14 @@ class PlanningFaultsTest {
   @ValueSource(ints = {90, 400, 5_000})
   void aSlowPlanningNodeOnlyDelaysTheXt(int millis) {
     Scene.play(
-        s -> strike(s, () -> s.rollup(A).planningNode().becomeSlowerFor(s.downtime(), millis)));
+        s -> inject(s, () -> s.rollup(A).planningNode().becomeSlowerFor(s.downtime(), millis)));
   }
 
   @Test
   void aMessageThatAPlanningNodeInventsGetsAVoteZeroFromItsAllegedSource() {
     Scene.playFor(
         0,
-        s -> strike(s, () -> s.world().liars().lie(s.rollup(A), PlanningNode.Claim.OTHER_DATA)),
+        s -> inject(s, () -> s.world().liars().lie(s.rollup(A), PlanningNode.Claim.OTHER_DATA)),
         s -> {
           assertThat(votesOnTheXt(s))
               .filteredOn(vote -> vote.from().equals(A))
@@ -62,7 +62,7 @@ class PlanningFaultsTest {
   void aPlanThatTheQueueForgesRunsNowhere(PlanForgery lie) {
     Scene.playFor(
         0,
-        s -> strike(s, () -> s.world().liars().forgePlans(lie)),
+        s -> inject(s, () -> s.world().liars().forgePlans(lie)),
         s -> {
           assertThat(votesOnTheXt(s)).anyMatch(vote -> vote.ballot() instanceof Ballot.Abort);
           assertThat(s.status()).isNotInstanceOf(XtStatus.Final.class);
@@ -102,7 +102,7 @@ class PlanningFaultsTest {
         });
   }
 
-  private static void strike(Scene s, Runnable fault) {
+  private static void inject(Scene s, Runnable fault) {
     s.after(BEFORE_THE_XT, () -> s.fault(fault));
   }
 

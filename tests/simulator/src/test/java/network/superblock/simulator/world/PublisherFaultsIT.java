@@ -17,47 +17,47 @@ class PublisherFaultsIT {
 
   @Test
   void afterTheStartOfTheXt() {
-    strikesEveryServiceUpon(StartSc.class::isInstance);
+    injectsIntoEveryServiceUpon(StartSc.class::isInstance);
   }
 
   @Test
   void betweenAVoteAndTheDecision() {
-    strikesEveryServiceUpon(Vote.class::isInstance);
+    injectsIntoEveryServiceUpon(Vote.class::isInstance);
   }
 
   @Test
   void afterTheVerdictOnACandidateBlock() {
-    strikesEveryServiceUpon(CandidateAccepted.class::isInstance);
+    injectsIntoEveryServiceUpon(CandidateAccepted.class::isInstance);
   }
 
   @Test
   void afterTheDecision() {
-    strikesEveryServiceUpon(Decided.class::isInstance);
+    injectsIntoEveryServiceUpon(Decided.class::isInstance);
   }
 
   @Test
   void afterTheVerdictOnABlock() {
-    strikesEveryServiceUpon(Accepted.class::isInstance);
+    injectsIntoEveryServiceUpon(Accepted.class::isInstance);
   }
 
   @Test
   void afterTheSeal() {
-    strikesEveryServiceUpon(RequestSeal.class::isInstance);
+    injectsIntoEveryServiceUpon(RequestSeal.class::isInstance);
   }
 
   @Test
   void afterTheSuperblock() {
-    strikesEveryServiceUpon(SlotClosed.class::isInstance);
+    injectsIntoEveryServiceUpon(SlotClosed.class::isInstance);
   }
 
   /** Both replicas: no leader is there until they are back. */
-  private static void strikesEveryServiceUpon(Predicate<Object> message) {
-    Scene.playInEachWay((s, strike) -> s.upon(message, () -> s.world().replicas().forEach(strike)));
-    Scene.playInEachWay((s, strike) -> s.upon(message, () -> strike.accept(s.world().store())));
-    Scene.playInEachWay((s, strike) -> s.upon(message, () -> strike.accept(s.world().queue())));
+  private static void injectsIntoEveryServiceUpon(Predicate<Object> message) {
+    Scene.playInEachWay((s, inject) -> s.upon(message, () -> s.world().replicas().forEach(inject)));
+    Scene.playInEachWay((s, inject) -> s.upon(message, () -> inject.accept(s.world().store())));
+    Scene.playInEachWay((s, inject) -> s.upon(message, () -> inject.accept(s.world().queue())));
     Scene.playInEachWay(
-        (s, strike) -> s.upon(message, () -> strike.accept(s.world().superblocks())));
+        (s, inject) -> s.upon(message, () -> inject.accept(s.world().superblocks())));
     Scene.playInEachWay(
-        (s, strike) -> s.upon(message, () -> strike.accept(s.world().replicas().getFirst())));
+        (s, inject) -> s.upon(message, () -> inject.accept(s.world().replicas().getFirst())));
   }
 }

@@ -20,26 +20,26 @@ class SequencerFaultsIT {
 
   @Test
   void beforeTheVote() {
-    strikesUpon(StartSc.class::isInstance);
+    injectsUpon(StartSc.class::isInstance);
 
-    strikesUpon(CandidateBlock.class::isInstance);
+    injectsUpon(CandidateBlock.class::isInstance);
   }
 
   @Test
   void afterTheVote() {
-    strikesUpon(message -> message instanceof Vote vote && vote.from().equals(A));
-    strikesUpon(message -> message instanceof Vote vote && vote.from().equals(B));
+    injectsUpon(message -> message instanceof Vote vote && vote.from().equals(A));
+    injectsUpon(message -> message instanceof Vote vote && vote.from().equals(B));
   }
 
   @Test
   void afterTheDecision() {
-    strikesUpon(Decided.class::isInstance);
+    injectsUpon(Decided.class::isInstance);
   }
 
   @Test
   void afterItsBlockWasSent() {
-    strikesUpon(SequencerFaultsIT::isBlockWithXt);
-    strikesUpon(message -> message instanceof Accepted block && !block.xts().isEmpty());
+    injectsUpon(SequencerFaultsIT::isBlockWithXt);
+    injectsUpon(message -> message instanceof Accepted block && !block.xts().isEmpty());
   }
 
   /**
@@ -54,7 +54,7 @@ class SequencerFaultsIT {
             if (block.chain().equals(A)
                 && block.xts().contains(s.xt())
                 && adoptions.incrementAndGet() <= 2) {
-              s.fault(() -> strike(s));
+              s.fault(() -> inject(s));
             }
           });
     });
@@ -86,7 +86,7 @@ class SequencerFaultsIT {
         s.upon(
             SequencerFaultsIT::isBlockWithXt,
             () -> {
-              strike(s);
+              inject(s);
               s.rollup(A).client().loseBlocks(3);
             }));
   }
@@ -95,8 +95,8 @@ class SequencerFaultsIT {
     return message instanceof L2Block block && !block.includedXts().isEmpty();
   }
 
-  private static void strikesUpon(Predicate<Object> message) {
-    Scene.play(s -> s.upon(message, () -> strike(s)));
+  private static void injectsUpon(Predicate<Object> message) {
+    Scene.play(s -> s.upon(message, () -> inject(s)));
     Scene.play(s ->
         s.upon(
             message,
@@ -106,7 +106,7 @@ class SequencerFaultsIT {
             }));
   }
 
-  private static void strike(Scene s) {
+  private static void inject(Scene s) {
     s.excuse(A);
     s.rollup(A).sequencer().crashFor(s.downtime());
   }

@@ -86,9 +86,9 @@ final class SequencerMachine {
                   connection,
                   heads,
                   head);
-          var patience = stage.rules().schedule().scpTimer().plus(rollup.blockClock().blockTime());
+          var timeout = stage.rules().schedule().scpTimer().plus(rollup.blockClock().blockTime());
           process.onShutdown(done -> {
-            process.after(patience.toMillis(), done);
+            process.after(timeout.toMillis(), done);
             run.drain(done);
           });
         });

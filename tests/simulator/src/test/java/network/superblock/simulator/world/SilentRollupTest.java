@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** See docs/policy/credit.md, "Waste". Every run also checks all invariants. */
+/** See docs/policy/reputation.md, "Waste". Every run also checks all invariants. */
 class SilentRollupTest {
 
   /** The last two slots in which the rollup is silent. The queue needs the time before to learn. */

@@ -22,8 +22,8 @@ class StarvationIT {
 
   /** With this seed, the spoilers stand ahead of one new wallet after the other. */
   @Test
-  void quietSpoilersFallBehindTheirVictims() {
-    assertWithstands(Attack.QUIET_SPOILERS, Machine.SLOW_KAFKA, 4);
+  void quietGriefersFallBehindTheirVictims() {
+    assertWithstands(Attack.QUIET_GRIEFERS, Machine.SLOW_KAFKA, 4);
   }
 
   @Test

@@ -173,7 +173,7 @@ final class Users {
     var xt = randomRequest(kind, world.living());
     submit(xt, Duration.ofSeconds(dice.between(5, 60)));
     if (dice.chance(0.1)) {
-      after(dice.between(0, 4_000), () -> world.queue().run(() -> world.xts().withdraw(xt.id())));
+      after(dice.between(0, 4_000), () -> world.queue().run(() -> world.xts().cancel(xt.id())));
     }
     if (dice.chance(0.1)) {
       after(dice.between(0, 4_000), () -> sendLegAlone(xt));

@@ -120,7 +120,7 @@ public final class World {
             stage.blocks(),
             stage.transactions(),
             stage.genesis().hash(),
-            stage.rules().patience());
+            stage.rules().maxMissedSeals());
     this.blockStore =
         new BlockStore(
             stage.topics(),

@@ -42,9 +42,9 @@ public enum XtKind {
   /** Each request depends on the answer to the xT before, so each one costs a plan more rounds. */
   CHAINED,
   /** Raises the shared counter only in a block, so the hot xTs behind it leave their plan. */
-  SPOILING,
+  GRIEFING,
   /** Does the same without a log, so no sequencer can name it. */
-  SPOILING_QUIETLY,
+  GRIEFING_QUIETLY,
   /** One leg has the highest gas limits, and for half a minute its trials outlast a block. */
   SLOW_IN_BLOCK,
   /** One leg fails. */
@@ -108,8 +108,8 @@ public enum XtKind {
           HOT,
           HOT_RING,
           CHAINED,
-          SPOILING,
-          SPOILING_QUIETLY ->
+          GRIEFING,
+          GRIEFING_QUIETLY ->
           true;
       case REVERTING,
           SLOW_IN_BLOCK,
@@ -254,9 +254,9 @@ public enum XtKind {
           isFirst
               ? List.of(write(next, "M"))
               : List.of(read(last, "M"), new Op.InBlock(new Op.Revert()));
-      case SPOILING ->
+      case GRIEFING ->
           List.of(isFirst ? write(next, "M") : read(last, "M"), new Op.InBlock(new Op.Count()));
-      case SPOILING_QUIETLY ->
+      case GRIEFING_QUIETLY ->
           List.of(
               isFirst ? write(next, "M") : read(last, "M"), new Op.InBlock(new Op.CountQuietly()));
       case SLOW_IN_BLOCK ->

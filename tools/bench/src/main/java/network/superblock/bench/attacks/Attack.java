@@ -17,13 +17,13 @@ public enum Attack {
   private final String description;
   private final int wallets;
   private final long pauseMillis;
-  private final long credit;
+  private final long reputation;
 
-  Attack(String description, int wallets, long pauseMillis, long credit) {
+  Attack(String description, int wallets, long pauseMillis, long reputation) {
     this.description = description;
     this.wallets = wallets;
     this.pauseMillis = pauseMillis;
-    this.credit = credit;
+    this.reputation = reputation;
   }
 
   String description() {
@@ -46,8 +46,8 @@ public enum Attack {
   }
 
   /** Returns the gas that each wallet pays for before the attack, to earn reputation. */
-  long credit() {
-    return credit;
+  long reputation() {
+    return reputation;
   }
 
   boolean isFunded() {

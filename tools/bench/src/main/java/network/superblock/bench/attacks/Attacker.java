@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs one {@link Attack} once, with wallets and API keys that are new to the network. */
 final class Attacker {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final int XTS_DESCRIBED = 60;
 
   /** An attacking wallet. A thread must hold its semaphore to use it. */
@@ -47,15 +47,15 @@ final class Attacker {
   }
 
   private final Attack attack;
-  private final Spoiler spoiler;
+  private final Griefer griefer;
   private final SuperblockClient console;
   private final List<Wallet> wallets = new ArrayList<>();
   private final Queue<XtId> admitted = new ConcurrentLinkedQueue<>();
   private final Map<String, Integer> refusals = new ConcurrentSkipListMap<>();
 
-  Attacker(Attack attack, Spoiler spoiler, SuperblockClient console, FreshKeys keys) {
+  Attacker(Attack attack, Griefer griefer, SuperblockClient console, FreshKeys keys) {
     this.attack = attack;
-    this.spoiler = spoiler;
+    this.griefer = griefer;
     this.console = console;
     var callers =
         Stream.generate(() -> console.withApiKey(UUID.randomUUID().toString()))
@@ -68,15 +68,15 @@ final class Attacker {
   }
 
   /** Earns reputation for each wallet by committing xTs that pay for gas. */
-  void earnCredit() {
-    for (var left = attack.credit(); left > 0; left -= Spoiler.MAX_EARNED) {
-      var gas = Math.min(left, Spoiler.MAX_EARNED);
-      var deadline = Instant.now().plus(PATIENCE);
+  void earnReputation() {
+    for (var left = attack.reputation(); left > 0; left -= Griefer.MAX_EARNED) {
+      var gas = Math.min(left, Griefer.MAX_EARNED);
+      var deadline = Instant.now().plus(TIMEOUT);
       var sent = new ArrayList<XtId>();
       for (var wallet : wallets) {
-        sent.add(wallet.caller.submit(spoiler.earning(wallet.key, wallet.nonce++, gas, deadline)));
+        sent.add(wallet.caller.submit(griefer.earning(wallet.key, wallet.nonce++, gas, deadline)));
       }
-      sent.forEach(xt -> console.waitFor(xt, StatusName.COMMITTED, PATIENCE));
+      sent.forEach(xt -> console.waitFor(xt, StatusName.COMMITTED, TIMEOUT));
     }
   }
 
@@ -131,10 +131,10 @@ final class Attacker {
   /** Submits the xT without retries, because an attacker does not back off. */
   private XtId send(Wallet wallet, int submission, Instant end) {
     if (attack == Attack.SLOW_ORDERS) {
-      var response = wallet.caller.relayer().relay(spoiler.order(wallet.key, wallet.nonce, end));
+      var response = wallet.caller.relayer().relay(griefer.order(wallet.key, wallet.nonce, end));
       return Objects.requireNonNull(response.getBody()).xtId();
     }
-    var xt = spoiler.xt(attack, wallet.key, wallet.nonce, submission, end);
+    var xt = griefer.xt(attack, wallet.key, wallet.nonce, submission, end);
     wallet.caller.xts().submit(XtSubmission.of(xt));
     return xt.id();
   }

@@ -46,8 +46,8 @@ public record StarvationBenchmark(
     var wallets = attacks.stream().filter(Attack::isFunded).mapToInt(Attack::wallets).sum();
     var keys =
         FreshKeys.funded(
-            wallets + 1, List.of(console.rollup(Spoiler.A), console.rollup(Spoiler.B)));
-    var spoiler = new Spoiler(console, client, keys.next(), market.market());
+            wallets + 1, List.of(console.rollup(Griefer.A), console.rollup(Griefer.B)));
+    var griefer = new Griefer(console, client, keys.next(), market.market());
     market.market().addArrivingUsers(TraderRole.NEWCOMER, NEWCOMERS * attacks.size());
     try (var blocks = new Blocks(devnet)) {
       var calm = market.run(options.honestRate(), length);
@@ -57,8 +57,8 @@ public record StarvationBenchmark(
         var id = name + "." + attack;
         results.reportProgress("  " + attack + ": " + attack.description());
         try {
-          var attacker = new Attacker(attack, spoiler, console, keys);
-          attacker.earnCredit();
+          var attacker = new Attacker(attack, griefer, console, keys);
+          attacker.earnReputation();
           var attacked = attack(attacker, market, length);
           var numbers = new MarketNumbers(id, attacked.honest(), results);
           report(numbers, calm, attacked.newcomers());
@@ -86,7 +86,7 @@ public record StarvationBenchmark(
       var newcomers =
           threads.submit(() -> {
             Thread.sleep(quarter);
-            return market.market().arrive(rate, quarter).awaitTrades(DevnetMarket.PATIENCE);
+            return market.market().arrive(rate, quarter).awaitTrades(DevnetMarket.TIMEOUT);
           });
       attacker.run(Instant.now().plus(length));
       return new Attacked(honest.get(), newcomers.get());
@@ -104,7 +104,7 @@ public record StarvationBenchmark(
     // Count a failed swap as a timeout, so that it does not look fast.
     var slowest =
         newcomers.stream()
-            .map(it -> it.committed() ? it.time() : DevnetMarket.PATIENCE)
+            .map(it -> it.committed() ? it.time() : DevnetMarket.TIMEOUT)
             .mapToLong(Duration::toMillis)
             .max()
             .orElseThrow();

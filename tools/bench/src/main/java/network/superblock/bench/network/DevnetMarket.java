@@ -27,7 +27,7 @@ import network.superblock.market.TraderRole;
 public final class DevnetMarket implements AutoCloseable {
 
   public static final Crowd BUSY_POOL = Crowd.NOBODY.with(TraderRole.LOCAL_TRADER, 1);
-  public static final Duration PATIENCE = Duration.ofMinutes(2);
+  public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** Enough users are funded for this much time of arrivals; after that, users are reused. */
   private static final Duration LONGEST_VISIT = Duration.ofSeconds(40);
@@ -84,7 +84,7 @@ public final class DevnetMarket implements AutoCloseable {
       wave.stopAtEnd();
     }
     for (var wave : waves) {
-      wave.awaitTrades(PATIENCE);
+      wave.awaitTrades(TIMEOUT);
     }
   }
 
@@ -99,13 +99,13 @@ public final class DevnetMarket implements AutoCloseable {
   /**
    * Starts swaps at {@code rate} for {@code length}, then waits for the network to recover.
    *
-   * @throws IllegalStateException if a swap does not finish within {@link #PATIENCE}
+   * @throws IllegalStateException if a swap does not finish within {@link #TIMEOUT}
    */
   public MarketRun run(ArrivalRate rate, Duration length) throws InterruptedException {
     var wave = market.arrive(rate, length);
     wave.stopAtEnd();
     var timelyFrom = awaitTimelySwap(rate.role());
-    var trades = wave.awaitTrades(PATIENCE);
+    var trades = wave.awaitTrades(TIMEOUT);
     var ends =
         trades.stream()
             .filter(it -> it.committed() || it.outcome() == Trade.Outcome.FAILED)
@@ -121,11 +121,11 @@ public final class DevnetMarket implements AutoCloseable {
    * deadline on timeout.
    */
   private Instant awaitTimelySwap(TraderRole role) throws InterruptedException {
-    var end = Instant.now().plus(PATIENCE);
+    var end = Instant.now().plus(TIMEOUT);
     while (Instant.now().isBefore(end)) {
       var single = market.arrive(new ArrivalRate(role, 2), Duration.ofMillis(500));
       single.stopAtEnd();
-      for (var trade : single.awaitTrades(PATIENCE)) {
+      for (var trade : single.awaitTrades(TIMEOUT)) {
         if (trade.committedWithin(threeBlocks)) {
           return trade.sentAt();
         }
@@ -136,7 +136,7 @@ public final class DevnetMarket implements AutoCloseable {
 
   /** Throws {@link IllegalStateException} if token balances do not add up or an xT lost a leg. */
   public void checkBooks(Consumer<String> progress) {
-    var books = market.awaitBalancedBooks(PATIENCE);
+    var books = market.awaitBalancedBooks(TIMEOUT);
     if (!books.broken().isEmpty()) {
       throw new IllegalStateException("xTs broke: " + books.broken());
     }

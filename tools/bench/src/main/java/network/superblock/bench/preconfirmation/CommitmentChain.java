@@ -35,7 +35,7 @@ final class CommitmentChain {
   /** Returns the default settings without their rate limits. */
   static SdkConfig config() {
     var settings = new SdkConfig.Builder();
-    settings.pace = new SdkConfig.RequestRate(1 << 20, 1 << 20, Duration.ofSeconds(10));
+    settings.outboundRate = new SdkConfig.RequestRate(1 << 20, 1 << 20, Duration.ofSeconds(10));
     return settings.build(CHAIN, SLASHER);
   }
 

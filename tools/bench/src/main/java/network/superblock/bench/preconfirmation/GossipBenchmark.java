@@ -17,7 +17,7 @@ public final class GossipBenchmark implements Benchmark {
   private static final int WARM_UP = 300;
   private static final int MESSAGES = 700;
   private static final double MAX_MILLIS = 5;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration PAUSE = Duration.ofMillis(10);
 
   @Override
@@ -59,7 +59,7 @@ public final class GossipBenchmark implements Benchmark {
     var begin = System.nanoTime();
     var published = from.sdk().publish(commitment);
     while (true) {
-      var event = events.nextEvent(PATIENCE);
+      var event = events.nextEvent(TIMEOUT);
       if (event.isEmpty()) {
         throw new IllegalStateException("a commitment did not arrive");
       }

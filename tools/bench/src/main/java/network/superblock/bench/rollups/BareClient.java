@@ -25,7 +25,7 @@ import okhttp3.Interceptor;
 /** Runs a plain geth without Superblock, and makes it build a block each second. */
 public final class BareClient implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Address NOBODY = Address.of(new byte[20]);
 
   private final Geth geth;
@@ -50,7 +50,7 @@ public final class BareClient implements AutoCloseable {
 
   private static JsonRpcClient rpc(URI at, Interceptor... token) {
     var guard = CallGuardFactory.standalone().create("bare");
-    return new JsonRpcClient(at, PATIENCE, 8 << 20, guard, token);
+    return new JsonRpcClient(at, TIMEOUT, 8 << 20, guard, token);
   }
 
   /** Returns the RPC client for sending user transactions. */

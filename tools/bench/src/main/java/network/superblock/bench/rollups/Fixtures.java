@@ -65,9 +65,9 @@ public final class Fixtures {
   }
 
   /** Returns the attack contract's init code, given the {@code modexp} input sizes in bytes. */
-  public static Bytes spoilerCreation(ChainId first, ChainId second, int modulus, int exponent) {
+  public static Bytes grieferCreation(ChainId first, ChainId second, int modulus, int exponent) {
     return withWords(
-        bytecode("Spoiler"),
+        bytecode("Griefer"),
         MAILBOX,
         AbiWord.of(first),
         AbiWord.of(second),

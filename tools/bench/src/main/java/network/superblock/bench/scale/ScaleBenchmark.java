@@ -72,7 +72,7 @@ public final class ScaleBenchmark implements Benchmark {
           .forEach((name, millis) ->
               add("processor." + name, name + ", of one core", millis / 10.0 / seconds, "%"));
       var validation = after.validationSeconds() - before.validationSeconds();
-      add("judging", "the block store's loop is busy", 100 * validation / seconds, "%");
+      add("validation", "the block store's loop is busy", 100 * validation / seconds, "%");
       var topics = growth(before.topicBytes(), after.topicBytes());
       topics.values().removeIf(bytes -> bytes == 0);
       topics.forEach((topic, bytes) ->

@@ -120,7 +120,7 @@ final class ScriptedLoad implements AutoCloseable {
   }
 
   private RegisteredRollup registration(Rollup rollup) {
-    return ChainSetup.registration(rollup, RollupKind.OWN_CLOCK, ANCHOR, accounts.endpoint());
+    return ChainSetup.registration(rollup, RollupKind.STANDALONE, ANCHOR, accounts.endpoint());
   }
 
   /**

@@ -54,7 +54,7 @@ final class Audit {
   private final UntrustedNode l1Node;
   private final Address settlement;
   private final long fromL1Block;
-  private final Duration patience;
+  private final Duration lagTimeout;
   private final List<Address> tokens;
   private final List<UntrustedNode> unidentified = new ArrayList<>();
   private final SortedMap<ChainId, UntrustedNode> nodes = new TreeMap<>();
@@ -71,7 +71,7 @@ final class Audit {
    * Creates an audit without contacting any node.
    *
    * @param fromL1Block the first L1 block whose settled heads are checked
-   * @param patience how long a rollup may omit an xT that its partner has executed
+   * @param lagTimeout how long a rollup may omit an xT that its partner has executed
    * @param tokens the tokens whose bridge balances are compared; empty for all
    */
   Audit(
@@ -79,12 +79,12 @@ final class Audit {
       Address settlement,
       long fromL1Block,
       List<URI> rollups,
-      Duration patience,
+      Duration lagTimeout,
       List<Address> tokens) {
     this.l1Node = new UntrustedNode("L1's node", l1);
     this.settlement = settlement;
     this.fromL1Block = fromL1Block;
-    this.patience = patience;
+    this.lagTimeout = lagTimeout;
     this.tokens = tokens;
     start();
     for (var url : rollups) {
@@ -95,7 +95,7 @@ final class Audit {
   }
 
   private void start() {
-    auditor = new Auditor(patience);
+    auditor = new Auditor(lagTimeout);
     nodes.keySet().forEach(auditor::hasNode);
     l1 = new SettlementReader(l1Node, settlement, fromL1Block, auditor);
     books = new BookChecks(auditor, tokens);

@@ -63,11 +63,11 @@ public final class AuditCommand implements Callable<Integer> {
   private long fromL1Block;
 
   @Option(
-      names = "--patience",
+      names = "--lag-timeout",
       paramLabel = "<time>",
       converter = Waiting.Limit.class,
       description = "how long a rollup may omit an xT that its partner has executed (15m)")
-  private Duration patience = Duration.ofMinutes(15);
+  private Duration lagTimeout = Duration.ofMinutes(15);
 
   @Mixin private TokensOption tokens = new TokensOption();
 
@@ -82,7 +82,8 @@ public final class AuditCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     var audit =
-        new Audit(l1.url(), settlement, Math.max(0, fromL1Block), rollups, patience, tokens.only());
+        new Audit(
+            l1.url(), settlement, Math.max(0, fromL1Block), rollups, lagTimeout, tokens.only());
     return follow ? follow(audit) : once(audit);
   }
 

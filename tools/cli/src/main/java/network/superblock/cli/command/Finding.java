@@ -6,7 +6,7 @@ package network.superblock.cli.command;
  * @param good false makes the command fail
  * @param remedy the suggested fix, empty if nothing is wrong
  */
-public record Finding(String place, boolean good, String what, String remedy) {
+public record Finding(String subject, boolean good, String what, String remedy) {
 
   private static final int MAX_LENGTH = 2_000;
 
@@ -22,24 +22,24 @@ public record Finding(String place, boolean good, String what, String remedy) {
   }
 
   /** Creates a finding, which includes the remedy only if the check failed. */
-  public static Finding of(boolean good, String place, String what, String remedy) {
-    return good ? good(place, what) : bad(place, what, remedy);
+  public static Finding of(boolean good, String subject, String what, String remedy) {
+    return good ? good(subject, what) : bad(subject, what, remedy);
   }
 
-  public static Finding good(String place, String what) {
-    return new Finding(place, true, what, "");
+  public static Finding good(String subject, String what) {
+    return new Finding(subject, true, what, "");
   }
 
   /** Creates a warning, which suggests a remedy but does not fail the command. */
-  public static Finding warning(String place, String what, String remedy) {
-    return new Finding(place, true, what, remedy);
+  public static Finding warning(String subject, String what, String remedy) {
+    return new Finding(subject, true, what, remedy);
   }
 
-  public static Finding bad(String place, String what, String remedy) {
-    return new Finding(place, false, what, remedy);
+  public static Finding bad(String subject, String what, String remedy) {
+    return new Finding(subject, false, what, remedy);
   }
 
-  public static Finding bad(String place, String what, Exception cause) {
-    return bad(place, what, String.valueOf(cause.getMessage()));
+  public static Finding bad(String subject, String what, Exception cause) {
+    return bad(subject, what, String.valueOf(cause.getMessage()));
   }
 }

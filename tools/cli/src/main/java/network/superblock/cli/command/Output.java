@@ -50,7 +50,7 @@ public final class Output {
     if (json) {
       println(ApiJson.MAPPER.writeValueAsString(finding));
     } else {
-      println(verdict + finding.place() + " " + finding.what());
+      println(verdict + finding.subject() + " " + finding.what());
     }
     if (!json && !isOk) {
       println("     " + finding.remedy());

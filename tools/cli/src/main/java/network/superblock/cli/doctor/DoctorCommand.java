@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
     })
 public final class DoctorCommand implements Callable<Integer> {
 
-  /** The block age at which a rollup counts as stalled, as in the RollupStandsStill alert. */
+  /** The block age at which a rollup counts as stalled, as in the RollupStalled alert. */
   private static final Duration STANDSTILL = Duration.ofMinutes(1);
 
   private static final Duration BETWEEN_ROUNDS = Duration.ofSeconds(2);
@@ -59,7 +59,7 @@ public final class DoctorCommand implements Callable<Integer> {
       paramLabel = "<time>",
       converter = Waiting.Limit.class,
       description = "repeat the checks until all is good, at most this long: 30s, 5m, 1h")
-  private Duration patience = Duration.ZERO;
+  private Duration timeout = Duration.ZERO;
 
   @Option(
       names = "--send-xt",
@@ -78,7 +78,7 @@ public final class DoctorCommand implements Callable<Integer> {
       paramLabel = "<time>",
       converter = Waiting.Limit.class,
       description = "follow the xT at most this long (30m)")
-  private Duration xtPatience = Duration.ofMinutes(30);
+  private Duration xtTimeout = Duration.ofMinutes(30);
 
   @Mixin private MaxFeeOption maxFee = new MaxFeeOption();
   @Mixin private TokensOption tokens = new TokensOption();
@@ -129,7 +129,7 @@ public final class DoctorCommand implements Callable<Integer> {
       return round.bad().isEmpty() ? Exit.OK : Exit.NO;
     }
     var end =
-        test.orElseThrow().follow(round.xt().get(), StatusName.valueOf(until.name()), xtPatience);
+        test.orElseThrow().follow(round.xt().get(), StatusName.valueOf(until.name()), xtTimeout);
     output.finding(end);
     return end.good() ? Exit.OK : Exit.NO;
   }
@@ -142,7 +142,7 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private Round awaitGoodRound(Optional<TestXt> test) throws InterruptedException {
-    var deadline = ThisMachine.now().plus(patience);
+    var deadline = ThisMachine.now().plus(timeout);
     var lastPrinted = "";
     while (true) {
       var round = round(test);
@@ -151,7 +151,7 @@ public final class DoctorCommand implements Callable<Integer> {
       }
       var awaited =
           round.bad().stream()
-              .map(finding -> finding.place() + " " + finding.what())
+              .map(finding -> finding.subject() + " " + finding.what())
               .collect(Collectors.joining("; "));
       if (!awaited.equals(lastPrinted)) {
         output.note("Waiting: " + awaited);

@@ -186,7 +186,7 @@ final class NetworkChecks {
     var what =
         switch (state) {
           case WORKING -> need + ", is configured and works";
-          case UNASKED -> need + " and is configured; this replica has given it no block yet";
+          case NOT_CALLED -> need + " and is configured; this replica has given it no block yet";
           case FAILING -> need + " and is configured, but gives no verdict";
           case NOT_CONFIGURED -> need + " and is not configured";
         };
@@ -292,7 +292,7 @@ final class NetworkChecks {
               fork.asString(""),
               "its xTs stop before an unknown fork; see docs/rollups/op-stack.md, \"Clients and forks\""));
     }
-    var resting = details.get("resting");
+    var resting = details.get("outOfSync");
     if (resting != null) {
       findings.add(
           Finding.bad(

@@ -58,18 +58,18 @@ public record LostRecords(long from, long next) {
   }
 
   private static Finding finding(LongSupplier count) {
-    var place = Topic.SLOT.topicName();
+    var subject = Topic.SLOT.topicName();
     try {
       var lost = count.getAsLong();
       return lost == 0
-          ? Finding.good(place, "has lost nothing that block-store-service has copied")
+          ? Finding.good(subject, "has lost nothing that block-store-service has copied")
           : Finding.bad(
-              place,
+              subject,
               "has lost its last %d records".formatted(lost),
               "look at the brokers' logs, disks and replicas, then run superblock restore-log;"
                   + " no xT starts until then");
     } catch (RefusedException | UnreachableException | KafkaException e) {
-      return Finding.bad(place, "cannot be compared with its copy", e);
+      return Finding.bad(subject, "cannot be compared with its copy", e);
     }
   }
 
@@ -79,7 +79,7 @@ public record LostRecords(long from, long next) {
    * @param progress receives the offset up to which the records are restored
    * @throws RefusedException if the topic was written to after the loss; use {@link #rebuild}
    */
-  void putBack(Broker broker, NamedService blockStore, LongConsumer progress) throws IOException {
+  void restore(Broker broker, NamedService blockStore, LongConsumer progress) throws IOException {
     if (from > 0 && !endsLikeTheCopy(broker, blockStore)) {
       throw new RefusedException(
           "a service wrote to sbcp.slot after the loss, so the lost records no longer fit. Run"

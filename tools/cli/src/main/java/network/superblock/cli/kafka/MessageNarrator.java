@@ -11,9 +11,9 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.LeaderClaim;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 
 /** Selects and formats the messages worth showing to a human observer. Not thread-safe. */
 public final class MessageNarrator {
@@ -37,7 +37,7 @@ public final class MessageNarrator {
           PreconfirmationRecord _,
           XtOffer _,
           XtRequest _,
-          XtWithdrawal _ ->
+          XtCancellation _ ->
           false;
       default -> true;
     };

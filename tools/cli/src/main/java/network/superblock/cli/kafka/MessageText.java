@@ -32,9 +32,9 @@ import network.superblock.protocol.message.SlotRecord.XtsOverdue;
 import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.vote.Ballot;
@@ -97,7 +97,7 @@ final class MessageText {
       case XtOffer m ->
           "slot %s   %s offered on %s"
               .formatted(m.slot(), xts(m.bundle().ids()), list(m.bundle().chains()));
-      case XtWithdrawal m -> "slot %s   xT %s cancelled".formatted(m.slot(), brief(m.xt()));
+      case XtCancellation m -> "slot %s   xT %s cancelled".formatted(m.slot(), brief(m.xt()));
       case XtRequest m -> "xT %s requested on %s".formatted(brief(m.id()), list(m.chains()));
       case PreconfirmationRecord.Commitment m -> "commitment of " + m.chain();
       case PreconfirmationRecord.TxList m ->

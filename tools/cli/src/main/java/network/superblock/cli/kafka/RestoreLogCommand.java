@@ -42,7 +42,7 @@ public final class RestoreLogCommand implements Callable<Integer> {
     if (rebuild) {
       LostRecords.rebuild(kafka.broker(), store, progress);
     } else if (lost != null) {
-      lost.putBack(kafka.broker(), store, progress);
+      lost.restore(kafka.broker(), store, progress);
     } else {
       output.println("sbcp.slot has lost nothing");
     }

@@ -21,7 +21,7 @@ public final class SlotTopic {
 
   static final TopicPartition PARTITION = new TopicPartition(Topic.SLOT.topicName(), 0);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private SlotTopic() {}
 
@@ -38,7 +38,7 @@ public final class SlotTopic {
       consumer.seekToBeginning(List.of(PARTITION));
       while (consumer.position(PARTITION) < end) {
         var before = consumer.position(PARTITION);
-        for (var record : consumer.poll(PATIENCE)) {
+        for (var record : consumer.poll(TIMEOUT)) {
           reader.take(lineOf(record));
         }
         if (consumer.position(PARTITION) == before) {
@@ -51,7 +51,7 @@ public final class SlotTopic {
 
   static long end(Broker broker) {
     try (var consumer = open(broker)) {
-      return consumer.endOffsets(List.of(PARTITION), PATIENCE).getOrDefault(PARTITION, 0L);
+      return consumer.endOffsets(List.of(PARTITION), TIMEOUT).getOrDefault(PARTITION, 0L);
     }
   }
 
@@ -59,7 +59,7 @@ public final class SlotTopic {
   static byte @Nullable [] valueAt(Broker broker, long offset) {
     try (var consumer = open(broker)) {
       consumer.seek(PARTITION, offset);
-      for (var record : consumer.poll(PATIENCE)) {
+      for (var record : consumer.poll(TIMEOUT)) {
         return record.value();
       }
     }

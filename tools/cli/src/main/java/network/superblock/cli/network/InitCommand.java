@@ -201,7 +201,7 @@ public final class InitCommand implements Callable<Integer> {
     if (slots.good()) {
       output.say("slots", slots.what());
     } else {
-      output.say("warning", "%s %s: %s".formatted(slots.place(), slots.what(), slots.remedy()));
+      output.say("warning", "%s %s: %s".formatted(slots.subject(), slots.what(), slots.remedy()));
     }
     ChartValues.write(folder, settings);
     folder.writeSecret();

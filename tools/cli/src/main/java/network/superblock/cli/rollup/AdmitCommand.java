@@ -32,8 +32,8 @@ final class AdmitCommand implements Callable<Integer> {
   @Option(names = "--chain", required = true, description = "the rollup's chain id")
   private ChainId chain = new ChainId(1);
 
-  @Option(names = "--kind", required = true, description = "op_stack or own_clock")
-  private RollupKind kind = RollupKind.OWN_CLOCK;
+  @Option(names = "--kind", required = true, description = "op_stack or standalone")
+  private RollupKind kind = RollupKind.STANDALONE;
 
   @Option(names = "--admin", required = true, description = "the address of the rollup's admin")
   private Address admin = Address.ZERO;
@@ -65,7 +65,7 @@ final class AdmitCommand implements Callable<Integer> {
   @Option(
       names = "--anchor",
       description =
-          "a block's number; by default the node's finalized block, or its latest for own_clock")
+          "a block's number; by default the node's finalized block, or its latest for standalone")
   private @Nullable Long anchor;
 
   @Option(

@@ -88,7 +88,7 @@ final class FolderJoin {
                 "Name one rollup with --chain. That one then gets the folder's keys."));
       }
       for (var it : setup.findings()) {
-        findings.add(new Finding(chain + " " + it.place(), it.good(), it.what(), it.remedy()));
+        findings.add(new Finding(chain + " " + it.subject(), it.good(), it.what(), it.remedy()));
       }
     }
     var isOwner = registry.owner().equals(owner.address());
@@ -165,7 +165,7 @@ final class FolderJoin {
     var admission =
         new Admission(
             rollup.chain(),
-            RollupKind.OWN_CLOCK,
+            RollupKind.STANDALONE,
             admin.address(),
             sequencer,
             coordinator,

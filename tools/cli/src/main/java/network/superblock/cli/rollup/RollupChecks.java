@@ -24,7 +24,7 @@ final class RollupChecks {
   private RollupChecks() {}
 
   static RollupKind kindOf(NodeClient client) {
-    return client.codeAt(Deposit.L1_BLOCK).isEmpty() ? RollupKind.OWN_CLOCK : RollupKind.OP_STACK;
+    return client.codeAt(Deposit.L1_BLOCK).isEmpty() ? RollupKind.STANDALONE : RollupKind.OP_STACK;
   }
 
   /**

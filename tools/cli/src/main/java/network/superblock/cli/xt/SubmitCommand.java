@@ -132,7 +132,7 @@ final class SubmitCommand implements Callable<Integer> {
     } catch (XtException.NotSigned e) {
       var remedy =
           switch (e.objection()) {
-            case WRONG_ANSWER -> "Check --url";
+            case WRONG_RESPONSE -> "Check --url";
             case OTHER_MAILBOX -> "Check --url and --mailbox";
             case FAR_DEADLINE -> "Check the deadline in your file, and this machine's clock";
             case FEE_TOO_HIGH -> "--max-fee sets the limit";

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import network.superblock.api.xt.EventReport;
-import network.superblock.api.xt.SignedWithdrawal;
+import network.superblock.api.xt.SignedCancellation;
 import network.superblock.cli.command.KeyFiles;
 import network.superblock.cli.command.LimitOption;
 import network.superblock.cli.command.NetworkOption;
 import network.superblock.cli.command.Output;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.binding.WithdrawalSignature;
+import network.superblock.protocol.binding.CancellationSignature;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,8 +56,8 @@ public final class XtCommand {
     wait.follow(queue, xt, (client, limit) -> client.waitForEnd(xt, limit, printNew));
   }
 
-  @Command(name = "withdraw", description = "Cancels an xT with the key of one of its signers.")
-  void withdraw(
+  @Command(name = "cancel", description = "Cancels an xT with the key of one of its signers.")
+  void cancel(
       @Parameters(paramLabel = "<xT id>", description = "0x and 64 hex digits") XtId xt,
       @Option(
               names = "--key-file",
@@ -71,8 +71,8 @@ public final class XtCommand {
     var key = KeyFiles.read(keyFile);
     var queue = network.queue();
     var binding = queue.call(client -> client.xts().get(xt)).bindingHash();
-    var signed = new SignedWithdrawal(WithdrawalSignature.sign(binding, key).bytes());
-    output.print(queue.callWithLongTimeout(client -> client.xts().withdraw(xt, signed)));
+    var signed = new SignedCancellation(CancellationSignature.sign(binding, key).bytes());
+    output.print(queue.callWithLongTimeout(client -> client.xts().cancel(xt, signed)));
   }
 
   @Command(name = "list", description = "Lists the newest xTs.")

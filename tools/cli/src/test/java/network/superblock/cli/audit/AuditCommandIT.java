@@ -195,7 +195,7 @@ class AuditCommandIT {
       return input;
     }
 
-    void outlastThePatience() {
+    void outlastTheTimeout() {
       var _ = rpc.call("evm_increaseTime", 16 * 60);
       mine(1);
     }
@@ -235,7 +235,7 @@ class AuditCommandIT {
     settle(a, 0);
     assertThat(audit(Exit.OK)).contains("note      behind: Rollup 7 has run xT " + Y);
 
-    op.outlastThePatience();
+    op.outlastTheTimeout();
     assertThat(audit(Exit.NO)).contains("finding   split-xt: Rollup 7 has run xT " + Y);
     assertThat(audit(Exit.NO, "--json"))
         .contains("\"name\":\"split-xt\"", "\"result\":\"finding\"");
@@ -394,7 +394,7 @@ class AuditCommandIT {
 
       rewind(2);
       settle(op, 2);
-      op.outlastThePatience();
+      op.outlastTheTimeout();
       awaitText(said, "finding   broken-xt: Rollup 7 has run xT " + X);
       assertThat(audit(Exit.NO)).contains("broken-xt");
 
@@ -530,7 +530,7 @@ class AuditCommandIT {
   }
 
   private void register(Chain rollup) {
-    var kind = rollup.id.equals(OP) ? RollupKind.OP_STACK : RollupKind.OWN_CLOCK;
+    var kind = rollup.id.equals(OP) ? RollupKind.OP_STACK : RollupKind.STANDALONE;
     var entry =
         new RegisteredRollup(
             rollup.id,

@@ -172,7 +172,7 @@ class DoctorCommandTest {
         "sequencer-2",
         "health/progress",
         """
-        {"status":"UP","components":{"blocks":{"status":"UP","details":{"resting":"the mode is off"}}}}
+        {"status":"UP","components":{"blocks":{"status":"UP","details":{"outOfSync":"the mode is off"}}}}
         """);
 
     assertThat(bad(ONE_SEQUENCER))
@@ -344,7 +344,7 @@ class DoctorCommandTest {
   }
 
   private static String text(Finding finding) {
-    return "%s %s: %s".formatted(finding.place(), finding.what(), finding.remedy());
+    return "%s %s: %s".formatted(finding.subject(), finding.what(), finding.remedy());
   }
 
   private URI url() {

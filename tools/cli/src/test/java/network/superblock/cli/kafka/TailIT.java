@@ -145,9 +145,9 @@ class TailIT {
         new ProducerRecord<byte[], byte[]>(followed, record(Topic.SLOT, PUBLISHER, CLAIM).value());
     raw.write(claim);
     // The second record comes after the command has reached the end of the topic.
-    Awaitility.await().atMost(TestNetwork.PATIENCE).until(() -> out.toString().endsWith("\n"));
+    Awaitility.await().atMost(TestNetwork.TIMEOUT).until(() -> out.toString().endsWith("\n"));
     raw.write(claim);
-    assertThat(code).succeedsWithin(TestNetwork.PATIENCE).isEqualTo(0);
+    assertThat(code).succeedsWithin(TestNetwork.TIMEOUT).isEqualTo(0);
     assertThat(out.toString().lines()).hasSize(2);
   }
 

@@ -206,7 +206,7 @@ class TopicsCommandIT {
         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
       for (var i = 0; i < blocks; i++) {
         assertThat(producer.send(new ProducerRecord<>(Topic.BLOCK.topicName(), block)))
-            .succeedsWithin(TestNetwork.PATIENCE);
+            .succeedsWithin(TestNetwork.TIMEOUT);
       }
       return producer.metrics().values().stream()
           .filter(metric -> metric.metricName().name().equals("produce-throttle-time-max"))
@@ -230,7 +230,7 @@ class TopicsCommandIT {
   /** The broker learns of a change a little after the controller has confirmed it. */
   private static void soon(ThrowingRunnable assertion) {
     Awaitility.await()
-        .atMost(TestNetwork.PATIENCE)
+        .atMost(TestNetwork.TIMEOUT)
         .ignoreException(UnreachableException.class)
         .untilAsserted(assertion);
   }

@@ -140,7 +140,7 @@ class L1CommandsIT {
     var anchor = new BlockRef(new BlockNumber(0), AbiWord.of(1));
     return new RegisteredRollup(
         new ChainId(7),
-        RollupKind.OWN_CLOCK,
+        RollupKind.STANDALONE,
         owner,
         anchor,
         sequencer,

@@ -96,12 +96,12 @@ class RollupCommandsIT {
   @Test
   void aRollupJoinsResumesAPairAndLeaves() throws IOException {
     assertThat(join(ADMIN, "").out())
-        .contains("rollup admit --chain 7 --kind OWN_CLOCK --admin " + ADMIN.address());
-    var permit = permit("own_clock");
-    assertThat(permit("own_clock")).isEqualTo(permit);
+        .contains("rollup admit --chain 7 --kind STANDALONE --admin " + ADMIN.address());
+    var permit = permit("standalone");
+    assertThat(permit("standalone")).isEqualTo(permit);
     var isWaived = RegistryContract.verificationWaived(new ChainId(7));
     assertThat(l1.read(registry, isWaived)).isFalse();
-    assertThat(permit("own_clock --unverified")).isEqualTo(permit("own_clock"));
+    assertThat(permit("standalone --unverified")).isEqualTo(permit("standalone"));
     assertThat(l1.read(registry, isWaived)).isTrue();
     assertThat(l1.read(registry, RegistryContract.rollups()))
         .singleElement()
@@ -130,13 +130,13 @@ class RollupCommandsIT {
 
     resumes();
     leaves();
-    assertThat(join(ADMIN, permit("own_clock")).code()).isZero();
+    assertThat(join(ADMIN, permit("standalone")).code()).isZero();
     assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(COORDINATOR);
   }
 
   @Test
   void anOpRollupKeepsItsCoordinatorUntilItsLastXtIsFinal() throws IOException {
-    assertThat(join(ADMIN, permit("own_clock")).code()).isZero();
+    assertThat(join(ADMIN, permit("standalone")).code()).isZero();
     l1.transact(OWNER, registry, RegistryContract.deactivate(CHAIN));
     l2.call("anvil_mine", 100);
     permit("op_stack");
@@ -162,7 +162,7 @@ class RollupCommandsIT {
     l2.transact(STRANGER, Create2Deployer.ADDRESS, MailboxContract.deployment(OWNER.address()));
     var _ = l2.call("anvil_setCode", Permit2.ADDRESS.toString(), "0x00");
 
-    assertThat(join(ADMIN, permit("own_clock")).out())
+    assertThat(join(ADMIN, permit("standalone")).out())
         .contains("to activate", "to deploy the call router")
         .doesNotContain("deploy the mailbox", "Permit2");
 
@@ -178,15 +178,15 @@ class RollupCommandsIT {
   @Test
   void theOwnerAdmitsNoForgedMailboxAndNoUnfinalizedAnchor() throws IOException {
     assertThat(admit("op_stack --anchor 5", OWNER).err()).contains("the finalized block 0");
-    assertThat(admit("own_clock", STRANGER).err()).contains("names the key of " + OWNER.address());
+    assertThat(admit("standalone", STRANGER).err()).contains("names the key of " + OWNER.address());
     // The first storage slot holds the registry's owner, which is now a multisig.
     var multisig = AbiWord.of(STRANGER.address()).toString();
     var _ = l1.call("anvil_setStorageAt", registry.toString(), "0x0", multisig);
-    assertThat(admit("own_clock", OWNER).out())
+    assertThat(admit("standalone", OWNER).out())
         .contains("the registry's owner " + STRANGER.address());
     assertThat(directory.resolve("admit-7.safe.json")).content().contains("register the rollup 7");
     var _ = l2.call("anvil_setCode", MAILBOX.toString(), "0x00");
-    assertThat(admit("own_clock", OWNER).err()).contains("is not the network's mailbox");
+    assertThat(admit("standalone", OWNER).err()).contains("is not the network's mailbox");
     assertThat(l1.read(registry, RegistryContract.rollups())).isEmpty();
   }
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.StatusResponse;
-import network.superblock.api.xt.TransactionPlace;
+import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.cli.Answers;
 import network.superblock.cli.NodeProxy;
@@ -85,7 +85,7 @@ class SubmitCommandTest {
 
   @Test
   void signsWhatIsUnsafeAloneOnlyIfTheUserAllowsIt() throws IOException {
-    var xt = prepare(MAILBOX, TO, new TransactionPlace(CHAINS.getLast(), 0));
+    var xt = prepare(MAILBOX, TO, new TransactionPosition(CHAINS.getLast(), 0));
     assertRefused(
         submit(CALLS, OWN_MAILBOX, "--print"), "transaction 0 on rollup 2", "--allow-unsafe-alone");
     assertThat(submit(CALLS, OWN_MAILBOX, "--print", "--allow-unsafe-alone").out().strip())
@@ -134,7 +134,7 @@ class SubmitCommandTest {
   }
 
   /** Has the network answer with one call on each rollup, and returns that xT with signatures. */
-  private XtRequest prepare(Address mailbox, Address to, TransactionPlace... unsafeAlone) {
+  private XtRequest prepare(Address mailbox, Address to, TransactionPosition... unsafeAlone) {
     var call = Transaction.call(0, 100_000, Wei.of(2), Wei.of(1), to, Bytes.fromHex("0x01"));
     var xt = new XtBuilder(new NetworkId("devnet"), mailbox, deadline);
     CHAINS.forEach(chain -> xt.add(chain, KEY, call));

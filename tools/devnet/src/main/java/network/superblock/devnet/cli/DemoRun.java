@@ -78,8 +78,8 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
       case SETTLED -> "superblock " + event.superblock() + " holds these blocks";
       case PUBLISHED -> "the superblock is on L1";
       case FINALIZED -> "the superblock is final on L1";
-      case WITHDRAWING -> "somebody has asked to cancel it";
-      case ABORTED, EXPIRED, WITHDRAWN, REPLACED -> "it has run on no rollup";
+      case CANCELLING -> "somebody has asked to cancel it";
+      case ABORTED, EXPIRED, CANCELLED, REPLACED -> "it has run on no rollup";
       case BROKEN -> "a rollup has lost its part";
     };
   }

@@ -107,6 +107,6 @@ final class PrepareCommand implements Callable<Integer> {
   private static RegisteredRollup rollup(Rollup rollup, URI node, URI endpoint) {
     var client = new NodeClient(node);
     ChainSetup.prepareRollup(client, rollup);
-    return ChainSetup.registration(rollup, RollupKind.OWN_CLOCK, client.genesis(), endpoint);
+    return ChainSetup.registration(rollup, RollupKind.STANDALONE, client.genesis(), endpoint);
   }
 }

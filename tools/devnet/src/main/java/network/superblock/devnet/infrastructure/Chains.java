@@ -189,7 +189,7 @@ public final class Chains {
   private RegisteredRollup registration(RollupNode on) {
     var endpoint = ports.of(Use.SEQUENCER, on.rollup()).http();
 
-    var kind = opChains.containsKey(on.rollup()) ? RollupKind.OP_STACK : RollupKind.OWN_CLOCK;
+    var kind = opChains.containsKey(on.rollup()) ? RollupKind.OP_STACK : RollupKind.STANDALONE;
     return ChainSetup.registration(on.rollup(), kind, headOf(on.node()), endpoint);
   }
 }

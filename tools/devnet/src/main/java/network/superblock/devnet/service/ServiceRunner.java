@@ -42,7 +42,7 @@ public final class ServiceRunner {
    */
   public void start(List<ServiceSpec> services) {
     launch(services);
-    awaitInStep(services);
+    awaitInSync(services);
   }
 
   /** Starts services and waits for their readiness probes, but not for sequencers to sync. */
@@ -61,13 +61,13 @@ public final class ServiceRunner {
   }
 
   /** Waits until each sequencer is in sync with the publisher; before that it rejects all xTs. */
-  public void awaitInStep(List<ServiceSpec> services) {
+  public void awaitInSync(List<ServiceSpec> services) {
     for (var service : services) {
       if (service.program() == Program.SEQUENCER_SERVICE) {
         await(
             service,
             "in sync with the publisher",
-            client -> client.sequencer().report().outOfStep());
+            client -> client.sequencer().report().outOfSync());
       }
     }
   }

@@ -81,7 +81,7 @@ class EthereumNodeIT {
   }
 
   @Test
-  void minesByItselfAtTheGivenPace() throws Exception {
+  void minesByItselfAtTheGivenInterval() throws Exception {
     try (var node = EthereumNode.start(NodeOptions.l1(900, Duration.ofMillis(100)))) {
       var user = new NodeClient(node.rpc());
 

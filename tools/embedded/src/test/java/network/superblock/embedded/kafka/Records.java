@@ -17,7 +17,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 final class Records {
 
   private static final int LIMIT = 9 * 1024 * 1024;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private Records() {}
 
@@ -59,10 +59,10 @@ final class Records {
         new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
       consumer.assign(List.of(partition));
       consumer.seekToBeginning(List.of(partition));
-      var ends = consumer.endOffsets(List.of(partition), PATIENCE).values();
+      var ends = consumer.endOffsets(List.of(partition), TIMEOUT).values();
       long end = ends.iterator().next();
       while (consumer.position(partition) < end) {
-        consumer.poll(PATIENCE).forEach(record -> values.add(record.value()));
+        consumer.poll(TIMEOUT).forEach(record -> values.add(record.value()));
       }
     }
     return values;

@@ -41,6 +41,6 @@ public enum AdmissionRefusal {
   /** The binding's deadline is past or more than an hour away. */
   BAD_DEADLINE,
   /** A signer or an operator has cancelled the xT. */
-  WITHDRAWN,
+  CANCELLED,
   ADMISSION_PAUSED
 }

@@ -214,19 +214,19 @@ public final class NonceBook {
   /**
    * Decides whether an xT is eligible for a bundle, and records the result for later nonces.
    *
-   * @param hasCredit whether its signers' reputation covers its gas limits
+   * @param hasReputation whether its signers' reputation covers its gas limits
    */
   public Clearance clear(
       XtId xt,
       List<NonceUse> uses,
-      boolean hasCredit,
+      boolean hasReputation,
       AccountStates accounts,
       Instant queuedAt,
       Instant now) {
     var later = now.plus(recheckDelay(Duration.between(queuedAt, now)));
     var firsts = firstOfEachAccount(uses);
     // If an ordinary transaction has used a nonce meanwhile, a solo simulation aborts the xT.
-    var isCovered = hasCredit && firsts.stream().noneMatch(use -> isUsed(use, accounts));
+    var isCovered = hasReputation && firsts.stream().noneMatch(use -> isUsed(use, accounts));
     var clearance =
         firsts.stream()
             .map(use -> clear(use, isCovered, accounts, later, now))

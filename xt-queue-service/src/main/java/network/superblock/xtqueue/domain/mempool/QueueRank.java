@@ -14,7 +14,7 @@ public final class QueueRank {
   private static final int TIP_BITS = 50;
 
   /** An xT without enough reputation may never pay its tip, so the tip counts as 1 gwei. */
-  private static final BigInteger TIP_WITHOUT_CREDIT = BigInteger.TEN.pow(9);
+  private static final BigInteger TIP_WITHOUT_REPUTATION = BigInteger.TEN.pow(9);
 
   private QueueRank() {}
 
@@ -28,7 +28,7 @@ public final class QueueRank {
     if (lowestTip.signum() < 0) {
       throw new IllegalArgumentException("a tip is not negative");
     }
-    var tip = covered ? lowestTip : TIP_WITHOUT_CREDIT;
+    var tip = covered ? lowestTip : TIP_WITHOUT_REPUTATION;
     var headStart =
         rules.maxHeadStart().toMillis() * Math.min(tip.bitLength(), TIP_BITS) / TIP_BITS;
     return queuedAt.toEpochMilli() - headStart;

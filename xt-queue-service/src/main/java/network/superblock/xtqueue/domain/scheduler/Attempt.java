@@ -14,11 +14,11 @@ import network.superblock.protocol.SlotSchedule;
 record Attempt(Instant beganAt, Duration time, Instant dueAt, long draftGas, boolean isFull) {
 
   /** How long an offer may block its rollups without starting. Equals the vote timeout. */
-  static final Duration PATIENCE = Duration.ofSeconds(SlotSchedule.DEFAULT_SCP_SECONDS);
+  static final Duration TIMEOUT = Duration.ofSeconds(SlotSchedule.DEFAULT_SCP_SECONDS);
 
   /** Returns a placeholder for an attempt begun by a previous queue leader. */
   static Attempt inherited(Instant now) {
-    return new Attempt(now, PATIENCE, now, 0, false);
+    return new Attempt(now, TIMEOUT, now, 0, false);
   }
 
   Instant votesUntil() {

@@ -24,7 +24,7 @@ import network.superblock.protocol.Slot;
 /**
  * Decides which of several overlapping rollup groups gets the next attempt. The longest-waiting
  * group goes first, unless it has wasted time. See docs/policy/order.md, "Attempts", and
- * docs/policy/credit.md, "Waste".
+ * docs/policy/reputation.md, "Waste".
  */
 final class AttemptOrder {
 
@@ -114,19 +114,19 @@ final class AttemptOrder {
   /** Updates the penalty levels of the window's xTs, and returns those ready for a bundle. */
   private Map<RollupGroup, List<PendingXt>> readyByGroup(Instant now) {
     for (var xt : window.byRank()) {
-      xt.suspect(group(xt.chains).strikes.levelOf(xt, now));
+      xt.setPenaltyLevel(group(xt.chains).penalties.levelOf(xt, now));
       if (!work.waitsFor(xt.notBefore, now) && xt.isReady(now) && xt.predecessors.isEmpty()) {
-        group(xt.chains).recordDemand(xt.suspicion, now);
+        group(xt.chains).recordDemand(xt.penaltyLevel, now);
       }
     }
     var least = new HashMap<ChainId, Integer>();
     groups.forEach((chains, group) ->
         group
-            .leastSuspicion(now)
+            .lowestPenaltyLevel(now)
             .ifPresent(it -> chains.forEach(chain -> least.merge(chain, it, Math::min))));
     for (var xt : window.byRank()) {
       xt.isPaused =
-          !group(xt.chains).hasTimeFor(xt.suspicion, least, now)
+          !group(xt.chains).hasTimeFor(xt.penaltyLevel, least, now)
               && work.waitsFor(now.plus(CHECK_INTERVAL), now);
     }
     var ready = byGroup(xt -> xt.checkReady(now));

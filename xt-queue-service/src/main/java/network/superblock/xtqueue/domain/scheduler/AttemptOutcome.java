@@ -21,7 +21,7 @@ sealed interface AttemptOutcome {
   record Late(Set<ChainId> rollups) implements AttemptOutcome {}
 
   /** One xT made the bundle abort: it failed, was too slow, or was cancelled. */
-  record Spoiled(PendingXt culprit, Set<ChainId> rollups) implements AttemptOutcome {}
+  record Blamed(PendingXt offender, Set<ChainId> rollups) implements AttemptOutcome {}
 
   /** The rollups could not execute the bundle, or their state changed since it was planned. */
   record Unavailable(Set<ChainId> rollups) implements AttemptOutcome {}
@@ -63,7 +63,7 @@ sealed interface AttemptOutcome {
     return xts.stream()
         .filter(xt -> hasFailedAlone || abort.blamed().contains(xt.id))
         .findFirst()
-        .<AttemptOutcome>map(xt -> new Spoiled(xt, voters))
+        .<AttemptOutcome>map(xt -> new Blamed(xt, voters))
         .orElse(new Late(voters));
   }
 }

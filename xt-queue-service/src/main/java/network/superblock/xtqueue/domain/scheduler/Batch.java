@@ -29,9 +29,10 @@ record Batch(List<PendingXt> xts, boolean isFull) {
    * @param ready the group's eligible xTs, by rank
    * @param allowance the maximum sum of gas limits
    */
-  static Batch of(List<PendingXt> ready, Strikes strikes, long allowance, Instant now) {
+  static Batch of(List<PendingXt> ready, Penalties penalties, long allowance, Instant now) {
     // Nonce successors and xTs of often-late callers get only leftover gas, in their order.
-    Predicate<PendingXt> yields = xt -> !xt.predecessors.isEmpty() || strikes.isOftenLate(xt, now);
+    Predicate<PendingXt> yields =
+        xt -> !xt.predecessors.isEmpty() || penalties.isOftenLate(xt, now);
     var chosen = new LinkedHashSet<PendingXt>();
     var isFull = false;
     for (var part : List.of(yields.negate(), yields)) {
@@ -48,9 +49,9 @@ record Batch(List<PendingXt> xts, boolean isFull) {
       isFull |= take(lowPriority, least, allowance, chosen);
     }
     var order =
-        Comparator.<PendingXt>comparingInt(xt -> xt.suspicion)
+        Comparator.<PendingXt>comparingInt(xt -> xt.penaltyLevel)
             .thenComparing(yields.or(PendingXt::isLowPriority)::test)
-            .thenComparingLong(xt -> yields.test(xt) ? Long.MAX_VALUE : strikes.timesAhead(xt));
+            .thenComparingLong(xt -> yields.test(xt) ? Long.MAX_VALUE : penalties.timesAhead(xt));
     return new Batch(chosen.stream().sorted(order).toList(), isFull);
   }
 
@@ -82,7 +83,7 @@ record Batch(List<PendingXt> xts, boolean isFull) {
                 xt.request(),
                 xt.predecessors.stream().map(before -> before.id).collect(toSet()),
                 xt.seeds,
-                xt.screening == PendingXt.Screening.PASSED,
+                xt.soloState == PendingXt.SoloState.PASSED,
                 xt.isLowPriority()))
         .toList();
   }

@@ -22,9 +22,9 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
-import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
@@ -38,7 +38,7 @@ import network.superblock.xtqueue.domain.status.XtEventApplier;
 /**
  * Decides which xTs the queue's leader simulates, plans and offers, and when. An <i>attempt</i>
  * lasts from the start of planning to the decision, and has exclusive use of its rollups. Not
- * thread-safe. See docs/spec/queue.md, "Plans", "Solo simulation", and docs/policy/credit.md,
+ * thread-safe. See docs/spec/queue.md, "Plans", "Solo simulation", and docs/policy/reputation.md,
  * "Waste".
  */
 public final class OfferScheduler {
@@ -48,7 +48,7 @@ public final class OfferScheduler {
    *
    * @param owners the accounts whose reputation and penalties apply: its signers, or the user of a
    *     relayed order. Empty if anyone may have resubmitted the xT
-   * @param credit the owners' unstaked reputation, in gas
+   * @param reputation the owners' unstaked reputation, in gas
    * @param queued false if the xT is running or its user has cancelled it
    */
   public record WindowXt(
@@ -59,7 +59,7 @@ public final class OfferScheduler {
       List<Address> owners,
       CallerName caller,
       boolean covered,
-      long credit,
+      long reputation,
       boolean queued) {}
 
   /** A waiting xT that may run in the open slot. */
@@ -67,7 +67,8 @@ public final class OfferScheduler {
       XtId id, long rank, SortedSet<ChainId> chains, boolean covered, CallerName caller) {}
 
   /** A query for a chain's best-ranked xTs in one priority lane, excluding some callers. */
-  public record CandidateQuery(ChainId chain, boolean covered, int places, List<String> without) {}
+  public record CandidateQuery(
+      ChainId chain, boolean covered, int capacity, List<String> without) {}
 
   /** The queue's persistent xT store. After a failed call, the scheduler must be recreated. */
   public interface Store {
@@ -76,7 +77,7 @@ public final class OfferScheduler {
     List<WindowXt> offered(Slot slot);
 
     /** Returns the slot's offered xTs that have been cancelled or replaced. */
-    List<XtId> toWithdraw(Slot slot);
+    List<XtId> toCancel(Slot slot);
 
     /** Returns each query's best-ranked xTs that are eligible and not yet marked as offered. */
     List<WaitingXt> candidates(List<CandidateQuery> queries, Instant now);
@@ -111,7 +112,7 @@ public final class OfferScheduler {
 
   private final PlannedRollups rollups = new PlannedRollups(work);
   private final XtWindow window;
-  private final Screenings screenings;
+  private final SoloSimulations soloSimulations;
   private final AttemptOrder order;
   private final Map<SortedSet<ChainId>, Stage> attempts = new LinkedHashMap<>();
 
@@ -123,7 +124,7 @@ public final class OfferScheduler {
   public OfferScheduler(OfferRules rules, Store store, OpenSlot slot) {
     this.window = new XtWindow(rules, store);
     this.order = new AttemptOrder(window, rollups, work);
-    this.screenings = new Screenings(window, rollups, work, order);
+    this.soloSimulations = new SoloSimulations(window, rollups, work, order);
     this.slot = slot;
   }
 
@@ -199,7 +200,7 @@ public final class OfferScheduler {
 
   /** Handles a failed Kafka write, after which earlier offers and cancellations may be lost. */
   public void writeFailed() {
-    window.byRank().forEach(xt -> xt.isWithdrawalSent = false);
+    window.byRank().forEach(xt -> xt.isCancellationSent = false);
     attempts.values().removeIf(stage -> stage instanceof Offered);
   }
 
@@ -223,7 +224,7 @@ public final class OfferScheduler {
   public void finished(PlanningTask task, Instant now) {
     switch (task) {
       case PlanningTask.Plan(var planner) -> planOf(planner).ifPresent(plan -> planned(plan, now));
-      case PlanningTask.Screen screen -> screenings.ended(screen, true, now);
+      case PlanningTask.SoloSimulation solo -> soloSimulations.ended(solo, true, now);
       case PlanningTask.Announce _ ->
           throw new IllegalArgumentException("an announcement must end with a block");
     }
@@ -236,14 +237,14 @@ public final class OfferScheduler {
   }
 
   /** Completes a task that produced no definite result. This never aborts an xT. */
-  public void failed(PlanningTask task, Optional<ChainId> culprit, Instant now) {
+  public void failed(PlanningTask task, Optional<ChainId> offender, Instant now) {
     switch (task) {
       case PlanningTask.Plan(var planner) -> {
-        culprit.ifPresent(chain -> rollups.get(chain).failed(false, now));
-        var late = new AttemptOutcome.Late(culprit.map(Set::of).orElse(Set.of()));
+        offender.ifPresent(chain -> rollups.get(chain).failed(false, now));
+        var late = new AttemptOutcome.Late(offender.map(Set::of).orElse(Set.of()));
         planOf(planner).ifPresent(plan -> end(plan.chains(), late, plan.xts(), now));
       }
-      case PlanningTask.Screen screen -> screenings.ended(screen, false, now);
+      case PlanningTask.SoloSimulation solo -> soloSimulations.ended(solo, false, now);
       case PlanningTask.Announce(var chain) -> rollups.get(chain).failed(true, now);
     }
   }
@@ -266,9 +267,9 @@ public final class OfferScheduler {
     }
     var messages = new ArrayList<ProtocolMessage>();
     for (var xt : window.byRank()) {
-      if (xt.mayStart && !xt.isWithdrawalSent && (xt.isWithdrawn || traffic != XtTraffic.OPEN)) {
-        xt.isWithdrawalSent = true;
-        messages.add(new XtWithdrawal(slot.slot(), xt.id));
+      if (xt.mayStart && !xt.isCancellationSent && (xt.isCancelled || traffic != XtTraffic.OPEN)) {
+        xt.isCancellationSent = true;
+        messages.add(new XtCancellation(slot.slot(), xt.id));
         if (attempts.get(xt.chains) instanceof Offered it && it.bundle().ids().contains(xt.id)) {
           abandon(xt.chains, List.of(xt), now);
         }
@@ -285,7 +286,7 @@ public final class OfferScheduler {
         work.start(new PlanningTask.Plan(plan.planner()));
         endIfOverdue(plan.chains(), now);
       }
-      screenings.start(now);
+      soloSimulations.start(now);
     }
     neededNodes = new TreeSet<>(rollups.withPendingRequest());
     attempts.forEach((chains, stage) -> {
@@ -324,19 +325,19 @@ public final class OfferScheduler {
     if (attempts.get(chains) instanceof Planning(var attempt, var plan)
         && !work.waitsFor(attempt.beganAt().plus(order.group(chains).blockTime()), now)) {
       // Find the xTs' messages in solo simulations, or the next plan would time out too.
-      plan.xts().forEach(PendingXt::screenOnce);
+      plan.xts().forEach(PendingXt::requireSoloSimulation);
       end(chains, new AttemptOutcome.Late(Set.of()), plan.xts(), now);
     } else if (attempts.get(chains) instanceof Offered(var attempt, _)
-        && !work.waitsFor(attempt.beganAt().plus(Attempt.PATIENCE), now)) {
+        && !work.waitsFor(attempt.beganAt().plus(Attempt.TIMEOUT), now)) {
       end(chains, new AttemptOutcome.Unavailable(Set.of()), List.of(), now);
     }
   }
 
   /** Abandons a bundle before it starts. Blames a cancelled xT, but none if traffic is halted. */
   private void abandon(SortedSet<ChainId> chains, List<PendingXt> gone, Instant now) {
-    var culprit = gone.stream().filter(xt -> xt.isWithdrawn).findFirst();
-    var spoiled = culprit.<AttemptOutcome>map(xt -> new AttemptOutcome.Spoiled(xt, Set.of()));
-    end(chains, spoiled.orElse(new AttemptOutcome.Interrupted()), gone, now);
+    var offender = gone.stream().filter(xt -> xt.isCancelled).findFirst();
+    var blamed = offender.<AttemptOutcome>map(xt -> new AttemptOutcome.Blamed(xt, Set.of()));
+    end(chains, blamed.orElse(new AttemptOutcome.Interrupted()), gone, now);
   }
 
   /** Offers a finished plan whose xTs all still wait. */
@@ -352,7 +353,7 @@ public final class OfferScheduler {
     }
     for (var xt : xts) {
       xt.mayStart = true;
-      xt.isWithdrawalSent = false;
+      xt.isCancellationSent = false;
     }
 
     attempts.put(chains, new Offered(attempt, bundle));

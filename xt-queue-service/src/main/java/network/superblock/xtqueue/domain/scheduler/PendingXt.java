@@ -33,7 +33,7 @@ final class PendingXt {
   /** The most signers tracked per xT, which bounds the work for an xT with very many. */
   private static final int SIGNERS_ORDERED = 8;
 
-  enum Screening {
+  enum SoloState {
     NOT_NEEDED,
     NEEDED,
     RUNNING,
@@ -50,32 +50,32 @@ final class PendingXt {
 
   OfferScheduler.WindowXt stored;
   boolean isQueued;
-  boolean isWithdrawn;
+  boolean isCancelled;
 
   /** Whether the publisher may still start an offer with this xT, which forbids aborting it. */
   boolean mayStart;
 
-  boolean isWithdrawalSent;
+  boolean isCancellationSent;
 
   /** The xTs in the scheduling window that hold earlier nonces of this xT's signers. */
   List<PendingXt> predecessors = List.of();
 
-  Screening screening;
+  SoloState soloState;
   List<MailboxMessage> seeds = List.of();
   Instant notBefore = Instant.MIN;
 
   /** The blocks with all earlier commits. A solo simulation may abort the xT only after them. */
   final Map<ChainId, BlockNumber> conclusiveAfter = new HashMap<>();
 
-  Instant screenAt;
+  Instant soloSimulationAt;
 
   /** How often the xT has been deferred for a retry. */
   int retries;
 
-  int strikes;
+  int penalties;
 
-  /** The penalty level; see {@link Strikes#levelOf}. Above 0, the xT is throttled. */
-  int suspicion;
+  /** The penalty level; see {@link Penalties#levelOf}. Above 0, the xT is throttled. */
+  int penaltyLevel;
 
   boolean isPaused;
 
@@ -89,7 +89,7 @@ final class PendingXt {
     var xt = stored.request();
     var signers = stored.signers().stream().limit(SIGNERS_ORDERED).toList();
     this.stored = stored;
-    this.screenAt = now;
+    this.soloSimulationAt = now;
     this.waitingSince = now;
     this.owners = stored.owners().stream().limit(SIGNERS_ORDERED).toList();
     this.id = xt.id();
@@ -97,7 +97,7 @@ final class PendingXt {
     this.accounts =
         chains.stream().flatMap(it -> signers.stream().map(by -> new Account(it, by))).toList();
     this.gas = LegBudget.gasLimitOf(xt);
-    this.screening = stored.covered() ? Screening.NOT_NEEDED : Screening.NEEDED;
+    this.soloState = stored.covered() ? SoloState.NOT_NEEDED : SoloState.NEEDED;
   }
 
   XtRequest request() {
@@ -105,14 +105,14 @@ final class PendingXt {
   }
 
   boolean isWaiting(Instant now) {
-    return isQueued && !isWithdrawn && now.isBefore(stored.expiresAt());
+    return isQueued && !isCancelled && now.isBefore(stored.expiresAt());
   }
 
   /** Returns whether a bundle may include the xT now, along with its nonce predecessors. */
   boolean isReady(Instant now) {
     return isWaiting(now)
         && !now.isBefore(notBefore)
-        && (screening == Screening.NOT_NEEDED || screening == Screening.PASSED);
+        && (soloState == SoloState.NOT_NEEDED || soloState == SoloState.PASSED);
   }
 
   /** Returns whether each leg meets its rollup's policy and fees, given its last messages. */
@@ -145,18 +145,18 @@ final class PendingXt {
 
   /** Returns whether the xT is in an attempt, or waits only for its rollups to be free. */
   boolean isInBacklog(Instant now) {
-    var isRunning = !isQueued && !isWithdrawn;
+    var isRunning = !isQueued && !isCancelled;
     return (isRunning || isReady(now)) && !isPaused && retries == 0 && predecessors.isEmpty();
   }
 
   /** Returns whether the xT is low-priority: it lacks reputation or is throttled. */
   boolean isLowPriority() {
-    return !stored.covered() || suspicion > 0;
+    return !stored.covered() || penaltyLevel > 0;
   }
 
   /** Returns whether the xT may wait long, and so is exempt from per-rollup window capacity. */
   boolean mayWaitLong() {
-    return suspicion >= Strikes.ONE_STRIKE || !predecessors.isEmpty();
+    return penaltyLevel >= Penalties.ONE_PENALTY || !predecessors.isEmpty();
   }
 
   boolean isHeavy() {
@@ -164,13 +164,13 @@ final class PendingXt {
   }
 
   /** Returns the reputation backing the xT: zero if insufficient, else at least its gas limits. */
-  long credit() {
-    return stored.covered() ? Math.max(stored.credit(), gas) : 0;
+  long reputation() {
+    return stored.covered() ? Math.max(stored.reputation(), gas) : 0;
   }
 
   /** Sets the penalty level, raised to that of any nonce predecessor, which must run first. */
-  void suspect(int own) {
-    suspicion = predecessors.stream().mapToInt(it -> it.suspicion).reduce(own, Math::max);
+  void setPenaltyLevel(int own) {
+    penaltyLevel = predecessors.stream().mapToInt(it -> it.penaltyLevel).reduce(own, Math::max);
   }
 
   /** Orders xTs round-robin by caller, preserving the order of each caller's xTs. */
@@ -194,7 +194,7 @@ final class PendingXt {
 
   /** Records a successful solo simulation and the messages that it found. */
   void passed(List<MailboxMessage> messages) {
-    screening = Screening.PASSED;
+    soloState = SoloState.PASSED;
     seeds = messages;
     conclusiveAfter.clear();
   }
@@ -203,9 +203,9 @@ final class PendingXt {
    * Schedules a solo simulation. Returns true if the xT passes alone but keeps failing in bundles.
    */
   boolean failedInPlan(Instant nextBlockAt, boolean wasLate, Instant now) {
-    var worksAlone = screening == Screening.PASSED;
-    screening = Screening.NEEDED;
-    screenAt = now;
+    var worksAlone = soloState == SoloState.PASSED;
+    soloState = SoloState.NEEDED;
+    soloSimulationAt = now;
     if (worksAlone) {
       // The xTs that made this xT fail stay in the draft until the next block.
       notBefore = nextBlockAt;
@@ -218,19 +218,19 @@ final class PendingXt {
    * Defers the next solo simulation with exponential backoff, at least until {@code earliest}. An
    * xT that never gets a definite result is simulated about 15 times in an hour.
    */
-  void screenLater(Instant earliest, Instant now) {
-    screening = Screening.NEEDED;
-    screenAt = Collections.max(List.of(earliest, nextBackoff(now)));
+  void deferSoloSimulation(Instant earliest, Instant now) {
+    soloState = SoloState.NEEDED;
+    soloSimulationAt = Collections.max(List.of(earliest, nextBackoff(now)));
   }
 
   /** Schedules a solo simulation to find the xT's messages, unless it already had one. */
-  void screenOnce() {
-    screening = screening == Screening.NOT_NEEDED ? Screening.NEEDED : screening;
+  void requireSoloSimulation() {
+    soloState = soloState == SoloState.NOT_NEEDED ? SoloState.NEEDED : soloState;
   }
 
   /** Penalizes the xT and excludes it from bundles, with exponential backoff. */
-  void strike(Instant now) {
-    strikes++;
+  void penalize(Instant now) {
+    penalties++;
     notBefore = nextBackoff(now);
   }
 

@@ -31,7 +31,7 @@ final class PlannedRollup {
   final TokenBucket waste = new TokenBucket();
 
   /** The budget of time that all throttled xTs together may waste on this rollup. */
-  final TokenBucket suspects = new TokenBucket();
+  final TokenBucket throttledBudget = new TokenBucket();
 
   private final ChainId chain;
   private Optional<NextBlock> next = Optional.empty();
@@ -86,7 +86,7 @@ final class PlannedRollup {
         Optional.of(new NextBlock(block, requestedAt, respondedAt.plus(block.votesFor()), dueAt));
     nextRequestAt = Collections.max(List.of(dueAt, now.plus(POLL)));
     var seconds = Math.ceilDiv(block.votesFor().toMillis(), 1000);
-    blockSeconds = Math.clamp(seconds, blockSeconds, Attempt.PATIENCE.toSeconds());
+    blockSeconds = Math.clamp(seconds, blockSeconds, Attempt.TIMEOUT.toSeconds());
     isRequestPending = false;
     hasFailed = false;
   }

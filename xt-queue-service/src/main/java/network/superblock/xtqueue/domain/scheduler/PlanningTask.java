@@ -22,6 +22,6 @@ public sealed interface PlanningTask {
   record Plan(BundlePlanner planner) implements PlanningTask {}
 
   /** Simulates one xT alone in these blocks until the planner has finished. */
-  record Screen(XtRequest xt, Planner planner, SortedMap<ChainId, AnnouncedBlock> blocks)
+  record SoloSimulation(XtRequest xt, Planner planner, SortedMap<ChainId, AnnouncedBlock> blocks)
       implements PlanningTask {}
 }

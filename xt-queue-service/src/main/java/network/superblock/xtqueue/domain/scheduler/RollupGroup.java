@@ -38,7 +38,7 @@ final class RollupGroup {
 
   private static final Comparator<PendingXt> BY_LIKELY_FAULT =
       Comparator.comparing(PendingXt::isHeavy)
-          .thenComparingInt(xt -> xt.suspicion)
+          .thenComparingInt(xt -> xt.penaltyLevel)
           .thenComparingLong(xt -> xt.gas);
 
   /** A new attempt to commit a bundle, with its xTs and the planner to run. */
@@ -46,7 +46,7 @@ final class RollupGroup {
       SortedSet<ChainId> chains, Attempt attempt, List<PendingXt> xts, BundlePlanner planner) {}
 
   final SortedSet<ChainId> chains;
-  final Strikes strikes = new Strikes();
+  final Penalties penalties = new Penalties();
   final OverloadDetector overload = new OverloadDetector();
 
   /** When the demand of each penalty level expires. */
@@ -58,7 +58,7 @@ final class RollupGroup {
   Instant notBefore = Instant.MIN;
 
   private final PlannedRollups rollups;
-  private final Pace pace = new Pace();
+  private final GasRate gasRate = new GasRate();
   private int lateInARow;
 
   RollupGroup(SortedSet<ChainId> chains, PlannedRollups rollups) {
@@ -76,12 +76,12 @@ final class RollupGroup {
     return (int) chains.stream().filter(it -> !rollups.get(it).waste.holds(0, now)).count();
   }
 
-  void recordDemand(int suspicion, Instant until) {
-    demandExpiry.merge(suspicion, until, (old, _) -> old.isAfter(until) ? old : until);
+  void recordDemand(int penaltyLevel, Instant until) {
+    demandExpiry.merge(penaltyLevel, until, (old, _) -> old.isAfter(until) ? old : until);
   }
 
   /** Returns the lowest penalty level among the group's xTs that compete for the rollups. */
-  Optional<Integer> leastSuspicion(Instant now) {
+  Optional<Integer> lowestPenaltyLevel(Instant now) {
     demandExpiry.values().removeIf(now::isAfter);
     return demandExpiry.keySet().stream().findFirst().map(it -> it + countOverBudget(now));
   }
@@ -91,13 +91,13 @@ final class RollupGroup {
    * always may. Each higher level needs a fuller token bucket, so the worst xTs cannot starve the
    * others.
    */
-  boolean hasTimeFor(int suspicion, Map<ChainId, Integer> least, Instant now) {
-    var own = suspicion + countOverBudget(now);
+  boolean hasTimeFor(int penaltyLevel, Map<ChainId, Integer> least, Instant now) {
+    var own = penaltyLevel + countOverBudget(now);
     return chains.stream()
         .allMatch(chain -> {
           var steps = own - least.getOrDefault(chain, own);
           return steps <= 0
-              || rollups.get(chain).suspects.holds(Math.min(1, (steps - 1) / 2.0), now);
+              || rollups.get(chain).throttledBudget.holds(Math.min(1, (steps - 1) / 2.0), now);
         });
   }
 
@@ -121,14 +121,16 @@ final class RollupGroup {
     var draft = bases.values().stream().flatMap(base -> base.draft().stream()).toList();
     var draftGas = draft.stream().mapToLong(it -> LegBudget.gasLimitOf(it.transactions())).sum();
     var alive = ready.stream().filter(xt -> xt.stored.expiresAt().getEpochSecond() >= timestamp);
-    var batch = choose(alive.toList(), pace.allowance(time) - draftGas, !draft.isEmpty(), now);
+    var batch = choose(alive.toList(), gasRate.allowance(time) - draftGas, !draft.isEmpty(), now);
     if (batch.xts().isEmpty()) {
       return Optional.empty();
     }
     var dueAt = Collections.min(next.stream().map(NextBlock::dueAt).toList());
     // Policy or prices may have changed since an xT's quote. Defer such xTs without a penalty.
     if (batch.xts().stream().anyMatch(xt -> !xt.meetsPolicy(bases))) {
-      ready.stream().filter(xt -> !xt.meetsPolicy(bases)).forEach(xt -> xt.screenLater(dueAt, now));
+      ready.stream()
+          .filter(xt -> !xt.meetsPolicy(bases))
+          .forEach(xt -> xt.deferSoloSimulation(dueAt, now));
       return plan(ready.stream().filter(xt -> xt.isReady(now)).toList(), slot, now);
     }
     batch.xts().forEach(xt -> xt.sendCallerToTheBack(ready, now));
@@ -146,7 +148,7 @@ final class RollupGroup {
   private boolean comesInTime(ChainId chain, NextBlock next, Slot slot, Instant now) {
     var rollup = rollups.get(chain);
     var left = Duration.between(now, next.votesUntil());
-    var least = pace.minLeadTime(rollup.blockTime());
+    var least = gasRate.minLeadTime(rollup.blockTime());
     if (rollup.draftOf(next.block()).isEmpty()) {
       return left.compareTo(least) >= 0
           || waitsSince.isBefore(next.dueAt().minus(rollup.blockTime()));
@@ -157,15 +159,15 @@ final class RollupGroup {
 
   /** Selects one penalized xT to run alone, or otherwise all unpenalized xTs that fit. */
   private Batch choose(List<PendingXt> ready, long allowance, boolean hasDraft, Instant now) {
-    var struck =
+    var penalized =
         ready.stream()
-            .filter(xt -> xt.strikes > 0 && xt.predecessors.isEmpty())
-            .min(Comparator.comparingInt(xt -> xt.strikes));
-    if (struck.isPresent() && !hasDraft) {
-      return new Batch(List.of(struck.get()), false);
+            .filter(xt -> xt.penalties > 0 && xt.predecessors.isEmpty())
+            .min(Comparator.comparingInt(xt -> xt.penalties));
+    if (penalized.isPresent() && !hasDraft) {
+      return new Batch(List.of(penalized.get()), false);
     }
-    var others = ready.stream().filter(xt -> xt.strikes == 0).toList();
-    var batch = Batch.of(others, strikes, allowance, now);
+    var others = ready.stream().filter(xt -> xt.penalties == 0).toList();
+    var batch = Batch.of(others, penalties, allowance, now);
     var fits = !hasDraft || batch.xts().stream().limit(1).allMatch(xt -> xt.gas <= allowance);
     return fits ? batch : new Batch(List.of(), false);
   }
@@ -176,7 +178,8 @@ final class RollupGroup {
     var seeds = planner.seeds();
     var failed = planner.failed();
     var isLate =
-        now.plus(pace.minLeadTime(blockTime()).dividedBy(2)).isAfter(plan.attempt().votesUntil());
+        now.plus(gasRate.minLeadTime(blockTime()).dividedBy(2))
+            .isAfter(plan.attempt().votesUntil());
     var hasWasted = false;
     for (var xt : plan.xts()) {
       xt.seeds = requireNonNull(seeds.get(xt.id));
@@ -184,12 +187,12 @@ final class RollupGroup {
       var keepsFailing =
           failed.contains(xt.id) && xt.failedInPlan(plan.attempt().dueAt(), isLate, now);
       if (keepsFailing || planner.exceededRoundLimit(xt.id)) {
-        strikes.add(xt, now);
+        penalties.add(xt, now);
         hasWasted = true;
       }
     }
     var bundle = planner.bundle();
-    bundle.ifPresent(_ -> pace.planned(planner.fullBlockGasLimits()));
+    bundle.ifPresent(_ -> gasRate.planned(planner.fullBlockGasLimits()));
     if (bundle.isEmpty() && failed.isEmpty()) {
       // The draft has exhausted a batcher's byte limit, so wait for the next block.
       notBefore = plan.attempt().dueAt();
@@ -198,7 +201,7 @@ final class RollupGroup {
     // that late, so only every second one is abandoned.
     var isGivenUp = isLate && lateInARow % 2 == 0;
     if (hasWasted) {
-      chargeSuspects(plan.attempt().costAt(now), now);
+      chargeThrottled(plan.attempt().costAt(now), now);
     } else if (isGivenUp) {
       ended(new AttemptOutcome.Late(Set.of()), plan.attempt(), plan.xts(), now);
     }
@@ -210,29 +213,29 @@ final class RollupGroup {
     var gas = attempt.draftGas() + Batch.gasOf(xts);
     switch (outcome) {
       case AttemptOutcome.Committed _ -> {
-        pace.grow(attempt, gas, blockTime(), now);
+        gasRate.grow(attempt, gas, blockTime(), now);
         overload.served(xts.size(), now);
         lateInARow = 0;
-        xts.forEach(xt -> recordDemand(xt.suspicion, now.plus(ACTIVE_FOR)));
+        xts.forEach(xt -> recordDemand(xt.penaltyLevel, now.plus(ACTIVE_FOR)));
       }
       case AttemptOutcome.Late(var responsible) -> {
         if (xts.size() > 1) {
-          pace.shrink(attempt, gas);
+          gasRate.shrink(attempt, gas);
         }
         overload.served(0, now);
         notBefore = attempt.dueAt();
         lateInARow++;
-        strikes.late(xts, now);
+        penalties.late(xts, now);
         // A slow machine makes any bundle late, so often no xT is at fault.
         xts.reversed().stream()
             .max(BY_LIKELY_FAULT)
-            .filter(xt -> xt.isHeavy() || xt.strikes > 0 || lateInARow > TOLERATED_LATE_ATTEMPTS)
-            .ifPresent(xt -> strikes.add(xt, now));
+            .filter(xt -> xt.isHeavy() || xt.penalties > 0 || lateInARow > TOLERATED_LATE_ATTEMPTS)
+            .ifPresent(xt -> penalties.add(xt, now));
         charge(xts, responsible, attempt.costAt(now), now);
       }
-      case AttemptOutcome.Spoiled(var culprit, var voters) -> {
-        strikes.add(culprit, xts.stream().takeWhile(xt -> !xt.equals(culprit)).toList(), now);
-        charge(List.of(culprit), voters, attempt.costAt(now), now);
+      case AttemptOutcome.Blamed(var offender, var voters) -> {
+        penalties.add(offender, xts.stream().takeWhile(xt -> !xt.equals(offender)).toList(), now);
+        charge(List.of(offender), voters, attempt.costAt(now), now);
       }
       case AttemptOutcome.Unavailable(var unavailable) -> {
         notBefore = attempt.dueAt();
@@ -251,16 +254,17 @@ final class RollupGroup {
    */
   void charge(List<PendingXt> causes, Set<ChainId> responsible, Duration lost, Instant now) {
 
-    if (causes.stream().allMatch(xt -> xt.suspicion == 0)) {
+    if (causes.stream().allMatch(xt -> xt.penaltyLevel == 0)) {
       (responsible.isEmpty() ? chains : responsible)
           .forEach(it -> rollups.get(it).waste.take(lost, now));
     }
-    if (countOverBudget(now) > 0 || causes.stream().anyMatch(xt -> xt.suspicion + xt.strikes > 0)) {
-      chargeSuspects(lost, now);
+    if (countOverBudget(now) > 0
+        || causes.stream().anyMatch(xt -> xt.penaltyLevel + xt.penalties > 0)) {
+      chargeThrottled(lost, now);
     }
   }
 
-  void chargeSuspects(Duration lost, Instant now) {
-    chains.forEach(chain -> rollups.get(chain).suspects.take(lost, now));
+  void chargeThrottled(Duration lost, Instant now) {
+    chains.forEach(chain -> rollups.get(chain).throttledBudget.take(lost, now));
   }
 }

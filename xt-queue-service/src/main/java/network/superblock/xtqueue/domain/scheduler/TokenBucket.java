@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 
-/** Limits wasted rollup time to a fixed share. See docs/policy/credit.md, "Waste". */
+/** Limits wasted rollup time to a fixed share. See docs/policy/reputation.md, "Waste". */
 final class TokenBucket {
 
   /** The bucket refills at 1/n of the elapsed time. */
@@ -23,7 +23,7 @@ final class TokenBucket {
   void take(Duration waste, Instant now) {
     var missing = Math.clamp(Duration.between(now, fullAt).toMillis(), 0, MILLIS_TO_FILL);
     // Cap the charge, so that a pause of this process does not count as wasted time.
-    var taken = Math.clamp(waste.toMillis(), 0, Attempt.PATIENCE.toMillis());
+    var taken = Math.clamp(waste.toMillis(), 0, Attempt.TIMEOUT.toMillis());
     fullAt = Collections.max(List.of(fullAt, now.plusMillis(missing + taken * PARTS)));
   }
 

@@ -139,8 +139,8 @@ final class XtWindow {
     }
     // Cancellations are read last, so no plan contains both an xT and its replacement.
     if (!byId.isEmpty()) {
-      for (var id : store.toWithdraw(slot.slot())) {
-        find(id).ifPresent(xt -> xt.isWithdrawn = true);
+      for (var id : store.toCancel(slot.slot())) {
+        find(id).ifPresent(xt -> xt.isCancelled = true);
         isOrdered = false;
       }
     }
@@ -174,7 +174,7 @@ final class XtWindow {
     var lane = new Lane(new Quota(rules.maxOffers()), new TreeMap<>());
     slot.chains().forEach(chain -> lane.byChain().put(chain, new Quota(rules.maxPerChain())));
     byRank.stream()
-        .filter(xt -> xt.stored.covered() == covered && !xt.isWithdrawn)
+        .filter(xt -> xt.stored.covered() == covered && !xt.isCancelled)
         .forEach(xt -> lane.take(xt.mayWaitLong() ? Set.of() : xt.chains, xt.stored.caller()));
     lane.byChain()
         .forEach((chain, quota) -> {
@@ -217,7 +217,7 @@ final class XtWindow {
     isOrdered = true;
     var last = new HashMap<Account, PendingXt>();
     for (var xt : byRank) {
-      if (!xt.isWithdrawn) {
+      if (!xt.isCancelled) {
         xt.predecessors =
             xt.accounts.stream().map(last::get).filter(Objects::nonNull).distinct().toList();
         xt.accounts.forEach(account -> last.put(account, xt));

@@ -22,7 +22,7 @@ public record XtEntry(
 
   /** Returns whether the xT counts against the queue's capacity. */
   public boolean isWaiting() {
-    return status instanceof XtStatus.Queued || status instanceof XtStatus.Withdrawing;
+    return status instanceof XtStatus.Queued || status instanceof XtStatus.Cancelling;
   }
 
   /** Returns whether the xT has ended without a commit, or will unless its open offer starts. */
@@ -44,7 +44,7 @@ public record XtEntry(
 
   /** Returns a copy with the new status. A replaced xT ends as replaced, not cancelled. */
   public XtEntry with(XtStatus next) {
-    var named = isReplaced && next instanceof XtStatus.Withdrawn ? new XtStatus.Replaced() : next;
+    var named = isReplaced && next instanceof XtStatus.Cancelled ? new XtStatus.Replaced() : next;
     return new XtEntry(seq, id, constraints, named, offeredIn, isReplaced);
   }
 

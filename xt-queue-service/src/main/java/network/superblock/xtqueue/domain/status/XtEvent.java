@@ -59,7 +59,7 @@ public sealed interface XtEvent {
   record SlotStarted() implements XtEvent {}
 
   /** The user cancels the xT. {@code offered} is true if the xT has an open offer. */
-  record WithdrawalRequested(boolean offered) implements XtEvent {}
+  record CancellationRequested(boolean offered) implements XtEvent {}
 
   /** The queue's simulation shows that the xT would be aborted. It has no open offer. */
   record FailedSimulation(Decision.AbortReason reason) implements XtEvent {}

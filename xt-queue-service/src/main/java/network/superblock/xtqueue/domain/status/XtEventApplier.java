@@ -135,9 +135,9 @@ public final class XtEventApplier {
   }
 
   /** Cancels every loaded xT, at its user's request or because it was replaced. */
-  public XtEventApplier withdrawAll(Instant at) {
+  public XtEventApplier cancelAll(Instant at) {
     for (var id : loaded.keySet()) {
-      apply(id, new XtEvent.WithdrawalRequested(entry(id).offeredIn().isPresent()), at);
+      apply(id, new XtEvent.CancellationRequested(entry(id).offeredIn().isPresent()), at);
     }
     return this;
   }

@@ -5,6 +5,7 @@ import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.vote.Decision;
+import network.superblock.xtqueue.domain.status.XtEvent.CancellationRequested;
 import network.superblock.xtqueue.domain.status.XtEvent.DecidedAs;
 import network.superblock.xtqueue.domain.status.XtEvent.ExpiryPassed;
 import network.superblock.xtqueue.domain.status.XtEvent.FinalizedOnL1;
@@ -15,8 +16,9 @@ import network.superblock.xtqueue.domain.status.XtEvent.RolledBackTo;
 import network.superblock.xtqueue.domain.status.XtEvent.SettledBy;
 import network.superblock.xtqueue.domain.status.XtEvent.SlotStarted;
 import network.superblock.xtqueue.domain.status.XtEvent.StartedAs;
-import network.superblock.xtqueue.domain.status.XtEvent.WithdrawalRequested;
 import network.superblock.xtqueue.domain.status.XtStatus.Aborted;
+import network.superblock.xtqueue.domain.status.XtStatus.Cancelled;
+import network.superblock.xtqueue.domain.status.XtStatus.Cancelling;
 import network.superblock.xtqueue.domain.status.XtStatus.Committed;
 import network.superblock.xtqueue.domain.status.XtStatus.Expired;
 import network.superblock.xtqueue.domain.status.XtStatus.Final;
@@ -26,8 +28,6 @@ import network.superblock.xtqueue.domain.status.XtStatus.Published;
 import network.superblock.xtqueue.domain.status.XtStatus.Queued;
 import network.superblock.xtqueue.domain.status.XtStatus.Settled;
 import network.superblock.xtqueue.domain.status.XtStatus.Started;
-import network.superblock.xtqueue.domain.status.XtStatus.Withdrawing;
-import network.superblock.xtqueue.domain.status.XtStatus.Withdrawn;
 import network.superblock.xtqueue.domain.status.XtStatus.XtBlocks;
 
 /**
@@ -41,10 +41,10 @@ public final class XtLifecycle {
    * The properties of an xT that do not come from Kafka.
    *
    * @param expiresAt the deadline of its binding
-   * @param withdrawn whether a signer or an operator has cancelled it, even while it was running
+   * @param cancelled whether a signer or an operator has cancelled it, even while it was running
    */
   public record XtConstraints(
-      SortedSet<ChainId> participants, Instant expiresAt, boolean withdrawn) {
+      SortedSet<ChainId> participants, Instant expiresAt, boolean cancelled) {
 
     public XtConstraints(SortedSet<ChainId> participants, Instant expiresAt) {
       this(participants, expiresAt, false);
@@ -58,25 +58,23 @@ public final class XtLifecycle {
     var isExpired = !now.isBefore(constraints.expiresAt());
     return switch (new When(status, event)) {
       case When(Queued s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
-      case When(Withdrawing s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
+      case When(Cancelling s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
       // The aborted xT was resubmitted, but a Postgres restore lost the resubmission.
       case When(Aborted _, StartedAs e) -> new Started(1, e.instance());
-      case When(Queued s, WithdrawalRequested e) ->
-          e.offered() ? new Withdrawing(s.attempts()) : new Withdrawn();
+      case When(Queued s, CancellationRequested e) ->
+          e.offered() ? new Cancelling(s.attempts()) : new Cancelled();
       case When(Queued _, XtEvent.FailedSimulation e) -> new Aborted(e.reason());
-      case When(Withdrawing _, SlotStarted _) -> new Withdrawn();
+      case When(Cancelling _, SlotStarted _) -> new Cancelled();
       case When(Queued _, SlotStarted _) when isExpired -> new Expired();
       case When(Queued _, ExpiryPassed e) when !e.offered() && isExpired -> new Expired();
 
       case When(Started s, XtEvent.PutOff e) when e.instance().equals(s.instance()) ->
-          constraints.withdrawn()
-              ? new Withdrawing(s.attempts() - 1)
-              : new Queued(s.attempts() - 1);
+          constraints.cancelled() ? new Cancelling(s.attempts() - 1) : new Queued(s.attempts() - 1);
       case When(Started s, DecidedAs e) when e.instance().equals(s.instance()) ->
           switch (e.decision()) {
             case Decision.Commit _ -> new Committed(XtBlocks.none(s.instance()));
             case Decision.Abort(var reason, _) when !reason.mayRunAgain() -> new Aborted(reason);
-            case Decision.Abort _ when constraints.withdrawn() -> new Withdrawn();
+            case Decision.Abort _ when constraints.cancelled() -> new Cancelled();
             case Decision.Abort _ when isExpired -> new Expired();
             case Decision.Abort _ -> new Queued(s.attempts());
           };
@@ -135,7 +133,7 @@ public final class XtLifecycle {
           When(_, RolledBackTo _),
           When(_, SlotStarted _),
           When(_, XtEvent.FailedSimulation _),
-          When(_, WithdrawalRequested _),
+          When(_, CancellationRequested _),
           When(_, ExpiryPassed _) ->
           status;
     };

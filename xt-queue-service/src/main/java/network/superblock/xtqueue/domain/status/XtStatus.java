@@ -22,7 +22,7 @@ public sealed interface XtStatus {
   record Queued(int attempts) implements XtStatus {}
 
   /** The user has cancelled the xT, but the publisher may still start its offer in this slot. */
-  record Withdrawing(int attempts) implements XtStatus {}
+  record Cancelling(int attempts) implements XtStatus {}
 
   /** The xT's rollups are voting on it. */
   record Started(int attempts, InstanceId instance) implements XtStatus {}
@@ -85,7 +85,7 @@ public sealed interface XtStatus {
 
   record Expired() implements XtStatus {}
 
-  record Withdrawn() implements XtStatus {}
+  record Cancelled() implements XtStatus {}
 
   /** Another xT with a higher tip has taken one of this xT's nonces. */
   record Replaced() implements XtStatus {}
@@ -94,7 +94,7 @@ public sealed interface XtStatus {
   default StatusName statusName() {
     return switch (this) {
       case Queued _ -> StatusName.QUEUED;
-      case Withdrawing _ -> StatusName.WITHDRAWING;
+      case Cancelling _ -> StatusName.CANCELLING;
       case Started _ -> StatusName.STARTED;
       case Committed _ -> StatusName.COMMITTED;
       case Included _ -> StatusName.INCLUDED;
@@ -104,7 +104,7 @@ public sealed interface XtStatus {
       case Broken _ -> StatusName.BROKEN;
       case Aborted _ -> StatusName.ABORTED;
       case Expired _ -> StatusName.EXPIRED;
-      case Withdrawn _ -> StatusName.WITHDRAWN;
+      case Cancelled _ -> StatusName.CANCELLED;
       case Replaced _ -> StatusName.REPLACED;
     };
   }

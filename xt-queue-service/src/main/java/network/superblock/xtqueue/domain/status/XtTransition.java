@@ -8,7 +8,7 @@ public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
   /** Names the new status, or the way in which the xT returned to an earlier one. */
   public String name() {
     if (event instanceof XtEvent.PutOff) {
-      return "PUT_OFF";
+      return "DEFERRED";
     }
     if (xt.status() instanceof XtStatus.Queued) {
       return "REQUEUED";

@@ -15,7 +15,9 @@ import network.superblock.protocol.queue.AccountStates;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An xT with nonce 1 waits for the xT with nonce 0. See docs/policy/credit.md, "Reputation". */
+/**
+ * An xT with nonce 1 waits for the xT with nonce 0. See docs/policy/reputation.md, "Reputation".
+ */
 class NonceBookTest {
 
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
@@ -32,11 +34,15 @@ class NonceBookTest {
     "STARTED, true, false, 0, held back",
     "COMMITTED, false, true, 0, covered",
     "COMMITTED, true, false, 0, held back",
-    "COMMITTED, true, false, 1, screened",
-    "COMMITTED, true, true, 2, screened"
+    "COMMITTED, true, false, 1, solo",
+    "COMMITTED, true, true, 2, solo"
   })
   void onlyACoveredXtFollowsOneThatIsInNoBlock(
-      NonceBook.Stage stage, boolean isFirstCovered, boolean hasCredit, long next, String result) {
+      NonceBook.Stage stage,
+      boolean isFirstCovered,
+      boolean hasReputation,
+      long next,
+      String result) {
     var ready = new Clearance.Ready(isFirstCovered);
     var first =
         new NonceBook.HeldNonce(ACCOUNT, 0, FIRST, Wei.ZERO, Wei.ZERO, stage, ready, 0, false);
@@ -45,11 +51,12 @@ class NonceBookTest {
         new AccountStates(Map.of(), Map.of(ACCOUNT, new AccountStates.State(next, Wei.ZERO)));
 
     var clearance =
-        new NonceBook(List.of(first), List.of()).clear(SECOND, uses, hasCredit, accounts, NOW, NOW);
+        new NonceBook(List.of(first), List.of())
+            .clear(SECOND, uses, hasReputation, accounts, NOW, NOW);
 
     assertThat(
             switch (clearance) {
-              case Clearance.Ready(var covered) -> covered ? "covered" : "screened";
+              case Clearance.Ready(var covered) -> covered ? "covered" : "solo";
               case Clearance.HeldBack _ -> "held back";
             })
         .isEqualTo(result);

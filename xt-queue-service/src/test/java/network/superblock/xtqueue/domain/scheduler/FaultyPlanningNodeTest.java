@@ -82,7 +82,7 @@ class FaultyPlanningNodeTest {
         switch (task) {
           case PlanningTask.Announce(var chain) -> chain.equals(C);
           case PlanningTask.Plan(var it) -> !Collections.disjoint(withC, it.seeds().keySet());
-          case PlanningTask.Screen it -> withC.contains(it.xt().id());
+          case PlanningTask.SoloSimulation it -> withC.contains(it.xt().id());
         };
     var isRound = !(task instanceof PlanningTask.Announce);
     var askedAt = scene.now;

@@ -29,8 +29,8 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.mailbox.CoordinatorCost;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
-import network.superblock.protocol.message.XtWithdrawal;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.LegPolicy;
@@ -58,31 +58,31 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void aHaltWithdrawsAnOfferOnceAndSoDoesANewLeader() {
+  void aHaltCancelsAnOfferOnceAndSoDoesANewLeader() {
     var xt = scene.submit(GOOD, ASKING);
     var offer = scene.offer();
-    var withdrawal = new XtWithdrawal(offer.slot(), xt);
+    var cancellation = new XtCancellation(offer.slot(), xt);
     scene.traffic = XtTraffic.HALTED;
 
     scene.settle();
     scene.settle();
-    assertThat(scene.written).containsExactly(offer, withdrawal);
+    assertThat(scene.written).containsExactly(offer, cancellation);
 
     scene.takeOver();
     scene.settle();
-    assertThat(scene.written).containsExactly(offer, withdrawal, withdrawal);
+    assertThat(scene.written).containsExactly(offer, cancellation, cancellation);
   }
 
   @Test
-  void theOthersOfAWithdrawnOfferArePlannedAgainAtOnce() {
+  void theOthersOfACancelledOfferArePlannedAgainAtOnce() {
     var gone = scene.submit(GOOD, ASKING);
     var other = scene.submit(GOOD, ASKING);
     var first = scene.offer();
 
-    scene.withdrawn.add(gone);
+    scene.cancelled.add(gone);
 
     assertThat(scene.offer().bundle().ids()).containsExactly(other);
-    assertThat(scene.written.get(1)).isEqualTo(new XtWithdrawal(first.slot(), gone));
+    assertThat(scene.written.get(1)).isEqualTo(new XtCancellation(first.slot(), gone));
   }
 
   @Test
@@ -135,7 +135,7 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void anUnderpricedXtWaitsWithoutATurnOrAStrikeUntilTheBaseFeeFalls() {
+  void anUnderpricedXtWaitsWithoutAnAttemptOrAPenaltyUntilTheBaseFeeFalls() {
     var cheap = scene.submit(GOOD, ToyRollups.Kind.CHEAP);
     scene.prepared.add(cheap);
     scene.rollups.baseFee = Wei.of(15);
@@ -181,7 +181,7 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void anXtThatIsUnderpricedOnlyInABlockGetsAStrike() {
+  void anXtThatIsUnderpricedOnlyInABlockGetsAPenalty() {
     var cheat = scene.submit(GOOD, ToyRollups.Kind.CHEAP);
     var honest = scene.submit(GOOD, ASKING);
 
@@ -272,27 +272,27 @@ class OfferSchedulerTest {
 
   @Test
   void anXtThatLeavesAFreshPlanRunsAloneAndFirstInABlock() {
-    var suspect = scene.submit(GOOD, ASKING);
+    var throttled = scene.submit(GOOD, ASKING);
     var other = scene.submit(GOOD, ASKING);
     var first = scene.offer();
-    scene.refuse(first, EXECUTION_FAILED, suspect);
+    scene.refuse(first, EXECUTION_FAILED, throttled);
     scene.nextBlock();
 
     var alone = scene.offer();
-    assertThat(alone.bundle().ids()).containsExactly(suspect);
+    assertThat(alone.bundle().ids()).containsExactly(throttled);
 
     scene.refuse(alone, RECOVERING);
     scene.nextBlock();
-    scene.withdrawn.add(suspect);
+    scene.cancelled.add(throttled);
     assertThat(scene.offer().bundle().ids()).containsExactly(other);
   }
 
   @Test
-  void aSuspectDoesNotRunBehindADraft() {
+  void aThrottledXtDoesNotRunBehindADraft() {
     scene.submit(GOOD, ASKING);
     scene.commit(scene.offer());
-    var suspect = scene.submit(NEWCOMER, ASKING);
-    scene.refuse(scene.offer(), EXECUTION_FAILED, suspect);
+    var throttled = scene.submit(NEWCOMER, ASKING);
+    scene.refuse(scene.offer(), EXECUTION_FAILED, throttled);
     assertThat(scene.settle()).isEmpty();
     var other = scene.submit(GOOD, ASKING);
 
@@ -304,11 +304,11 @@ class OfferSchedulerTest {
     scene.nextBlock();
     scene.nextSlot();
     scene.submit(GOOD, ASKING);
-    assertThat(scene.offer().bundle().ids()).containsExactly(suspect);
+    assertThat(scene.offer().bundle().ids()).containsExactly(throttled);
   }
 
   @Test
-  void theAllowanceFollowsThePaceAndShrinksAfterALoss() {
+  void theAllowanceFollowsTheGasRateAndShrinksAfterALoss() {
     IntStream.range(0, 100).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
     var first = scene.offer();
     assertThat(first.bundle().size()).isEqualTo(12);
@@ -427,7 +427,7 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void twoPlansThatMissTheirBlockMakeNoSuspect() {
+  void twoPlansThatMissTheirBlockThrottleNoXt() {
     scene.submit(GOOD, ASKING);
     scene.submit(GOOD, ASKING);
     for (var i = 0; i < 2; i++) {
@@ -592,21 +592,21 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void aWithdrawalIsWrittenAgainAfterAFailedWrite() {
+  void aCancellationIsWrittenAgainAfterAFailedWrite() {
     var xt = scene.submit(GOOD, ASKING);
     var offer = scene.offer();
-    scene.withdrawn.add(xt);
+    scene.cancelled.add(xt);
     scene.settle();
 
     scene.scheduler.writeFailed();
     scene.settle();
 
-    var withdrawal = new XtWithdrawal(offer.slot(), xt);
-    assertThat(scene.written).containsExactly(offer, withdrawal, withdrawal);
+    var cancellation = new XtCancellation(offer.slot(), xt);
+    assertThat(scene.written).containsExactly(offer, cancellation, cancellation);
   }
 
   @Test
-  void newcomersFillOnlyTheirOwnPlacesInTheWindowAndAWithdrawnOneFreesItsPlace() {
+  void newcomersFillOnlyTheirOwnPlacesInTheWindowAndACancelledOneFreesItsPlace() {
     scene.down.add(B);
     var newcomers = Stream.generate(() -> scene.submit(NEWCOMER, ASKING)).limit(300).toList();
     scene.settle();
@@ -614,7 +614,7 @@ class OfferSchedulerTest {
     scene.settle();
     assertThat(scene.marked).hasSize(257).contains(covered);
 
-    scene.withdrawn.add(newcomers.getFirst());
+    scene.cancelled.add(newcomers.getFirst());
     scene.settle();
     scene.settle();
     assertThat(scene.marked).hasSize(258);

@@ -68,9 +68,9 @@ final class SchedulerScene implements OfferScheduler.Store {
 
   final Set<XtId> marked = new HashSet<>();
   final List<XtId> aborted = new ArrayList<>();
-  final List<XtId> screened = new ArrayList<>();
+  final List<XtId> simulatedSolo = new ArrayList<>();
   final Set<XtId> prepared = new HashSet<>();
-  final List<XtId> withdrawn = new ArrayList<>();
+  final List<XtId> cancelled = new ArrayList<>();
   final List<ProtocolMessage> written = new ArrayList<>();
 
   /** These rollups give no answer. */
@@ -87,7 +87,7 @@ final class SchedulerScene implements OfferScheduler.Store {
   OfferScheduler scheduler;
 
   // The xTs that are submitted from now on get this credit, and rank as if they had come earlier.
-  long creditOfCovered = 10_000_000;
+  long reputationOfCovered = 10_000_000;
   Duration headStart = Duration.ZERO;
 
   /** The xTs that are submitted from now on expire after this time. */
@@ -135,7 +135,7 @@ final class SchedulerScene implements OfferScheduler.Store {
   private XtId submit(boolean covered, XtRequest xt, int signer) {
     var address = Address.fromHex("%040x".formatted(signer));
     var rank = now.minus(headStart).toEpochMilli() * 1000 + waiting.size();
-    var credit = covered ? creditOfCovered : 0;
+    var reputation = covered ? reputationOfCovered : 0;
     waiting.put(
         xt.id(),
         new WindowXt(
@@ -146,7 +146,7 @@ final class SchedulerScene implements OfferScheduler.Store {
             List.of(address),
             CallerName.parse(caller.orElse(address.toString())),
             covered,
-            credit,
+            reputation,
             true));
     return xt.id();
   }
@@ -209,8 +209,8 @@ final class SchedulerScene implements OfferScheduler.Store {
         now = now.plus(timeOfAPlan);
         scheduler.finished(task, now);
       }
-      case PlanningTask.Screen(var xt, var planner, _) -> {
-        screened.add(xt.id());
+      case PlanningTask.SoloSimulation(var xt, var planner, _) -> {
+        simulatedSolo.add(xt.id());
         rollups.run(xt.id(), planner);
         scheduler.finished(task, now);
       }
@@ -287,8 +287,8 @@ final class SchedulerScene implements OfferScheduler.Store {
   }
 
   @Override
-  public List<XtId> toWithdraw(Slot open) {
-    return withdrawn;
+  public List<XtId> toCancel(Slot open) {
+    return cancelled;
   }
 
   @Override

@@ -26,7 +26,7 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.XtOffer;
 import org.junit.jupiter.api.Test;
 
-/** The rules of docs/policy/order.md, "Attempts", and docs/policy/credit.md, "Waste". */
+/** The rules of docs/policy/order.md, "Attempts", and docs/policy/reputation.md, "Waste". */
 class WasteTest {
 
   private final SchedulerScene scene = new SchedulerScene();
@@ -118,21 +118,21 @@ class WasteTest {
   }
 
   @Test
-  void keysWithLittleCreditSpoilOnlyAFewBundlesOfThoseWithMore() {
+  void keysWithLittleReputationGriefOnlyAFewBundlesOfThoseWithMore() {
     var hostile = new HashSet<XtId>();
     var commits = 0;
     scene.submit(GOOD, ASKING);
     for (var block = 0; block < 120; block++) {
-      scene.creditOfCovered = 5_000;
+      scene.reputationOfCovered = 5_000;
       scene.headStart = Duration.ofMinutes(5);
       IntStream.range(0, 2).forEach(_ -> hostile.add(scene.submit(GOOD, ASKING, 25_000, B)));
-      scene.creditOfCovered = 1_000_000;
+      scene.reputationOfCovered = 1_000_000;
       scene.headStart = Duration.ZERO;
       for (var offer : scene.settle()) {
         scene.pass(900);
-        var culprit = offer.bundle().ids().stream().filter(hostile::contains).findFirst();
-        if (culprit.isPresent()) {
-          scene.refuse(offer, EXECUTION_FAILED, culprit.get());
+        var offender = offer.bundle().ids().stream().filter(hostile::contains).findFirst();
+        if (offender.isPresent()) {
+          scene.refuse(offer, EXECUTION_FAILED, offender.get());
         } else {
           scene.commit(offer);
           scene.submit(GOOD, ASKING);
@@ -146,17 +146,17 @@ class WasteTest {
   }
 
   @Test
-  void keysWithLittleCreditWithdrawOnlyAFewBundlesOfThoseWithMore() {
+  void keysWithLittleReputationCancelOnlyAFewBundlesOfThoseWithMore() {
     scene.submit(GOOD, ASKING);
     var commits = 0;
     for (var block = 0; block < 120; block++) {
-      scene.creditOfCovered = 5_000;
+      scene.reputationOfCovered = 5_000;
       var hostile = scene.submit(GOOD, ASKING, 25_000, B);
-      scene.creditOfCovered = 1_000_000;
+      scene.reputationOfCovered = 1_000_000;
       for (var offer : scene.settle()) {
         scene.pass(900);
         if (offer.bundle().ids().contains(hostile)) {
-          scene.withdrawn.add(hostile);
+          scene.cancelled.add(hostile);
           scene.nextTasks().forEach(scene::run);
         } else {
           scene.commit(offer);
@@ -164,7 +164,7 @@ class WasteTest {
           commits++;
         }
       }
-      scene.withdrawn.add(hostile);
+      scene.cancelled.add(hostile);
       scene.nextBlock();
     }
 

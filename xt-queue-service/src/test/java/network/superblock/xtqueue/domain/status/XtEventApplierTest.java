@@ -120,7 +120,7 @@ class XtEventApplierTest {
 
   @ParameterizedTest
   @MethodSource("ordersWithARewind")
-  void anXtIsFinalOnlyOnceItsOpRollupHasFinalizedTheBlockThatPutItBack(
+  void anXtIsFinalOnlyOnceItsOpRollupHasFinalizedTheBlockThatRestoredIt(
       List<ProtocolMessage> interleaving) {
     interleaving.forEach(record -> fold(List.of(record)));
     fold(List.of(accepted(A), finalized(7)));

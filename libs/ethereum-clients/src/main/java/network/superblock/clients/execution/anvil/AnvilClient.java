@@ -19,12 +19,12 @@ import network.superblock.clients.execution.BuildResult.Refused;
 import network.superblock.clients.execution.BuildResult.StaleParent;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.MempoolSection;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
 import network.superblock.clients.execution.PayloadStatus.Invalid;
 import network.superblock.clients.execution.PayloadStatus.Syncing;
 import network.superblock.clients.execution.PayloadStatus.Valid;
-import network.superblock.clients.execution.PoolPart;
 import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.clients.execution.rpc.BlockSimulation;
 import network.superblock.clients.execution.rpc.EthereumRpc;
@@ -185,7 +185,7 @@ public final class AnvilClient implements ExecutionClient {
   @Override
   public synchronized BuildResult build(
       BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {
-    return build(attributes, top, PoolPart.of(mempool.transactions(), top, admitted).raw());
+    return build(attributes, top, MempoolSection.of(mempool.transactions(), top, admitted).raw());
   }
 
   /** Builds a block from {@code top} and the valid transactions of {@code pool}. */
@@ -433,7 +433,7 @@ public final class AnvilClient implements ExecutionClient {
 
   @Override
   public synchronized void submit(Bytes transaction) {
-    PoolPart.requireNoBlobs(transaction);
+    MempoolSection.requireNoBlobs(transaction);
     if (decoder.decode(transaction) instanceof TransactionDecoding.Refused refused) {
       throw JsonRpcException.refused(refused.message());
     }

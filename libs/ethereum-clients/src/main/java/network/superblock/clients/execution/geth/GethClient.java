@@ -11,12 +11,12 @@ import network.superblock.clients.execution.BuildResult.StaleParent;
 import network.superblock.clients.execution.CallSummary;
 import network.superblock.clients.execution.DaLimit;
 import network.superblock.clients.execution.ExecutionClient;
+import network.superblock.clients.execution.MempoolSection;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
 import network.superblock.clients.execution.PayloadStatus.Invalid;
 import network.superblock.clients.execution.PayloadStatus.Syncing;
 import network.superblock.clients.execution.PayloadStatus.Valid;
-import network.superblock.clients.execution.PoolPart;
 import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.clients.execution.engine.EngineApi;
 import network.superblock.clients.execution.engine.ExecutionPayloadV3;
@@ -332,7 +332,7 @@ public final class GethClient implements ExecutionClient {
 
   @Override
   public void submit(Bytes transaction) {
-    PoolPart.requireNoBlobs(transaction);
+    MempoolSection.requireNoBlobs(transaction);
     rpc.forward("eth_sendRawTransaction", transaction.toString());
   }
 }

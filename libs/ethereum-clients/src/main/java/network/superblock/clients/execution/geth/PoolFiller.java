@@ -12,9 +12,9 @@ import network.superblock.clients.execution.BuildResult.Built;
 import network.superblock.clients.execution.BuildResult.Cause;
 import network.superblock.clients.execution.BuildResult.Refused;
 import network.superblock.clients.execution.DaLimit;
+import network.superblock.clients.execution.MempoolSection;
 import network.superblock.clients.execution.Payload;
 import network.superblock.clients.execution.PayloadStatus;
-import network.superblock.clients.execution.PoolPart;
 import network.superblock.clients.execution.PoolTransaction;
 import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.ethereum.Bytes;
@@ -48,7 +48,7 @@ public final class PoolFiller {
   private final Function<Payload, PayloadStatus> execute;
 
   /** The result of a block build, and the mempool transactions that it used. */
-  private record Filled(BuildResult result, PoolPart pool) {}
+  private record Filled(BuildResult result, MempoolSection pool) {}
 
   /**
    * Prepares to fill one block.
@@ -79,7 +79,7 @@ public final class PoolFiller {
    */
   public BuildResult fromMempool(
       Built own, List<Bytes> chosen, Predicate<PoolTransaction> admitted) {
-    var pool = PoolPart.of(chosen, top, admitted);
+    var pool = MempoolSection.of(chosen, top, admitted);
     if (top.isEmpty() && pool.transactions().size() == chosen.size()) {
       return own;
     }
@@ -91,11 +91,11 @@ public final class PoolFiller {
 
   /** Builds the top, followed by as many of these transactions as the client accepts. */
   public BuildResult fromList(List<Bytes> offered) {
-    return fill(PoolPart.of(offered, top, _ -> true), offered.size()).result();
+    return fill(MempoolSection.of(offered, top, _ -> true), offered.size()).result();
   }
 
   /** Fills the gas freed by excluded transactions with transactions of other senders. */
-  private Built refill(Built built, PoolPart pool, Predicate<PoolTransaction> admitted) {
+  private Built refill(Built built, MempoolSection pool, Predicate<PoolTransaction> admitted) {
     // Also exclude the top's senders, whose nonces or funds the top may have used.
     var leftOut = new HashSet<>(pool.excluded());
     top.forEach(raw -> TransactionSender.of(raw).ifPresent(leftOut::add));
@@ -114,7 +114,7 @@ public final class PoolFiller {
   }
 
   /** Builds a block of the top and as many of the mempool transactions as geth accepts. */
-  private Filled fill(PoolPart offered, int mempool) {
+  private Filled fill(MempoolSection offered, int mempool) {
     var pool = offered;
     for (var leftOut = 1; ; leftOut++) {
       var transactions = new ArrayList<>(top);
@@ -129,23 +129,24 @@ public final class PoolFiller {
       if (!(result instanceof Refused refused)) {
         return new Filled(result, pool);
       }
-      var rest = withoutCulprit(pool, refused, leftOut > 2 * MAX_SENDER_REBUILDS, mempool);
+      var rest = withoutOffender(pool, refused, leftOut > 2 * MAX_SENDER_REBUILDS, mempool);
       // No mempool transaction could be removed, so the rejected transaction is in the top.
       if (rest.transactions().size() == pool.transactions().size()) {
         return new Filled(result, pool);
       }
-      pool = leftOut == MAX_SENDER_REBUILDS ? screened(rest) : rest;
+      pool = leftOut == MAX_SENDER_REBUILDS ? filtered(rest) : rest;
     }
   }
 
-  private PoolPart screened(PoolPart pool) {
+  private MempoolSection filtered(MempoolSection pool) {
     return build.apply(top) instanceof Built(var topOnly)
             && execute.apply(topOnly) instanceof PayloadStatus.Valid
-        ? SenderScreen.screen(rpc, pool, topOnly.header())
+        ? SenderFilter.filter(rpc, pool, topOnly.header())
         : pool;
   }
 
-  private PoolPart withoutCulprit(PoolPart pool, Refused refused, boolean truncate, int mempool) {
+  private MempoolSection withoutOffender(
+      MempoolSection pool, Refused refused, boolean truncate, int mempool) {
     if (refused.cause() == Cause.BLOCK_FULL) {
       return shortened(pool, refused, mempool);
     }
@@ -160,7 +161,7 @@ public final class PoolFiller {
    * the whole block's gas, so that it never fits after a top and never pays. Its sender is
    * excluded, and the freed gas goes to others.
    */
-  private PoolPart shortened(PoolPart pool, Refused refused, int mempool) {
+  private MempoolSection shortened(MempoolSection pool, Refused refused, int mempool) {
     var raw = pool.raw();
     if (refused.transaction().isPresent()) {
       var named = refused.transaction().get();

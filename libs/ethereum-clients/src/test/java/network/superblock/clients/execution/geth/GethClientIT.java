@@ -65,7 +65,7 @@ import org.web3j.crypto.Sign;
 @Tag("acceptance")
 class GethClientIT extends ExecutionClientContract {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final InstantSource CLOCK = InstantSource.system();
 
   /** The genesis names address zero for deposits. This code logs its input as a DepositEvent. */
@@ -201,7 +201,7 @@ class GethClientIT extends ExecutionClientContract {
   /** These cost nothing: one sender's wait behind a gap, and the other's fee cap is too low. */
   @Test
   void readsNoCalldataOfTransactionsThatNoBlockCanHold() {
-    var rpc = new JsonRpcClient(geth().node().rpc(), PATIENCE, 1 << 20, CallGuard.NONE);
+    var rpc = new JsonRpcClient(geth().node().rpc(), TIMEOUT, 1 << 20, CallGuard.NONE);
     var frugal = new GethClient(engine(geth(), token(geth())), rpc, CHAIN);
     var top = node.pay(BOB, ALICE.address()).raw();
     var honest = node.pay(CAROL, ALICE.address()).raw();
@@ -213,7 +213,7 @@ class GethClientIT extends ExecutionClientContract {
       }
       burners(BOB).forEach(each -> client.submit(each.raw()));
       client.submit(honest);
-      await().atMost(PATIENCE).until(() -> pending() == 16);
+      await().atMost(TIMEOUT).until(() -> pending() == 16);
       assertThat(built(client.build(next(), List.of(), _ -> true)).block().transactions())
           .as("geth's own choice")
           .doesNotContain(honest);
@@ -240,7 +240,7 @@ class GethClientIT extends ExecutionClientContract {
     var cheap = SignedTransaction.sign(body, CAROL, CHAIN).raw();
     try {
       client.submit(cheap);
-      await().atMost(PATIENCE).until(() -> client.mempoolNonces(CAROL.address()).size() == 1);
+      await().atMost(TIMEOUT).until(() -> client.mempoolNonces(CAROL.address()).size() == 1);
 
       assertThat(built(client.build(next(), List.of(), _ -> true)).block().transactions())
           .contains(cheap);
@@ -255,7 +255,7 @@ class GethClientIT extends ExecutionClientContract {
         TestNodes.client(
             geth().node().rpc(),
             chain -> chain.proceed(chain.request().newBuilder().header("Host", "geth-1").build()),
-            PATIENCE);
+            TIMEOUT);
 
     assertThatThrownBy(() -> byName.call("eth_chainId"))
         .hasMessageContainingAll("HTTP status 403: invalid host specified", "--http.vhosts");
@@ -284,7 +284,7 @@ class GethClientIT extends ExecutionClientContract {
     try {
       burners.forEach(each -> client.submit(each.raw()));
       client.submit(honest.raw());
-      await().atMost(PATIENCE).until(() -> pending() == burners.size() + 1);
+      await().atMost(TIMEOUT).until(() -> pending() == burners.size() + 1);
       assertThat(built(client.build(next(), List.of(), _ -> true)).block().transactions())
           .as("geth's own choice")
           .doesNotContain(honest.raw());

@@ -55,7 +55,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("acceptance")
 class OpClientIT {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Address STRANGER = Address.fromHex("ab".repeat(20));
   private static final Bytes INVALID_OPCODE = Bytes.fromHex("fe");
 
@@ -66,7 +66,7 @@ class OpClientIT {
   @AfterEach
   void mineTheMempool() {
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .until(() -> {
@@ -187,7 +187,7 @@ class OpClientIT {
       submit(hostile, wanted);
       var attributes =
           await()
-              .atMost(PATIENCE)
+              .atMost(TIMEOUT)
               .until(this::planAndWait, it -> ownChoice(it).equals(List.of(hostile, wanted)));
 
       var block = built(client.build(attributes, List.of(top), _ -> true));
@@ -314,7 +314,7 @@ class OpClientIT {
   /** The client reads its mempool in the background, so a build may come before it has. */
   private Payload eventually(Bytes wanted, Supplier<BuildResult> build) {
     return await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() -> built(build.get()), block -> signedIn(block).contains(wanted));
   }
 
@@ -337,7 +337,7 @@ class OpClientIT {
 
   private void submit(Bytes... transactions) {
     List.of(transactions).forEach(client::submit);
-    await().atMost(PATIENCE).until(() -> pending() == transactions.length);
+    await().atMost(TIMEOUT).until(() -> pending() == transactions.length);
   }
 
   private long pending() {

@@ -55,7 +55,7 @@ import org.junit.jupiter.api.Timeout;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class OpRethContract {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Address STRANGER = Address.fromHex("ab".repeat(20));
 
   /**
@@ -77,7 +77,7 @@ abstract class OpRethContract {
   void start() {
     node = TestOpNode.start(OpChainOptions.of(CHAIN.value()).client(program()));
     var between = inBetween();
-    rpc = TestNodes.client(node.chain().client().node().rpc(), between, PATIENCE);
+    rpc = TestNodes.client(node.chain().client().node().rpc(), between, TIMEOUT);
     client = through(between);
     users = new TestClient(client, node.chain().client().node(), () -> {});
     node.seal(built(client.build(node.plan(), List.of())));
@@ -228,7 +228,7 @@ abstract class OpRethContract {
     assertThat(Hex.hash(client.read("eth_getBlockByNumber", "pending", false).get("hash")))
         .isEqualTo(client.head().hash());
     await()
-        .atMost(PATIENCE)
+        .atMost(TIMEOUT)
         .until(() ->
             Hex.quantity(
                     client.read("eth_getTransactionCount", DAVE.address().toString(), "pending"))
@@ -261,8 +261,8 @@ abstract class OpRethContract {
     var real = node.chain().client();
     var token = EngineToken.of(real.jwtSecret(), InstantSource.system());
     var engine =
-        new JsonRpcClient(real.engine(), PATIENCE, 64 << 20, TestNodes.guard(), token, between);
-    return new OpClient(engine, TestNodes.client(real.node().rpc(), between, PATIENCE), CHAIN);
+        new JsonRpcClient(real.engine(), TIMEOUT, 64 << 20, TestNodes.guard(), token, between);
+    return new OpClient(engine, TestNodes.client(real.node().rpc(), between, TIMEOUT), CHAIN);
   }
 
   private Payload executed(BlockAttributes attributes, Bytes... transactions) {

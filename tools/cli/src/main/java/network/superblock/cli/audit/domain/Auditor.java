@@ -78,7 +78,7 @@ public final class Auditor {
     }
   }
 
-  private final Duration patience;
+  private final Duration lagTimeout;
   private final SortedMap<ChainId, Rollup> rollups = new TreeMap<>();
   private final SortedSet<ChainId> withNode = new TreeSet<>();
   private final SortedMap<ChainPair, List<Observation>> ofPairs = new TreeMap<>();
@@ -87,10 +87,10 @@ public final class Auditor {
   /**
    * Starts an audit.
    *
-   * @param patience how long a rollup may take to include an xT that its partner has executed
+   * @param lagTimeout how long a rollup may take to include an xT that its partner has executed
    */
-  public Auditor(Duration patience) {
-    this.patience = patience;
+  public Auditor(Duration lagTimeout) {
+    this.lagTimeout = lagTimeout;
   }
 
   /** Records a rollup's registry entry. Must precede all other calls for that rollup. */
@@ -209,7 +209,7 @@ public final class Auditor {
       try {
         var one = side(pair.first(), pair.second(), tips);
         var other = side(pair.second(), pair.first(), tips);
-        ofPairs.put(pair, new PairCheck(one, other, times, patience).run());
+        ofPairs.put(pair, new PairCheck(one, other, times, lagTimeout).run());
       } catch (NodeReadException e) {
         found.add(new Observation(Kind.UNREAD, String.valueOf(e.getMessage())));
       }
@@ -218,7 +218,7 @@ public final class Auditor {
     rollups.forEach((chain, rollup) -> {
       var tip = tips.get(chain);
       if (tip != null && l1.isPresent()) {
-        rollup.ofHeads = rollup.heads.report(tip, l1.get(), patience);
+        rollup.ofHeads = rollup.heads.report(tip, l1.get(), lagTimeout);
       }
       if (tip != null && rollup.isActive && tip.plus(ROLLUP_STALL_THRESHOLD).isBefore(now)) {
         found.add(stalled("The newest block of rollup " + chain, tip));
@@ -331,7 +331,7 @@ public final class Auditor {
 
   private static Observation stalled(String block, Instant time) {
     return new Observation(
-        Kind.STANDS_STILL,
+        Kind.STALLED,
         "%s is from %s. Either the chain or its node is stalled.".formatted(block, time));
   }
 

@@ -176,12 +176,13 @@ final class HeadChecks {
    * @param tip the timestamp of the chain's latest block
    * @param l1 the timestamp of L1's finalized block
    */
-  List<Observation> report(Instant tip, Instant l1, Duration patience) {
+  List<Observation> report(Instant tip, Instant l1, Duration lagTimeout) {
     var found = new ArrayList<Observation>();
     // A head predates its superblock, so a chain well past the publication time must have it.
-    var beyond = waiting.stream().filter(head -> tip.isAfter(head.publishedAt().plus(patience)));
+    var beyond = waiting.stream().filter(head -> tip.isAfter(head.publishedAt().plus(lagTimeout)));
     Stream.concat(offChain.stream(), beyond.limit(MAX_FAULTS))
-        .forEach(head -> found.add(offChain(head, l1.isBefore(head.publishedAt().plus(patience)))));
+        .forEach(
+            head -> found.add(offChain(head, l1.isBefore(head.publishedAt().plus(lagTimeout)))));
     for (var head : wrongRoots) {
       found.add(
           new Observation(
@@ -197,7 +198,7 @@ final class HeadChecks {
                     Kind.NO_ROOTS,
                     "The sequencer has signed no roots for %s.".formatted(head.text()))));
     waiting.stream()
-        .filter(head -> !tip.isAfter(head.publishedAt().plus(patience)))
+        .filter(head -> !tip.isAfter(head.publishedAt().plus(lagTimeout)))
         .findFirst()
         .ifPresent(head ->
             found.add(

@@ -30,7 +30,7 @@ public record Observation(Kind kind, String text) {
     TWO_HEADS(Level.FINDING),
     HOLE(Level.FINDING),
     UNREAD(Level.UNCHECKED),
-    STANDS_STILL(Level.UNCHECKED),
+    STALLED(Level.UNCHECKED),
     UNCHECKED_HEAD(Level.UNCHECKED),
     UNCHECKED_PAIR(Level.UNCHECKED),
     UNCHECKED_TOKENS(Level.UNCHECKED),

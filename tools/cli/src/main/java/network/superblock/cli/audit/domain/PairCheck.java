@@ -13,7 +13,7 @@ import network.superblock.ethereum.ChainId;
  * Compares the xTs that two rollups have executed with each other. Uses their chains rather than
  * their heads on L1, because the publisher chooses which heads settle.
  */
-record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patience) {
+record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration lagTimeout) {
 
   /**
    * One rollup of the pair.
@@ -116,7 +116,7 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
     var at = times.of(has.chain, own.block());
     return has.history.holdsAfter(own.position(), instead.xt())
         || !at.isAfter(times.of(lacks.chain, instead.block()))
-        || lacks.tip.isAfter(at.plus(patience));
+        || lacks.tip.isAfter(at.plus(lagTimeout));
   }
 
   /**
@@ -125,7 +125,7 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration patien
    */
   private Observation lacks(Side has, Side lacks) {
     var checkpoint = has.history.after(lacks.history.last().position()).findFirst().orElseThrow();
-    if (lacks.tip.isAfter(times.of(has.chain, checkpoint.block()).plus(patience))) {
+    if (lacks.tip.isAfter(times.of(has.chain, checkpoint.block()).plus(lagTimeout))) {
       return missing(has, checkpoint, lacks);
     }
     return new Observation(

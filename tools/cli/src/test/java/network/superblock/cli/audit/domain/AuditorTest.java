@@ -12,7 +12,7 @@ import static network.superblock.cli.audit.domain.Observation.Kind.REWIND;
 import static network.superblock.cli.audit.domain.Observation.Kind.ROLLBACK;
 import static network.superblock.cli.audit.domain.Observation.Kind.ROOTS_DIFFER;
 import static network.superblock.cli.audit.domain.Observation.Kind.SPLIT_XT;
-import static network.superblock.cli.audit.domain.Observation.Kind.STANDS_STILL;
+import static network.superblock.cli.audit.domain.Observation.Kind.STALLED;
 import static network.superblock.cli.audit.domain.Observation.Kind.TWO_HEADS;
 import static network.superblock.cli.audit.domain.Observation.Kind.UNCHECKED_HEAD;
 import static network.superblock.cli.audit.domain.Observation.Kind.UNCHECKED_PAIR;
@@ -63,7 +63,7 @@ class AuditorTest {
   AuditorTest() {
     for (var chain : List.of(A, B, OP)) {
       auditor.registered(
-          chain, chain.equals(OP) ? RollupKind.OP_STACK : RollupKind.OWN_CLOCK, true);
+          chain, chain.equals(OP) ? RollupKind.OP_STACK : RollupKind.STANDALONE, true);
       auditor.hasNode(chain);
     }
     passTo(20);
@@ -81,7 +81,7 @@ class AuditorTest {
   }
 
   @Test
-  void aRollupIsBehindUntilItsOwnClockHasPassedThePatienceEvenIfNothingSettles() {
+  void aRollupIsBehindUntilItsOwnClockHasPassedTheTimeoutEvenIfNothingSettles() {
     runs(A, B, 5, 1);
     then(BEHIND);
 
@@ -95,7 +95,7 @@ class AuditorTest {
     settle(A, 5, 0);
     passTo(2_000);
     tips.put(B, Instant.ofEpochSecond(4));
-    then(STANDS_STILL, BEHIND);
+    then(STALLED, BEHIND);
 
     runs(B, A, 5, 1);
     passTo(2_001);
@@ -214,7 +214,7 @@ class AuditorTest {
   }
 
   @Test
-  void noCountExcusesARollupOnOurOwnClockButARollbackVoidsItsHead() {
+  void noCountExcusesAStandaloneRollupButARollbackVoidsItsHead() {
     publish(A, 5, DROPPED, auditor.roots(A).hash(), 0);
     settle(A, 6, 1);
     then(HEAD_OFF_CHAIN);
@@ -253,7 +253,7 @@ class AuditorTest {
   @Test
   void aRollupWithoutNodeMattersOnlyAsAPartner() {
     var stranger = new ChainId(4);
-    auditor.registered(stranger, RollupKind.OWN_CLOCK, true);
+    auditor.registered(stranger, RollupKind.STANDALONE, true);
     then(NO_URL);
 
     runs(A, stranger, 5, 1);

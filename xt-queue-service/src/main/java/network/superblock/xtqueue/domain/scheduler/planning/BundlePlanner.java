@@ -61,7 +61,8 @@ public final class BundlePlanner {
    *
    * @param after the xTs of the batch that hold its signers' earlier nonces
    * @param seeds the messages from its last simulation, used as an initial guess
-   * @param isScreened whether a trace has shown that no contract catches a failed mailbox read
+   * @param passedSoloSimulation whether a trace has shown that no contract catches a failed mailbox
+   *     read
    * @param isLowPriority whether it is low-priority, and so is dropped first if the node rejects a
    *     round
    */
@@ -70,7 +71,7 @@ public final class BundlePlanner {
       XtRequest xt,
       Set<XtId> after,
       List<MailboxMessage> seeds,
-      boolean isScreened,
+      boolean passedSoloSimulation,
       boolean isLowPriority) {}
 
   /** The state on which a rollup runs the batch: its next block, and that block's draft. */
@@ -221,7 +222,8 @@ public final class BundlePlanner {
 
   private static boolean hasFailed(Member member) {
     return member.planner().objection().isPresent()
-        || (!member.candidate().isScreened() && member.planner().hasTransactionWithoutMessage());
+        || (!member.candidate().passedSoloSimulation()
+            && member.planner().hasTransactionWithoutMessage());
   }
 
   /**

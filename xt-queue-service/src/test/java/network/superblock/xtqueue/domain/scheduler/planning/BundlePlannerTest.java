@@ -77,7 +77,7 @@ class BundlePlannerTest {
   }
 
   @Test
-  void anXtLeavesWithItsSignersEarlierNonceButNeedsNoScreening() {
+  void anXtLeavesWithItsSignersEarlierNonceButNeedsNoSoloSimulation() {
     var failing = add(1, Kind.FAILING);
     var next = rollups.xt(Kind.ASKING, 100_000, A, B);
     batch.add(new Candidate(next.id(), next, Set.copyOf(failing), List.of(), false, false));
@@ -89,7 +89,7 @@ class BundlePlannerTest {
   }
 
   @Test
-  void anXtWithoutAMessageStaysOnlyAfterItsScreening() {
+  void anXtWithoutAMessageStaysOnlyAfterItsSoloSimulation() {
     var silent = add(1, Kind.SILENT);
     assertThat(plan().failed()).isEqualTo(silent);
 
@@ -142,7 +142,7 @@ class BundlePlannerTest {
   }
 
   @Test
-  void aRefusedRoundHalvesTheBatchUntilOneXtIsLeftToScreen() {
+  void aRefusedRoundHalvesTheBatchUntilOneXtIsLeftToSimulateSolo() {
     var good = add(2, Kind.ASKING);
     var invalid = add(2, Kind.INVALID);
     assertThat(plan().bundle().orElseThrow().ids()).isEqualTo(good);

@@ -1,0 +1,142 @@
+package network.superblock.clients.execution;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+
+/**
+ * The mempool transactions of a block, which follow the top. Excluding a transaction also excludes
+ * its sender's later ones, to avoid a nonce gap.
+ *
+ * @param excluded the senders whose transactions were excluded regardless of the block's capacity
+ */
+public record MempoolSection(List<PoolTransaction> transactions, Set<Address> excluded) {
+
+  /** The type of blob transactions (EIP-4844), which rollups reject because nobody stores blobs. */
+  private static final byte BLOB_TYPE = 3;
+
+  public MempoolSection {
+    transactions = List.copyOf(transactions);
+    excluded = Set.copyOf(excluded);
+  }
+
+  /**
+   * Keeps blob transactions, which no block could include, out of the mempool.
+   *
+   * @throws JsonRpcException if it carries blobs
+   */
+  public static void requireNoBlobs(Bytes transaction) {
+    if (!transaction.isEmpty() && transaction.get(0) == BLOB_TYPE) {
+      throw JsonRpcException.refused(
+          "transaction type not supported: a rollup's blocks hold no blob transactions (EIP-4844)");
+    }
+  }
+
+  /**
+   * Selects the transactions that may follow {@code top}.
+   *
+   * @param mempool in the order of the client, each sender's by nonce
+   */
+  public static MempoolSection of(
+      List<Bytes> mempool, List<Bytes> top, Predicate<PoolTransaction> admitted) {
+    var atTop = Set.copyOf(top);
+    var excluded = new HashSet<Address>();
+    var transactions = new ArrayList<PoolTransaction>();
+    for (var raw : mempool) {
+      if (atTop.contains(raw)) {
+        continue;
+      }
+      var transaction = new PoolTransaction(raw);
+      if (!excluded.isEmpty() && excluded.contains(transaction.sender())) {
+        continue;
+      }
+      if (raw.get(0) != BLOB_TYPE && admitted.test(transaction)) {
+        transactions.add(transaction);
+      } else {
+        excluded.add(transaction.sender());
+      }
+    }
+    return new MempoolSection(transactions, excluded);
+  }
+
+  public List<Bytes> raw() {
+    return transactions.stream().map(PoolTransaction::raw).toList();
+  }
+
+  /** Removes the transactions of these senders. */
+  public MempoolSection without(Set<Address> senders) {
+    var all = new HashSet<>(excluded);
+    all.addAll(senders);
+    return new MempoolSection(
+        transactions.stream().filter(each -> !senders.contains(each.sender())).toList(), all);
+  }
+
+  /** Moves the transactions of these senders to the end. */
+  public MempoolSection withLast(Set<Address> senders) {
+    var order = Comparator.<PoolTransaction, Boolean>comparing(it -> senders.contains(it.sender()));
+    return new MempoolSection(transactions.stream().sorted(order).toList(), excluded);
+  }
+
+  /** Truncates the list at the sender's first transaction, and excludes that sender. */
+  public MempoolSection before(Address sender) {
+    return new MempoolSection(
+        transactions.stream().takeWhile(each -> !each.sender().equals(sender)).toList(),
+        and(sender));
+  }
+
+  /** Truncates the list at this index, and excludes the sender of the transaction there. */
+  public MempoolSection before(int index) {
+    return new MempoolSection(
+        transactions.subList(0, index), and(transactions.get(index).sender()));
+  }
+
+  /** Keeps the transactions that {@code admitted} accepts, and leaves the others' senders out. */
+  public MempoolSection keeping(Predicate<PoolTransaction> admitted) {
+    var kept = of(raw(), List.of(), admitted);
+    var all = new HashSet<>(excluded);
+    all.addAll(kept.excluded);
+    return new MempoolSection(kept.transactions, all);
+  }
+
+  /** Drops the highest gas limits, which are free to declare, until the sum fits in {@code gas}. */
+  public MempoolSection within(long gas) {
+    var limits = new LinkedHashMap<Bytes, Long>();
+    raw().forEach(raw -> limits.put(raw, TransactionDecoder.gasLimitOf(raw)));
+    var fitting = new HashSet<Bytes>();
+    var left = gas;
+    for (var each : limits.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+      left -= each.getValue();
+      if (left >= 0) {
+        fitting.add(each.getKey());
+      }
+    }
+    return keeping(it -> fitting.contains(it.raw()));
+  }
+
+  /** Removes the last {@code count} transactions. */
+  public MempoolSection withoutLast(int count) {
+    return new MempoolSection(
+        transactions.subList(0, Math.max(0, transactions.size() - count)), excluded);
+  }
+
+  public MempoolSection followedBy(List<PoolTransaction> more) {
+    return new MempoolSection(
+        Stream.concat(transactions.stream(), more.stream()).toList(), excluded);
+  }
+
+  private Set<Address> and(Address sender) {
+    var more = new HashSet<>(excluded);
+    more.add(sender);
+    return more;
+  }
+}

@@ -1,0 +1,62 @@
+package network.superblock.clients.execution.geth;
+
+import java.util.HashSet;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import network.superblock.clients.execution.MempoolSection;
+import network.superblock.clients.execution.PoolTransaction;
+import network.superblock.clients.execution.rpc.EthereumRpc;
+import network.superblock.clients.execution.rpc.Hex;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.block.BlockHeader;
+import network.superblock.jsonrpc.JsonRpcClient.Call;
+
+/**
+ * Finds at once all senders whose transactions a top has made invalid. The client names only one
+ * for each build, and one cheap leg can use the nonces or the funds of many accounts (EIP-7702).
+ */
+final class SenderFilter {
+
+  /** Keeps a batch within geth's limit of 1,000 calls, at five calls per sender. */
+  private static final int SENDERS_IN_A_BATCH = 200;
+
+  private SenderFilter() {}
+
+  /**
+   * Excludes the senders whose nonce or funds the top has used. Senders with code go last, because
+   * a mempool transaction can still invalidate theirs.
+   *
+   * @param topOnly an executed block that has the top and no mempool transactions
+   */
+  static MempoolSection filter(EthereumRpc rpc, MempoolSection pool, BlockHeader topOnly) {
+    var before = topOnly.parentHash().toString();
+    var after = topOnly.hash().toString();
+    var used = new HashSet<Address>();
+    var withCode = new HashSet<Address>();
+    var senders = pool.transactions().stream().map(PoolTransaction::sender).distinct();
+    for (var batch : senders.gather(Gatherers.windowFixed(SENDERS_IN_A_BATCH)).toList()) {
+      var calls = batch.stream().flatMap(it -> callsFor(it.toString(), before, after)).toList();
+      var responses = rpc.callAll(calls).iterator();
+      for (var sender : batch) {
+        var hasNewNonce = !responses.next().equals(responses.next());
+        var hasPaid = Hex.integer(responses.next()).compareTo(Hex.integer(responses.next())) > 0;
+        if (hasNewNonce || hasPaid) {
+          used.add(sender);
+        }
+        if (!Hex.bytes(responses.next()).isEmpty()) {
+          withCode.add(sender);
+        }
+      }
+    }
+    return pool.without(used).withLast(withCode);
+  }
+
+  private static Stream<Call> callsFor(String sender, String before, String after) {
+    return Stream.of(
+        Call.of("eth_getTransactionCount", sender, before),
+        Call.of("eth_getTransactionCount", sender, after),
+        Call.of("eth_getBalance", sender, before),
+        Call.of("eth_getBalance", sender, after),
+        Call.of("eth_getCode", sender, before));
+  }
+}

@@ -1,0 +1,136 @@
+package network.superblock.protocol.binding;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.util.List;
+import java.util.Optional;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.abi.AbiWord;
+import network.superblock.ethereum.hash.Keccak256;
+import network.superblock.ethereum.transaction.AccessListEntry;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.protocol.binding.BindingCheck.BoundLeg;
+import network.superblock.protocol.binding.BindingCheck.Fault;
+import network.superblock.protocol.binding.BindingCheck.Refused;
+
+/**
+ * The required format of an xT that wraps a sponsored transaction (a wallet's ordinary
+ * transaction). The wallet has not signed the xT's other transactions, so they may only relay the
+ * sponsored transaction's own calls. See docs/spec/xt.md, "Sponsored transactions".
+ */
+public final class SponsoredTxForm {
+
+  /** A sponsored transaction is the second and last transaction of its leg. */
+  public static final int INDEX = 1;
+
+  private static final Bytes SERVE = selector("serve(uint256[])");
+  private static final Bytes TAKE = selector("take(bytes[])");
+  private static final Bytes ANSWER = selector("answer(uint256,bytes[])");
+
+  private SponsoredTxForm() {}
+
+  /** Returns whether a transaction can be sponsored on a rollup with this mailbox. */
+  public static boolean mayBeSponsored(Transaction body, Address mailbox) {
+    return body.type() != Transaction.Type.SET_CODE
+        && body.accessList().stream().noneMatch(entry -> entry.account().equals(mailbox));
+  }
+
+  /** Returns a valid leg without its sponsored transaction. Needs no signature recovery. */
+  public static List<Bytes> withoutSponsoredTx(List<Bytes> leg) {
+    return leg.size() == INDEX + 1
+            && !lastEntryOf(leg.getFirst()).equals(lastEntryOf(leg.getLast()))
+        ? leg.subList(0, INDEX)
+        : leg;
+  }
+
+  private static Optional<AccessListEntry> lastEntryOf(Bytes raw) {
+    return TransactionDecoder.accessListOf(raw).filter(all -> !all.isEmpty()).map(List::getLast);
+  }
+
+  /**
+   * Returns whether a leg is a {@code serve([])} or {@code take} call followed by a sponsored
+   * transaction.
+   */
+  static boolean isHome(BoundLeg leg) {
+    var first = leg.transactions().getFirst().body().data();
+    return leg.transactions().size() == INDEX + 1
+        && (first.equals(serve(0, Bytes.EMPTY)) || calls(TAKE, first))
+        && mayBeSponsored(leg.transactions().getLast().body(), leg.mailbox());
+  }
+
+  /** Returns the contract that the xT calls as its router. Each rollup compares it with its own. */
+  static Address routerOf(BoundLeg home) {
+    return home.transactions().getFirst().body().recipient().orElse(Address.ZERO);
+  }
+
+  /** Finds the first bound transaction that violates the format of a sponsored xT. */
+  static Optional<Refused> refusalOf(BoundLeg home, List<BoundLeg> legs) {
+    var gas = home.transactions().getLast().body().gasLimit();
+    for (var leg : legs) {
+      var isHome = leg.chain().equals(home.chain());
+      var count = isHome ? INDEX : leg.transactions().size();
+      for (var i = 0; i < count; i++) {
+        var body = leg.transactions().get(i).body();
+        if (!isPlainCallOf(routerOf(home), body)) {
+          return refused(
+              leg,
+              i,
+              "call the router, with type 2, no value, and only the binding in its access list");
+        }
+        var responses = i == 0 && calls(ANSWER, body.data());
+        if (!isHome && !responses && !(i == count - 1 && servesOneRollup(body.data()))) {
+          return refused(leg, i, "be a first answer, or a last serve that names only one rollup");
+        }
+        if (!isHome && body.gasLimit() != gas) {
+          return refused(leg, i, "have the sponsored transaction's gas limit of " + gas);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isPlainCallOf(Address router, Transaction body) {
+    return body.type() == Transaction.Type.DYNAMIC_FEE
+        && body.recipient().equals(Optional.of(router))
+        && body.value().equals(Wei.ZERO)
+        && body.accessList().size() == 1;
+  }
+
+  /**
+   * Returns whether the calldata is a router {@code serve} call that lists only one rollup.
+   * Requires canonical ABI encoding, since a crafted offset could make the router decode a
+   * different list.
+   */
+  public static boolean servesOneRollup(Bytes input) {
+    var count = input.size() / AbiWord.SIZE - 2;
+    return count > 0
+        && input.equals(serve(count, input.slice(input.size() - AbiWord.SIZE, input.size())));
+  }
+
+  private static Bytes serve(int count, Bytes caller) {
+    return SERVE
+        .concat(AbiWord.of(AbiWord.SIZE).bytes())
+        .concat(AbiWord.of(count).bytes())
+        .concat(Bytes.fromHex(caller.toHex().repeat(count)));
+  }
+
+  private static boolean calls(Bytes selector, Bytes input) {
+    return input.size() >= selector.size() && input.slice(0, selector.size()).equals(selector);
+  }
+
+  private static Bytes selector(String signature) {
+    return Bytes.of(Keccak256.hash(signature.getBytes(US_ASCII))).slice(0, 4);
+  }
+
+  private static Optional<Refused> refused(BoundLeg leg, int index, String requirement) {
+    return Optional.of(
+        BindingReader.refused(
+            Fault.UNBOUND,
+            leg.chain(),
+            index,
+            " accompanies a sponsored transaction, so it must " + requirement));
+  }
+}

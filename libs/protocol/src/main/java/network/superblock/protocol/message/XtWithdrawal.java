@@ -1,7 +1,0 @@
-package network.superblock.protocol.message;
-
-import network.superblock.protocol.Slot;
-import network.superblock.protocol.XtId;
-
-/** Cancels the pending offer that contains the xT. A bundle that has started is unaffected. */
-public record XtWithdrawal(Slot slot, XtId xt) implements ProtocolMessage {}

@@ -1,0 +1,61 @@
+package network.superblock.relayer;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import network.superblock.api.xt.PreparedXt.PreparedLeg;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.protocol.binding.XtBinding;
+import network.superblock.protocol.scp.LegBudget;
+
+/**
+ * The range of gas limits for a sponsored transaction. Its limit also applies to each call on the
+ * other rollups. See docs/spec/xt.md, "Sponsored transactions".
+ *
+ * @param min the highest gas requirement of the transaction and those calls
+ * @param recommended that requirement plus the queue's margin
+ * @param max the highest limit that fits each leg's budget
+ */
+record SponsoredTxGas(long min, long recommended, long max) {
+
+  /** The highest sponsored gas limit. Reserves gas for the relayer's {@code serve([])} call. */
+  static final long HIGHEST = LegBudget.GAS_LIMITS - 100_000;
+
+  /** Derives the gas range from a quote whose first leg ends with the sponsored transaction. */
+  static SponsoredTxGas of(List<PreparedLeg> legs) {
+    var home = legs.getFirst();
+    var min = home.results().getLast().gasUsed();
+    long recommended = requireNonNull(home.transactions().getLast().gas());
+    var max = HIGHEST;
+    for (var leg : legs.subList(1, legs.size())) {
+      max = Math.min(max, LegBudget.GAS_LIMITS / leg.transactions().size());
+      for (var i = 0; i < leg.transactions().size(); i++) {
+        var call = leg.transactions().get(i);
+        var spare = CallRouterContract.gasHeadroomOf(call.data()) + XtBinding.ENTRY_GAS;
+        min = Math.max(min, leg.results().get(i).gasUsed() + spare);
+        recommended = Math.max(recommended, requireNonNull(call.gas()));
+      }
+    }
+    return new SponsoredTxGas(min, recommended, max);
+  }
+
+  /** Returns a gas estimate that {@link #require} accepts, or throws if there is none. */
+  long estimate() {
+    return require(Math.min(Math.max(recommended, min), max));
+  }
+
+  /** Returns the gas limit if in range, or throws a {@link JsonRpcException} with advice. */
+  long require(long limit) {
+    if (min > max) {
+      throw JsonRpcException.refused(
+          "this call needs too much gas for a sponsored transaction; use an order or the SDK");
+    }
+    if (limit < min || limit > max) {
+      throw JsonRpcException.refused(
+          "the gas limit also counts on the other rollups, and is too %s there; use the estimate"
+              .formatted(limit < min ? "low" : "high"));
+    }
+    return limit;
+  }
+}

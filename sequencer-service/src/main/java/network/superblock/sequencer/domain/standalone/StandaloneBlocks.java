@@ -1,0 +1,464 @@
+package network.superblock.sequencer.domain.standalone;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.block.BlockRef;
+import network.superblock.protocol.block.BlockAttributes;
+import network.superblock.protocol.message.BlockRequest;
+import network.superblock.protocol.message.BlockVerdict.Rejected;
+import network.superblock.protocol.message.CandidateBlock;
+import network.superblock.protocol.message.L2Block;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SlotRecord.Decided;
+import network.superblock.sequencer.domain.api.RecentHeads;
+import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerRules;
+import network.superblock.sequencer.domain.api.SequencerState;
+import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
+import network.superblock.sequencer.domain.api.SequencerState.WaitReason;
+import network.superblock.sequencer.domain.chain.BlockOutbox;
+import network.superblock.sequencer.domain.chain.KnownBlocks;
+import network.superblock.sequencer.domain.chain.NextBlock;
+import network.superblock.sequencer.domain.chain.OutstandingXts;
+import network.superblock.sequencer.domain.chain.OutstandingXts.Outstanding;
+import network.superblock.sequencer.domain.chain.RollupBlocks;
+import network.superblock.sequencer.domain.client.ClientCommand;
+import network.superblock.sequencer.domain.client.ClientCommand.Adopt;
+import network.superblock.sequencer.domain.client.ClientCommand.Build;
+import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
+import network.superblock.sequencer.domain.client.CommandResponse;
+import network.superblock.sequencer.domain.client.CommandResponse.BlockRead;
+import network.superblock.sequencer.domain.client.CommandResponse.Built;
+import network.superblock.sequencer.domain.client.CommandResponse.Failed;
+import network.superblock.sequencer.domain.client.CommandResponse.HeadIs;
+import network.superblock.sequencer.domain.client.CommandResponse.NoBlock;
+import network.superblock.sequencer.domain.client.CommandResponse.ParentMissing;
+import network.superblock.sequencer.domain.client.CommandResponse.TopRefused;
+import network.superblock.sequencer.domain.client.CommandResponse.Traced;
+import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Voted;
+import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
+
+/**
+ * The chain of a standalone rollup. The sequencer chooses its head, so it also restores lost
+ * blocks. The publisher cannot replace a sent block: see docs/spec/recovery.md, "Sent blocks stay".
+ *
+ * <p>Invariant: a block is sent only if it is the child of the last sent block, and no restoration
+ * is in progress. The rollup produces blocks in every {@link Phase}.
+ */
+public final class StandaloneBlocks implements RollupBlocks {
+
+  /**
+   * Limits how many blocks of an earlier process may be replaced. If the {@link RecentHeads} are
+   * lost, only the untrusted brokers show that those blocks were never sent.
+   */
+  private static final int MAX_INHERITED_REPLACED = 256;
+
+  private enum Phase {
+    /**
+     * No slot has listed the rollup yet. Invariant: this process has sent and restored no block,
+     * and verdicts concern blocks of earlier processes. {@link #join} ends this phase permanently.
+     */
+    UNJOINED,
+
+    /**
+     * Blocks may be sent. Invariant: the outbox continues from one of the rollup's own blocks, or
+     * from a block still being checked. If that check fails, the phase becomes {@link #DIVERGED}.
+     */
+    JOINED,
+
+    /**
+     * The outbox continues from a head that is not ours, so no block can be sent. Invariant: {@code
+     * foreign} is checking a block, so the rollup refuses xTs and adopts no candidate block. The
+     * phase ends once a head that the publisher reports is found in the client's chain or proven to
+     * be ours.
+     */
+    DIVERGED
+  }
+
+  private final SequencerRules rules;
+  private final OutstandingXts outstanding;
+  private final Consumer<ProtocolMessage> topics;
+  private final KnownBlocks known = new KnownBlocks();
+  private final BlockRestorer restoration = new BlockRestorer(known);
+  private final NextBlock next;
+  private final BlockProduction production;
+  private final BlockOutbox outbox;
+  private final ForeignHeadCheck foreign;
+
+  private Phase phase = Phase.UNJOINED;
+
+  /** The highest block that may have been sent. This process has withheld all later blocks. */
+  private BlockNumber floor;
+
+  public StandaloneBlocks(
+      SequencerRules rules,
+      BlockRef head,
+      Instant timestamp,
+      OutstandingXts outstanding,
+      Consumer<ProtocolMessage> topics,
+      Consumer<SequencerAlert> alerts) {
+    this.rules = rules;
+    this.outstanding = outstanding;
+    this.topics = topics;
+    this.next = new NextBlock(head, timestamp, Duration.ZERO);
+    this.production = new BlockProduction(rules, next);
+    this.outbox = new BlockOutbox(head);
+    this.foreign = new ForeignHeadCheck(rules, topics, alerts);
+    this.floor = head.number();
+  }
+
+  @Override
+  public NextBlock next() {
+    return next;
+  }
+
+  @Override
+  public BlockOutbox outbox() {
+    return outbox;
+  }
+
+  @Override
+  public boolean isJoined() {
+    return phase != Phase.UNJOINED;
+  }
+
+  @Override
+  public Optional<WaitReason> waitReason(Instant now) {
+    return Optional.of(WaitReason.FOREIGN_HEAD).filter(_ -> foreign.isActive());
+  }
+
+  @Override
+  public boolean canVote() {
+    return restoration.isIdle() && outbox.sent().equals(head()) && missing().isEmpty();
+  }
+
+  /**
+   * Returns false: a late commit never joins the draft. The block is due and must not wait, so the
+   * voted candidate block replaces it.
+   */
+  @Override
+  public boolean acceptsLateCommit(Decided commit) {
+    return false;
+  }
+
+  @Override
+  public void onBlockFetched(L2Block block) {
+    known.add(block);
+  }
+
+  @Override
+  public void votedWith(CandidateBlock candidate) {
+    known.add(candidate.block());
+    outbox.history().votedWith(candidate.block());
+  }
+
+  @Override
+  public void inherit(L2Block block) {
+    known.add(block);
+    outbox.inherit(block);
+  }
+
+  @Override
+  public void join(BlockRef accepted) {
+    phase = Phase.JOINED;
+    outbox.join(accepted);
+    restoration.verify(outbox.sent());
+  }
+
+  @Override
+  public void reconcile(BlockRef accepted, long rewinds) {
+    accept(accepted);
+    if (outbox.history().contradicts(accepted) && outbox.holds(accepted)) {
+      foreign.start(accepted);
+    } else if (outbox.holds(accepted) && phase == Phase.JOINED) {
+      foreign.forget();
+      outbox.probe().ifPresent(topics);
+    } else if (restoration.isIdle()) {
+      restoration.verify(accepted);
+    }
+  }
+
+  @Override
+  public void accept(BlockRef block) {
+    if (isJoined()) {
+      outbox.accept(block).forEach(topics);
+    } else {
+      outbox.start(block);
+    }
+  }
+
+  /**
+   * Withholds blocks after the block store has rejected one. The rollup keeps its chain regardless
+   * of the reason; only an operator can discard a block (Q9).
+   */
+  @Override
+  public void reject(Rejected verdict) {
+    if (!isJoined()) {
+      outbox.markRejected(verdict.block());
+      return;
+    }
+    outbox
+        .parentOfRejected(verdict.block())
+        .ifPresent(parent -> {
+          outbox.withhold(verdict);
+          // Do not restore rejected blocks to a client that lacks them: they may be
+          // invalid.
+          if (!restoration.isIdle()) {
+            restoration.verify(parent);
+          }
+        });
+  }
+
+  @Override
+  public boolean maySend(SequencerState state) {
+    return phase == Phase.JOINED && RollupBlocks.super.maySend(state);
+  }
+
+  @Override
+  public void start(BlockAttributes block, SortedSet<Bytes> withheld, Instant now) {
+    next.markDue(block, now);
+    production.startBuilding(withheld, now);
+  }
+
+  @Override
+  public void advance(SequencerState state, Instant now) {
+    // Q6: do not build ahead while a vote is pending, as its bundle may join the draft.
+    if (production.mayBuildAhead(now) && !(state instanceof BuildingLocked(Voted _))) {
+      production.startBuilding(state.withheld(), now);
+    }
+    production.expire(now);
+    foreign.proven(known, floor, outbox.history().rewinds(), now).ifPresent(this::restore);
+    refuseFork();
+    include();
+    if (maySend(state)) {
+      send();
+    }
+    restoration
+        .request(now)
+        .ifPresent(block -> topics.accept(new BlockRequest(rules.chain(), block)));
+  }
+
+  /**
+   * Stops restoring a chain that would replace a sent block. An attacker with a stolen, still valid
+   * key can sign a longer chain, and a slot's opening record can name its head.
+   */
+  private void refuseFork() {
+    var history = outbox.history();
+    var parent = restoration.next().map(L2Block::parent);
+    if (restoration.leadsTo(outbox.sent())
+        && !history.holds(outbox.sent())
+        && parent.filter(history::contradicts).isPresent()) {
+      restoration.clear();
+      phase = Phase.DIVERGED;
+      foreign.refuse(outbox.sent());
+    }
+  }
+
+  /**
+   * Adopts the candidate block of the outstanding xTs when it is due, unless the draft or an
+   * adopted block already contains them.
+   */
+  private void include() {
+    if (phase == Phase.JOINED && restoration.isIdle()) {
+      missing()
+          .filter(owed -> production.isDue(owed.candidate().number()) && replacesNoSentBlock(owed))
+          .ifPresent(owed -> restoration.adopt(owed.candidate()));
+    }
+  }
+
+  private boolean replacesNoSentBlock(Outstanding owed) {
+    var inherited = floor.value() - owed.candidate().number().value() + 1;
+    return owed.parentHash().equals(outbox.sent().hash())
+        && (inherited <= 0
+            || (inherited <= MAX_INHERITED_REPLACED && outbox.history().isOpen(owed.candidate())));
+  }
+
+  /** Returns the last committed bundle if it is in neither the draft nor a block. */
+  private Optional<Outstanding> missing() {
+    return outstanding
+        .owedAfter(outbox.sent().number())
+        .filter(owed -> !next.drafts(owed.xts().getLast()) && !isAdopted(owed));
+  }
+
+  private boolean isAdopted(Outstanding owed) {
+    var number = owed.candidate().number();
+    return number.compareTo(head().number()) <= 0 && outbox.hasUnsent(number, owed.xts().getLast());
+  }
+
+  /** Sends, in order, the blocks that can be sent now. */
+  private void send() {
+    while (restoration.isIdle()) {
+      var block = outbox.next(head()).flatMap(outbox::find);
+      if (block.isEmpty()) {
+        return;
+      }
+      if (!block.get().parentHash().equals(outbox.sent().hash())) {
+        outbox.forgetUnsent();
+        restoration.verify(outbox.sent());
+        return;
+      }
+      var sent = outbox.send(block.get());
+      topics.accept(sent);
+      known.add(sent);
+      floor = Collections.max(List.of(floor, sent.number()));
+    }
+  }
+
+  @Override
+  public Optional<ClientCommand> command(SequencerState state, Instant now) {
+    // Q7: a due block briefly waits for the response to the vote withdrawal.
+    var mayAdopt = !(state instanceof BuildingLocked(Withdrawn vote) && now.isBefore(vote.until()));
+    return restoration
+        .command()
+        .or(() -> production.command(mayAdopt))
+        .or(() ->
+            maySend(state) && restoration.isIdle()
+                ? outbox.next(head()).map(ReadBlock::new)
+                : Optional.empty());
+  }
+
+  @Override
+  public boolean isBuilding(Build command) {
+    return production.isBuilding(command);
+  }
+
+  @Override
+  public Stream<Instant> wakeTimes() {
+    return Stream.of(restoration.wakeAt().stream(), production.wakeTimes(), foreign.wakeTimes())
+        .flatMap(alarms -> alarms);
+  }
+
+  @Override
+  public Optional<String> onResponse(ClientCommand command, CommandResponse response, Instant now) {
+    return switch (response) {
+      case Built a -> {
+        production.build(a, now);
+        yield Optional.empty();
+      }
+      case TopRefused a -> {
+        production.dropPool();
+        yield Optional.of(a.refusal().detail());
+      }
+      case HeadIs a when command instanceof Adopt(var block) -> adopted(block, a);
+      case HeadIs a -> {
+        moveTo(a.head(), a.timestamp());
+        yield Optional.empty();
+      }
+      case ParentMissing a when command instanceof Adopt(var block) -> parentMissing(block, a);
+      case BlockRead a -> {
+        read(a);
+        yield Optional.empty();
+      }
+      case NoBlock _ -> {
+        restoreOrVerify(restoration.checking().orElse(outbox.sent()));
+        yield Optional.empty();
+      }
+      case Failed a -> {
+        if (command instanceof Build) {
+          production.dropPool();
+        }
+        yield Optional.of(a.detail());
+      }
+      case ParentMissing _, Unrepeatable _, Traced _, CommandResponse.TooSlow _ ->
+          throw new IllegalArgumentException(response + " to " + command);
+    };
+  }
+
+  private Optional<String> adopted(L2Block block, HeadIs response) {
+    if (!response.head().equals(block.ref())) {
+      return Optional.of("its head is %s and not %s".formatted(response.head(), block.ref()));
+    }
+    production.moveTo(response.head(), response.timestamp());
+    outbox.add(block);
+    if (restoration.isAdopting(response.head())) {
+      floor = block.number();
+    }
+    restoration.adopted(response.head());
+    return Optional.empty();
+  }
+
+  private Optional<String> parentMissing(L2Block block, ParentMissing response) {
+    if (!response.head().equals(head())) {
+      moveTo(response.head(), response.timestamp());
+    } else if (!restoration.isAdopting(block.ref())) {
+      return Optional.of("the client is syncing, or lacks the parent of block " + block.ref());
+    }
+    restoration.parentMissing(block);
+    return Optional.empty();
+  }
+
+  /** Moves to the head of a client that has lost blocks, and starts restoring the sent blocks. */
+  private void moveTo(BlockRef head, Instant timestamp) {
+    production.moveTo(head, timestamp);
+    floor = head.number();
+    outbox.forgetUnsent();
+    if (isJoined() && restoration.isIdle()) {
+      restoration.verify(outbox.sent());
+    }
+  }
+
+  private void read(BlockRead response) {
+    var block = response.block();
+    var checked = restoration.checking();
+    if (checked.isEmpty()) {
+      outbox.fill(rules.blockWith(block, response.xts()));
+      lowerFloorIfLost(block.ref());
+    } else if (checked.get().equals(block.ref())) {
+      restoration.found();
+      // Blocks up to a newly registered start block get no verdict: remove them from the send
+      // window.
+      if (!outbox.holds(block.ref()) || phase == Phase.DIVERGED) {
+        continueAfter(block.ref());
+      }
+    } else {
+      restoreOrVerify(checked.get());
+    }
+  }
+
+  /**
+   * Lowers the highest possibly sent height below {@code own} if the rollup sent a different block
+   * at that height. The client's chain then contains no later sent block either.
+   */
+  private void lowerFloorIfLost(BlockRef own) {
+    var above = floor.value() - own.number().value();
+    if (outbox.history().contradicts(own) && above >= 0 && above < MAX_INHERITED_REPLACED) {
+      floor = new BlockNumber(own.number().value() - 1);
+    }
+  }
+
+  /**
+   * Restores a block that the client's chain lacks, if the rollup sent it. Any other block is
+   * verified first, because the client must import only blocks that the rollup has signed.
+   */
+  private void restoreOrVerify(BlockRef block) {
+    if (outbox.history().holds(block)) {
+      restore(block);
+      return;
+    }
+    restoration.clear();
+    if (block.equals(outbox.sent())) {
+      phase = Phase.DIVERGED;
+    }
+    foreign.start(block);
+  }
+
+  private void restore(BlockRef block) {
+    continueAfter(block);
+    restoration.adopt(block);
+  }
+
+  private void continueAfter(BlockRef block) {
+    outbox.restartAfter(block);
+    foreign.forget();
+    phase = Phase.JOINED;
+  }
+}

@@ -1,0 +1,170 @@
+package network.superblock.xtqueue.domain.mempool;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.vote.Decision;
+import network.superblock.xtqueue.domain.status.XtEvent;
+import network.superblock.xtqueue.domain.status.XtEventApplier.XtChange;
+import network.superblock.xtqueue.domain.status.XtStatus;
+import network.superblock.xtqueue.domain.status.XtTransition;
+
+/**
+ * Holds the reputations loaded by one database transaction, stakes them on xTs and refunds them,
+ * and tracks the changes to persist. See docs/policy/reputation.md, "Reputation".
+ */
+public final class ReputationBook {
+
+  /**
+   * Reputation is kept per signer and set of rollups. A rollup can make any of its xTs fail or
+   * commit, which must not affect xTs between other rollups.
+   */
+  public record Key(Address signer, SortedSet<ChainId> chains) {}
+
+  /**
+   * The fields of an xT that reputation accounting needs.
+   *
+   * @param owners its signers, or the user of a relayed order. Empty if a third party may have
+   *     submitted the xT, which reputation then never covers
+   * @param gasUsed the gas used by its latest execution
+   * @param stake the refundable reputation, in gas, that it has taken from each owner
+   */
+  public record SignedXt(
+      XtId id,
+      List<Address> owners,
+      SortedSet<ChainId> chains,
+      long gasLimits,
+      long gasUsed,
+      long stake) {
+
+    public List<Key> keys() {
+      return owners.stream().map(owner -> new Key(owner, chains)).toList();
+    }
+
+    /**
+     * Returns one owner's equal share of the gas. Without the split, one payment would earn full
+     * reputation for many keys.
+     */
+    private long shareOf(long gas) {
+      return gas / Math.max(1, owners.size());
+    }
+  }
+
+  private final Map<Key, Reputation> reputations;
+  private final Map<Key, Reputation> changed = new LinkedHashMap<>();
+  private final Map<XtId, Long> stakes = new LinkedHashMap<>();
+
+  public ReputationBook(Map<Key, Reputation> reputations) {
+    this.reputations = new HashMap<>(reputations);
+  }
+
+  /** Returns whether each owner has enough reputation for the xT's outstanding stake. */
+  public boolean covers(SignedXt xt) {
+    return !xt.owners().isEmpty()
+        && xt.keys().stream().allMatch(key -> reputationOf(key).covers(missingStake(xt)));
+  }
+
+  /** Stakes the owners' reputation on the xT, up to its gas limits. Idempotent. */
+  public void stake(SignedXt xt) {
+    var gas = missingStake(xt);
+    stakes.put(xt.id(), stakeOf(xt) + gas);
+    xt.keys().forEach(key -> put(key, reputationOf(key).minus(gas)));
+  }
+
+  public long stakeOf(SignedXt xt) {
+    return stakes.getOrDefault(xt.id(), xt.stake());
+  }
+
+  /** Returns whether the status change affects reputation, and must go to {@link #apply}. */
+  public static boolean counts(XtChange change) {
+    return isBlamed(change) || hasCommitted(change) || hasExpired(change);
+  }
+
+  /**
+   * Forfeits the staked reputation of blamed xTs, rewards committed xTs and refunds expired ones. A
+   * forfeit is permanent, so a blamed xT must stake again to regain priority.
+   */
+  public void apply(List<XtChange> changes, Map<XtId, SignedXt> xts) {
+    for (var change : changes) {
+      var xt = requireNonNull(xts.get(change.after().id()));
+      if (isBlamed(change) && stakeOf(xt) > 0) {
+        stakes.put(xt.id(), 0L);
+      }
+      if (hasCommitted(change)) {
+        pay(xt, stakeOf(xt) + xt.shareOf(xt.gasUsed()));
+      } else if (hasExpired(change) && stakeOf(xt) > 0) {
+        pay(xt, stakeOf(xt));
+      }
+    }
+  }
+
+  public Map<Key, Reputation> changed() {
+    return changed;
+  }
+
+  /** Returns the staked reputation of each xT whose stake has changed. */
+  public Map<XtId, Long> stakes() {
+    return stakes;
+  }
+
+  /** Returns whether the xT and its signers' later xTs must wait for a new eligibility check. */
+  public static boolean needsNewCheck(XtChange change) {
+    return (change.after().isLeaving() && !change.before().isLeaving()) || isBlamed(change);
+  }
+
+  private static boolean isBlamed(XtChange change) {
+    return change.transitions().stream().anyMatch(ReputationBook::isBlamed);
+  }
+
+  private static boolean isBlamed(XtTransition transition) {
+    return switch (transition.event()) {
+      case XtEvent.PutOff(_, var abort) ->
+          (abort.isCausedByAnXt() || abort.isForSlowTrial())
+              && !abort.isForDeadline()
+              && abort.blamed().contains(transition.xt().id());
+      case XtEvent.DecidedAs(_, Decision.Abort abort) ->
+          abort.isCausedByAnXt() && !abort.isForDeadline();
+      default -> false;
+    };
+  }
+
+  private static boolean hasExpired(XtChange change) {
+    return isExpired(change.after().status()) && !isExpired(change.before().status());
+  }
+
+  /** A deadline abort counts as expiry: the xT was planned in time, so the delay was ours. */
+  private static boolean isExpired(XtStatus status) {
+    return status instanceof XtStatus.Expired
+        || (status instanceof XtStatus.Aborted(var reason)
+            && new Decision.Abort(reason, List.of()).isForDeadline());
+  }
+
+  private static boolean hasCommitted(XtChange change) {
+    return change.after().status() instanceof XtStatus.Final
+        && !(change.before().status() instanceof XtStatus.Final);
+  }
+
+  private long missingStake(SignedXt xt) {
+    return Math.max(0, xt.shareOf(xt.gasLimits()) - stakeOf(xt));
+  }
+
+  private void pay(SignedXt xt, long gas) {
+    xt.keys().forEach(key -> put(key, reputationOf(key).plus(gas)));
+  }
+
+  private Reputation reputationOf(Key key) {
+    return reputations.getOrDefault(key, Reputation.NONE);
+  }
+
+  private void put(Key key, Reputation reputation) {
+    reputations.put(key, reputation);
+    changed.put(key, reputation);
+  }
+}

@@ -1,0 +1,99 @@
+package network.superblock.xtqueue.domain.scheduler;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import network.superblock.ethereum.Address;
+import network.superblock.protocol.queue.CallerName;
+
+/**
+ * Tracks who has wasted the attempts of one group of rollups. New wallets are free, so a penalty
+ * also throttles xTs that may have the same origin. See docs/policy/reputation.md, "Penalties".
+ */
+final class Penalties {
+
+  private static final Duration RETENTION = Duration.ofMinutes(5);
+  private static final int MAX_ENTRIES = 64;
+
+  /** Once this many callers are penalized, all callers without an API key count as one. */
+  private static final int SYBIL_THRESHOLD = 8;
+
+  /** The penalty level of an xT whose owner has one penalty. */
+  static final int ONE_PENALTY = 2;
+
+  private record Penalty(
+      List<Address> owners,
+      CallerName caller,
+      long reputation,
+      List<CallerName> ahead,
+      Instant until) {}
+
+  private final Deque<Penalty> recent = new ArrayDeque<>();
+  private final Map<CallerName, TokenBucket> lateness = new HashMap<>();
+
+  /** Records a late attempt, charging each xT's caller 2 s per million gas. */
+  void late(List<PendingXt> xts, Instant now) {
+    lateness.values().removeIf(bucket -> bucket.holds(1, now));
+    for (var xt : xts) {
+      var bucket = lateness.computeIfAbsent(xt.stored.caller(), _ -> new TokenBucket());
+      bucket.take(Duration.ofMillis(xt.gas / 500), now);
+    }
+  }
+
+  /** Returns whether the xT's caller had a lot of gas in late attempts, which proves no fault. */
+  boolean isOftenLate(PendingXt xt, Instant now) {
+    var bucket = lateness.get(xt.stored.caller());
+    return bucket != null && !bucket.holds(0, now);
+  }
+
+  void add(PendingXt xt, Instant now) {
+    add(xt, List.of(), now);
+  }
+
+  /** Penalizes an xT, and records the callers of the xTs before it, which may be the cause. */
+  void add(PendingXt xt, List<PendingXt> ahead, Instant now) {
+    var callers =
+        ahead.stream()
+            .filter(it -> it.isLowPriority() == xt.isLowPriority())
+            .map(it -> it.stored.caller());
+    xt.penalize(now);
+    recent.add(
+        new Penalty(
+            xt.owners, xt.stored.caller(), xt.reputation(), callers.toList(), now.plus(RETENTION)));
+    if (recent.size() > MAX_ENTRIES) {
+      recent.remove();
+    }
+  }
+
+  /**
+   * Returns an xT's penalty level: 1 if it resembles an offender, 2 for one penalty, 3 for more.
+   */
+  int levelOf(PendingXt xt, Instant now) {
+    recent.removeIf(penalty -> penalty.until().isBefore(now));
+    var ofOwners = 0;
+    var callers = new HashSet<CallerName>();
+    for (var penalty : recent) {
+      ofOwners += Collections.disjoint(penalty.owners(), xt.owners) ? 0 : 1;
+      if (xt.reputation() / 2 <= penalty.reputation()) {
+        callers.add(penalty.caller());
+      }
+    }
+    var caller = xt.stored.caller();
+    var isAlike =
+        callers.contains(caller)
+            || (callers.size() >= SYBIL_THRESHOLD && caller instanceof CallerName.IpAddress);
+    var own = Math.max(ofOwners, xt.penalties);
+    return own > 0 ? Math.min(own + 1, ONE_PENALTY + 1) : isAlike ? 1 : 0;
+  }
+
+  /** Counts how often the xT's caller recently preceded a blamed xT in a bundle. */
+  long timesAhead(PendingXt xt) {
+    return recent.stream().filter(penalty -> penalty.ahead().contains(xt.stored.caller())).count();
+  }
+}

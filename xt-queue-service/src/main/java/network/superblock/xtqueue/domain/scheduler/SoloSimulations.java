@@ -1,0 +1,127 @@
+package network.superblock.xtqueue.domain.scheduler;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.superblock.ethereum.ChainId;
+import network.superblock.protocol.message.TransactionRequest;
+import network.superblock.protocol.planning.AnnouncedBlock;
+import network.superblock.xtqueue.domain.scheduler.PendingXt.SoloState;
+import network.superblock.xtqueue.domain.scheduler.PlannedRollup.NextBlock;
+import network.superblock.xtqueue.domain.scheduler.planning.Planner;
+
+/**
+ * Schedules solo simulations with limited concurrency. See docs/spec/queue.md, "Solo simulation".
+ */
+final class SoloSimulations {
+
+  // Concurrency limits, so that a slow rollup or caller cannot block all solo simulations.
+  private static final int OPEN_TO_ALL = 2;
+  private static final int PER_GROUP = 6;
+  private static final int PER_CHAIN = 8;
+
+  private final XtWindow window;
+  private final PlannedRollups rollups;
+  private final DueWork work;
+  private final AttemptOrder order;
+  private final Map<PlanningTask.SoloSimulation, PendingXt> running = new HashMap<>();
+
+  SoloSimulations(XtWindow window, PlannedRollups rollups, DueWork work, AttemptOrder order) {
+    this.order = order;
+    this.window = window;
+    this.rollups = rollups;
+    this.work = work;
+  }
+
+  /** Starts due solo simulations: high-priority xTs first, retries last, callers round-robin. */
+  void start(Instant now) {
+    var needing =
+        window.byRank().stream()
+            .filter(xt -> xt.soloState == SoloState.NEEDED && !xt.isPaused)
+            .filter(xt -> xt.isWaiting(now) && xt.predecessors.isEmpty())
+            .toList();
+    var line = new ArrayList<>(PendingXt.byCaller(needing));
+    line.sort(Comparator.comparing(PendingXt::isLowPriority).thenComparingInt(xt -> xt.retries));
+    for (var xt : line) {
+      if (!work.waitsFor(xt.soloSimulationAt, now) && hasCapacityFor(xt)) {
+        var blocks = rollups.nextBlocks(xt.chains, xt.soloSimulationAt, now);
+        if (!blocks.isEmpty()) {
+          start(xt, blocks, now);
+        }
+      }
+    }
+  }
+
+  private boolean hasCapacityFor(PendingXt xt) {
+    var near =
+        running.values().stream()
+            .filter(it -> !Collections.disjoint(it.chains, xt.chains))
+            .toList();
+    var callers =
+        near.stream()
+            .filter(it -> it.chains.equals(xt.chains))
+            .map(it -> it.stored.caller())
+            .toList();
+    var capacity = callers.contains(xt.stored.caller()) ? OPEN_TO_ALL : PER_GROUP;
+    return near.size() < PER_CHAIN && callers.size() < capacity;
+  }
+
+  private void start(PendingXt xt, SortedMap<ChainId, NextBlock> next, Instant now) {
+    var blocks = new TreeMap<ChainId, AnnouncedBlock>();
+    next.forEach((chain, it) -> blocks.put(chain, it.block()));
+    xt.chains.forEach(on -> xt.conclusiveAfter.putIfAbsent(on, rollups.get(on).lastCommitted()));
+    xt.soloState = SoloState.RUNNING;
+    xt.soloSimulationAt = now;
+    var chains = xt.request().transactions().stream().map(TransactionRequest::chain).toList();
+    // A solo simulation uses no cached messages, so that no other xT affects its result.
+    var task = new PlanningTask.SoloSimulation(xt.request(), new Planner(chains), blocks);
+    running.put(task, xt);
+    work.start(task);
+  }
+
+  /** Completes a solo simulation. Penalizes the xT if the simulation was slow and failed. */
+  void ended(PlanningTask.SoloSimulation task, boolean hasResponse, Instant now) {
+    var xt = requireNonNull(running.remove(task));
+    var took = Duration.between(xt.soloSimulationAt, now);
+    if (hasResponse && window.recall(xt.id).filter(xt::equals).isPresent()) {
+      applyResult(xt, task, now);
+    } else {
+      xt.deferSoloSimulation(now, now);
+    }
+    var wasSlow = took.compareTo(Attempt.TIMEOUT) > 0 && task.planner().hasRunEverywhere();
+    if (wasSlow && xt.soloState != SoloState.PASSED) {
+      order.group(xt.chains).penalties.add(xt, now);
+      order.group(xt.chains).chargeThrottled(took, now);
+    }
+  }
+
+  private void applyResult(PendingXt xt, PlanningTask.SoloSimulation task, Instant now) {
+    var objection = task.planner().objection();
+    if (objection.isEmpty()) {
+      xt.passed(task.planner().messages());
+      return;
+    }
+    // The xT may depend on a draft, which may simulate differently, so wait until it is mined.
+    var lacksADraft =
+        task.blocks().entrySet().stream()
+            .filter(each -> !xt.isConclusiveIn(each.getKey(), each.getValue().number()))
+            .map(each -> rollups.get(each.getKey()).nextRequestAt())
+            .max(Comparator.naturalOrder());
+    var mayWait =
+        task.planner().isUnderpriced(xt.request())
+            && !window.callersAtQuota.contains(xt.stored.caller());
+    if (mayWait || objection.get().mayRunAgain() || lacksADraft.isPresent() || xt.mayStart) {
+      xt.deferSoloSimulation(lacksADraft.orElse(now), now);
+    } else {
+      window.abort(xt, objection.get(), now);
+    }
+  }
+}

@@ -1,0 +1,211 @@
+package network.superblock.xtqueue.domain.scheduler;
+
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
+import static network.superblock.protocol.message.vote.VoteRefusal.Cause.STALE_PLAN;
+import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.A;
+import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.B;
+import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.C;
+import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.GOOD;
+import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.NEWCOMER;
+import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.ASKING;
+import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.FAILING;
+import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.NEEDING_TO_BE_FIRST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import network.superblock.protocol.XtId;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rules of docs/policy/reputation.md, "Penalties" and "Waste". */
+class PenaltiesTest {
+
+  private static final Optional<String> ATTACKER = Optional.of("192.0.2.1");
+
+  private final SchedulerScene scene = new SchedulerScene();
+
+  @ParameterizedTest(name = "covered {0}, from one address {1}")
+  @CsvSource({"true, true", "false, true", "true, false", "false, false"})
+  void allWhoWasteShareAnEighthOfTheTime(boolean covered, boolean hasOneAddress) {
+    var caller = hasOneAddress ? ATTACKER : Optional.<String>empty();
+    blamedIn(40, covered, caller);
+
+    assertThat(blamedIn(160, covered, caller)).isBetween(19, 21);
+  }
+
+  @Test
+  void whoeverHasWastedNothingDoesNotWait() {
+    blamedIn(20, NEWCOMER, ATTACKER);
+    var newcomer = prepared(NEWCOMER, Optional.empty());
+    var withReputation = prepared(GOOD, ATTACKER);
+    var alike = prepared(NEWCOMER, ATTACKER);
+
+    assertThat(scene.offer().bundle().ids())
+        .contains(withReputation, newcomer)
+        .doesNotContain(alike);
+  }
+
+  @Test
+  void manyAddressesCrowdOutOnlyTheNewcomersWithoutAKey() {
+    blamedIn(20, NEWCOMER, Optional.empty());
+    var stranger = prepared(NEWCOMER, Optional.empty());
+    var ofAnApp = prepared(NEWCOMER, Optional.of("key app"));
+
+    assertThat(scene.offer().bundle().ids()).contains(ofAnApp).doesNotContain(stranger);
+  }
+
+  @Test
+  void aCommitDoesNotTakeAPenaltyBackButFiveMinutesDo() {
+    var offender = scene.submit(GOOD, ASKING, 100_000, B, 7);
+    scene.refuse(scene.offer(), EXECUTION_FAILED, offender);
+    scene.nextBlock();
+    scene.commit(scene.offer());
+    scene.caller = Optional.of("192.0.2.2");
+
+    for (var placeOfItsNextXt : List.of(1, 0)) {
+      scene.pass(200_000);
+      var next = scene.submit(GOOD, ASKING, 100_000, B, 7);
+      scene.submit(GOOD, ASKING);
+      var offer = scene.offer();
+      assertThat(offer.bundle().ids().indexOf(next)).isEqualTo(placeOfItsNextXt);
+      scene.commit(offer);
+    }
+  }
+
+  @Test
+  void aLateBundlePenalizesItsHeavyXtAndNotTheOneThatTheVoteNames() {
+    var light = scene.submit(GOOD, ASKING);
+    var heavy = scene.submit(GOOD, ASKING, 3_000_000, B);
+    var late = scene.offer();
+    scene.pass(1_100);
+    scene.refuse(late, STALE_PLAN, light);
+    scene.nextBlock();
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(heavy);
+  }
+
+  @Test
+  void aPlanKeepsItsRollupsForOneBlockAtMost() {
+    var slow = scene.submit(GOOD, A, C);
+    scene.nextTasks().forEach(scene::run);
+    var hanging = scene.nextTasks().getFirst();
+    var other = scene.submit(GOOD, A, B);
+    scene.pass(999);
+    assertThat(scene.settle()).isEmpty();
+
+    scene.pass(1);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(other);
+    assertThat(scene.simulatedSolo).containsExactly(slow);
+    scene.run(hanging);
+    assertThat(scene.settle()).isEmpty();
+    assertThat(scene.aborted).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100000, 3", "3000000, 1"})
+  void anXtThatKeepsFailingBehindOthersGetsATurnAlone(long gas, int plans) {
+    var victim = scene.submit(NEWCOMER, NEEDING_TO_BE_FIRST, gas, B);
+    scene.prepared.add(victim);
+    for (var block = 0; block < plans; block++) {
+      scene.submit(GOOD, ASKING);
+      scene.commit(scene.offer());
+      scene.nextBlock();
+    }
+    scene.submit(GOOD, ASKING);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(victim);
+  }
+
+  @Test
+  void aCallersFloodHidesNoNewcomerOfAnother() {
+    IntStream.range(0, 1_000).forEach(_ -> prepared(NEWCOMER, ATTACKER));
+    var other = prepared(NEWCOMER, Optional.empty());
+
+    assertThat(scene.offer().bundle().ids()).element(1).isEqualTo(other);
+    assertThat(scene.marked).hasSize(128 + 1);
+  }
+
+  @Test
+  void longRowsOfNoncesTakeNeitherTheWindowNorTheBundle() {
+    IntStream.range(0, 1_200).forEach(i -> scene.submit(GOOD, ASKING, 500_000, B, 9_000 + i % 4));
+    var other = scene.submit(GOOD, ASKING);
+
+    assertThat(scene.offer().bundle().ids()).hasSize(13).element(4).isEqualTo(other);
+  }
+
+  @Test
+  void aCallerWhoseLightXtsMakeATurnLateGetsOnlyTheRoomThatIsLeft() {
+    scene.caller = ATTACKER;
+    IntStream.range(0, 30).forEach(_ -> scene.submit(GOOD, ASKING, 300_000, B));
+    scene.timeOut(scene.offer());
+    scene.caller = Optional.empty();
+
+    var other = scene.submit(GOOD, ASKING, 500_000, B);
+
+    assertThat(scene.offer().bundle().ids()).startsWith(other).hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void aPreparedXtThatMakesItsPlanLateAndFailsThereCastsDoubtOnItsCaller() {
+    scene.caller = ATTACKER;
+    scene.prepared.add(scene.submit(NEWCOMER, FAILING));
+    scene.timeOfAPlan = Duration.ofMillis(850);
+    scene.settle();
+    scene.timeOfAPlan = Duration.ZERO;
+    scene.nextBlock();
+
+    var alike = prepared(NEWCOMER, ATTACKER);
+    var other = prepared(NEWCOMER, Optional.empty());
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(other, alike);
+  }
+
+  @Test
+  void aCallerWhoseSoloSimulationsAreSlowAndFailSoonGetsNoMore() {
+    scene.caller = ATTACKER;
+    IntStream.range(0, 9).forEach(_ -> scene.submit(NEWCOMER, FAILING));
+    scene.nextTasks().forEach(scene::run);
+    var slow = scene.nextTasks();
+    scene.pass(4_000);
+    slow.forEach(scene::run);
+
+    prepared(NEWCOMER, Optional.empty());
+    scene.offer();
+
+    assertThat(scene.simulatedSolo).hasSameSizeAs(slow);
+  }
+
+  private XtId prepared(boolean covered, Optional<String> caller) {
+    scene.caller = caller;
+    var xt = scene.submit(covered, ASKING);
+    scene.prepared.add(xt);
+    return xt;
+  }
+
+  /** Offers an honest and a hostile xT for each block, and counts the blocks that are lost. */
+  private int blamedIn(int blocks, boolean covered, Optional<String> caller) {
+    var blamedAttempts = 0;
+    for (var block = 0; block < blocks; block++) {
+      scene.reputationOfCovered = 0;
+      var hostile = prepared(covered, caller);
+      scene.reputationOfCovered = 10_000_000;
+      prepared(GOOD, Optional.empty());
+      var offer = scene.offer();
+      scene.pass(450);
+      if (offer.bundle().ids().contains(hostile)) {
+        scene.refuse(offer, EXECUTION_FAILED, hostile);
+        blamedAttempts++;
+      } else {
+        scene.commit(offer);
+      }
+      scene.cancelled.add(hostile);
+      scene.nextBlock();
+    }
+    return blamedAttempts;
+  }
+}
