@@ -78,7 +78,7 @@ public sealed interface ChainState {
     }
 
     /** Returns the committed bundles that the next block must include. */
-    public SortedMap<InstanceId, Owed> owed() {
+    SortedMap<InstanceId, Owed> owed() {
       var owed = new TreeMap<InstanceId, Owed>();
       xts.forEach((instance, progress) -> {
         if (progress instanceof Owed decided) {

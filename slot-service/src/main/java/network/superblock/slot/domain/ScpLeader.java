@@ -43,7 +43,7 @@ public record ScpLeader(
     participants = Collections.unmodifiableSortedMap(new TreeMap<>(participants));
   }
 
-  public static ScpLeader of(Bundle bundle) {
+  static ScpLeader of(Bundle bundle) {
     var withoutVote = new TreeMap<ChainId, Participant>();
     for (var chain : bundle.chains()) {
       withoutVote.put(chain, Participant.NOT_VOTED);
@@ -51,25 +51,25 @@ public record ScpLeader(
     return new ScpLeader(bundle.ids(), bundle.hash(), bundle.planHash(), withoutVote);
   }
 
-  public ScpLeader voted(Vote vote) {
+  ScpLeader voted(Vote vote) {
     return with(vote.from(), participant -> participant.voted(vote));
   }
 
   /** Returns whether a vote withdrawal comes from a participant and is not yet acknowledged. */
-  public boolean isNew(VoteWithdrawn withdrawal) {
+  boolean isNew(VoteWithdrawn withdrawal) {
     var participant = participants.get(withdrawal.from());
     return participant != null && withdrawal.number().isAfter(participant.withdrawn());
   }
 
-  public ScpLeader withdrawn(VoteWithdrawn withdrawal) {
+  ScpLeader withdrawn(VoteWithdrawn withdrawal) {
     return with(withdrawal.from(), participant -> participant.withdrawn(withdrawal.number()));
   }
 
-  public ScpLeader accepted(CandidateAccepted verdict) {
+  ScpLeader accepted(CandidateAccepted verdict) {
     return with(verdict.chain(), participant -> participant.accepted(verdict));
   }
 
-  public ScpLeader rejected(Rejected verdict) {
+  ScpLeader rejected(Rejected verdict) {
     return with(verdict.chain(), participant -> participant.rejected(verdict));
   }
 
@@ -78,7 +78,7 @@ public record ScpLeader(
    *
    * @param age how long ago the leader started the instance
    */
-  public Optional<Decision> decision(Duration age) {
+  Optional<Decision> decision(Duration age) {
     for (var each : participants.entrySet()) {
       var objection = each.getValue().objection(each.getKey(), bundle, plan);
       if (objection.isPresent()) {
@@ -106,7 +106,7 @@ public record ScpLeader(
   }
 
   /** Returns the abort reason for a vote timeout (spec row P5). */
-  public AbortReason timedOut(Duration age) {
+  AbortReason timedOut(Duration age) {
     return new AbortReason.TimedOut(withoutVote(age));
   }
 

@@ -38,7 +38,7 @@ public record StoredSettlement(
   }
 
   /** Returns the hash of the last finalized or a later superblock; empty for other numbers. */
-  public Optional<Hash32> hashOf(SuperblockNumber number) {
+  Optional<Hash32> hashOf(SuperblockNumber number) {
     return number.equals(base.number())
         ? Optional.of(base.hash())
         : Optional.ofNullable(candidates.get(number)).map(UnfinalizedSuperblock::hash);

@@ -49,7 +49,7 @@ public record ExpectedBlock(
   }
 
   /** Lists the xTs whose binding and deadline the block must respect, in order. */
-  public List<XtRequest> boundXts() {
+  List<XtRequest> boundXts() {
     return bundles.entrySet().stream()
         .filter(each -> !committed.contains(each.getKey()))
         .flatMap(each -> each.getValue().xts().stream())

@@ -101,7 +101,7 @@ public final class OutstandingXts {
   }
 
   /** Returns whether the instance is undecided in the part of the log read so far. */
-  public boolean isOpen(InstanceId instance) {
+  boolean isOpen(InstanceId instance) {
     return instance.compareTo(decided) > 0;
   }
 

@@ -26,13 +26,12 @@ import network.superblock.sequencer.domain.client.Leg;
  * PlannedMessages.tla shows that each check is needed. See docs/spec/sequencer.md, "Executing a
  * leg".
  */
-public final class PlanChecks {
+final class PlanChecks {
 
   private PlanChecks() {}
 
   /** Rejects a plan with misrouted, duplicate or too many messages for the xT's {@code chains}. */
-  public static Optional<VoteRefusal> checkPlan(
-      SortedSet<ChainId> chains, List<MailboxMessage> plan) {
+  static Optional<VoteRefusal> checkPlan(SortedSet<ChainId> chains, List<MailboxMessage> plan) {
     var headers = new HashSet<MailboxHeader>();
     for (var message : plan) {
       var header = message.header();
@@ -56,7 +55,7 @@ public final class PlanChecks {
   /**
    * Rejects a leg that failed or deviated from its plan, which must have passed {@link #checkPlan}.
    */
-  public static Optional<VoteRefusal> checkResult(
+  static Optional<VoteRefusal> checkResult(
       Leg leg, List<MailboxMessage> plan, SimulationResult result) {
     var inbox = to(leg.chain(), plan);
     return switch (result) {

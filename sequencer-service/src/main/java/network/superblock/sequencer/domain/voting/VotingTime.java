@@ -15,7 +15,7 @@ public record VotingTime(Instant start, Instant end) {
   /** A vote that is cast within this time before its block is due would rarely commit. */
   public static final Duration MARGIN = Duration.ofMillis(200);
 
-  public Duration length() {
+  Duration length() {
     return Duration.between(start, end);
   }
 

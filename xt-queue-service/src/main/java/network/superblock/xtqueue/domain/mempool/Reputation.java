@@ -19,15 +19,15 @@ public record Reputation(long gas) {
    */
   static final long MAX_GAS = 128_000_000;
 
-  public boolean covers(long stake) {
+  boolean covers(long stake) {
     return gas >= stake;
   }
 
-  public Reputation plus(long earned) {
+  Reputation plus(long earned) {
     return new Reputation(Math.min(gas + earned, MAX_GAS));
   }
 
-  public Reputation minus(long stake) {
+  Reputation minus(long stake) {
     return new Reputation(gas - stake);
   }
 }

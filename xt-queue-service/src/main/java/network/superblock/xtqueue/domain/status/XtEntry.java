@@ -48,7 +48,7 @@ public record XtEntry(
     return new XtEntry(seq, id, constraints, named, offeredIn, isReplaced);
   }
 
-  public XtEntry notOffered() {
+  XtEntry notOffered() {
     return new XtEntry(seq, id, constraints, status, Optional.empty(), isReplaced);
   }
 }

@@ -54,7 +54,7 @@ public final class XtLifecycle {
   private record When(XtStatus status, XtEvent event) {}
 
   /** Returns the status after {@code event}; the same one when the event changes nothing. */
-  public XtStatus on(XtStatus status, XtEvent event, XtConstraints constraints, Instant now) {
+  XtStatus on(XtStatus status, XtEvent event, XtConstraints constraints, Instant now) {
     var isExpired = !now.isBefore(constraints.expiresAt());
     return switch (new When(status, event)) {
       case When(Queued s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());

@@ -78,7 +78,7 @@ public final class BundlePlanner {
   public record Base(AnnouncedBlock block, List<SignedLeg> draft) {
 
     /** Returns the hash by which a sequencer tells whether the plan is stale. */
-    public Hash32 hash() {
+    Hash32 hash() {
       var drafted = draft.stream().map(SignedLeg::xt).toList();
       return Bundle.baseOf(block.parent().hash(), block.timestamp(), block.randomness(), drafted);
     }

@@ -60,7 +60,7 @@ public final class Planner {
   }
 
   /** Starts from the messages of an earlier plan. Each one still valid saves a simulation. */
-  public Planner(List<ChainId> chains, List<MailboxMessage> seeds) {
+  Planner(List<ChainId> chains, List<MailboxMessage> seeds) {
     for (var chain : chains) {
       var own = seeds.stream().filter(it -> it.header().source().equals(chain));
       legs.put(chain, new PlannedLeg(own.toList()));
@@ -219,7 +219,7 @@ public final class Planner {
   }
 
   /** Returns the messages that the legs last wrote, as the initial guess for the next plan. */
-  public List<MailboxMessage> seeds() {
+  List<MailboxMessage> seeds() {
     return legs.values().stream().flatMap(leg -> leg.written().stream()).toList();
   }
 
