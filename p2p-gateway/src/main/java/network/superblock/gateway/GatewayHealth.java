@@ -46,7 +46,7 @@ final class GatewayHealth implements HealthIndicator {
         .build();
   }
 
-  /** Says whether the peer speaks the chain's protocol, or has not listed its protocols yet. */
+  /** Returns whether the peer speaks the chain's protocol, or has not listed its protocols yet. */
   private static boolean mayServe(ConnectedPeer peer, PreconfirmationSdk chain) {
     var name = chain.config().protocols().head().name();
     return peer.description()

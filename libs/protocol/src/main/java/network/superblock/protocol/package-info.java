@@ -1,7 +1,7 @@
 /**
- * Defines the shared value types, such as chain ids, slots, hashes and xT ids.
+ * Defines the shared value types, such as slots and xT ids.
  *
- * <p>The subpackages make the protocol's decisions. They have no clock, thread or I/O, so the same
- * inputs always give the same effects, and the simulator runs the same classes as the services.
+ * <p>The subpackages hold what two parties must agree on: messages, validity rules and the binding.
+ * Rules that only one service applies are in that service's {@code domain} package.
  */
 package network.superblock.protocol;

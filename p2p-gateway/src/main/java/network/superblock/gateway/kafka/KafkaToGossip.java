@@ -116,7 +116,7 @@ final class KafkaToGossip {
   }
 
   /**
-   * Says whether a refused commitment is worth another try. L1 may settle the missing parent, or
+   * Returns whether a refused commitment is worth another try. L1 may settle the missing parent, or
    * the schedule may come back, before the slot ends.
    */
   private boolean mayBecomeValid(SignedCommitment signed, Throwable failure) {

@@ -36,7 +36,7 @@ public abstract sealed class ApiException extends RuntimeException {
       return retryAfter;
     }
 
-    /** Says whether the problem has this name, such as {@code not-found}. */
+    /** Returns whether the problem has this name, such as {@code not-found}. */
     public boolean is(String name) {
       return problem.name().equals(name);
     }

@@ -148,7 +148,7 @@ public interface XtApi {
   @DeleteExchange("/xts/{xt}")
   StatusResponse cancelAsOperator(@PathVariable XtId xt);
 
-  /** Says whether the queue admits new xTs. */
+  /** Returns whether the queue admits new xTs. */
   @GetExchange("/admission")
   AdmissionReport admission();
 

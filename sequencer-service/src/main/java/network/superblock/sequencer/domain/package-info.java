@@ -10,6 +10,6 @@
  * implements it for a standalone rollup, and {@code OpBlocks} for an OP rollup.
  *
  * <p>No subpackage depends on this package, and each uses only those after it in this list: {@code
- * opstack}, {@code clock}, {@code chain}, {@code api}, {@code voting}, {@code client}.
+ * opstack}, {@code standalone}, {@code chain}, {@code api}, {@code voting}, {@code client}.
  */
 package network.superblock.sequencer.domain;

@@ -58,7 +58,7 @@ public final class TestClient {
 
   public Function<TopXt, SimulationResult> execution = _ -> SUCCESS;
 
-  /** Says whether a leg runs as before in a block of this number, behind these transactions. */
+  /** Returns whether a leg runs as before in a block of this number, behind these transactions. */
   public BiPredicate<BlockNumber, List<String>> repeats = (_, _) -> true;
 
   /** These legs fail in every block but their first one. */

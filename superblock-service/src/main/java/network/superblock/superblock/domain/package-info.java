@@ -5,7 +5,7 @@
  * PublishingPlanner} chooses the next transaction. The service's {@code SettlementDriver} runs
  * both.
  *
- * <p>{@link PrePublishCheck} recomputes each superblock and compares the rollups' mailbox roots,
+ * <p>{@code PrePublishCheck} recomputes each superblock and compares the rollups' mailbox roots,
  * except those of the pairs that the superblock names as suspended.
  */
 package network.superblock.superblock.domain;

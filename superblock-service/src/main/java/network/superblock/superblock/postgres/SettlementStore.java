@@ -138,7 +138,7 @@ public final class SettlementStore {
   }
 
   /**
-   * Adds the signed heads to a superblock that waits to be published. It fails with a {@link
+   * Adds the signed heads to a superblock that waits to be published. It fails with a {@code
    * DamagedSuperblockException} if they are gone.
    */
   public Mono<Publication> publication(SuperblockHeader header) {

@@ -31,7 +31,7 @@ public final class Reputations {
     }
   }
 
-  /** Says whether credit has covered an xT. The API says so only while the xT waits. */
+  /** Returns whether credit has covered an xT. The API says so only while the xT waits. */
   static boolean hasCovered(TestDevnet network, XtId xt) {
     var sql = "SELECT FROM xt_queue_service.xt WHERE id = ? AND covered";
     try (var connection = connect(network);

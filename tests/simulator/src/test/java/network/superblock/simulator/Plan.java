@@ -102,12 +102,12 @@ public record Plan(
         weather);
   }
 
-  /** Says whether the OP rollups' operators have set a max-block-delay. */
+  /** Returns whether the OP rollups' operators have set a max-block-delay. */
   public boolean limitsBlockDelay() {
     return !isQuiet() && seed % 5 == 0;
   }
 
-  /** Says whether only a test makes things happen. */
+  /** Returns whether only a test makes things happen. */
   public boolean isQuiet() {
     return xts == 0 && accidents == 0;
   }

@@ -78,7 +78,7 @@ final class LocalBatch {
     return signed.stream().allMatch(it -> rollup.offer(it.raw()));
   }
 
-  /** Waits for the last transaction, and throws {@link NodeException} if it fails or is late. */
+  /** Waits for the last transaction, and throws {@code NodeException} if it fails or is late. */
   void awaitLast(Duration timeout) {
     rollup.best().awaitSuccess(signed.getLast().hash(), timeout, Duration.ofMillis(250));
   }

@@ -23,12 +23,12 @@ public enum TraderRole {
   /** Swaps with a sponsored transaction via the relayer's JSON-RPC. Has ether only on rollup A. */
   SPONSORED_SWAPPER;
 
-  /** Says whether this user's xTs are swaps. */
+  /** Returns whether this user's xTs are swaps. */
   public boolean swaps() {
     return this == SWAPPER || this == SPONSORED_SWAPPER || orders() || this == NEWCOMER;
   }
 
-  /** Says whether this user goes through the relayer, and so needs no ether. */
+  /** Returns whether this user goes through the relayer, and so needs no ether. */
   public boolean orders() {
     return this == RELAYED_SWAPPER || this == ROUTED_SWAPPER;
   }

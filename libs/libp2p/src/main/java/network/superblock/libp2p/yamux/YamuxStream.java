@@ -135,7 +135,7 @@ public final class YamuxStream {
     return !queue.isEmpty() && sendWindow > 0;
   }
 
-  /** Says whether the half-close must be sent now, because all queued data has gone out. */
+  /** Returns whether the half-close must be sent now, because all queued data has gone out. */
   boolean mustFinish() {
     return closing && !localClosed && queue.isEmpty();
   }

@@ -14,7 +14,7 @@ public record LogPosition(SlotLogPosition slot, InputOffsets others) {
   public static final LogPosition START =
       new LogPosition(SlotLogPosition.BEGINNING, InputOffsets.NONE);
 
-  /** Says whether the record lies before this position. Readers may deliver a record twice. */
+  /** Returns whether the record lies before this position. Readers may deliver a record twice. */
   public boolean isPast(SlotEntry entry) {
     return entry.offset() < slot.next();
   }

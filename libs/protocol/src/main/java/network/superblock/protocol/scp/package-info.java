@@ -1,7 +1,5 @@
 /**
- * Implements the synchronous composability protocol (SCP), the two-phase commit of one xT.
- *
- * <p>{@link ScpLeader} decides from the votes. Before a sequencer votes, {@link PlanChecks}
- * compares its receipts with the plan.
+ * Defines the limits and message checks for a leg in the synchronous composability protocol (SCP).
+ * The queue's planner and the sequencers apply the same ones.
  */
 package network.superblock.protocol.scp;

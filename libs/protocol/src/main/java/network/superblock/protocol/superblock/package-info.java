@@ -1,2 +1,5 @@
-/** Computes a superblock's Merkle tree and hash. See docs/spec/settlement.md, "Superblocks". */
+/**
+ * Defines a superblock's hash and Merkle tree, and when it is valid. See docs/spec/settlement.md,
+ * "Superblocks".
+ */
 package network.superblock.protocol.superblock;

@@ -134,7 +134,7 @@ public class HttpAutoConfiguration {
     return new CorsWebFilter(source, new ExplainingCorsProcessor());
   }
 
-  /** Says whether a request has an API key, or is the preflight of one that has. */
+  /** Returns whether a request has an API key, or is the preflight of one that has. */
   private static boolean sendsKey(HttpHeaders headers) {
     return headers.containsHeader(HttpHeaders.AUTHORIZATION)
         || headers.getAccessControlRequestHeaders().stream()

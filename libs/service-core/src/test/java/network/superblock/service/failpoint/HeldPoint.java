@@ -36,7 +36,7 @@ public final class HeldPoint implements AutoCloseable {
     return held;
   }
 
-  /** Says whether a thread reaches the point within {@code limit}. */
+  /** Returns whether a thread reaches the point within {@code limit}. */
   public boolean isReachedWithin(Duration limit) throws InterruptedException {
     return reached.await(limit.toMillis(), TimeUnit.MILLISECONDS);
   }

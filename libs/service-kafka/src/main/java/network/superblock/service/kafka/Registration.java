@@ -19,7 +19,7 @@ import reactor.core.Disposables;
 import reactor.core.publisher.Flux;
 
 /**
- * Says whether L1's registry holds the key with which this service signs. Until it does, all
+ * Returns whether L1's registry holds the key with which this service signs. Until it does, all
  * readers refuse the service's records. Readiness does not depend on it, because a sequencer must
  * run before its rollup joins.
  */

@@ -72,14 +72,14 @@ record BankFault(Moment moment, List<Injection> injections) {
               signal == Signal.STOP || signal == Signal.PARTITION ? Long.parseLong(words[2]) : 0));
     }
 
-    /** Says whether the rollup needs this process for its blocks. */
+    /** Returns whether the rollup needs this process for its blocks. */
     boolean stops(ChainId rollup) {
       return signal != Signal.PARTITION
           && process.matches(
               "(follower-)?(sequencer|client|op-node|conductor)-" + BankNetwork.letterOf(rollup));
     }
 
-    /** Says whether this can keep a decision from the rollup. */
+    /** Returns whether this can keep a decision from the rollup. */
     boolean hidesDecisionFrom(ChainId rollup) {
       return silencesPublisher() || process.matches("sequencers?-" + BankNetwork.letterOf(rollup));
     }

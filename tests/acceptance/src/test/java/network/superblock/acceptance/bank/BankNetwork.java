@@ -342,14 +342,16 @@ final class BankNetwork extends TestDevnet {
     return slotReplicas;
   }
 
-  /** Says whether the rollup holds its block until it knows the decision on its vote. */
+  /** Returns whether the rollup holds its block until it knows the decision on its vote. */
   boolean waitsForDecisions(ChainId rollup) {
     var facts = devnet().facts();
     return facts.rollups().stream()
         .anyMatch(it -> it.chain().equals(rollup) && facts.clientOf(it) == RollupClient.OP_STACK);
   }
 
-  /** Says whether the fault is only a planned restart under op-conductor, which stops no rollup. */
+  /**
+   * Returns whether the fault is only a planned restart under op-conductor, which stops no rollup.
+   */
   boolean movesLeadFirst(BankFault fault) {
     return devnet().conducted().isPresent()
         && fault.injections().equals(List.of(Injection.parse("TERM sequencer-A")));

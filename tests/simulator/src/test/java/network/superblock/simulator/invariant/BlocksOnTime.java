@@ -21,7 +21,7 @@ final class BlocksOnTime extends Invariant {
     excused.merge(chain, until, BlocksOnTime::later);
   }
 
-  /** Says whether a fault of the rollup's own may have hit the block that was due then. */
+  /** Returns whether a fault of the rollup's own may have hit the block that was due then. */
   boolean isExcused(ChainId chain, Instant due) {
     return due.isBefore(excused.getOrDefault(chain, Instant.MIN));
   }

@@ -93,12 +93,14 @@ public final class Invariants {
     return decisions.committed();
   }
 
-  /** Says whether an OP rollup owes an xT, or the pairs of a broken one are not suspended yet. */
+  /**
+   * Returns whether an OP rollup owes an xT, or the pairs of a broken one are not suspended yet.
+   */
   public boolean isAnyRestoring() {
     return opChains.isAnyRestoring();
   }
 
-  /** Says whether a broken xT keeps two of the chains from trading. */
+  /** Returns whether a broken xT keeps two of the chains from trading. */
   public boolean isAnyPairBroken(Collection<ChainId> chains) {
     return opChains.isAnyPairBroken(chains);
   }

@@ -138,7 +138,7 @@ public final class EngineProxy {
   }
 
   /**
-   * Says whether it has started without a closed note or with a call of the coordinator in the
+   * Returns whether it has started without a closed note or with a call of the coordinator in the
    * mempool, or has taken the lead, and has made no block yet. Without a limit it may also wait for
    * the answer to a vote.
    */

@@ -126,12 +126,12 @@ public final class OpNode {
     return leader;
   }
 
-  /** Says whether a restart or an open vote lets the leader wait for the network now. */
+  /** Returns whether a restart or an open vote lets the leader wait for the network now. */
   public boolean mayWait() {
     return leader().port().filter(EngineProxy::mayWait).isPresent();
   }
 
-  /** Says whether an event of "What can still break an xT" has hit the block on this parent. */
+  /** Returns whether an event of "What can still break an xT" has hit the block on this parent. */
   public boolean isExposed(Hash32 parent) {
     return exposed.contains(parent);
   }

@@ -96,7 +96,7 @@ public final class XtQueue {
     leader().storeChanged();
   }
 
-  /** Says whether no overloaded group would refuse this work now. */
+  /** Returns whether no overloaded group would refuse this work now. */
   public boolean admits(CallerName caller, Backlog.Work work) {
     return leader().offers.backlogs(leader().process.now()).stream()
         .allMatch(it -> it.admits(caller, work));

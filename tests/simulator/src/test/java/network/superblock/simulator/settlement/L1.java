@@ -152,7 +152,7 @@ public final class L1 {
     pending.add(publication);
   }
 
-  /** Says whether the transaction waits or is in a block. */
+  /** Returns whether the transaction waits or is in a block. */
   boolean knows(Hash32 transaction) {
     return pending.stream().anyMatch(each -> each.hash().equals(transaction))
         || blocks.stream().anyMatch(block -> block.transactions.contains(transaction));

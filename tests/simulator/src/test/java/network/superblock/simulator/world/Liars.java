@@ -78,7 +78,7 @@ final class Liars {
     }
   }
 
-  /** Says whether a plan or a screening of a good xT may have been false. */
+  /** Returns whether a plan or a screening of a good xT may have been false. */
   boolean hasLiedAboutPlans() {
     return hasLiedAboutPlans;
   }

@@ -69,7 +69,7 @@ final class Users {
   }
 
   /**
-   * Says whether the xT names a rollup that is gone, or a suspended pair, which nobody resumes
+   * Returns whether the xT names a rollup that is gone, or a suspended pair, which nobody resumes
    * here.
    */
   boolean isShutOut(XtId xt) {

@@ -14,7 +14,7 @@ import network.superblock.protocol.queue.AccountStates;
 /** Checks the transactions of an xT against the nonces, balances and fees of their rollups. */
 public record AccountChecks(AccountStates accounts) {
 
-  /** Says whether every account of the transactions is known. */
+  /** Returns whether every account of the transactions is known. */
   public boolean covers(List<NonceUse> uses) {
     return uses.stream().allMatch(use -> accounts.states().containsKey(use.account()));
   }

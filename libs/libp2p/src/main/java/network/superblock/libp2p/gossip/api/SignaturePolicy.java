@@ -1,6 +1,6 @@
 package network.superblock.libp2p.gossip.api;
 
-/** Says whether messages are signed. All peers of a network must agree. */
+/** Returns whether messages are signed. All peers of a network must agree. */
 public enum SignaturePolicy {
   /** Author, sequence number and signature are required and checked. */
   STRICT_SIGN,

@@ -1,0 +1,5 @@
+/**
+ * Defines the simulation requests and results that the queue exchanges with the rollups. See
+ * docs/spec/queue.md, "Plans".
+ */
+package network.superblock.protocol.planning;
