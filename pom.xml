@@ -556,7 +556,7 @@
               </rules>
             </configuration>
           </execution>
-          <!-- Versions with a known hole, whoever asks for them. No feed of advisories is asked. -->
+          <!-- Versions with a known vulnerability, also as transitive dependencies. No advisory feed is queried. -->
           <execution>
             <id>banned-dependencies</id>
             <phase>${checks.phase}</phase>

@@ -7,7 +7,7 @@ import {IMailbox} from "../src/mailbox/IMailbox.sol";
 /// @notice Two such pings cannot share a round of messages. See docs/apps/bundles.md.
 contract ChainedPing {
   IMailbox public immutable mailbox;
-  bytes32 public lastAnswer;
+  bytes32 public lastResponse;
 
   constructor(IMailbox mailbox_) {
     mailbox = mailbox_;
@@ -15,13 +15,13 @@ contract ChainedPing {
 
   /// @notice Works like PingPong.ping, and includes the previous response in the message.
   function ping(uint256 peerChain, address peer, uint256 sessionId, bytes calldata data) external {
-    mailbox.write(peerChain, peer, sessionId, "PING", abi.encodePacked(lastAnswer, data));
-    lastAnswer = bytes32(mailbox.read(peerChain, peer, sessionId, "PONG"));
+    mailbox.write(peerChain, peer, sessionId, "PING", abi.encodePacked(lastResponse, data));
+    lastResponse = bytes32(mailbox.read(peerChain, peer, sessionId, "PONG"));
   }
 
   /// @notice Works like PingPong.pong, and responds with a hash of the request.
   function pong(uint256 peerChain, address peer, uint256 sessionId, bytes calldata data) external {
-    bytes memory question = mailbox.read(peerChain, peer, sessionId, "PING");
-    mailbox.write(peerChain, peer, sessionId, "PONG", abi.encode(keccak256(abi.encode(question, data))));
+    bytes memory request = mailbox.read(peerChain, peer, sessionId, "PING");
+    mailbox.write(peerChain, peer, sessionId, "PONG", abi.encode(keccak256(abi.encode(request, data))));
   }
 }

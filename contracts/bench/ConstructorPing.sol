@@ -5,10 +5,10 @@ import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
 /// @title A contract that sends a ping from its constructor.
 contract ConstructorPing {
-  bytes public answer;
+  bytes public response;
 
   constructor(IMailbox mailbox, uint256 peerChain, address peer, uint256 sessionId) {
     mailbox.write(peerChain, peer, sessionId, "PING", "");
-    answer = mailbox.read(peerChain, peer, sessionId, "PONG");
+    response = mailbox.read(peerChain, peer, sessionId, "PONG");
   }
 }

@@ -16,9 +16,9 @@ contract NumberedPing {
   /// @notice Works like PingPong.ping, and puts the next number into the message.
   function ping(uint256 peerChain, address peer, uint256 sessionId, bytes calldata data)
     external
-    returns (bytes memory answer)
+    returns (bytes memory response)
   {
     mailbox.write(peerChain, peer, sessionId, "PING", abi.encodePacked(++count, data));
-    answer = mailbox.read(peerChain, peer, sessionId, "PONG");
+    response = mailbox.read(peerChain, peer, sessionId, "PONG");
   }
 }

@@ -14,10 +14,10 @@ contract StampedPing {
   /// @notice Works like PingPong.ping, and puts the block's time and number into the message.
   function ping(uint256 peerChain, address peer, uint256 sessionId, bytes calldata data)
     external
-    returns (bytes memory answer)
+    returns (bytes memory response)
   {
     bytes memory stamped = abi.encodePacked(block.timestamp, block.number, data);
     mailbox.write(peerChain, peer, sessionId, "PING", stamped);
-    answer = mailbox.read(peerChain, peer, sessionId, "PONG");
+    response = mailbox.read(peerChain, peer, sessionId, "PONG");
   }
 }

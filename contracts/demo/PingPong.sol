@@ -21,20 +21,20 @@ contract PingPong {
     /// @notice Writes PING to the peer, then reads the peer's PONG.
     function ping(uint256 peerChain, address peer, uint256 sessionId, bytes calldata data)
         external
-        returns (bytes memory answer)
+        returns (bytes memory response)
     {
         mailbox.write(peerChain, peer, sessionId, PING, data);
-        answer = mailbox.read(peerChain, peer, sessionId, PONG);
-        emit Pinged(peerChain, sessionId, answer);
+        response = mailbox.read(peerChain, peer, sessionId, PONG);
+        emit Pinged(peerChain, sessionId, response);
     }
 
     /// @notice Reads the peer's PING, then responds with PONG.
     function pong(uint256 peerChain, address peer, uint256 sessionId, bytes calldata data)
         external
-        returns (bytes memory question)
+        returns (bytes memory request)
     {
-        question = mailbox.read(peerChain, peer, sessionId, PING);
+        request = mailbox.read(peerChain, peer, sessionId, PING);
         mailbox.write(peerChain, peer, sessionId, PONG, data);
-        emit Ponged(peerChain, sessionId, question);
+        emit Ponged(peerChain, sessionId, request);
     }
 }

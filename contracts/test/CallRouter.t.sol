@@ -126,7 +126,7 @@ contract CallRouterTest is TwoRollups {
     }
 
     function test_aSecondTransactionCannotCallTheSameRollup() external {
-        _answerOwnCall(abi.encodePacked(hex"01", keccak256(abi.encodePacked(uint256(0), _ownCall())), uint256(1)));
+        _respondToOwnCall(abi.encodePacked(hex"01", keccak256(abi.encodePacked(uint256(0), _ownCall())), uint256(1)));
         proxy.add(1);
         vm.expectRevert(abi.encodeWithSelector(ICallRouter.OneTransactionPerRollup.selector, CHAIN_B));
         proxy.add(1);
@@ -146,17 +146,17 @@ contract CallRouterTest is TwoRollups {
         router.forward(CHAIN_B, address(onB), ALICE, "");
     }
 
-    function test_aHostileRollupCannotAnswerAnotherCallOrSendHalfAMessage() external {
-        bytes[4] memory answers = [abi.encodePacked(hex"01", keccak256("another call")), hex"01", hex"", hex"00aabb"];
-        for (uint256 i = 0; i < answers.length; i++) {
-            _answerOwnCall(answers[i]);
+    function test_aHostileRollupCannotRespondToAnotherCallOrSendHalfAMessage() external {
+        bytes[4] memory responses = [abi.encodePacked(hex"01", keccak256("another call")), hex"01", hex"", hex"00aabb"];
+        for (uint256 i = 0; i < responses.length; i++) {
+            _respondToOwnCall(responses[i]);
             vm.expectRevert(abi.encodeWithSelector(ICallRouter.UnexpectedMessage.selector, CHAIN_B, 1));
             proxy.add(1);
         }
     }
 
     /// @dev The queue starts a plan from the last one's messages, and learns a leg's new Call only from this error.
-    function test_aCallWhoseArgumentHasChangedMissesItsReturn() external {
+    function test_aCallWhoseArgumentHasChangedFindsNoReturn() external {
         (,, Run memory b) = _xt(_add(1), _serve(CHAIN_A, 1));
         mailbox.open(b.written);
         vm.expectPartialRevert(IMailbox.MessageNotFound.selector);
@@ -189,7 +189,7 @@ contract CallRouterTest is TwoRollups {
         return abi.encodePacked(hex"00", this, onB, abi.encodeCall(onB.add, (1)));
     }
 
-    function _answerOwnCall(bytes memory data) private {
+    function _respondToOwnCall(bytes memory data) private {
         uint256 session = _sessionBehind(CHAIN_A, _ownCall(), 1, 1);
         mailbox.open(Mailbox.Message(CHAIN_B, address(router), address(router), session, "", data));
     }

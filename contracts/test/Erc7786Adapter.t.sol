@@ -9,7 +9,7 @@ import {CHAIN_A, CHAIN_B} from "./Coordinator.sol";
 import {TwoRollups} from "./TwoRollups.sol";
 import {vm} from "./Vm.sol";
 
-/// @notice Answers with the payload's first four bytes.
+/// @notice Returns the payload's first four bytes.
 contract Recipient is IERC7786Recipient {
     bytes32 public lastId;
     bytes public lastSender;
@@ -62,9 +62,9 @@ contract Erc7786AdapterTest is TwoRollups {
         adapter.sendMessage("", "", new bytes[](1));
     }
 
-    function _send(bytes4 answer) private view returns (Leg memory) {
+    function _send(bytes4 response) private view returns (Leg memory) {
         bytes memory to = InteroperableAddress.formatEvmV1(CHAIN_B, address(recipient));
-        bytes memory data = abi.encodeCall(adapter.sendMessage, (to, abi.encodePacked(answer), new bytes[](0)));
+        bytes memory data = abi.encodeCall(adapter.sendMessage, (to, abi.encodePacked(response), new bytes[](0)));
         return Leg(ALICE, address(adapter), data);
     }
 }

@@ -59,9 +59,9 @@ contract GasReportTest is SignedOrders {
         _report("move", _move());
         _report("swap", _swap());
         _report("swap as an order", _order(1));
-        bytes[] memory questions = new bytes[](1);
-        questions[0] = abi.encodePacked(uint64(CHAIN_B), user, silver, abi.encodeCall(silver.totalSupply, ()));
-        _report("take and answer", _take(questions), _answer(questions));
+        bytes[] memory requests = new bytes[](1);
+        requests[0] = abi.encodePacked(uint64(CHAIN_B), user, silver, abi.encodeCall(silver.totalSupply, ()));
+        _report("readViewResults and runViews", _readViewResults(requests), _runViews(requests));
         mailbox.close();
         vm.snapshotValue("gas", "end, once in a block", lastGas());
     }

@@ -17,7 +17,7 @@ contract MailboxTest {
         vm.chainId(CHAIN_B);
     }
 
-    function testFuzz_BothRollupsFoldAMessageIntoTheSameRoot(uint256 session, bytes calldata label, bytes calldata data)
+    function testFuzz_BothRollupsAccumulateTheSameRoot(uint256 session, bytes calldata label, bytes calldata data)
         external
     {
         vm.chainId(CHAIN_A);
@@ -149,8 +149,8 @@ contract MailboxTest {
 
         for (uint256 i = 0; i < calls.length; i++) {
             vm.prank(COORDINATOR, user);
-            (, bytes memory answer) = address(onB).call(calls[i]);
-            vm.assertEq(answer, abi.encodeWithSelector(IMailbox.NotCoordinator.selector, COORDINATOR));
+            (, bytes memory response) = address(onB).call(calls[i]);
+            vm.assertEq(response, abi.encodeWithSelector(IMailbox.NotCoordinator.selector, COORDINATOR));
         }
     }
 

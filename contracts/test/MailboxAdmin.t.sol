@@ -93,8 +93,8 @@ contract MailboxAdminTest {
 
         for (uint256 i = 0; i < 9; i++) {
             vm.prank(others[i / 3], others[i / 3]);
-            (, bytes memory answer) = address(mailbox).call(calls[i % 3]);
-            vm.assertEq(answer, abi.encodeWithSelector(Mailbox.NotAdmin.selector, others[i / 3]));
+            (, bytes memory response) = address(mailbox).call(calls[i % 3]);
+            vm.assertEq(response, abi.encodeWithSelector(Mailbox.NotAdmin.selector, others[i / 3]));
         }
     }
 

@@ -6,7 +6,7 @@ import {Mailbox} from "../src/mailbox/Mailbox.sol";
 import {CHAIN_A, CHAIN_B, CLOSED, COORDINATOR, Coordinator, noise, activeMailbox} from "./Coordinator.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 
-/// @notice Uses a mailbox in any order, and holds each answer to a plain model of docs/spec/mailbox.md, "The mailbox".
+/// @notice Uses a mailbox in any order, and holds each result to a plain model of docs/spec/mailbox.md, "The mailbox".
 contract MailboxModel {
     using Coordinator for Mailbox;
 
@@ -108,7 +108,7 @@ contract MailboxInvariants is InvariantTest {
         target = address(model);
     }
 
-    function invariant_TheRootsFoldEachXtAndMessageOnce() external view {
+    function invariant_TheRootsAccumulateEachXtAndMessageOnce() external view {
         vm.assertEq(model.mailbox().inboxRoot(CHAIN_A), model.inboxRoot());
         vm.assertEq(model.mailbox().outboxRoot(CHAIN_A), model.outboxRoot());
         vm.assertEq(model.mailbox().coordinator(), COORDINATOR);

@@ -17,7 +17,7 @@ import {SignedOrders} from "./SignedOrders.sol";
 import {vm} from "./Vm.sol";
 
 contract OddToken is ERC20("Token", "T"), ERC20Permit("Token") {
-    bool private _silent;
+    bool private _omitsReturn;
     uint256 private _toll;
     bool private _refuses;
     bool private _isStrict;
@@ -26,10 +26,10 @@ contract OddToken is ERC20("Token", "T"), ERC20Permit("Token") {
         _mint(to, amount);
     }
 
-    /// @param silent transfers and approvals return no value
+    /// @param omitsReturn transfers and approvals return no value
     /// @param toll each transfer burns this much of what arrives
-    function behave(bool silent, uint256 toll) external {
-        (_silent, _toll) = (silent, toll);
+    function behave(bool omitsReturn, uint256 toll) external {
+        (_omitsReturn, _toll) = (omitsReturn, toll);
     }
 
     /// @notice Makes each transfer do nothing and return false.
@@ -38,7 +38,7 @@ contract OddToken is ERC20("Token", "T"), ERC20Permit("Token") {
     }
 
     function transfer(address to, uint256 amount) public override returns (bool) {
-        return _answer(!_refuses && super.transfer(to, amount));
+        return _returnValue(!_refuses && super.transfer(to, amount));
     }
 
     /// @notice Lets an allowance change only from or to zero, as USDT does, and refuses a needless zero.
@@ -48,7 +48,7 @@ contract OddToken is ERC20("Token", "T"), ERC20Permit("Token") {
 
     function approve(address spender, uint256 amount) public override returns (bool) {
         require(!_isStrict || (amount == 0) != (allowance(msg.sender, spender) == 0));
-        return _answer(super.approve(spender, amount));
+        return _returnValue(super.approve(spender, amount));
     }
 
     function _update(address from, address to, uint256 amount) internal override {
@@ -56,8 +56,8 @@ contract OddToken is ERC20("Token", "T"), ERC20Permit("Token") {
         if (_toll > 0) super._update(to, address(0), _toll);
     }
 
-    function _answer(bool answer) private view returns (bool) {
-        if (!_silent) return answer;
+    function _returnValue(bool value) private view returns (bool) {
+        if (!_omitsReturn) return value;
         assembly ("memory-safe") {
             return(0, 0)
         }
@@ -338,7 +338,7 @@ contract OrdersTest is SignedOrders {
         _abortOnA(_execute(it), _serve(CHAIN_A, 1), abi.encodePacked(IPermit2.InvalidContractSignature.selector));
     }
 
-    function test_aTokenThatAnswersFalseIsRefused() external {
+    function test_aTokenThatReturnsFalseIsRefused() external {
         tokenIn.refuse();
         bytes memory reason = abi.encodeWithSelector(Orders.TokenRefused.selector, tokenIn);
         _abortOnA(_execute(_sign(_swap(alice))), _check(1), reason);

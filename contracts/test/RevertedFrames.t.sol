@@ -96,19 +96,19 @@ contract RevertedFramesTest is TwoRollups {
     }
 
     function test_AQuoteDoesNotGetTheResultOfAnotherCall() external {
-        _assertMisses(Way.Argument, stranger, Way.Argument);
+        _assertMessageMissing(Way.Argument, stranger, Way.Argument);
     }
 
     function test_AQuoteDoesNotRunTheCallbackOfAnotherCall() external {
-        _assertMisses(Way.Argument, stranger, Way.Callback);
+        _assertMessageMissing(Way.Argument, stranger, Way.Callback);
     }
 
     function test_AQuoteDoesNotGetTheResultOfTheSameCallBehindAnotherPost() external {
-        _assertMisses(Way.Post, victim, Way.Post);
+        _assertMessageMissing(Way.Post, victim, Way.Post);
     }
 
-    function test_AQuoteDoesNotGetTheResultOfTheSameCallWithAnotherAnswerToItsCallback() external {
-        _assertMisses(Way.Callback, victim, Way.Callback);
+    function test_AQuoteDoesNotGetTheResultOfTheSameCallWithAnotherResponseToItsCallback() external {
+        _assertMessageMissing(Way.Callback, victim, Way.Callback);
     }
 
     function test_AQuoteGetsItsResultIfTheSameConversationFollows() external {
@@ -124,7 +124,7 @@ contract RevertedFramesTest is TwoRollups {
         asker.ask(way, number);
     }
 
-    function _assertMisses(Way quoted, Asker asker, Way way) private {
+    function _assertMessageMissing(Way quoted, Asker asker, Way way) private {
         _deliverPlanOf(asker, way, 333);
         (, bytes memory reason) = address(this).call(abi.encodeCall(this.quoteAndAsk, (quoted, asker, way, 333)));
         vm.assertEq(victim.stored(), 0);

@@ -119,8 +119,8 @@ contract RollupRegistryTest is InvariantTest {
 
         for (uint256 i = 0; i < calls.length; i++) {
             vm.prank(stranger);
-            (, bytes memory answer) = address(registry).call(calls[i]);
-            vm.assertEq(answer, abi.encodeWithSelector(RollupRegistry.NotAdmin.selector, 1, stranger));
+            (, bytes memory response) = address(registry).call(calls[i]);
+            vm.assertEq(response, abi.encodeWithSelector(RollupRegistry.NotAdmin.selector, 1, stranger));
         }
     }
 
@@ -157,8 +157,8 @@ contract RollupRegistryTest is InvariantTest {
 
         for (uint256 i = 0; i < calls.length; i++) {
             vm.prank(stranger);
-            (, bytes memory answer) = address(registry).call(calls[i]);
-            vm.assertEq(answer, abi.encodeWithSelector(Ownable.OwnableUnauthorizedAccount.selector, stranger));
+            (, bytes memory response) = address(registry).call(calls[i]);
+            vm.assertEq(response, abi.encodeWithSelector(Ownable.OwnableUnauthorizedAccount.selector, stranger));
         }
     }
 }

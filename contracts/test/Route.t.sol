@@ -63,7 +63,7 @@ contract Impostor {
     address private _counterpart;
     address private _target;
     bytes private _data;
-    bytes public answer;
+    bytes public response;
 
     function plan(address counterpart_, address target, bytes calldata data) external {
         (_counterpart, _target, _data) = (counterpart_, target, data);
@@ -74,11 +74,11 @@ contract Impostor {
     }
 
     receive() external payable {
-        (, answer) = _target.call(_data);
+        (, response) = _target.call(_data);
     }
 
     fallback() external payable {
-        (, answer) = _target.call(_data);
+        (, response) = _target.call(_data);
     }
 }
 
@@ -132,7 +132,7 @@ abstract contract Reserves {
         for (uint256 i = 0; i < tokens.length; i++) all = abi.encodePacked(all, tokens[i].heldBy(account));
     }
 
-    function _run(address caller, Route.Call memory call) internal returns (bool succeeded, bytes memory answer) {
+    function _run(address caller, Route.Call memory call) internal returns (bool succeeded, bytes memory response) {
         vm.prank(caller);
         return address(route).call{value: call.token == ETHER ? call.amount : 0}(abi.encodeCall(route.run, (call)));
     }
@@ -172,7 +172,7 @@ contract RouteTest is Reserves {
         _exchange(ethers, wrappedEther, 100, address(0));
         impostor.plan(ETHER, address(ethers), abi.encodeCall(ethers.exchange, (ETHER, 0, 0, ALICE)));
         _exchange(ethers, wrappedEther, 100, address(impostor));
-        vm.assertEq(impostor.answer(), REENTRY);
+        vm.assertEq(impostor.response(), REENTRY);
     }
 
     function test_AReserveNeedsTwoExistingTokensWithTheSameDecimals() external {
@@ -302,13 +302,13 @@ contract RouteTest is Reserves {
     }
 
     function _returns(Route.Call memory call, uint256 amount) private {
-        (, bytes memory answer) = _run(ALICE, call);
-        vm.assertEq(answer, abi.encode(amount));
+        (, bytes memory response) = _run(ALICE, call);
+        vm.assertEq(response, abi.encode(amount));
     }
 
     function _fails(Route.Call memory call, bytes memory reason) private {
-        (, bytes memory answer) = _run(ALICE, call);
-        vm.assertEq(answer, reason);
+        (, bytes memory response) = _run(ALICE, call);
+        vm.assertEq(response, reason);
     }
 }
 

@@ -223,7 +223,7 @@ contract TokenBridgeTest is TwoRollups {
         vm.assertEq(bridge.locked(CHAIN_B, address(0)), 75);
     }
 
-    function test_AWrapperGoesToNoThirdRollupEvenAsTheAnswerToACall() external {
+    function test_AWrapperGoesToNoThirdRollupEvenAsTheResponseToACall() external {
         _commit(_out(100), _serveOnB());
         Leg memory onward = Leg(BOB, address(bridge), abi.encodeCall(bridge.send, (CHAIN_C, address(goldOnB), 1, BOB)));
         bytes memory reason = abi.encodeWithSelector(ITokenBridge.WrapperGoesOnlyHome.selector, gold, CHAIN_A);
@@ -322,7 +322,7 @@ contract TokenBridgeTest is TwoRollups {
         vm.assertEq(lastGas(), gas);
     }
 
-    function test_AnybodyFillsAHoleSoThatAllWrappersComeHome() external {
+    function test_AnybodyFillsADeficitSoThatAllWrappersComeHome() external {
         _commit(_out(100), _serveOnB());
         _forge(CHAIN_B, CHAIN_B, 90);
         vm.roll(vm.getBlockNumber() + 1);

@@ -73,12 +73,12 @@ abstract contract TwoRollups {
         return Leg(address(0x5e), address(router), abi.encodeCall(router.serve, (_times(caller, calls))));
     }
 
-    function _answer(bytes[] memory questions) internal view returns (Leg memory) {
-        return Leg(address(0x5e), address(router), abi.encodeCall(router.answer, (CHAIN_A, questions)));
+    function _runViews(bytes[] memory requests) internal view returns (Leg memory) {
+        return Leg(address(0x5e), address(router), abi.encodeCall(router.runViews, (CHAIN_A, requests)));
     }
 
-    function _take(bytes[] memory questions) internal view returns (Leg memory) {
-        return Leg(address(0x5e), address(router), abi.encodeCall(router.take, (questions)));
+    function _readViewResults(bytes[] memory requests) internal view returns (Leg memory) {
+        return Leg(address(0x5e), address(router), abi.encodeCall(router.readViewResults, (requests)));
     }
 
     function _times(uint256 caller, uint256 calls) internal pure returns (uint256[] memory callers) {

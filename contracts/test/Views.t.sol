@@ -65,14 +65,14 @@ contract ViewsTest is TwoRollups {
         proxy = router.createProxy(CHAIN_B, address(feed));
     }
 
-    function test_AMissNamesItsQuestionWhoseAnswerThenHoldsForEachLookup() external {
+    function test_AMissingViewNamesItsRequestWhoseResponseThenHoldsForEachLookup() external {
         mailbox.open();
         _assertMissing(priceCall);
         _fetch(_ask(priceCall));
         vm.assertEq(Feed(proxy).price() + Feed(proxy).price(), 14);
     }
 
-    function test_AViewArrivesFromTheCallersProxyAndAnswersNoOtherCaller() external {
+    function test_AViewArrivesFromTheCallersProxyAndServesNoOtherCaller() external {
         _fetch(_ask(abi.encodeCall(feed.asker, ())));
         vm.assertEq(Feed(proxy).asker(), router.proxyOf(CHAIN_A, address(this)));
         vm.expectPartialRevert(ICallRouter.ViewMissing.selector);
@@ -81,40 +81,40 @@ contract ViewsTest is TwoRollups {
     }
 
     /// forge-config: default.fuzz.runs = 16
-    function testFuzz_EightAnswersOfAnySizeComeBackUnchanged(uint16 size) external {
+    function testFuzz_EightResponsesOfAnySizeComeBackUnchanged(uint16 size) external {
         size %= 1025;
-        bytes[] memory questions = new bytes[](8);
-        for (uint256 i = 0; i < 8; i++) questions[i] = _ask(_raw(size >> i, i))[0];
-        _fetch(questions);
+        bytes[] memory requests = new bytes[](8);
+        for (uint256 i = 0; i < 8; i++) requests[i] = _ask(_raw(size >> i, i))[0];
+        _fetch(requests);
         for (uint256 i = 0; i < 8; i++) _assertView(_raw(size >> i, i), true, noise(size >> i, i));
     }
 
     function test_OneTakeReadsFromSeveralRollups() external {
-        bytes[] memory questions = new bytes[](2);
-        (questions[0], questions[1]) = (_ask(priceCall)[0], _ask(CHAIN_C, address(feed), priceCall)[0]);
-        Mailbox.Message[] memory answers = new Mailbox.Message[](2);
-        answers[0] = _reply(CHAIN_B, questions[0], abi.encode(1));
-        answers[1] = _reply(CHAIN_C, questions[1], abi.encode(2));
-        mailbox.open(answers);
-        router.take(questions);
+        bytes[] memory requests = new bytes[](2);
+        (requests[0], requests[1]) = (_ask(priceCall)[0], _ask(CHAIN_C, address(feed), priceCall)[0]);
+        Mailbox.Message[] memory responses = new Mailbox.Message[](2);
+        responses[0] = _reply(CHAIN_B, requests[0], abi.encode(1));
+        responses[1] = _reply(CHAIN_C, requests[1], abi.encode(2));
+        mailbox.open(responses);
+        router.readViewResults(requests);
         vm.assertEq(Feed(proxy).price(), 1);
         vm.assertEq(Feed(router.createProxy(CHAIN_C, address(feed))).price(), 2);
     }
 
-    function test_AnAnswerEndsWithTheNextMessage() external {
+    function test_AResponseEndsWithTheNextMessage() external {
         _fetch(_ask(priceCall));
         router.post(CHAIN_C, address(feed), "");
         _assertTooLate();
     }
 
-    function test_AnAnswerEndsWithItsXt() external {
+    function test_AResponseEndsWithItsXt() external {
         _fetch(_ask(priceCall));
         mailbox.close();
         _assertView(priceCall, false, CLOSED);
         mailbox.open();
         _assertMissing(priceCall);
 
-        // This xT has the same place in its block, and gets as many messages.
+        // This xT has the same position in its block, and gets as many messages.
         vm.roll(vm.getBlockNumber() + 1);
         mailbox.open();
         mailbox.open();
@@ -127,16 +127,16 @@ contract ViewsTest is TwoRollups {
         _abortOnB(Leg(address(1), proxy, data), _serve(CHAIN_A, 1), _error(ICallRouter.ViewAfterMessage.selector));
     }
 
-    function test_OnlyTheRouterOfTheAskedRollupAnswers() external {
-        bytes[] memory questions = _ask(priceCall);
+    function test_OnlyTheRouterOfTheTargetRollupResponds() external {
+        bytes[] memory requests = _ask(priceCall);
         Mailbox.Message[] memory forged = new Mailbox.Message[](3);
-        for (uint256 i = 0; i < 3; i++) forged[i] = _reply(CHAIN_B, questions[0], abi.encode(666));
+        for (uint256 i = 0; i < 3; i++) forged[i] = _reply(CHAIN_B, requests[0], abi.encode(666));
         forged[0].chainMessageSender = CHAIN_C;
         forged[1].sender = address(0xbad);
         forged[2].label = "";
         mailbox.open(forged);
         vm.expectPartialRevert(IMailbox.MessageNotFound.selector);
-        router.take(questions);
+        router.readViewResults(requests);
     }
 
     function test_AViewThatFailsWritesOrCrossesAgainAborts() external {
@@ -146,17 +146,17 @@ contract ViewsTest is TwoRollups {
         _assertRefused(_ask(abi.encodeCall(feed.priceOf, (onC))), _error(ICallRouter.ViewCrossesAgain.selector));
     }
 
-    function test_AnswerRefusesABadQuestion() external {
+    function test_RunViewsRefusesABadRequest() external {
         _assertRefused(_ask(CHAIN_B, address(router), ""), _error(ICallRouter.RouterIsNoTarget.selector));
         _assertRefused(
             _ask(CHAIN_B, address(0xdead), ""), abi.encodeWithSelector(Address.AddressEmptyCode.selector, 0xdead)
         );
-        _assertRefused(_ask(CHAIN_C, address(feed), priceCall), _error(ICallRouter.InvalidQuestion.selector));
-        _assertBothRefuse(new bytes[](1), _error(ICallRouter.InvalidQuestion.selector));
+        _assertRefused(_ask(CHAIN_C, address(feed), priceCall), _error(ICallRouter.InvalidViewRequest.selector));
+        _assertBothRefuse(new bytes[](1), _error(ICallRouter.InvalidViewRequest.selector));
         _assertBothRefuse(new bytes[](9), _error(ICallRouter.TooManyViews.selector));
     }
 
-    function test_QuestionsAndAnswersAreBounded() external {
+    function test_RequestsAndResponsesAreBounded() external {
         bytes memory longest = bytes.concat(_raw(1024, 1), new bytes(848 - 68));
         _fetch(_ask(longest));
         _assertView(longest, true, noise(1024, 1));
@@ -167,19 +167,19 @@ contract ViewsTest is TwoRollups {
 
         mailbox.open(_reply(CHAIN_B, _ask(priceCall)[0], new bytes(1025)));
         vm.expectRevert(_tooLarge(1024));
-        router.take(_ask(priceCall));
+        router.readViewResults(_ask(priceCall));
     }
 
     function test_AViewGetsItsWholeGasOrNone() external {
-        bytes[] memory questions = _ask(abi.encodeCall(feed.gasLeft, ()));
-        _fetch(questions);
+        bytes[] memory requests = _ask(abi.encodeCall(feed.gasLeft, ()));
+        _fetch(requests);
         bytes memory whole = abi.encode(Feed(proxy).gasLeft());
 
         vm.chainId(CHAIN_B);
         mailbox.open();
         vm.recordLogs();
         for (uint256 gas = 280_000;; gas += 500) {
-            try router.answer{gas: gas}(CHAIN_A, questions) {
+            try router.runViews{gas: gas}(CHAIN_A, requests) {
                 break;
             } catch (bytes memory reason) {
                 vm.assertEq(reason, _error(ICallRouter.TooLittleGasForView.selector));
@@ -190,9 +190,9 @@ contract ViewsTest is TwoRollups {
     }
 
     function test_ACallWithTooLittleGasDoesNotBecomeAView() external {
-        bytes[] memory questions = new bytes[](1);
-        questions[0] = abi.encodePacked(uint64(CHAIN_B), feed, feed, priceCall);
-        _fetch(questions);
+        bytes[] memory requests = new bytes[](1);
+        requests[0] = abi.encodePacked(uint64(CHAIN_B), feed, feed, priceCall);
+        _fetch(requests);
         vm.assertEq(feed.priceOf(Feed(proxy)), 7);
         vm.assertEq(feed.starve(proxy, priceCall), bytes(""));
     }
@@ -206,27 +206,27 @@ contract ViewsTest is TwoRollups {
         }
     }
 
-    /// @dev Leaves the xT open on A, behind its `take`, and returns the gas of that.
-    function _fetch(bytes[] memory questions) private returns (uint256) {
-        Run memory b = _run(CHAIN_B, _answer(questions), new Mailbox.Message[](0));
-        Run memory a = _run(CHAIN_A, _take(questions), b.written);
+    /// @dev Leaves the xT open on A, behind its `readViewResults`, and returns the gas of that.
+    function _fetch(bytes[] memory requests) private returns (uint256) {
+        Run memory b = _run(CHAIN_B, _runViews(requests), new Mailbox.Message[](0));
+        Run memory a = _run(CHAIN_A, _readViewResults(requests), b.written);
         vm.assertEq(a.success && b.success, true);
         return a.gas;
     }
 
-    function _assertRefused(bytes[] memory questions, bytes memory reason) private {
-        _abortOnB(_take(questions), _answer(questions), reason);
+    function _assertRefused(bytes[] memory requests, bytes memory reason) private {
+        _abortOnB(_readViewResults(requests), _runViews(requests), reason);
     }
 
-    function _assertBothRefuse(bytes[] memory questions, bytes memory reason) private {
-        _assertRefused(questions, reason);
-        _abortOnA(_take(questions), _answer(questions), reason);
+    function _assertBothRefuse(bytes[] memory requests, bytes memory reason) private {
+        _assertRefused(requests, reason);
+        _abortOnA(_readViewResults(requests), _runViews(requests), reason);
     }
 
     function _assertTooLate() private {
         _assertView(priceCall, false, _error(ICallRouter.ViewAfterMessage.selector));
         vm.expectRevert(_error(ICallRouter.ViewAfterMessage.selector));
-        router.take(new bytes[](0));
+        router.readViewResults(new bytes[](0));
     }
 
     function _assertMissing(bytes memory data) private view {
@@ -243,9 +243,9 @@ contract ViewsTest is TwoRollups {
         return _ask(CHAIN_B, address(feed), data);
     }
 
-    function _ask(uint256 chain, address target, bytes memory data) private view returns (bytes[] memory questions) {
-        questions = new bytes[](1);
-        questions[0] = abi.encodePacked(uint64(chain), this, target, data);
+    function _ask(uint256 chain, address target, bytes memory data) private view returns (bytes[] memory requests) {
+        requests = new bytes[](1);
+        requests[0] = abi.encodePacked(uint64(chain), this, target, data);
     }
 
     function _reply(uint256 from, bytes memory asked, bytes memory data) private view returns (Mailbox.Message memory) {

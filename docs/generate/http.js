@@ -46,8 +46,8 @@ function page(operations, introduction) {
 
 function section(operation, common) {
   const { summary, description, parameters, requestBody, responses } = operation;
-  const answers = Object.entries(responses).filter(([, answer]) => !problemNames(answer));
-  const example = exampleOf(answers[0][1]);
+  const successes = Object.entries(responses).filter(([, response]) => !problemNames(response));
+  const example = exampleOf(successes[0][1]);
   return [
     `### ${headingOf(operation)}`,
     wrap(prose(`${summary}. ${description ?? ''}`)),
@@ -57,8 +57,8 @@ function section(operation, common) {
       [code(each.name), each.in, typeOf(each.schema), each.required ? 'yes' : 'no', prose(each.description)]
     ))),
     requestBody && `The body is ${bodyOf(requestBody)}.`,
-    table(['Status', 'Answer or problem', 'Meaning'], [
-      ...answers.map(([status, answer]) => [status, bodyOf(answer), answer.description]),
+    table(['Status', 'Response or problem', 'Meaning'], [
+      ...successes.map(([status, response]) => [status, bodyOf(response), response.description]),
       ...problemsOf(operation).filter(([, name]) => !common.some(([, other]) => other === name)),
     ]),
   ];
@@ -82,21 +82,21 @@ function bodyOf({ content = {} }) {
   }).join(' or ');
 }
 
-function resolved(answer) {
-  return answer.$ref ? api.components.responses[nameOf(answer.$ref)] : answer;
+function resolved(response) {
+  return response.$ref ? api.components.responses[nameOf(response.$ref)] : response;
 }
 
-function problemNames(answer) {
-  return resolved(answer).content?.['application/problem+json']?.schema.allOf[1].properties.type.enum
+function problemNames(response) {
+  return resolved(response).content?.['application/problem+json']?.schema.allOf[1].properties.type.enum
     .map((urn) => code(urn.split(':').at(-1)));
 }
 
-/** An answer's description joins the titles of its problems. Problems that share a title stay in one row. */
+/** A response's description joins the titles of its problems. Problems that share a title stay in one row. */
 function problemsOf({ responses }) {
-  return Object.entries(responses).flatMap(([status, answer]) => {
-    const names = problemNames(answer);
+  return Object.entries(responses).flatMap(([status, response]) => {
+    const names = problemNames(response);
     if (!names) return [];
-    const titles = resolved(answer).description.split('; ');
+    const titles = resolved(response).description.split('; ');
     return titles.length === names.length
       ? names.map((name, i) => [status, name, titles[i]])
       : [[status, names.join(', '), titles.join('; ')]];

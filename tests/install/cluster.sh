@@ -116,8 +116,8 @@ send_xt() {
   xt_submit "$work/calls.json"
 }
 
-# A pod asks through the console's Service, as an ingress would, and logs the status of each answer.
-# It also submits one xT again and again, as a wallet does that has missed the answer.
+# A pod asks through the console's Service, as an ingress would, and logs the status of each response.
+# It also submits one xT again and again, as a wallet does that has missed the response.
 start_traffic() {
   local xt
   xt=$(jq '.deadline = (now + 3300 | floor)' "$work/calls.json" | xt_submit --print)
@@ -138,9 +138,9 @@ start_traffic() {
 }
 
 no_request_failed() {
-  kubectl logs reader >"$work/answers"
-  [ -s "$work/answers" ] || fail "the reader has not asked"
-  ! grep -v '^20[02] ' "$work/answers" || fail "requests failed"
+  kubectl logs reader >"$work/responses"
+  [ -s "$work/responses" ] || fail "the reader has not asked"
+  ! grep -v '^20[02] ' "$work/responses" || fail "requests failed"
 }
 
 # An xT may be refused while one of its sequencers restarts, so only the commits count.
@@ -171,11 +171,11 @@ delete_leader() {
 # Notes the time of each look at a rollup's geth, and its height. The blocks' timestamps would hide a pause, because a
 # sequencer makes up for the blocks that it has missed.
 watch_blocks() {
-  local answer
+  local response
   forward "$namespace" "svc/superblock-geth-$1" "28$1:8545"
   while [ -e "$work/forwarding" ]; do
-    answer=$(request --json '{"jsonrpc":"2.0","id":1,"method":"eth_blockNumber"}' "http://127.0.0.1:28$1") &&
-      echo "$SECONDS $answer" >>"$work/heights-$1"
+    response=$(request --json '{"jsonrpc":"2.0","id":1,"method":"eth_blockNumber"}' "http://127.0.0.1:28$1") &&
+      echo "$SECONDS $response" >>"$work/heights-$1"
     sleep 0.4
   done 2>/dev/null &
 }
@@ -290,5 +290,5 @@ step "  upgrade under traffic" upgrade
 cat "$work/notes"
 step "  an upgrade to a wrong tag fails, and no rollup pauses" upgrade_to_wrong_tag
 step "  no request has failed" no_request_failed
-echo "$(wc -l <"$work/answers") requests were answered, and $(wc -l <"$work/sent") xTs committed during the upgrade"
+echo "$(wc -l <"$work/responses") requests were served, and $(wc -l <"$work/sent") xTs committed during the upgrade"
 step "  uninstall, and nothing is left" uninstall

@@ -30,7 +30,7 @@ rpc() {
 # Prints a field of a block: block URL NUMBER FIELD
 block() { rpc "$1" eth_getBlockByNumber "[\"$2\",false]" | jq -er ".result.$3"; }
 
-# A rollup is in step with the clock once it has caught up after a start.
+# A rollup is in sync with the clock once it has caught up after a start.
 makes_blocks() {
   local time
   time=$(block "$url/rpc/$1" latest timestamp) && [ $(($(date +%s) - time)) -le 3 ]
@@ -115,7 +115,7 @@ continues() {
 step "docker-compose up --build --detach" docker-compose up --build --detach
 step "the network is ready" becomes_ready
 step "an xT through the one address becomes final" new_xt_becomes_final
-step "the relayer answers at the one address" await 60 relayer_serves_both_rollups
+step "the relayer responds at the one address" await 60 relayer_serves_both_rollups
 step "every volume has a name" prints_nothing unnamed_volumes
 step "every server is set to start with Docker" prints_nothing forgotten_servers
 

@@ -38,7 +38,7 @@ await() {
   done
 }
 
-# Prints the body of an HTTP answer, and fails on an error status: request [CURL OPTION...] URL
+# Prints the body of an HTTP response, and fails on an error status: request [CURL OPTION...] URL
 request() {
   curl --silent --show-error --fail-with-body --max-time 30 "$@"
 }

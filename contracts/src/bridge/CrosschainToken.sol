@@ -26,7 +26,7 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
     /// @notice The transfer is larger than what is left of the peer's hourly limit.
     error HourlyLimitExceeded(uint256 chainId, uint256 amount, uint256 available);
 
-    /// @notice The receiver has a chain but no address, or the zero address.
+    /// @notice The receiver of a cross-chain transfer names a chain, but its account address is missing or zero.
     error InvalidReceiver(bytes receiver);
 
     event PeerSet(uint256 indexed chainId, address token, uint256 mintLimit, uint256 hourlyLimit);
@@ -34,7 +34,7 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
     /// @notice The ERC-7786 gateway.
     address public immutable adapter;
 
-    /// @notice The most that `netMinted` may reach, in the token's smallest unit.
+    /// @notice The most that a peer rollup may mint here beyond what was sent to it, in the token's smallest unit.
     mapping(uint256 chainId => uint256) public mintLimit;
 
     /// @notice The tokens received from a rollup, less those sent to it.
@@ -50,7 +50,7 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         CrosschainLinked(new Link[](0))
         Ownable(owner_)
     {
-        // slither-disable-next-line missing-zero-check: linking a peer calls the adapter, and would revert.
+        // slither-disable-next-line missing-zero-check: with a zero adapter address, setting a peer token reverts.
         adapter = adapter_;
         _mint(owner_, supply);
     }
@@ -72,10 +72,11 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         return (_hourly[chainId].limit(), _hourly[chainId].available());
     }
 
-    /// @dev Treats a link to address zero as absent: OpenZeppelin cannot unlink, and a rollup could forge that sender.
+    /// @dev Returns the token's peer on another chain, or nothing if the peer is the zero address. OpenZeppelin cannot
+    /// remove a peer, so zero marks a removed one, and a hostile rollup could forge messages from that address.
     function getLink(bytes memory chain) public view override returns (address gateway, bytes memory counterpart) {
         (gateway, counterpart) = super.getLink(chain);
-        // slither-disable-next-line unused-return: an address that does not parse yields zero too.
+        // slither-disable-next-line unused-return: a failed parse yields the zero address, which is handled below.
         (,, address token) = InteroperableAddress.tryParseEvmV1(counterpart);
         if (token == address(0)) return (address(0), "");
     }

@@ -20,7 +20,7 @@ contract Executor {
 
     receive() external payable {}
 
-    /// @notice Calls the target, which may spend this amount during the call.
+    /// @notice Calls a target contract with `amount` of ether, or with a token allowance that lasts for the call.
     function run(IERC20 token, uint256 amount, address target, bytes calldata data)
         external
         onlyCreator

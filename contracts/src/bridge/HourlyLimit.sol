@@ -10,7 +10,8 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 /// block. That matters because a rollup may have to restore a committed leg after a reorg. OpenZeppelin's `RateLimiter`
 /// has no refund, and changes its rate only by a write, for which that leg may lack gas.
 library HourlyLimit {
-    /// @dev The limit changes from `initial` to `raised` at the timestamp `raisedAt`, unless that is zero.
+    /// @dev The state of one hourly rate limit. If `raisedAt` is not zero, the limit rises from `initial` to `raised`
+    /// at that timestamp.
     struct Allowance {
         uint208 used;
         uint48 usedAt;
@@ -22,9 +23,10 @@ library HourlyLimit {
     /// @notice The maximum hourly limit. Higher values are clamped to it.
     uint256 internal constant HIGHEST = type(uint208).max;
 
-    /// @notice Changes the limit immediately, and cancels any scheduled increase. The used amount is unchanged.
+    /// @notice Changes the hourly limit immediately, and cancels any scheduled increase. Past usage still counts.
     function setLimit(Allowance storage self, uint256 amount) internal {
-        // Checkpoint the usage first, or the new refill rate would apply retroactively since the last transfer.
+        // Record how much of the hourly limit is in use before changing it. Otherwise the new refill rate would apply
+        // retroactively to the time since the last transfer.
         if (self.used != 0) _setUsed(self, _used(self));
         (self.initial, self.raisedAt) = (uint208(Math.min(amount, HIGHEST)), 0);
     }
@@ -35,7 +37,7 @@ library HourlyLimit {
         (self.raised, self.raisedAt) = (uint208(Math.min(amount, HIGHEST)), time);
     }
 
-    /// @notice Charges an inflow to the allowance. Returns false, and changes nothing, if the allowance is too low.
+    /// @notice Counts incoming tokens against the hourly limit. Returns false, and changes nothing, if they exceed it.
     function tryTake(Allowance storage self, uint256 amount) internal returns (bool) {
         uint256 used = _used(self);
         if (amount > Math.saturatingSub(limit(self), used)) return false;
@@ -43,7 +45,7 @@ library HourlyLimit {
         return true;
     }
 
-    /// @notice Refunds an outflow to the allowance. Never reverts.
+    /// @notice Frees up as much of the hourly inflow limit as the amount of tokens sent out. Never reverts.
     function giveBack(Allowance storage self, uint256 amount) internal {
         uint256 used = _used(self);
         if (used != 0) _setUsed(self, Math.saturatingSub(used, amount));
@@ -55,12 +57,12 @@ library HourlyLimit {
         return Math.ternary(block.timestamp < self.raisedAt, self.initial, self.raised);
     }
 
-    /// @notice Returns the remaining allowance for inflows.
+    /// @notice Returns how many more tokens may come in now without exceeding the hourly limit.
     function available(Allowance storage self) internal view returns (uint256) {
         return Math.saturatingSub(limit(self), _used(self));
     }
 
-    /// @dev Returns the used allowance after refilling. Each second refills at the rate that was in effect then.
+    /// @dev Returns how much of the hourly limit is in use. Usage decays each second, at the rate then in effect.
     function _used(Allowance storage self) private view returns (uint256) {
         uint256 change = Math.min(Math.max(self.raisedAt, self.usedAt), block.timestamp);
         uint256 refill = self.initial * (change - self.usedAt) + limit(self) * (block.timestamp - change);

@@ -73,7 +73,7 @@ interface ITokenBridge {
     event HourlyLimitScheduled(uint256 indexed chainId, address indexed token, uint256 limit, uint256 effectiveAt);
 
     /// @notice Tokens were locked here to cover unbacked wrappers on the given rollup. Nothing is minted for them.
-    event HoleFilled(uint256 indexed chainId, address indexed token, address indexed from, uint256 amount);
+    event DeficitFilled(uint256 indexed chainId, address indexed token, address indexed from, uint256 amount);
 
     /// @notice Bridges the caller's tokens to an account of another rollup. Needs an allowance, except for wrappers.
     /// @return sent the amount that the bridge actually received, which is lower for a fee-on-transfer token

@@ -119,8 +119,8 @@ contract Reserve is ReentrancyGuardTransient {
         return (wrapper.heldBy(address(this)), local.heldBy(address(this)));
     }
 
-    /// @dev Pays out and returns the amount received. Ether counts in full, because the receiver may forward it at
-    /// once.
+    /// @dev Transfers tokens, and returns by how much the receiver's balance grew. For ether it returns the full
+    /// amount, because the receiver may forward ether during the transfer.
     function _pay(address token, address to, uint256 amount) private returns (uint256 received) {
         require(to != address(0) && to != address(this), ReceiverCannotSpend(to));
         if (amount == 0) return 0;

@@ -35,8 +35,9 @@ contract Route is ReentrancyGuardTransient {
         uint256 minimum;
     }
 
-    /// @dev An executor's balance before a call. Only the increase counts: an existing balance could satisfy the
-    /// minimum without the target paying, and a donation could exceed a reserve's liquidity.
+    /// @dev The token balance of a caller's executor contract before it calls the target. Only the later increase
+    /// counts as proceeds. Otherwise old funds could satisfy the caller's minimum output without the target paying, and
+    /// a donation could make the amount too large for a reserve to exchange.
     struct Holding {
         Executor executor;
         address token;
@@ -48,10 +49,11 @@ contract Route is ReentrancyGuardTransient {
 
     address private immutable _executorCode = address(new Executor());
 
-    /// @notice Runs the call. Unspent tokens are refunded through `reserveIn`, which takes its fee again.
+    /// @notice Exchanges the caller's tokens at a reserve, calls the target with them, and exchanges the proceeds.
+    /// Unspent tokens are refunded through `reserveIn`, which takes its fee again.
     /// If the target takes and pays the same token, all of it counts as proceeds.
     /// @return returned the amount of `returnToken` that the caller received
-    // slither-disable-next-line reentrancy-balance,unused-return: it is guarded, and it measures balances by design.
+    // slither-disable-next-line reentrancy-balance,unused-return: nonReentrant protects the balance checks.
     function run(Call calldata call) external payable nonReentrant returns (uint256 returned) {
         Executor executor = Executor(payable(executorOf(msg.sender)));
         if (address(executor).code.length == 0) Clones.cloneDeterministic(_executorCode, _salt(msg.sender));
@@ -80,11 +82,11 @@ contract Route is ReentrancyGuardTransient {
         uint256 amount = address(reserve) == address(0) ? 0 : _added(holding);
         if (amount == 0) return;
         bytes memory data = abi.encodeCall(Reserve.exchange, (holding.token, amount, 0, address(holding.executor)));
-        // slither-disable-next-line unused-return: the executor's balance shows what the reserve has paid.
+        // slither-disable-next-line unused-return: the exchange's output is measured as a balance change instead.
         holding.executor.run(IERC20(holding.token), amount, address(reserve), data);
     }
 
-    /// @dev Pays the caller and returns the amount received, which is lower for a fee-on-transfer token.
+    /// @dev Pays the proceeds to the caller. Returns what arrived, which is less for a fee-on-transfer token.
     function _payCaller(Holding memory holding) private returns (uint256) {
         uint256 amount = _added(holding);
         if (amount == 0) return 0;

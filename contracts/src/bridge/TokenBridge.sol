@@ -36,8 +36,9 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         address token;
     }
 
-    /// @dev The accounting of one token or wrapper for one peer rollup. `isIntroduced` is true from a transfer to the
-    /// peer until all tokens have returned. It cannot be derived from `locked`, which `fill` raises without a wrapper.
+    /// @dev The bridge's accounting of one token for one peer rollup. `isIntroduced` means that the peer was told to
+    /// deploy the token's wrapper, and is cleared when all tokens have returned. A non-zero `locked` does not imply it,
+    /// because a donation locks tokens without deploying a wrapper.
     struct Book {
         uint232 locked;
         bool isListed;
@@ -66,7 +67,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
 
     address private constant ETHER = address(0);
 
-    /// @dev The gas for reading a token's metadata. A caller who starves that call has too little gas left to finish.
+    /// @dev The gas limit for reading a token's name, symbol or decimals. A caller cannot make that read fail by
+    /// supplying too little gas, because the rest of the transaction would then run out of gas too.
     uint256 private constant METADATA_GAS = 100_000;
 
     CallRouter public immutable router;
@@ -83,7 +85,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         router = router_;
     }
 
-    /// @dev Accepts plain ether transfers only while the bridge collects funds from an executor.
+    /// @dev Accepts plain ether transfers only while the bridge collects funds from a user's executor contract.
     receive() external payable {
         require(_reentrancyGuardEntered(), WrongValue(msg.value, 0));
     }
@@ -101,12 +103,12 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         require(call.receiver != address(0), ReceiverCannotSpend(call.receiver));
         Origin memory input = _originOf(call.token);
         Origin memory output = Origin(SafeCast.toUint64(call.returnHome), call.returnToken);
-        bytes memory answer = _callPeer(call, input, output);
-        (uint256 brought, uint256 unspent) = abi.decode(answer, (uint256, uint256));
+        bytes memory response = _callPeer(call, input, output);
+        (uint256 brought, uint256 unspent) = abi.decode(response, (uint256, uint256));
         returned = _give(call.chainId, output, call.receiver, brought);
         require(returned >= call.minimum, ReturnedTooLittle(returned, call.minimum));
         _give(call.chainId, input, msg.sender, unspent);
-        result = answer.slice(64);
+        result = response.slice(64);
     }
 
     /// @inheritdoc ITokenBridge
@@ -127,7 +129,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         if (token != ETHER) _requireHomeToken(token);
         _requireValue(token, amount);
         filled = _lock(chainId, token, msg.sender, amount);
-        emit HoleFilled(chainId, token, msg.sender, filled);
+        emit DeficitFilled(chainId, token, msg.sender, filled);
     }
 
     /// @notice Limits the net amount that a peer mints or releases here per hour. An increase takes effect after
@@ -148,13 +150,13 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         }
     }
 
-    /// @notice Deploys a wrapper for the bridge on the token's home rollup. Metadata changes only while the supply is
-    /// 0.
+    /// @notice Deploys a wrapped token, at the request of the bridge on the token's home rollup. A repeated request
+    /// updates the name, symbol and decimals only while the wrapper's supply is 0.
     function createWrapper(uint64 home, address token, bytes32 name, bytes32 symbol, uint8 decimals) external {
         _requireBridgeOf(home);
         address wrapper = wrapperOf(home, token);
         if (wrapper.code.length == 0) {
-            // slither-disable-next-line unused-return: the address is known.
+            // slither-disable-next-line unused-return: the clone's address was already computed above.
             Clones.cloneDeterministic(_wrapperCode, _salt(home, token));
             originOf[wrapper] = Origin(home, token);
             _listed[home].push(wrapper);
@@ -173,16 +175,17 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     function receiveCall() external {
         (uint64 source, Origin memory input, uint256 amount, address sender) = _readMessage();
         address executor = executorOf(source, sender);
-        // slither-disable-next-line unused-return: the address is known.
+        // slither-disable-next-line unused-return: the clone's address was already computed above.
         if (executor.code.length == 0) Clones.cloneDeterministic(_executorCode, _salt(source, sender));
-        // Lock the executor: an app's users may share it, and a nested call would take the outer call's tokens.
+        // Forbid reentrant use of the executor, the contract that holds a sender's tokens during a call. All users of
+        // an app may share one, and a nested call could take the outer call's tokens.
         TransientSlot.BooleanSlot isBusy = bytes32(bytes20(executor)).asBoolean();
         require(!isBusy.tload(), ReentrancyGuardReentrantCall());
         isBusy.tstore(true);
-        bytes memory answer = _callTarget(source, input, amount, executor);
+        bytes memory response = _callTarget(source, input, amount, executor);
         isBusy.tstore(false);
         assembly ("memory-safe") {
-            return(add(answer, 32), mload(answer))
+            return(add(response, 32), mload(response))
         }
     }
 
@@ -232,9 +235,10 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     }
 
     function _requireHomeToken(address token) private view {
-        // Probe `allowance` to reject an ERC-721, which has `transferFrom` and `balanceOf` but could never be released.
-        (bool isErc20, bytes memory answer) = token.staticcall(abi.encodeCall(IERC20.allowance, (token, token)));
-        require(isErc20 && answer.length >= 32 && originOf[token].home == 0, NotAToken(token));
+        // Call `allowance` to tell an ERC-20 from an ERC-721. An NFT also has `transferFrom` and `balanceOf`, so the
+        // bridge could lock it but never release it.
+        (bool isErc20, bytes memory response) = token.staticcall(abi.encodeCall(IERC20.allowance, (token, token)));
+        require(isErc20 && response.length >= 32 && originOf[token].home == 0, NotAToken(token));
     }
 
     function _requireValue(address token, uint256 amount) private view {
@@ -249,8 +253,9 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return router.forward(call.chainId, address(this), address(this), message);
     }
 
-    /// @dev Sends back only the executor's balance increase. An existing balance could satisfy the minimum, and a
-    /// donation could block a sender that cannot receive it.
+    /// @dev Calls the target from the remote sender's executor contract, and bridges back only what that contract
+    /// gained. Otherwise old funds could satisfy the sender's minimum output, and a donation could block a sender
+    /// that cannot receive it.
     // slither-disable-next-line reentrancy-no-eth: `receiveCall` lets only one call use an executor at a time.
     function _callTarget(uint64 source, Origin memory input, uint256 amount, address executor)
         private
@@ -282,7 +287,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return _take(peer, origin, executor, Math.saturatingSub(_held(origin, executor), kept));
     }
 
-    /// @dev Returns the executor's balance, or zero if the peer has specified a wrapper that is not deployed.
+    /// @dev Returns an executor contract's token balance, or zero for a wrapped token that is not deployed yet.
     function _held(Origin memory origin, address executor) private view returns (uint256) {
         address token = _local(origin);
         return origin.home != _here() && token.code.length == 0 ? 0 : _balance(token, executor);
@@ -290,14 +295,15 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
 
     /// @dev Burns or locks outgoing tokens, and returns the amount that the peer may mint or release.
     function _take(uint256 peer, Origin memory origin, address from, uint256 amount) private returns (uint256) {
-        // slither-disable-next-line incorrect-equality: zero only skips a transfer that would do nothing.
+        // slither-disable-next-line incorrect-equality: the comparison only skips a transfer of zero tokens.
         if (amount == 0) return 0;
         address token = _local(origin);
         Book storage book = _books[peer][token];
         if (origin.home == _here()) {
-            // `introduce` also rejects wrappers, so that none is locked as if it were an original token.
+            // Before a token's first transfer, have the peer rollup deploy its wrapper. That step also rejects a token
+            // that is itself a wrapper, so that none is locked as if it were an original.
             if (!book.isIntroduced) {
-                // slither-disable-next-line reentrancy-no-eth: `introduce` calls no foreign code that can write.
+                // slither-disable-next-line reentrancy-no-eth: the next call reaches untrusted code only read-only.
                 introduce(peer, token);
                 book.isIntroduced = true;
             }
@@ -312,7 +318,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
 
     /// @dev Mints or releases incoming tokens, and returns the amount that the receiver got.
     function _give(uint256 peer, Origin memory origin, address to, uint256 amount) private returns (uint256) {
-        // slither-disable-next-line incorrect-equality: zero only skips a transfer that would do nothing.
+        // slither-disable-next-line incorrect-equality: the comparison only skips a transfer of zero tokens.
         if (amount == 0) return 0;
         require(to != address(0) && to != address(this), ReceiverCannotSpend(to));
         address token = _local(origin);
@@ -324,7 +330,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         if (origin.home == _here()) {
             require(amount <= book.locked, MoreThanLocked(peer, amount, book.locked));
             book.locked -= uint232(amount);
-            // slither-disable-next-line incorrect-equality: the book is not a balance, so a donation cannot change it.
+            // slither-disable-next-line incorrect-equality: a plain transfer cannot change this internal counter.
             if (book.locked == 0) book.isIntroduced = false;
             if (token != ETHER) return _release(token, to, amount);
             Address.sendValue(payable(to), amount);
@@ -336,7 +342,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     }
 
     function _lock(uint256 peer, address token, address from, uint256 amount) private returns (uint256 arrived) {
-        // slither-disable-next-line reentrancy-benign: `_pull` is guarded, and its result is needed first.
+        // slither-disable-next-line reentrancy-benign: the transfer is nonReentrant, and yields the amount to record.
         arrived = _pull(token, from, amount);
         Book storage book = _books[peer][token];
         book.locked += SafeCast.toUint232(arrived);
@@ -346,11 +352,12 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         }
     }
 
-    /// @dev Pulls tokens from the caller or an executor, and returns the amount received. Reentry would count it twice.
+    /// @dev Moves tokens into the bridge, and returns by how much its balance grew. Reentrancy is forbidden, because a
+    /// nested deposit would be counted twice.
     function _pull(address token, address from, uint256 amount) private nonReentrant returns (uint256) {
         uint256 before = _balance(token, address(this)) - msg.value;
         uint256 theirs = _balance(token, from);
-        // slither-disable-next-line reentrancy-balance: this function is guarded.
+        // slither-disable-next-line reentrancy-balance: this function is nonReentrant.
         if (from != msg.sender) Executor(payable(from)).pay(token, address(this), amount);
         else if (token != ETHER) SafeERC20.safeTransferFrom(IERC20(token), from, address(this), amount);
         // Reject a token that charges a fee on top of the amount: the bridge could never release it.
@@ -385,8 +392,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return bytes21(abi.encodePacked(origin.home == peer, origin.token));
     }
 
-    /// @dev Decodes an asset. Its home can only be the source or this rollup, so nobody can forge a third rollup's
-    /// token.
+    /// @dev Decodes which token a bridge message refers to. The format can name only a token that originates on the
+    /// sending rollup or on this one, so a sender cannot forge a third rollup's token.
     function _readAsset(uint64 source, bytes calldata asset) private view returns (Origin memory) {
         return Origin(asset[0] == 0 ? source : _here(), address(bytes20(asset[1:])));
     }
@@ -408,10 +415,10 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     /// three functions optional, and some old tokens return their name as bytes32.
     function _metadata(address token, bytes4 selector, bytes32 otherwise) private view returns (bytes32) {
         // slither-disable-next-line return-bomb: the gas limit also bounds the size of the return data.
-        (bool succeeded, bytes memory answer) = token.staticcall{gas: METADATA_GAS}(abi.encodePacked(selector));
-        if (!succeeded || answer.length < 32) return otherwise;
-        bool isString = answer.length >= 64 && uint256(bytes32(answer)) == 32;
-        return bytes32(isString ? answer.slice(64, 96) : answer);
+        (bool succeeded, bytes memory response) = token.staticcall{gas: METADATA_GAS}(abi.encodePacked(selector));
+        if (!succeeded || response.length < 32) return otherwise;
+        bool isString = response.length >= 64 && uint256(bytes32(response)) == 32;
+        return bytes32(isString ? response.slice(64, 96) : response);
     }
 
     function _balance(address token, address account) private view returns (uint256) {

@@ -58,17 +58,17 @@ contract WrappedToken is ERC20Permit {
         return string.concat(posesAsEther ? mark : "", string(text), joint, Strings.toString(home));
     }
 
-    /// @dev Keeps printable ASCII from `lowest` up. Other bytes become "?", as they could hide the name's chain id
-    /// suffix.
+    /// @dev Sanitizes a token's name or symbol: bytes below `lowest` or above "~" become "?". Such bytes could hide the
+    /// suffix that shows users which rollup the token comes from.
     function _printable(bytes32 given, bytes1 lowest) private pure returns (bytes memory text) {
         for (uint256 i = 0; i < 32 && given[i] != 0; i++) {
             text = bytes.concat(text, given[i] >= lowest && given[i] <= "~" ? given[i] : bytes1("?"));
         }
     }
 
-    /// @dev Returns the first run of letters, in lower case.
+    /// @dev Returns the first word of a token's name or symbol in lower case, to detect a token that poses as ether.
     function _firstWord(bytes memory text) private pure returns (bytes32) {
-        // slither-disable-next-line uninitialized-local: it starts empty.
+        // slither-disable-next-line uninitialized-local: the byte array is meant to start empty.
         bytes memory word;
         for (uint256 i = 0; i < text.length; i++) {
             bytes1 lower = text[i] | 0x20;

@@ -14,7 +14,8 @@ contract CallProxy {
 
     CallRouter private immutable _router = CallRouter(msg.sender);
 
-    /// @dev Calldata from the router is a target (20 bytes) and its calldata. Other calls go to the remote account.
+    /// @dev Forwards a call to the account on another rollup that this proxy represents. If the router calls, the proxy
+    /// instead makes a local call for that account: the input is then the target (20 bytes) and its calldata.
     fallback(bytes calldata input) external payable returns (bytes memory) {
         if (msg.sender == address(_router)) return _act(address(bytes20(input)), input[20:]);
 
@@ -23,8 +24,8 @@ contract CallProxy {
         try _router.probeWrite{gas: PROBE_GAS}() {
             return _router.forward(chainId, account, msg.sender, input);
         } catch {
-            // Running `probeWrite` out of gas cannot fake a static call: under 80 gas remain (EIP-150), too few to
-            // call.
+            // The test write failed, so this is a static call: return the cached result of the remote view. A caller
+            // cannot fake this by starving the write of gas, as under 80 gas would remain (EIP-150), too few to go on.
             return _router.lookUp(abi.encodePacked(uint64(chainId), msg.sender, account, input));
         }
     }
@@ -33,8 +34,8 @@ contract CallProxy {
         revert ICallRouter.ValueNotSupported();
     }
 
-    /// @dev Calls the target. If that is this proxy, pays out any ether sent before deployment to the address in
-    /// `data`.
+    /// @dev Calls a local contract on behalf of the remote account. If the target is this proxy itself, it instead
+    /// sends the address in `data` any ether that the proxy's address received before deployment.
     function _act(address target, bytes calldata data) private returns (bytes memory result) {
         if (target != address(this)) return Address.functionCall(target, data);
         Address.sendValue(abi.decode(data, (address)), address(this).balance);

@@ -35,9 +35,9 @@ contract CallRouter is ICallRouter {
     uint256 private constant RETURN_HEAD = 33;
 
     bytes private constant VIEW = "view";
-    uint256 private constant QUESTION_HEAD = 48;
-    uint256 private constant MAX_QUESTIONS = 8;
-    uint256 private constant MAX_ANSWER = 1024;
+    uint256 private constant REQUEST_HEAD = 48;
+    uint256 private constant MAX_REQUESTS = 8;
+    uint256 private constant MAX_VIEW_RESULT = 1024;
 
     /// @dev The maximum calldata of a view, so that `ViewMissing` fits the 1,024 bytes of revert data the queue reads.
     uint256 private constant MAX_VIEW_DATA = 848;
@@ -50,20 +50,23 @@ contract CallRouter is ICallRouter {
     IMailbox public immutable mailbox;
     address private immutable _proxyCode = address(new CallProxy());
 
-    /// @dev The mailbox's `position()` after the last `take`. The slot is never zero, so its write cost is constant.
-    uint64 private _takenXt = 1;
-    uint64 private _takenMessages;
+    /// @dev The xT that the cached results of remote views belong to, and its message count when they were cached. The
+    /// storage slot is never zero, so that writing it always costs the same gas.
+    uint64 private _cachedXt = 1;
+    uint64 private _cachedMessages;
 
-    /// @dev The view results that the last `take` read. Not transient, because `take` is a separate transaction.
-    uint64 private _answersSize;
-    bytes32[32] private _answers;
+    /// @dev Caches the results of view calls that other rollups ran for the current xT. The cache is not in transient
+    /// storage, because one transaction fills it and later transactions of the leg read it.
+    uint64 private _viewResultsSize;
+    bytes32[32] private _viewResults;
 
-    /// @dev True while views run for another rollup. Uses transient slot 0; sessions use chain ids, never 0, as slots.
-    bool private transient _isAnswering;
+    /// @dev True while the router runs view calls for another rollup. This flag uses transient slot 0, which cannot
+    /// collide with the router's other transient slots: those are keyed by chain id, which is never 0.
+    bool private transient _isRunningViews;
 
     constructor(IMailbox mailbox_) {
         mailbox = mailbox_;
-        Inbox.initialize(_answers);
+        Inbox.initialize(_viewResults);
     }
 
     /// @inheritdoc ICallRouter
@@ -79,8 +82,8 @@ contract CallRouter is ICallRouter {
         _send(chainId, abi.encodePacked(POST, msg.sender, target, data));
     }
 
-    /// @notice Sends a call, and serves that rollup's callbacks until the result arrives.
-    /// @param caller only the target's proxy may name another caller than itself
+    /// @notice Calls a contract on another rollup, and executes any calls back from there until the result arrives.
+    /// @param caller must be `msg.sender`, unless that is the target's local proxy
     function forward(uint256 chainId, address target, address caller, bytes calldata data)
         external
         returns (bytes memory result)
@@ -98,52 +101,53 @@ contract CallRouter is ICallRouter {
     }
 
     /// @inheritdoc ICallRouter
-    function answer(uint256 home, bytes[] calldata questions) external {
-        require(questions.length <= MAX_QUESTIONS, TooManyViews());
-        _isAnswering = true;
-        for (uint256 i = 0; i < questions.length; i++) {
-            bytes calldata question = questions[i];
-            bytes32 key = _keyOf(question);
+    function runViews(uint256 home, bytes[] calldata requests) external {
+        require(requests.length <= MAX_REQUESTS, TooManyViews());
+        _isRunningViews = true;
+        for (uint256 i = 0; i < requests.length; i++) {
+            bytes calldata request = requests[i];
+            bytes32 key = _keyOf(request);
             // slither-disable-next-line reentrancy-benign: the mailbox never calls back, and views are static.
-            mailbox.write(home, address(this), uint256(key), VIEW, _runView(home, question));
-            emit ViewAnswered(home, question);
+            mailbox.write(home, address(this), uint256(key), VIEW, _runView(home, request));
+            emit ViewExecuted(home, request);
         }
-        _isAnswering = false;
+        _isRunningViews = false;
     }
 
     /// @inheritdoc ICallRouter
-    function take(bytes[] calldata questions) external {
-        require(questions.length <= MAX_QUESTIONS, TooManyViews());
+    function readViewResults(bytes[] calldata requests) external {
+        require(requests.length <= MAX_REQUESTS, TooManyViews());
         (uint64 xt, uint64 messages) = mailbox.position();
         require(messages == 0, ViewAfterMessage());
-        // slither-disable-next-line uninitialized-local: it starts empty.
+        // slither-disable-next-line uninitialized-local: the byte array is meant to start empty.
         bytes memory packed;
-        for (uint256 i = 0; i < questions.length; i++) {
-            bytes32 key = _keyOf(questions[i]);
+        for (uint256 i = 0; i < requests.length; i++) {
+            bytes32 key = _keyOf(requests[i]);
             // slither-disable-next-line reentrancy-benign: the mailbox never calls back.
-            bytes memory result = mailbox.read(uint64(bytes8(questions[i])), address(this), uint256(key), VIEW);
-            _requireSize(result.length, MAX_ANSWER);
+            bytes memory result = mailbox.read(uint64(bytes8(requests[i])), address(this), uint256(key), VIEW);
+            _requireSize(result.length, MAX_VIEW_RESULT);
             packed = Inbox.append(packed, key, result);
         }
-        Inbox.store(_answers, packed);
-        (_takenXt, _takenMessages, _answersSize) = (xt, uint64(questions.length), uint64(packed.length));
+        Inbox.store(_viewResults, packed);
+        (_cachedXt, _cachedMessages, _viewResultsSize) = (xt, uint64(requests.length), uint64(packed.length));
     }
 
-    /// @notice Returns the result that `take` has cached for a remote view. A proxy calls it inside a static call.
-    function lookUp(bytes calldata question) external view returns (bytes memory) {
-        require(!_isAnswering, ViewCrossesAgain());
+    /// @notice Returns a result that `readViewResults` has cached. A proxy calls it inside a static call.
+    function lookUp(bytes calldata request) external view returns (bytes memory) {
+        require(!_isRunningViews, ViewCrossesAgain());
         (uint64 xt, uint64 messages) = mailbox.position();
-        (uint64 taken, uint64 size) = xt == _takenXt ? (_takenMessages, _answersSize) : (0, 0);
-        // Cached view results are stale after any other message, which may have changed the remote state.
-        require(messages == taken, ViewAfterMessage());
-        (bool found, bytes memory result) = Inbox.find(Inbox.load(_answers, size), _keyOf(question));
-        require(found, ViewMissing(question));
+        (uint64 cached, uint64 size) = xt == _cachedXt ? (_cachedMessages, _viewResultsSize) : (0, 0);
+        // Refuse cached results of another rollup's views once the xT has read or written a further mailbox message,
+        // because that message may have changed the other rollup's state.
+        require(messages == cached, ViewAfterMessage());
+        (bool found, bytes memory result) = Inbox.find(Inbox.load(_viewResults, size), _keyOf(request));
+        require(found, ViewMissing(request));
         return result;
     }
 
     /// @notice Reverts inside a static call and does nothing otherwise. This is the only way to detect a static call.
     function probeWrite() external {
-        _isAnswering = false;
+        _isRunningViews = false;
     }
 
     /// @inheritdoc ICallRouter
@@ -156,13 +160,13 @@ contract CallRouter is ICallRouter {
         proxy = proxyOf(chainId, account);
         if (proxy.code.length > 0) return proxy;
         require(chainId != 0 && chainId < 1 << 63 && chainId != block.chainid, NotAnotherRollup(chainId));
-        // slither-disable-next-line unused-return: the address is known.
+        // slither-disable-next-line unused-return: the clone's address was already computed above.
         Clones.cloneDeterministicWithImmutableArgs(_proxyCode, abi.encode(chainId, account), 0);
         emit ProxyCreated(chainId, account, proxy);
     }
 
-    /// @dev Executes an incoming call through the caller's proxy. The router is never a valid target, because a proxy
-    /// could pass any caller to `forward`.
+    /// @dev Executes a call from another rollup, through the local proxy that represents its caller. The call must not
+    /// target the router, which trusts proxies to name the caller and so would allow impersonation.
     function _execute(uint256 chainId, uint256 session, bytes memory message) private {
         bool isCall = message.length >= CALL_HEAD && (message[0] == CALL || message[0] == POST);
         require(isCall, UnexpectedMessage(chainId, uint8(session)));
@@ -183,38 +187,40 @@ contract CallRouter is ICallRouter {
         return message.length >= RETURN_HEAD && message[0] == RETURN && bytes32(message.slice(1, RETURN_HEAD)) == call;
     }
 
-    function _runView(uint256 home, bytes calldata question) private returns (bytes memory) {
-        require(uint64(bytes8(question)) == block.chainid, InvalidQuestion());
-        bytes memory targetAndData = question[28:];
+    function _runView(uint256 home, bytes calldata request) private returns (bytes memory) {
+        require(uint64(bytes8(request)) == block.chainid, InvalidViewRequest());
+        bytes memory targetAndData = request[28:];
         require(address(bytes20(targetAndData)) != address(this), RouterIsNoTarget());
-        address proxy = createProxy(home, address(bytes20(question[8:])));
-        // Require the full gas, or the sender could force a view that uses `try` into its `catch` branch.
+        address proxy = createProxy(home, address(bytes20(request[8:])));
+        // Require enough gas for the view call's full gas limit. Otherwise the sender could change the view's result,
+        // by making a call inside a `try` run out of gas.
         require(gasleft() >= VIEW_GAS + VIEW_GAS_MARGIN, TooLittleGasForView());
         // slither-disable-next-line return-bomb: the gas limit also bounds the size of the return data.
         (bool succeeded, bytes memory result) = proxy.staticcall{gas: VIEW_GAS}(targetAndData);
-        // slither-disable-next-line unused-return: it returns its argument or reverts.
+        // slither-disable-next-line unused-return: `verifyCallResult` only returns its argument or reverts.
         Address.verifyCallResult(succeeded, result);
-        _requireSize(result.length, MAX_ANSWER);
+        _requireSize(result.length, MAX_VIEW_RESULT);
         return result;
     }
 
     /// @dev Validates the size of a view request, and returns its hash.
-    function _keyOf(bytes calldata question) private pure returns (bytes32) {
-        require(question.length >= QUESTION_HEAD, InvalidQuestion());
-        _requireSize(question.length - QUESTION_HEAD, MAX_VIEW_DATA);
-        return keccak256(question);
+    function _keyOf(bytes calldata request) private pure returns (bytes32) {
+        require(request.length >= REQUEST_HEAD, InvalidViewRequest());
+        _requireSize(request.length - REQUEST_HEAD, MAX_VIEW_DATA);
+        return keccak256(request);
     }
 
     function _requireSize(uint256 size, uint256 limit) private pure {
         require(size <= limit, ViewTooLarge(size, limit));
     }
 
-    /// @dev Writes a message. Session ids restart at 0 in each transaction, so a leg's second transaction is rejected.
+    /// @dev Writes a mailbox message to another rollup's router. Message ids restart at 0 in each transaction, so if a
+    /// second transaction of the leg calls the same rollup, the mailbox rejects its message as a duplicate.
     function _send(uint256 chainId, bytes memory message) private returns (uint256 session) {
         try mailbox.write(chainId, address(this), _session(chainId).tload(), "", message) {}
         catch (bytes memory reason) {
             require(bytes4(reason) != IMailbox.MessageExists.selector, OneTransactionPerRollup(chainId));
-            // slither-disable-next-line unused-return: this call always reverts.
+            // slither-disable-next-line unused-return: this call only rethrows the mailbox's error.
             Address.verifyCallResult(false, reason);
         }
         return _advance(chainId, block.chainid, message);
@@ -225,14 +231,15 @@ contract CallRouter is ICallRouter {
         session = _advance(chainId, chainId, message);
     }
 
-    /// @dev Advances the session id past this message, and returns the message's own id. A revert rolls the id back, so
-    /// with a plain counter a reverting frame could read a message that is meant for a later frame.
+    /// @dev Returns this mailbox message's session id, and derives the next id from a hash of the messages so far. A
+    /// revert would roll back a plain counter, so a reverting call frame could read a message meant for a later frame.
     function _advance(uint256 chainId, uint256 writer, bytes memory message) private returns (uint256 session) {
         session = _session(chainId).tload();
         uint256 open = uint8(session >> 8);
         if (bytes1(message) == CALL) open++;
         if (bytes1(message) == RETURN) open = Math.saturatingSub(open, 1);
-        // Do not hash the outermost call's result, or a changed swap price would change all later session ids.
+        // Session ids hash the earlier messages, except the result of an outermost cross-rollup call. Otherwise a
+        // changed result, such as a swap's price, would change the ids of all later messages.
         uint256 history = bytes1(message) == RETURN && open == 0
             ? session >> 16
             : uint256(keccak256(abi.encodePacked(session, writer, message)));

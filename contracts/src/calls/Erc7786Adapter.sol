@@ -47,9 +47,9 @@ contract Erc7786Adapter is IERC7786GatewaySource {
     /// @notice Hands a message to its recipient. A rollup can name only itself as the source.
     function deliver(uint256 source, address sender, address recipient, bytes calldata payload) external {
         require(msg.sender == router.proxyOf(source, address(this)), NotTheAdapterOf(source, msg.sender));
-        bytes4 answer = IERC7786Recipient(recipient).receiveMessage(
+        bytes4 response = IERC7786Recipient(recipient).receiveMessage(
             bytes32(++_deliveries), InteroperableAddress.formatEvmV1(source, sender), payload
         );
-        require(answer == IERC7786Recipient.receiveMessage.selector, NotAccepted(recipient));
+        require(response == IERC7786Recipient.receiveMessage.selector, NotAccepted(recipient));
     }
 }

@@ -6,9 +6,10 @@ pragma solidity ^0.8.4;
 /// account and returns its result. That account's calls arrive with the proxy as `msg.sender`. A revert on any rollup
 /// aborts the whole cross-chain transaction (xT). See docs/apps/calls.md.
 interface ICallRouter {
-    /// @notice The xT has not fetched this remote view. The queue's `prepare` adds the request to `answer` and `take`.
-    /// @param question packed: the id of the responding rollup (8 bytes), the caller, the target, the calldata
-    error ViewMissing(bytes question);
+    /// @notice The xT has not fetched this remote view. The queue's `prepare` adds the request to `runViews` and
+    /// `readViewResults`.
+    /// @param request packed: the id of the responding rollup (8 bytes), the caller, the target, the calldata
+    error ViewMissing(bytes request);
 
     /// @notice Remote views work only before the xT's first message on this rollup. Declare the function without
     /// `view`.
@@ -24,7 +25,7 @@ interface ICallRouter {
     error TooManyViews();
 
     /// @notice The view request is truncated, or is addressed to another rollup.
-    error InvalidQuestion();
+    error InvalidViewRequest();
 
     /// @notice A transaction that runs views for another rollup needs a gas limit 310,000 above its gas use.
     error TooLittleGasForView();
@@ -50,7 +51,7 @@ interface ICallRouter {
     event ProxyCreated(uint256 indexed chainId, address indexed account, address proxy);
 
     /// @notice This rollup has run a view for the rollup `home`. The preceding mailbox message holds the result.
-    event ViewAnswered(uint256 indexed home, bytes question);
+    event ViewExecuted(uint256 indexed home, bytes request);
 
     /// @notice Returns the proxy's address, whether or not it exists yet. That is enough to recognize a caller.
     function proxyOf(uint256 chainId, address account) external view returns (address proxy);
@@ -69,11 +70,11 @@ interface ICallRouter {
 
     /// @notice Runs views for the rollup `home`, and sends it their results. Each is a static call from its caller's
     /// proxy, with 300,000 gas. A view that fails reverts this call with its own revert data. Anybody may send it.
-    /// @param questions at most eight, as `ViewMissing` names them
-    function answer(uint256 home, bytes[] calldata questions) external;
+    /// @param requests at most eight, as `ViewMissing` names them
+    function runViews(uint256 home, bytes[] calldata requests) external;
 
     /// @notice Reads and caches the results of remote views. Proxies return them to static calls until the xT's next
     /// message on this rollup. Must precede all other messages. Anybody may send it.
-    /// @param questions at most eight view requests, in the order in which each rollup responds to them
-    function take(bytes[] calldata questions) external;
+    /// @param requests at most eight view requests, in the order in which each rollup responds to them
+    function readViewResults(bytes[] calldata requests) external;
 }

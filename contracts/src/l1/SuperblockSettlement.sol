@@ -128,7 +128,7 @@ contract SuperblockSettlement is Ownable2Step {
     /// @notice How many rollbacks there were.
     uint64 public rollBackCount;
 
-    /// @dev Entries above the head are void until they are published again.
+    /// @dev The published superblocks. Entries above the latest valid number were rolled back, and are ignored.
     mapping(uint64 number => Superblock) private _superblocks;
 
     mapping(bytes32 superblockHash => mapping(uint256 chainId => bool)) private _expired;
@@ -171,7 +171,7 @@ contract SuperblockSettlement is Ownable2Step {
         uint64 next = _headNumber + 1;
         require(header.number == next, NumberNotNext(next, header.number));
         bytes32 parent = _superblocks[_headNumber].hash;
-        // slither-disable-next-line incorrect-equality: these are hashes, not balances.
+        // slither-disable-next-line incorrect-equality: the comparison is of hashes, not of balances.
         require(header.parentHash == parent, ParentNotHead(parent, header.parentHash));
         require(header.slot > lastSlot, SlotNotIncreasing(lastSlot, header.slot));
         bytes32 root = _blocksRoot(heads);
@@ -187,9 +187,9 @@ contract SuperblockSettlement is Ownable2Step {
         );
     }
 
-    /// @notice Makes lastValidNumber the head again and voids what was published after it, all of which must
-    /// be within ROLLBACK_WINDOW. If the head is older than that, lastValidNumber may be the head itself. That voids
-    /// nothing here, but it makes a halted publisher drop the superblocks that it could not publish.
+    /// @notice Rolls back all superblocks after `lastValidNumber`, which must have been published within
+    /// ROLLBACK_WINDOW. Once the latest superblock is older than that, `lastValidNumber` may be its own number. That
+    /// removes nothing on L1, but tells a halted publisher to drop the superblocks that it could not publish.
     function rollBack(uint64 lastValidNumber) external onlyOwner {
         uint64 previous = _headNumber;
         if (lastValidNumber < previous) {
@@ -257,7 +257,7 @@ contract SuperblockSettlement is Ownable2Step {
         bytes32 content = keccak256(
             abi.encode(HEAD_TYPE, signed.chainId, signed.number, signed.hash, signed.mailboxRoots, signed.rewinds)
         );
-        // slither-disable-next-line unused-return: a malformed signature yields zero, as documented.
+        // slither-disable-next-line unused-return: a malformed signature is meant to yield the zero address.
         (signer,,) = ECDSA.tryRecover(MessageHashUtils.toTypedDataHash(domainSeparator, content), signed.r, signed.vs);
     }
 

@@ -11,10 +11,11 @@ pragma solidity ^0.8.37;
 library Inbox {
     uint256 internal constant SLOTS = 32;
 
-    /// @dev Each storage slot holds 31 bytes of data, because `overwrite` reserves the last byte.
+    /// @dev How many bytes of messages fit into the storage slots. Each slot holds 31, because its last byte changes on
+    /// every write to keep the gas cost constant.
     uint256 private constant SLOT_BYTES = SLOTS * 31;
 
-    /// @dev EIP-170's limit for code, less the STOP that makes the code harmless to call.
+    /// @dev The most message bytes that can be stored as contract code: EIP-170's limit, less a leading STOP opcode.
     uint256 internal constant MAX_BYTES = 24_576 - 1;
 
     uint256 internal constant ENTRY_HEAD = 26;
@@ -27,13 +28,13 @@ library Inbox {
         for (uint256 i = 0; i < SLOTS; i++) slots[i] = overwrite(0, 0);
     }
 
-    /// @dev Returns what to store in place of `old`: the first 31 bytes of `word`, and a last byte that alternates
-    /// between 1 and 2. The result is never zero and never `old`, so the SSTORE has one price (EIP-2200).
+    /// @dev Returns the value to write to a storage slot that holds `old`: 31 bytes of `word`, and a last byte that
+    /// alternates between 1 and 2. It is never zero or unchanged, so the SSTORE always costs the same (EIP-2200).
     function overwrite(bytes32 old, bytes32 word) private pure returns (bytes32) {
         return ((word >> 8) << 8) | bytes32(1 << (uint256(old) & 1));
     }
 
-    /// @dev Allocates a buffer of `size` bytes, followed by a spare word that `put` and `load` may overrun.
+    /// @dev Allocates a memory buffer of `size` bytes plus a spare word, because whole-word writes may overrun its end.
     function allocate(uint256 size) internal pure returns (bytes memory packed) {
         packed = new bytes(size + 32);
         assembly ("memory-safe") {
@@ -56,7 +57,7 @@ library Inbox {
         return offset + ENTRY_HEAD + data.length;
     }
 
-    /// @dev Returns a copy of `packed` with one more message. Unlike `put`, it needs no size in advance.
+    /// @dev Returns a copy of a buffer of packed messages, with one more message appended.
     function append(bytes memory packed, bytes32 key, bytes memory data) internal pure returns (bytes memory) {
         return abi.encodePacked(packed, bytes24(key), uint16(data.length), data);
     }
@@ -90,7 +91,8 @@ library Inbox {
         }
     }
 
-    /// @param size the length in bytes of the data last passed to `store`
+    /// @dev Loads the stored mailbox messages into memory.
+    /// @param size their length in bytes when they were stored
     function load(bytes32[SLOTS] storage slots, uint256 size) internal view returns (bytes memory packed) {
         packed = allocate(size);
         if (size > SLOT_BYTES) {
@@ -108,7 +110,8 @@ library Inbox {
     }
 
     function _deploy(bytes memory packed) private returns (address holder) {
-        // PUSH2 size, DUP1, PUSH1 10, PUSH0, CODECOPY, PUSH0, RETURN. The code follows: STOP, then the messages.
+        // This init code deploys a contract whose code is STOP followed by the messages:
+        // PUSH2 size, DUP1, PUSH1 10, PUSH0, CODECOPY, PUSH0, RETURN.
         bytes memory creation = abi.encodePacked(hex"61", uint16(packed.length + 1), hex"80600a5f395ff3_00", packed);
         assembly ("memory-safe") {
             holder := create(0, add(creation, 32), mload(creation))

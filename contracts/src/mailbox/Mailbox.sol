@@ -67,8 +67,8 @@ contract Mailbox is IMailbox {
     /// @notice The key that opens and closes the mailbox, or zero if nobody may. Storage slot 0, low 20 bytes.
     address public coordinator;
 
-    /// @dev The block of the last begin(). The mailbox closes with that block even if end() is missing.
-    /// Storage slot 0, the next 5 bytes.
+    /// @dev The block in which the coordinator last opened the mailbox. In any later block the mailbox counts as
+    /// closed, even if end() was never called. Storage slot 0, the next 5 bytes.
     uint40 private _lastBlock;
 
     /// @dev The number of begin() calls in `_lastBlock`. The block store reads it from a storage proof to verify,
@@ -76,10 +76,10 @@ contract Mailbox is IMailbox {
     /// and so always cost the same. Storage slot 0, the next 2 bytes.
     uint16 private _begins;
 
-    /// @dev True from begin() to end(). Storage slot 0, the next byte.
+    /// @dev True while the mailbox is open for xTs, from begin() to end(). Storage slot 0, the next byte.
     bool private _isOpen;
 
-    /// @dev How many bytes of _inbox belong to the running xT. Storage slot 0, the next 2 bytes.
+    /// @dev The size in bytes of the messages delivered to the running xT. Storage slot 0, the next 2 bytes.
     uint16 private _delivered;
 
     /// @notice The running hash of all xTs with a chain and all messages read from it, by chain id. Storage slot 1.
@@ -88,10 +88,10 @@ contract Mailbox is IMailbox {
     /// @notice The running hash of all xTs with a chain and all messages written to it, by chain id. Storage slot 2.
     mapping(uint256 chainMessageRecipient => bytes32) public outboxRoot;
 
-    /// @dev The messages that the running xT has written or read. Each word names its xT by _lastBlock and _begins
-    /// (8 bytes), and holds up to four fingerprints of keys (6 bytes each). The next xT overwrites the words, so the
-    /// storage does not grow. Storage slot 3.
-    mapping(uint256 index => uint256 word) private _folded;
+    /// @dev Records the messages that the running xT has written or read, to reject duplicates. Each word identifies
+    /// its xT by block number and position (8 bytes), and holds up to four truncated message keys (6 bytes each). The
+    /// next xT overwrites the words, so the storage does not grow. Storage slot 3.
+    mapping(uint256 index => uint256 word) private _fingerprints;
 
     /// @dev The messages delivered to the running xT. Storage slots 4 to 35.
     bytes32[32] private _inbox;
@@ -99,8 +99,8 @@ contract Mailbox is IMailbox {
     /// @notice The rollup's admin, or zero until activate(). Storage slot 36.
     address public admin;
 
-    /// @notice How often the roots for a partner were reset. A proof of it shows a reset without any receipt.
-    /// Storage slot 37.
+    /// @notice Counts how often the admin has reset the mailbox roots for a partner rollup, so that a storage proof can
+    /// reveal a reset without the block's receipts. Storage slot 37.
     mapping(uint256 partner => uint256) public resets;
 
     /// @notice The account that may call acceptAdmin(), or zero. Storage slot 38.
@@ -116,8 +116,8 @@ contract Mailbox is IMailbox {
     /// @dev The fee recipient of every OP Stack block: the predeploy SequencerFeeVault.
     address private constant OP_FEE_VAULT = 0x4200000000000000000000000000000000000011;
 
-    /// @dev If the coordinator ever delegated its account (EIP-7702), a leg could call through that code. So only
-    /// the coordinator's own transactions count.
+    /// @dev Requires that the coordinator is both the caller and the transaction's sender. Otherwise, if it ever
+    /// delegated its account to code (EIP-7702), a leg could act as the coordinator by calling that code.
     modifier onlyCoordinator() {
         require(msg.sender == coordinator && msg.sender == tx.origin, NotCoordinator(msg.sender));
         _;
@@ -135,12 +135,12 @@ contract Mailbox is IMailbox {
     }
 
     constructor(address networkOwner) {
-        // slither-disable-next-line missing-zero-check: no signature recovers to zero, so no permit would be valid.
+        // slither-disable-next-line missing-zero-check: with a zero owner, nobody could ever activate the mailbox.
         owner = networkOwner;
         Inbox.initialize(_inbox);
-        // Pre-fill the slots. Otherwise a leg would use less gas, and tip less, than simulated once another xT filled
-        // them.
-        for (uint256 i = 0; i < 16; i++) _folded[i] = 1;
+        // Make the storage slots that track used messages non-zero from the start. Otherwise a leg could be simulated
+        // with the expensive first write, and then use less gas and tip less because another xT wrote first.
+        for (uint256 i = 0; i < 16; i++) _fingerprints[i] = 1;
     }
 
     /// @notice Makes the caller the admin and names the first coordinator. Anybody may deploy the mailbox, but
@@ -163,17 +163,17 @@ contract Mailbox is IMailbox {
         external
         onlyCoordinator
     {
-        // slither-disable-next-line incorrect-equality: the call is signed for exactly one block.
+        // slither-disable-next-line incorrect-equality: the coordinator's transaction is valid in exactly one block.
         require(block.number == blockNumber, WrongBlock(blockNumber, block.number));
         require(!_mayBeDeposit(), NoGasPrice());
         bytes memory packed = _pack(messages);
         Inbox.store(_inbox, packed);
-        // Branch-free, so that a block's first begin() costs the same gas as later calls.
+        // Count the block's xTs without branching, so that opening the mailbox costs the same gas for each of them.
         _begins = _begins * uint16(SafeCast.toUint(_lastBlock == blockNumber)) + 1;
         _lastBlock = uint40(blockNumber);
         _isOpen = true;
         _delivered = uint16(packed.length);
-        _foldXt(xtId, partners);
+        _accumulateXt(xtId, partners);
         emit XtBegun(xtId, partners);
     }
 
@@ -195,7 +195,7 @@ contract Mailbox is IMailbox {
         );
         data = _deliveredUnder(key, chainMessageSender, sender, sessionId, label);
         require(_isFirstUse(key), MessageAlreadyRead(key));
-        inboxRoot[chainMessageSender] = _fold(inboxRoot[chainMessageSender], key, data);
+        inboxRoot[chainMessageSender] = _accumulate(inboxRoot[chainMessageSender], key, data);
         emit MessageConsumed(key, chainMessageSender, msg.sender, sender, sessionId, label, data);
     }
 
@@ -212,7 +212,7 @@ contract Mailbox is IMailbox {
             block.chainid, chainMessageRecipient, msg.sender, receiver, sessionId, label
         );
         require(_isFirstUse(key), MessageExists(key));
-        outboxRoot[chainMessageRecipient] = _fold(outboxRoot[chainMessageRecipient], key, data);
+        outboxRoot[chainMessageRecipient] = _accumulate(outboxRoot[chainMessageRecipient], key, data);
         emit MessageWritten(key, chainMessageRecipient, msg.sender, receiver, sessionId, label, data);
         _noteWrite();
     }
@@ -221,7 +221,7 @@ contract Mailbox is IMailbox {
     function position() external view whenOpen returns (uint64 xt, uint64 messages) {
         xt = _runningXt();
         for (;; messages++) {
-            uint256 word = _folded[messages / 4];
+            uint256 word = _fingerprints[messages / 4];
             if (word >> 192 != xt || uint48(word >> (messages % 4 * 48)) == 0) break;
         }
     }
@@ -285,7 +285,7 @@ contract Mailbox is IMailbox {
         return tx.gasprice == 0 && (block.basefee != 0 || block.coinbase == OP_FEE_VAULT);
     }
 
-    function _foldXt(bytes32 xtId, uint256[] calldata partners) private {
+    function _accumulateXt(bytes32 xtId, uint256[] calldata partners) private {
         uint256 last = 0;
         for (uint256 i = 0; i < partners.length; i++) {
             uint256 partner = partners[i];
@@ -335,18 +335,18 @@ contract Mailbox is IMailbox {
         revert MessageNotFound(chainMessageSender, block.chainid, sender, msg.sender, sessionId, label, _writesSoFar());
     }
 
-    /// @dev Marks the message as used, and returns true if the current xT has neither written nor read it before. A
-    /// fingerprint collision, about one pair of keys in 10^14, can only make its own xT fail.
+    /// @dev Marks a message as used, and returns true if the current xT has neither written nor read it before. Keys
+    /// are compared in truncated form. About one pair in 10^14 collides, which can only make that one xT fail.
     function _isFirstUse(bytes32 key) private returns (bool isFirst) {
         uint256 xt = _runningXt();
         uint256 fingerprint = uint48(uint256(key)) | 1;
         for (uint256 i = 0; !isFirst; i++) {
-            uint256 word = _folded[i / 4];
+            uint256 word = _fingerprints[i / 4];
             if (word >> 192 != xt) word = xt << 192;
             uint256 shift = i % 4 * 48;
             if (uint48(word >> shift) == fingerprint) return false;
             isFirst = uint48(word >> shift) == 0;
-            if (isFirst) _folded[i / 4] = word | fingerprint << shift;
+            if (isFirst) _fingerprints[i / 4] = word | fingerprint << shift;
         }
     }
 
@@ -354,12 +354,12 @@ contract Mailbox is IMailbox {
         return uint64(_lastBlock) << 16 | _begins;
     }
 
-    function _fold(bytes32 root, bytes32 key, bytes memory data) private pure returns (bytes32) {
+    function _accumulate(bytes32 root, bytes32 key, bytes memory data) private pure returns (bytes32) {
         return keccak256(abi.encode(root, key, data));
     }
 
-    /// @dev Appends this call to the transaction's writes, in the format of MessageNotFound. They lie in
-    /// transient storage (EIP-1153), so a reverted write disappears and each transaction starts with none.
+    /// @dev Logs this mailbox write, so that a later MessageNotFound error can report the transaction's writes. The log
+    /// is in transient storage (EIP-1153), so a reverted write disappears and each transaction starts with none.
     function _noteWrite() private {
         assembly ("memory-safe") {
             let next := add(add(WRITES, 1), tload(WRITES))
@@ -389,7 +389,7 @@ contract Mailbox is IMailbox {
 
     function _permits(bytes calldata permit, address firstAdmin) private view returns (bool) {
         if (permit.length != 64) return false;
-        // slither-disable-next-line unused-return: the third value only describes the error.
+        // slither-disable-next-line unused-return: the third result of `tryRecover` only describes the error.
         (address signer, ECDSA.RecoverError failure,) =
             ECDSA.tryRecover(permitHash(firstAdmin), bytes32(permit[:32]), bytes32(permit[32:]));
         return failure == ECDSA.RecoverError.NoError && signer == owner;

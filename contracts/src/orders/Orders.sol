@@ -40,8 +40,8 @@ contract Orders is ReentrancyGuardTransient {
     /// @notice The receiver's balance grew by less than the order's minimum.
     error ReceivedTooLittle(uint256 received, uint256 atLeast);
 
-    /// @notice While an order's minimum is checked, all calls must come from one rollup, or a relayer could add a
-    /// payment.
+    /// @notice The incoming calls of an order came from several rollups. That is forbidden, because a relayer could add
+    /// an unrelated payment and have it count toward the user's minimum output.
     error CallersDiffer(uint256 first, uint256 other);
 
     /// @notice The fee is a part of the permitted amount, so it cannot be more.
@@ -66,7 +66,8 @@ contract Orders is ReentrancyGuardTransient {
         bytes4(keccak256("permit(address,address,uint256,uint256,bool,uint8,bytes32,bytes32)"));
     bytes32 private constant ERC6492_SUFFIX = 0x6492649264926492649264926492649264926492649264926492649264926492;
 
-    /// @dev The session ids of the two messages sent before and after an order's calls. The second has no payload.
+    /// @dev The session ids of the two mailbox messages that enclose an order's cross-rollup calls. The first tells the
+    /// receiving rollup the user's minimum output, and the empty second one marks the end.
     uint256 private constant MINIMUM = 0;
     uint256 private constant END = 1;
 
@@ -101,8 +102,9 @@ contract Orders is ReentrancyGuardTransient {
             result = _callApp(user, permit.permitted, order);
             _requireGain(order.receiveToken, order.receiver, before, order.receiveAtLeast);
         } else {
-            // An xT commits only if all its messages are read, in order. So a relayer can neither omit the remote
-            // balance check, nor make it count a call that this rollup makes before or after the app's.
+            // Enclose the app's call in two messages, between which the receiving rollup measures the receiver's
+            // balance. An xT commits only if all its messages are read in order, so a relayer can neither skip that
+            // check nor make it count a call that this rollup makes before or after the app's.
             bytes memory minimum = abi.encode(order.receiver, order.receiveToken, order.receiveAtLeast);
             _mailbox.write(order.receiveChainId, address(this), MINIMUM, "", minimum);
             result = _callApp(user, permit.permitted, order);
@@ -114,9 +116,10 @@ contract Orders is ReentrancyGuardTransient {
         emit OrderExecuted(user, permit.nonce, order.app, result);
     }
 
-    /// @notice Runs the router's `serve` and checks the order's minimum. This is the receiving rollup's whole leg.
+    /// @notice Executes an order's incoming cross-rollup calls, and checks that the receiver got the minimum output.
+    /// This is the receiving rollup's whole leg.
     /// @param origin the rollup that executes the order
-    /// @param callers names one rollup, once for each of its calls
+    /// @param callers the calling rollup's chain id, repeated once for each of its calls
     function serve(uint256 origin, uint256[] calldata callers) external nonReentrant {
         for (uint256 i = 1; i < callers.length; i++) {
             require(callers[i] == callers[0], CallersDiffer(callers[0], callers[i]));
@@ -126,7 +129,7 @@ contract Orders is ReentrancyGuardTransient {
         uint256 before = _balance(token, receiver);
         router.serve(callers);
         _requireGain(token, receiver, before, atLeast);
-        // slither-disable-next-line unused-return: only the presence of this message counts.
+        // slither-disable-next-line unused-return: this mailbox message is an empty end marker that only has to exist.
         _mailbox.read(origin, address(this), END, "");
     }
 
@@ -137,15 +140,16 @@ contract Orders is ReentrancyGuardTransient {
         return RelayedCall.getRelayer(_salt(user));
     }
 
-    /// @dev Submits the token's permit. Somebody may have used it already, so a failure matters only if the allowance
-    /// is missing. The order's signature does not cover this call, so nothing but a permit is allowed.
+    /// @dev Submits the user's token `permit` that approves Permit2. Somebody may have submitted it already, so a
+    /// failure matters only if the allowance is missing. The order's signature does not cover this calldata, so any
+    /// other call is rejected.
     function _allowPermit2(address user, IPermit2.TokenPermissions calldata permitted, bytes memory approval) private {
         bytes4 selector = bytes4(approval);
         require(selector == IERC20Permit.permit.selector || selector == DAI_PERMIT, NotAPermit());
         require(Bytes.equal(Bytes.slice(approval, 4, 68), abi.encode(user, PERMIT2)), NotAPermit());
-        (bool success, bytes memory answer) = RelayedCall.relayCall(permitted.token, approval, _salt(user));
+        (bool success, bytes memory response) = RelayedCall.relayCall(permitted.token, approval, _salt(user));
         if (!success && IERC20(permitted.token).allowance(user, address(PERMIT2)) < permitted.amount) {
-            LowLevelCall.bubbleRevert(answer);
+            LowLevelCall.bubbleRevert(response);
         }
     }
 
@@ -178,7 +182,8 @@ contract Orders is ReentrancyGuardTransient {
         );
     }
 
-    /// @dev Approves the app for this order's amount only: the executor may also hold payments from earlier apps.
+    /// @dev Calls the order's app from the user's executor contract. The app may spend only this order's amount,
+    /// because that contract may also hold tokens from the user's earlier orders.
     function _callApp(address user, IPermit2.TokenPermissions calldata permitted, Order calldata order)
         private
         returns (bytes memory result)
@@ -198,14 +203,14 @@ contract Orders is ReentrancyGuardTransient {
 
     /// @dev Some tokens, such as USDT, return nothing.
     function _callToken(address user, address token, bytes memory data) private {
-        bytes memory answer = _callAs(user, token, data);
+        bytes memory response = _callAs(user, token, data);
         // slither-disable-next-line incorrect-equality: ERC-20 returns exactly `true`.
-        require(answer.length == 0 || bytes32(answer) == bytes32(uint256(1)), TokenRefused(token));
+        require(response.length == 0 || bytes32(response) == bytes32(uint256(1)), TokenRefused(token));
     }
 
     function _callAs(address user, address target, bytes memory data) private returns (bytes memory) {
-        (bool success, bytes memory answer) = RelayedCall.relayCall(target, data, _salt(user));
-        return Address.verifyCallResultFromTarget(target, success, answer);
+        (bool success, bytes memory response) = RelayedCall.relayCall(target, data, _salt(user));
+        return Address.verifyCallResultFromTarget(target, success, response);
     }
 
     function _requireGain(address token, address receiver, uint256 before, uint256 atLeast) private view {
@@ -213,13 +218,14 @@ contract Orders is ReentrancyGuardTransient {
         require(received >= atLeast, ReceivedTooLittle(received, atLeast));
     }
 
-    /// @dev Treats an undeployed token as a zero balance: it may be a bridge wrapper that this order creates.
+    /// @dev Returns a balance, or zero if the token has no code yet: the order may itself deploy a wrapped token.
     function _balance(address token, address account) private view returns (uint256) {
         if (token == address(0)) return account.balance;
         return token.code.length == 0 ? 0 : IERC20(token).balanceOf(account);
     }
 
-    /// @dev Includes the user in the hash, or the Permit2 signature could be replayed for the signer's smart wallets.
+    /// @dev Returns an order's EIP-712 hash. It includes the user's address, so that the signature cannot be replayed
+    /// for a smart wallet that the same key controls.
     function _hash(address user, Order calldata order) private pure returns (bytes32) {
         return keccak256(
             abi.encode(

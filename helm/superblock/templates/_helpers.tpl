@@ -20,8 +20,8 @@ The name of a part: (list $ "slot-service"). It has at most 52 characters, becau
 StatefulSet's name for the label controller-revision-hash.
 */}}
 {{- define "superblock.nameOf" -}}
-{{- $room := sub 51 (len (last .)) | int }}
-{{- $prefix := include "superblock.shorten" (list (include "superblock.fullname" (first .)) $room) }}
+{{- $maxLength := sub 51 (len (last .)) | int }}
+{{- $prefix := include "superblock.shorten" (list (include "superblock.fullname" (first .)) $maxLength) }}
 {{- list $prefix (last .) | compact | join "-" }}
 {{- end }}
 

@@ -21,10 +21,10 @@ The Secrets that Helm can see, in JSON. `data` has their data by name. `cluster`
 a cluster responds with a list even if that is empty, and `helm template` gets no response.
 */}}
 {{- define "superblock.secrets" -}}
-{{- $answer := dict }}
-{{- if .Values.checks.secrets }}{{ $answer = lookup "v1" "Secret" .Release.Namespace "" }}{{ end }}
+{{- $response := dict }}
+{{- if .Values.checks.secrets }}{{ $response = lookup "v1" "Secret" .Release.Namespace "" }}{{ end }}
 {{- $data := dict }}
-{{- range $answer.items }}
+{{- range $response.items }}
   {{- if ne .type "helm.sh/release.v1" }}{{ $_ := set $data .metadata.name (.data | default dict) }}{{ end }}
 {{- end }}
 {{- with .Values.keys.values }}
@@ -32,7 +32,7 @@ a cluster responds with a list even if that is empty, and `helm template` gets n
   {{- range $entry, $value := . }}{{ $_ := set $own $entry (b64enc $value) }}{{ end }}
   {{- $_ := set $data (include "superblock.nameOf" (list $ "keys")) $own }}
 {{- end }}
-{{- dict "cluster" (not (empty $answer)) "data" $data | toJson }}
+{{- dict "cluster" (not (empty $response)) "data" $data | toJson }}
 {{- end }}
 
 {{/* The keys that the release needs, by the name of their Secret, in JSON. */}}

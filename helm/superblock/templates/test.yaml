@@ -44,8 +44,8 @@ spec: {{- include "superblock.pod" (list . $cli) | nindent 2 }}
             timeout 20 cat <&3
           }
           for service; do
-            until answer=$(ask "$service" 2>&1); [[ $answer == "HTTP/1.1 200"* ]]; do
-              ((SECONDS < WAIT_SECONDS)) || { echo "BAD  $service: $answer"; exit 1; }
+            until response=$(ask "$service" 2>&1); [[ $response == "HTTP/1.1 200"* ]]; do
+              ((SECONDS < WAIT_SECONDS)) || { echo "BAD  $service: $response"; exit 1; }
               sleep 3
             done
             echo "ok   $service"

@@ -1,13 +1,14 @@
 // A js-libp2p peer that a test drives: one JSON command a line on stdin, one JSON event a line on stdout.
 //
-//   node peer.mjs '{"topics":["t"],"echo":["/echo/1"],"policy":"sign","manual":false,"scores":false,"answers":{"/ask/1":"00ff"}}'
+//   node peer.mjs '{"topics":["t"],"echo":["/echo/1"],"policy":"sign","manual":false,"scores":false,
+//                   "responses":{"/ask/1":"00ff"}}'
 //
-// It answers a protocol of "answers" with those bytes, whatever the request, or, where the value is an object, with the bytes
-// under the request's own; another request is dropped. It tells of each by {"is":"asked","protocol","hex"}.
+// It serves a protocol of "responses" with those bytes, whatever the request, or, where the value is an object, with
+// the bytes under the request's own; another request is dropped. It tells of each by {"is":"asked","protocol","hex"}.
 // Commands: {"do":"dial","address"} {"do":"publish","topic","size"|"hex"} {"do":"request","peer","protocol","size"}
-//           {"do":"ping","peer"} {"do":"subscribe","topic"} {"do":"judge","id","from","verdict"} {"do":"state"} {"do":"stop"}
-//           {"do":"answer","protocol","with"}, "with" as in "answers"
-// Every command is answered by an event with its number ("n"), or by {"is":"failed"}.
+//           {"do":"ping","peer"} {"do":"subscribe","topic"} {"do":"validate","id","from","verdict"} {"do":"state"}
+//           {"do":"stop"} {"do":"respond","protocol","with"}, "with" as in "responses"
+// Every command is acknowledged by an event with its number ("n"), or by {"is":"failed"}.
 
 // libp2p 3 needs Node 22 for this one function.
 Promise.withResolvers ??= function withResolvers () {
@@ -31,7 +32,8 @@ const { peerIdFromString } = await import('@libp2p/peer-id')
 const { multiaddr } = await import('@multiformats/multiaddr')
 const lp = await import('it-length-prefixed')
 
-const options = { topics: [], echo: [], policy: 'sign', manual: false, scores: false, key: 'Ed25519', answers: {}, ...JSON.parse(process.argv[2] ?? '{}') }
+const options = { topics: [], echo: [], policy: 'sign', manual: false, scores: false, key: 'Ed25519', responses: {},
+  ...JSON.parse(process.argv[2] ?? '{}') }
 // The default limits of 5 to 10 s can pass on a busy machine.
 const TIMEOUT = 60_000
 const LARGEST = 10 * 1024 * 1024
@@ -140,16 +142,16 @@ for (const protocol of options.echo) {
   })
 }
 
-const answers = {}
+const responses = {}
 const serve = async (protocol, known) => {
-  const isServed = protocol in answers
-  answers[protocol] = known
+  const isServed = protocol in responses
+  responses[protocol] = known
   if (isServed) return
   await node.handle(protocol, async (stream) => {
     try {
       const request = Buffer.from(await readFrame(stream)).toString('hex')
       tell('asked', { protocol, hex: request })
-      const hex = typeof answers[protocol] === 'string' ? answers[protocol] : answers[protocol][request]
+      const hex = typeof responses[protocol] === 'string' ? responses[protocol] : responses[protocol][request]
       if (hex == null) stream.abort(new Error('not known here'))
       else await writeFrame(stream, Buffer.from(hex, 'hex'))
     } catch (error) {
@@ -158,7 +160,7 @@ const serve = async (protocol, known) => {
     }
   })
 }
-for (const [protocol, known] of Object.entries(options.answers)) await serve(protocol, known)
+for (const [protocol, known] of Object.entries(options.responses)) await serve(protocol, known)
 
 const where = (text) => text.startsWith('/') ? multiaddr(text) : peerIdFromString(text)
 const commands = {
@@ -168,19 +170,20 @@ const commands = {
     return { is: 'published', recipients: recipients.map(String) }
   },
   request: async (command) => {
-    const stream = await node.dialProtocol(where(command.peer), command.protocol, { signal: AbortSignal.timeout(TIMEOUT) })
-    const answer = readFrame(stream)
+    const stream =
+      await node.dialProtocol(where(command.peer), command.protocol, { signal: AbortSignal.timeout(TIMEOUT) })
+    const response = readFrame(stream)
     await writeFrame(stream, bytes(command))
-    const data = await answer
-    return { is: 'answered', size: data.length, digest: digest(data).toString('hex') }
+    const data = await response
+    return { is: 'responded', size: data.length, digest: digest(data).toString('hex') }
   },
   ping: async ({ peer }) => ({ is: 'ponged', millis: await node.services.ping.ping(where(peer)) }),
   subscribe: ({ topic }) => { gossip.subscribe(topic); return { is: 'subscribed' } },
-  judge: ({ id, from, verdict }) => {
+  validate: ({ id, from, verdict }) => {
     gossip.reportMessageValidationResult(id, from, TopicValidatorResult[verdict])
-    return { is: 'judged' }
+    return { is: 'validated' }
   },
-  answer: async (command) => { await serve(command.protocol, command.with); return { is: 'answering' } },
+  respond: async (command) => { await serve(command.protocol, command.with); return { is: 'responding' } },
   state: () => ({
     is: 'state',
     mesh: Object.fromEntries(gossip.getTopics().map((topic) => [topic, gossip.getMeshPeers(topic)])),

@@ -17,12 +17,12 @@ struct Leg {
 }
 
 /// @dev The cross-rollup view calls that the running xT has prefetched.
-/// @param missed the last view request that had no prefetched result
+/// @param missing the last view request that had no prefetched result
 /// @param refusal the error with which each view reverts now, or zero
 struct FetchedViews {
-    bytes[] questions;
-    bytes[] answers;
-    bytes missed;
+    bytes[] requests;
+    bytes[] results;
+    bytes missing;
     bytes4 refusal;
 }
 
@@ -79,7 +79,7 @@ contract ForkRouter {
 
     uint256 private constant CALL_HEAD = 41;
     uint256 private constant RETURN_HEAD = 33;
-    uint256 private constant QUESTION_HEAD = 48;
+    uint256 private constant REQUEST_HEAD = 48;
     uint256 private constant VIEW_LABEL = 4;
 
     /// @dev A storage gap for the real router, whose code runs by delegatecall.
@@ -108,39 +108,39 @@ contract ForkRouter {
         _carry(chainId, msg.sender, abi.encodePacked(target, data), false);
     }
 
-    /// @notice Prefetches cross-rollup views, as the real router's `answer` and `take` do together.
-    function fetch(bytes[] calldata questions) external {
+    /// @notice Prefetches cross-rollup views, as the real router's `runViews` and `readViewResults` do together.
+    function fetch(bytes[] calldata requests) external {
         RunningXt memory xt = load();
-        if (questions.length > 8) revert ICallRouter.TooManyViews();
+        if (requests.length > 8) revert ICallRouter.TooManyViews();
         xt.views.refusal = ICallRouter.ViewCrossesAgain.selector;
         save(xt);
-        xt.views = FetchedViews(questions, new bytes[](questions.length), "", 0);
-        for (uint256 i = 0; i < questions.length; i++) xt.views.answers[i] = _answer(xt, questions[i]);
+        xt.views = FetchedViews(requests, new bytes[](requests.length), "", 0);
+        for (uint256 i = 0; i < requests.length; i++) xt.views.results[i] = _runView(xt, requests[i]);
         save(xt);
     }
 
     /// @dev Returns a prefetched view's result. It can record a missing view, as cheatcodes work in static calls.
-    function lookUp(bytes calldata question) external returns (bytes memory) {
+    function lookUp(bytes calldata request) external returns (bytes memory) {
         RunningXt memory xt = load();
         require(xt.legs.length > 0, MAILBOX_CLOSED);
         if (xt.views.refusal != 0) revertWith(abi.encodePacked(xt.views.refusal));
-        _requireSize(question.length - QUESTION_HEAD, 848);
-        for (uint256 i = 0; i < xt.views.questions.length; i++) {
-            if (keccak256(xt.views.questions[i]) == keccak256(question)) return xt.views.answers[i];
+        _requireSize(request.length - REQUEST_HEAD, 848);
+        for (uint256 i = 0; i < xt.views.requests.length; i++) {
+            if (keccak256(xt.views.requests[i]) == keccak256(request)) return xt.views.results[i];
         }
-        xt.views.missed = question;
+        xt.views.missing = request;
         save(xt);
-        revert ICallRouter.ViewMissing(question);
+        revert ICallRouter.ViewMissing(request);
     }
 
     function select(uint256 fork) external {
         cheats.selectFork(fork);
     }
 
-    function _answer(RunningXt memory xt, bytes calldata question) private returns (bytes memory result) {
-        (Leg memory here, Leg memory there) = (_leg(xt, cheats.getChainId()), _leg(xt, uint64(bytes8(question))));
-        address caller = address(bytes20(question[8:]));
-        result = _callThere(here, there, caller, question[28:], true);
+    function _runView(RunningXt memory xt, bytes calldata request) private returns (bytes memory result) {
+        (Leg memory here, Leg memory there) = (_leg(xt, cheats.getChainId()), _leg(xt, uint64(bytes8(request))));
+        address caller = address(bytes20(request[8:]));
+        result = _callThere(here, there, caller, request[28:], true);
         _requireSize(result.length, 1024);
         _deliver(xt, here, VIEW_LABEL + result.length);
     }

@@ -65,41 +65,41 @@ abstract contract Rollups {
         internal
         returns (bool commits, bytes memory output)
     {
-        bytes[] memory questions;
+        bytes[] memory requests;
         while (true) {
             uint256[] memory snapshots = _begin(from);
             // Skip `fetch` if there are no views, because `vm.expectEmit` applies only to the next call.
-            commits = questions.length == 0;
-            if (!commits) (commits, output) = address(router).call(abi.encodeCall(ForkRouter.fetch, (questions)));
+            commits = requests.length == 0;
+            if (!commits) (commits, output) = address(router).call(abi.encodeCall(ForkRouter.fetch, (requests)));
             if (commits) {
                 cheats.prank(from, from);
                 (commits, output) = to.call{value: value}(data);
             }
             RunningXt memory ended = load();
-            bool lacksView = _showsMiss(output, ended.views.missed);
+            bool lacksView = _showsViewMissing(output, ended.views.missing);
             (commits, output) = _verdict(ended, commits, output);
             _endXt(ended, snapshots, commits && !lacksView);
             if (!lacksView) break;
-            questions = _withQuestion(questions, ended.views.missed);
+            requests = _withRequest(requests, ended.views.missing);
         }
     }
 
     /// @dev Checks for a `ViewMissing` error in the call's result or revert data, as the real network does.
-    function _showsMiss(bytes memory output, bytes memory question) private pure returns (bool shows) {
-        if (question.length == 0) return false;
-        bytes memory miss = abi.encodeWithSelector(ICallRouter.ViewMissing.selector, question);
-        bytes32 wanted = keccak256(miss);
-        for (uint256 i = 0; !shows && i + miss.length <= output.length; i++) {
+    function _showsViewMissing(bytes memory output, bytes memory request) private pure returns (bool shows) {
+        if (request.length == 0) return false;
+        bytes memory reason = abi.encodeWithSelector(ICallRouter.ViewMissing.selector, request);
+        bytes32 wanted = keccak256(reason);
+        for (uint256 i = 0; !shows && i + reason.length <= output.length; i++) {
             assembly ("memory-safe") {
-                shows := eq(keccak256(add(add(output, 32), i), mload(miss)), wanted)
+                shows := eq(keccak256(add(add(output, 32), i), mload(reason)), wanted)
             }
         }
     }
 
-    function _withQuestion(bytes[] memory questions, bytes memory next) private pure returns (bytes[] memory all) {
-        all = new bytes[](questions.length + 1);
-        for (uint256 i = 0; i < questions.length; i++) all[i] = questions[i];
-        all[questions.length] = next;
+    function _withRequest(bytes[] memory requests, bytes memory next) private pure returns (bytes[] memory all) {
+        all = new bytes[](requests.length + 1);
+        for (uint256 i = 0; i < requests.length; i++) all[i] = requests[i];
+        all[requests.length] = next;
     }
 
     function _endXt(RunningXt memory ended, uint256[] memory snapshots, bool commits) private {

@@ -14,9 +14,15 @@ const MAX_REMEMBERED = 1000;
 
 type Need = Allowance & { account: Account; amount: bigint; deadline: bigint; signal: AbortSignal };
 
-/** Per token allowance: the last pending approval request, and the total amount that the pending orders need. */
+/**
+ * Tracks, for each token and owner, the last pending request to approve Permit2, and the total amount that the pending
+ * orders need.
+ */
 const asking = new Map<string, { done: Promise<unknown>; amount: bigint }>();
-/** Caches the newest permit per allowance, which is not visible on chain until its first order has run. */
+/**
+ * Caches the last signed permit for each token and owner, so that later orders can reuse it. Its allowance is not
+ * visible on chain until the first order with that permit has run.
+ */
 const permits = new Map<string, Approval>();
 
 /**
@@ -47,7 +53,10 @@ export async function allowPermit2(wallet: Client, rollup: PublicClient, need: N
   return work;
 }
 
-/** Prompts for a permit if possible, and otherwise for an `approve`. Few tokens accept a contract's signature. */
+/**
+ * Asks the wallet to let Permit2 spend the token: with a signed permit if possible, or else with an `approve`
+ * transaction. Smart wallets always use `approve`, because few tokens accept a contract's signature in a permit.
+ */
 async function askWallet(wallet: Client, rollup: PublicClient, need: Need): Promise<Approval | undefined> {
   const kind = await kindOf(rollup, need.owner);
   const permit = kind !== 'contract' && await findPermit(rollup, need, need.deadline + SHARED_SECONDS);
@@ -74,7 +83,8 @@ async function approvalsFor(rollup: PublicClient, need: Need): Promise<bigint[]>
     cause ??= error;
     return absent(error);
   });
-  // A random spender has no allowance, so approving it shows whether a reset to zero would help.
+  // Tokens like USDT only accept a new allowance if the old one is zero. Simulating `approve` for a random spender,
+  // whose allowance is zero, shows whether resetting the allowance first would help.
   const stranger = toHex(crypto.getRandomValues(new Uint8Array(20)));
   for (const value of [maxUint256, need.amount]) {
     if (await takes(need.spender, value)) return [value];

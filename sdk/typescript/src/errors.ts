@@ -13,12 +13,12 @@ export type Revert = { errorName: string; args: readonly unknown[] };
 
 /** An xT would not commit, or has ended without taking effect. */
 export class XtFailedError extends BaseError {
-  /** The rollups at fault. */
+  /** The chain IDs of the rollups that caused the xT to fail. */
   readonly chainIds: number[];
   /** The decoded revert; absent unless a contract reverted with an error of a known ABI. */
   readonly revert?: Revert;
   readonly reason?: Reason;
-  /** The id and the status are absent if the xT failed in a simulation, before it was submitted. */
+  /** The failed xT's id. Like `status`, it is absent if the xT failed in a simulation, before it was submitted. */
   readonly xtId?: Hash;
   readonly status?: XtStatus;
 
@@ -26,7 +26,7 @@ export class XtFailedError extends BaseError {
     const decoded = reason?.revertData && decode(reason.revertData, abi);
     const chainIds = reason?.chains ?? [];
     const why = decoded && chainIds.length > 0 ? `Rollup ${chainIds[0]} refused: ${decoded.words}.` : reason?.summary;
-    // The reason of an xT that was not aborted belongs to an earlier attempt.
+    // An expired, cancelled or replaced xT gets a fixed message, because its `reason` describes an earlier attempt.
     super(ENDINGS.get(status) ?? why ?? 'The xT failed, and the network gave no reason.', {
       name: 'XtFailedError',
       metaMessages: !decoded && (reason?.revertData ?? '0x') !== '0x' ? [UNKNOWN_ERROR] : undefined,
@@ -62,20 +62,24 @@ export class RequestFailedError extends BaseError {
 }
 
 /** The network or the relayer returned something that the caller did not request or allow. */
-export class BadAnswerError extends BaseError {
+export class BadResponseError extends BaseError {
   constructor(words: string) {
-    super(words, { name: 'BadAnswerError' });
+    super(words, { name: 'BadResponseError' });
   }
 }
 
 /** Some transactions of an xT could also run without it, and the caller has not allowed that. */
 export class UnsafeAloneError extends BaseError {
-  /** The transactions that could run without the xT. Indexes are per rollup, from 0, and count added transactions. */
+  /**
+   * The transactions that could be executed without the rest of the xT. Each index is a position in its rollup's leg,
+   * from 0, including any transactions that the network added.
+   */
   readonly unsafeAlone: Schemas['TransactionPosition'][];
 
   constructor(unsafeAlone: Schemas['TransactionPosition'][]) {
     const positions = unsafeAlone.map(({ chainId, index }) => `transaction ${index} on rollup ${chainId}`).join(', ');
-    super(`A transaction that does not use the mailbox could also run without the xT: ${positions}. Nothing was signed.`, {
+    super(`A transaction that does not use the mailbox could also run without the xT: ${positions}. `
+      + `Nothing was signed.`, {
       name: 'UnsafeAloneError',
       metaMessages: ['If that would do no harm, set `allowUnsafeAlone: true`. Never pay with such a transaction.'],
     });
@@ -131,7 +135,7 @@ const OWN_ABI: Abi = [
 ];
 
 const OWN_TEXTS = new Map<unknown, string>([
-  // Permit2 replaces the token's own error with this text.
+  // Permit2 reverts with this text whenever a token transfer fails, and hides the token's own error.
   ['TRANSFER_FROM_FAILED', 'you have too few tokens, or Permit2 may not move them'],
   [
     "Superblock: this call crosses rollups. Use the network's wallet RPC or its SDK",

@@ -1,5 +1,5 @@
 import type { Abi, Hash, Log } from 'viem';
-import { BadAnswerError, type Reason, XtFailedError } from './errors.js';
+import { BadResponseError, type Reason, XtFailedError } from './errors.js';
 import { BackOff, type TimeoutOptions, events, isTemporary, limited, request } from './http.js';
 import type { Network } from './network.js';
 import type { Schemas } from './openapi.js';
@@ -13,7 +13,7 @@ export type XtStatus = Schemas['StatusName'];
 /** Classifies every xT status. A new status in the API fails to compile until it is added here. */
 const OUTCOMES: Record<XtStatus, 'open' | 'final' | 'failed'> = {
   QUEUED: 'open',
-  // The current slot may still start and commit an xT that is being cancelled.
+  // An xT that is being cancelled has not failed yet: the publisher may still commit it in the current slot.
   CANCELLING: 'open',
   STARTED: 'open',
   COMMITTED: 'open',
@@ -73,7 +73,7 @@ export function waitForXt(network: Network, parameters: { xtId: Hash } & WaitOpt
       if (hasFailed(xt)) throw new XtFailedError(xt, abi);
       if (xt.results && PROGRESS.indexOf(xt.status as XtProgress) >= PROGRESS.indexOf(until)) return xt as CommittedXt;
     }
-    throw new BadAnswerError('The xT is final, but the network has no results for it.');
+    throw new BadResponseError('The xT is final, but the network has no results for it.');
   });
 }
 

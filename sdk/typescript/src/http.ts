@@ -1,5 +1,5 @@
 import { type Hash, isHash, stringify } from 'viem';
-import { BadAnswerError, RequestFailedError, WaitTimeoutError } from './errors.js';
+import { BadResponseError, RequestFailedError, WaitTimeoutError } from './errors.js';
 import { type Network, at } from './network.js';
 import type { Schemas, paths } from './openapi.js';
 
@@ -14,7 +14,7 @@ const WIDEST_SPREAD_MILLIS = 8_000;
 
 export type Server = { url: string; apiKey?: string };
 
-/** How long an action waits. */
+/** Options that limit how long an SDK call waits. */
 export type TimeoutOptions = {
   /** The timeout in milliseconds; by default three minutes, or 15 for a wallet's prompts. */
   timeout?: number;
@@ -61,11 +61,12 @@ export async function request<path extends keyof Operations>(
       }
     }
   };
-  // A request in flight at the timeout may have taken effect, so do not report an earlier rejection for it.
+  // If time runs out while a retry is in flight, report a timeout rather than the previous overload error, because the
+  // retry may have taken effect.
   return limited({ timeout: REQUEST_MILLIS, signal }, ask, (last) => (isForLoad(last) ? last : timedOut(server)));
 }
 
-/** Works like `request`, but without retries. */
+/** Sends one request to the REST API, and does not retry it if the network is overloaded. */
 export const requestOnce: typeof request = (server, path, body, signal) => limited(
   { timeout: REQUEST_MILLIS, signal },
   async (limit) => json(await open(server, path, body, limit)),
@@ -99,7 +100,9 @@ export async function* events(server: Server, xtId: Hash, signal: AbortSignal): 
 }
 
 export function xtIdOf(response: { xtId: Hash }): Hash {
-  if (typeof response?.xtId !== 'string' || !isHash(response.xtId)) throw new BadAnswerError('The response names no xT.');
+  if (typeof response?.xtId !== 'string' || !isHash(response.xtId)) {
+    throw new BadResponseError('The response names no xT.');
+  }
   return response.xtId;
 }
 
@@ -196,7 +199,7 @@ async function* chunks(response: Response): AsyncGenerator<string> {
 }
 
 function bounded(text: string): string {
-  if (text.length > MAX_RESPONSE) throw new BadAnswerError('The response is too large.');
+  if (text.length > MAX_RESPONSE) throw new BadResponseError('The response is too large.');
   return text;
 }
 
@@ -204,6 +207,6 @@ function parse(text: string): any {
   try {
     return JSON.parse(text);
   } catch {
-    throw new BadAnswerError('The response is not JSON.');
+    throw new BadResponseError('The response is not JSON.');
   }
 }

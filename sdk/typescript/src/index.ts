@@ -1,7 +1,7 @@
 export { type SuperblockActions, superblockActions } from './actions.js';
 export { type Binding, type XtTransaction, bindingHash } from './binding.js';
 export {
-  BadAnswerError, type Reason, RequestFailedError, type Revert, UnsafeAloneError, WaitTimeoutError, WalletError,
+  BadResponseError, type Reason, RequestFailedError, type Revert, UnsafeAloneError, WaitTimeoutError, WalletError,
   XtFailedError,
 } from './errors.js';
 export type {

@@ -5,7 +5,7 @@ import {
 } from 'viem';
 import { signTypedData } from 'viem/actions';
 import { allowPermit2 } from './approval.js';
-import { BadAnswerError, RequestFailedError, WaitTimeoutError, WalletError, XtFailedError } from './errors.js';
+import { BadResponseError, RequestFailedError, WaitTimeoutError, WalletError, XtFailedError } from './errors.js';
 import { type CommittedXt, type WaitOptions, waitForXt } from './follow.js';
 import { bridgeAbi, ordersAbi } from './generated.js';
 import {
@@ -35,11 +35,14 @@ export type OrderParameters<
   functionName: name | ContractFunctionName<abi, Writing>;
   /** The arguments of `functionName`. */
   args: ContractFunctionArgs<abi, Writing, name>;
-  /** The app may take this much. The relayer's fee comes on top. Without an amount, only the fee is spent. */
+  /**
+   * The token and the maximum amount that the called contract may take from the user. The relayer's fee is charged in
+   * addition. Without an amount, the order spends only the fee.
+   */
   spend: { token: Address; amount?: bigint };
   /**
-   * The receiver's balance must grow by this much, or nothing happens. The zero address stands for ether. The receiver
-   * is the user unless you set it, and `args` must tell the app to pay it.
+   * The order's minimum output: the order reverts unless the receiver's token balance grows by `atLeast`. The zero
+   * address stands for ether. The receiver defaults to the user, and `args` must tell the app to pay that receiver.
    */
   receive?: { chainId: number; token: Address; atLeast: bigint; receiver?: Address };
   /** The most that the relayer may take, in the token that is spent; zero unless you set it. */
@@ -119,7 +122,8 @@ export type Executors = {
   /** The account that calls the order's app, on the client's rollup. */
   local: Address;
   /**
-   * The account that calls the target on the other rollup, if the order's app is the bridge. The target must pay it.
+   * The account that makes the user's call on the destination rollup when an order goes through the bridge. The called
+   * contract must send its output tokens to this account.
    */
   remote: Address;
 };
@@ -151,7 +155,7 @@ export async function quoteOrder(client: Client, network: Network, parameters: O
   try {
     return { fee, result: decodeFunctionResult({ abi, functionName, data: returnData }) };
   } catch {
-    throw new BadAnswerError("The quote's result is missing, or does not fit the ABI.");
+    throw new BadResponseError("The quote's result is missing, or does not fit the ABI.");
   }
 }
 
@@ -178,7 +182,8 @@ async function sign(
   await requireReceivers(network, payment);
   const { relayer, fee: asked, leastFee } = await askRelayer(client, network, parameters, signal);
   if (leastFee > maxFee) throw refused(`its fee is ${leastFee}, and maxFee allows ${maxFee}`);
-  // Cap the fee at `maxFee`: the margin of an earlier quote covers a small price rise.
+  // Offer the relayer at most `maxFee`, even if it now quotes more. A quote includes a safety margin, and `maxFee`
+  // still covers the relayer's minimum.
   const fee = asked < maxFee ? asked : maxFee;
 
   const amount = forApp + fee;
@@ -186,7 +191,8 @@ async function sign(
   const rollup = rollupClient(network, chainId);
   const need = { account, chainId, token, owner: user, spender: permit2, amount, deadline: deadline(), signal };
   const approval = await allowPermit2(client, rollup, need);
-  // Check the receivers again: a new smart wallet looked like an EOA until its `approve` deployed it.
+  // Check again that the order pays no smart wallet on a rollup where it does not exist. A new smart wallet looks like
+  // an EOA until its first transaction, such as the `approve` above, deploys it.
   await requireReceivers(network, payment);
 
   const nonce = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32)));
@@ -240,7 +246,7 @@ export function waitForOrder(network: Network, parameters: SentOrder & WaitOptio
         const xt = await waitForXt(network, { xtId, until, abi, signal, timeout: Infinity });
         return { ...xt, returned: await returnedBy(network, signed, xt, signal) };
       } catch (error) {
-        // A broken xT has run on some rollups, so the order must not run again.
+        // Never resubmit the order after its xT ends as `BROKEN`, because that xT has already run on some rollups.
         if (!(error instanceof XtFailedError) || error.status === 'BROKEN') throw error;
       }
       await backOff.pause(signal);
@@ -325,13 +331,13 @@ async function returnedBy(network: Network, signed: SignedOrder, xt: CommittedXt
     }
     if (event) return event.args.result;
   }
-  throw new BadAnswerError(`The relayer named the xT ${xt.xtId}, which does not hold your order.`);
+  throw new BadResponseError(`The relayer named the xT ${xt.xtId}, which does not hold your order.`);
 }
 
 function isSame(value: unknown, address: Address): boolean {
   return typeof value === 'string' && isAddress(value, { strict: false }) && isAddressEqual(value, address);
 }
 
-function refused(why: string): BadAnswerError {
-  return new BadAnswerError(`You cannot use this relayer: ${why}. Nothing was signed.`);
+function refused(why: string): BadResponseError {
+  return new BadResponseError(`You cannot use this relayer: ${why}. Nothing was signed.`);
 }

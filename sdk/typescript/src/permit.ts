@@ -42,7 +42,8 @@ export async function findPermit(
     for (const kind of [erc2612Permit, daiPermit]) {
       const { typedData, terms } = kind(domain, trial, 0n, maxUint32);
       const takes = (signature: Hex) => takesPermit(rollup, trial, { ...terms, signature });
-      // Also require that a bad signature fails: a fallback function, such as WETH's, accepts any call.
+      // The token supports this kind of permit only if it also rejects an invalid signature. A fallback function, such
+      // as WETH's, accepts any call.
       if (await takes(await key.signTypedData(typedData)) && !await takes(toHex(27, { size: 65 }))) {
         return kind(domain, allowance, nonce, deadline);
       }
@@ -69,7 +70,8 @@ async function domainsOf(rollup: PublicClient, { chainId, token: address }: Allo
     rollup.readContract({ address, abi, functionName: 'version' }).catch(absent),
     rollup.getEip712Domain({ address }).catch(absent),
   ]);
-  // UNI has neither a version nor a DOMAIN_SEPARATOR, and some bridged tokens have their chain id as the salt.
+  // Try several EIP-712 domains, because tokens differ: UNI has neither a version nor a DOMAIN_SEPARATOR, and some
+  // bridged tokens put their chain id in the salt.
   const versions = new Set([described?.domain.version ?? ownVersion, '1', '2', undefined]);
   return [{ chainId }, { salt: toHex(chainId, { size: 32 }) }]
     .flatMap((chain) => [...versions].map((version) => (

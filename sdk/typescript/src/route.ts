@@ -9,7 +9,7 @@ import { type OrderParameters, getExecutors } from './order.js';
 
 /** Sends tokens to another rollup and exchanges them at reserve contracts there. The zero address means ether. */
 export type RouteParameters = {
-  /** The destination rollup, on which the reserve contracts are. */
+  /** The chain ID of the destination rollup, where the reserve contracts exchange the tokens. */
   chainId: number;
   /** The token to send, by its address on the client's rollup, and the amount in its smallest unit. */
   spend: { token: Address; amount: bigint };
@@ -29,7 +29,10 @@ export type RouteParameters = {
   /** The home rollup of `returnToken`; by default the client's. A token of the other rollup comes back wrapped. */
   returnHome?: number;
 } | {
-  /** The reserve that exchanges the bridged token and pays the receiver on the destination rollup. Nothing returns. */
+  /**
+   * The reserve that exchanges the bridged token and pays the receiver on the destination rollup. No tokens are bridged
+   * back.
+   */
   reserveIn: Address;
   /** The token that the receiver must get on the destination rollup. */
   deliver: Address;
@@ -39,11 +42,17 @@ type BridgeArgs = ContractFunctionArgs<typeof bridgeAbi, 'payable', 'sendAndCall
 
 /** One call of the bridge's `sendAndCall`. The receiver must get `minimum`, in the token's smallest unit. */
 export type Route = {
-  /** The amount left after the exchange at `reserveIn`. The target may spend it, or it is delivered. */
+  /**
+   * The token amount available on the destination rollup, after any exchange at the reserve `reserveIn`. The target
+   * contract may spend it; without a target, the receiver gets it.
+   */
   arrives: bigint;
   /** Returns the route as parameters for `quoteOrder` and `sendOrder`. */
   order: (minimum: bigint) => OrderParameters<typeof bridgeAbi, 'sendAndCall'>;
-  /** Returns the route as one of the `calls` of `quoteXt` and `sendXt`. The bridge needs an allowance. */
+  /**
+   * Returns this bridge transfer as a call for `quoteXt` and `sendXt`. The sender must have approved the bridge to
+   * spend the token.
+   */
   call: (minimum: bigint) =>
     { to: Address; abi: typeof bridgeAbi; functionName: 'sendAndCall'; args: BridgeArgs; value: bigint };
 };
@@ -100,7 +109,7 @@ export async function buildRoute(client: Client, network: Network, parameters: R
   ]);
   if (reserveOut) await ask.counterpart(reserveOut, output.there);
   return routeTo({ chainId: chain.id, token: output.here }, (way, minimum) => {
-    // The bridge checks the minimum where the proceeds arrive, so `Route` need not.
+    // Pass no minimum output to the `Route` contract: the bridge enforces the user's minimum when the tokens return.
     const run = encodeFunctionData({
       abi: routeAbi,
       functionName: 'run',
@@ -120,7 +129,10 @@ function positive(minimum: bigint): bigint {
   return minimum;
 }
 
-/** Returns queries of the bridge on the client's rollup, and of `Route` and the reserves on the destination. */
+/**
+ * Returns helpers that read contract state for building a route: from the bridge on the client's rollup, and from the
+ * `Route` and reserve contracts on the destination rollup.
+ */
 function queries(network: Network, own: number, other: number) {
   const addresses = getAddresses(network);
   const bridge = { address: addresses.bridge, abi: bridgeAbi };

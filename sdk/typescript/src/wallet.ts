@@ -62,7 +62,10 @@ export function abortable<T>(work: () => Promise<T>, signal: AbortSignal): Promi
   });
 }
 
-/** Treats a revert as a missing function. Rethrows outages, which must not cause a needless `approve`. */
+/**
+ * Handles the failed call of an optional contract function: a revert means that the contract lacks it. Rethrows network
+ * errors, so that an outage does not make the user send a needless `approve`.
+ */
 export function absent(error: unknown): undefined {
   if (isOutage(error)) throw error;
   return undefined;

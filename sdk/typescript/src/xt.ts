@@ -4,7 +4,7 @@ import {
   formatEther, getAddress, isAddressEqual, parseEther, size, slice,
 } from 'viem';
 import { type Binding, type XtTransaction, bindingHash, bound } from './binding.js';
-import { BadAnswerError, UnsafeAloneError, XtFailedError } from './errors.js';
+import { BadResponseError, UnsafeAloneError, XtFailedError } from './errors.js';
 import { ordersAbi, routerAbi } from './generated.js';
 import { request, xtIdOf } from './http.js';
 import { type Network, getAddresses, rollupClient } from './network.js';
@@ -17,7 +17,10 @@ const MAX_VIEW_BYTES = 896;
 const MAX_DEADLINE_SECONDS = 3600;
 const BINDING_GAS = 6200;
 
-/** A call has viem's fields (`to`, `value`, and `data` or `abi`, `functionName` and `args`), and may have these. */
+/**
+ * The optional fields of a call in an xT, in addition to viem's own (`to`, `value`, and `data` or `abi`, `functionName`
+ * and `args`).
+ */
 export type CallOptions = {
   /** The rollup of the call; by default the client's chain. */
   chainId?: number;
@@ -25,14 +28,17 @@ export type CallOptions = {
   from?: Address;
   /** The gas limit. The network estimates it unless you set it. */
   gas?: bigint;
-  /** The network takes the sender's next nonce unless you set it. */
+  /** The transaction's nonce; by default the sender's next free one. */
   nonce?: number;
-  /** The network raises a tip that is too low. */
+  /** The priority fee in wei per gas. The prepared transaction has a higher one if the rollup requires it. */
   maxPriorityFeePerGas?: bigint;
 };
 
 export type PrepareXtParameters<calls extends readonly unknown[] = readonly unknown[]> = {
-  /** The calls for one rollup run in this order. Rollups that they reach through the router need no call. */
+  /**
+   * The xT's calls, which run in this order on each rollup. A rollup that your contracts call through the router needs
+   * no entry, because its leg is added automatically.
+   */
   calls: Calls<Narrow<calls>, CallOptions>;
   /** The xT's deadline in Unix seconds; by default ten minutes from now. */
   deadline?: number;
@@ -44,7 +50,10 @@ export type PrepareXtParameters<calls extends readonly unknown[] = readonly unkn
 
 /** An xT that is ready to sign. */
 export type PreparedXt = {
-  /** The transactions, grouped by leg. For views, the router's `take` or `answer` may precede your calls. */
+  /**
+   * The xT's unsigned transactions, grouped by leg. To support cross-rollup view calls, a leg may begin with an added
+   * call of the router's `readViewResults` or `runViews`.
+   */
   transactions: XtTransaction[];
   /** The binding ties the transactions to each other, to the network and to a deadline. */
   binding: Binding;
@@ -112,7 +121,7 @@ export async function prepareXt<calls extends readonly unknown[]>(
     };
     checkBinding(prepared);
   } catch (error) {
-    throw error instanceof BadAnswerError ? error : differs('it cannot be read');
+    throw error instanceof BadResponseError ? error : differs('it cannot be read');
   }
 
   const fee = prepared.transactions.reduce((sum, each) => sum + each.gas * each.maxFeePerGas, 0n);
@@ -146,7 +155,7 @@ export async function quoteXt<calls extends readonly unknown[]>(
         + BigInt(prepared.results[i].l1Fee), 0n);
     return { results, fee, prepared } as XtQuote<calls>;
   } catch {
-    throw new BadAnswerError("The quote's result is missing, or does not fit the ABI.");
+    throw new BadResponseError("The quote's result is missing, or does not fit the ABI.");
   }
 }
 
@@ -206,8 +215,8 @@ function asJson({ from, to, data, value, nonce, gas, maxPriorityFeePerGas: tip }
 }
 
 /**
- * Merges the caller's legs with the calls that the network may add: one router `take` or `answer` before each leg, and
- * extra legs that only serve cross-rollup views and calls.
+ * Merges the caller's legs with the calls that the network may add: one router `readViewResults` or `runViews` before
+ * each leg, and extra legs that only serve cross-rollup views and calls.
  */
 function withAddedCalls(network: Network, legs: OwnCall[][], proposed: PreparedLeg[], from: Address): OwnCall[][] {
   const chains = proposed.map((leg, i) => legs[i]?.[0].chainId ?? whole(leg.chainId));
@@ -216,14 +225,18 @@ function withAddedCalls(network: Network, legs: OwnCall[][], proposed: PreparedL
     const added = transactions.slice(0, Math.max(0, transactions.length - own.length))
       .map(({ to = '', data }) => ({ chainId: chains[i], from, to: getAddress(to), data, value: 0n }));
     const form = added.map((call) => addedFunction(network, call, chains)).join();
-    if (!(own.length > 0 ? ['', 'take', 'answer'] : ['serve', 'answer', 'answer,serve']).includes(form)) {
+    const allowedForms = own.length > 0 ? ['', 'readViewResults', 'runViews'] : ['serve', 'runViews', 'runViews,serve'];
+    if (!allowedForms.includes(form)) {
       throw differs('it adds a transaction that does not serve your calls');
     }
     return [...added, ...own];
   });
 }
 
-/** Returns the function name of a call that the network added. Checks each view request's size and rollups. */
+/**
+ * Decodes a helper call that the network added to the user's xT, and returns its function name. If it carries
+ * cross-rollup view calls, also validates their size and the rollups that they name.
+ */
 function addedFunction(network: Network, { chainId, to, data }: OwnCall & { to: Address }, chains: number[]): string {
   const { router, orders } = getAddresses(network);
   if (!isAddressEqual(to, router)) {
@@ -231,12 +244,12 @@ function addedFunction(network: Network, { chainId, to, data }: OwnCall & { to: 
     return serves ? 'serve' : 'unknown';
   }
   const call = decodeFunctionData({ abi: routerAbi, data });
-  if (call.functionName !== 'take' && call.functionName !== 'answer') return call.functionName;
-  const [home, views] = call.functionName === 'take' ? [chainId, call.args[0]] : call.args;
+  if (call.functionName !== 'readViewResults' && call.functionName !== 'runViews') return call.functionName;
+  const [home, views] = call.functionName === 'readViewResults' ? [chainId, call.args[0]] : call.args;
   const fits = (view: Hex) => {
     if (size(view) < MIN_VIEW_BYTES || size(view) > MAX_VIEW_BYTES) return false;
     const asked = Number(slice(view, 0, 8));
-    const [here, peer] = call.functionName === 'take' ? [chainId, asked] : [asked, Number(home)];
+    const [here, peer] = call.functionName === 'readViewResults' ? [chainId, asked] : [asked, Number(home)];
     return here === chainId && peer !== chainId && chains.includes(peer);
   };
   if (views.length === 0 || views.length > MAX_VIEWS || !views.every(fits)
@@ -246,7 +259,10 @@ function addedFunction(network: Network, { chainId, to, data }: OwnCall & { to: 
   return call.functionName;
 }
 
-/** Takes only the nonce, gas and fees from the network's response. The caller's nonce and gas take precedence. */
+/**
+ * Builds a transaction from the user's call, taking only the nonce, gas and fees from the network's response. A nonce
+ * or gas limit that the user set takes precedence.
+ */
 function completed(call: OwnCall, response: Schemas['PreparedXt.PreparedTransaction']): XtTransaction {
   return {
     ...call,
@@ -258,8 +274,8 @@ function completed(call: OwnCall, response: Schemas['PreparedXt.PreparedTransact
 }
 
 /**
- * Only a simulation shows whether a call uses the mailbox, so the network names those that do not. A plain payment
- * counts as unsafe whatever the network says.
+ * Lists the transactions that do not use the mailbox, and so could be executed without the rest of their xT. Relies on
+ * the network's simulation to find them, but always includes plain ether transfers.
  */
 function unsafeAmong(legs: OwnCall[][], named?: PreparedXt['unsafeAlone']): PreparedXt['unsafeAlone'] {
   if (!Array.isArray(named)) throw differs('it does not say which transactions are unsafe alone');
@@ -286,6 +302,6 @@ function whole(number: unknown): number {
   return number as number;
 }
 
-function differs(how: string): BadAnswerError {
-  return new BadAnswerError(`The prepared xT is not what you asked for: ${how}. Nothing was signed.`);
+function differs(how: string): BadResponseError {
+  return new BadResponseError(`The prepared xT is not what you asked for: ${how}. Nothing was signed.`);
 }

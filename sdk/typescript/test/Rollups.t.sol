@@ -126,7 +126,7 @@ contract RollupsTest is Rollups {
         _aborts(_run(toB, _peek(toA, ASKER)), abi.encodePacked(ICallRouter.ViewAfterMessage.selector));
     }
 
-    function test_ACaughtViewCrossesOnlyIfTheResultShowsItsMiss() external {
+    function test_ACaughtViewCrossesOnlyIfTheResultShowsViewMissing() external {
         bytes memory result = xt(USER, address(a), abi.encodeCall(a.tryPeek, (toB, ASKER, true)));
         assert(abi.decode(abi.decode(result, (bytes)), (address)) == toA && a.count() == 1);
         bytes memory hidden = abi.encodeCall(a.tryPeek, (toB, ASKER, false));

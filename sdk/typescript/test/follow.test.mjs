@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { A, abi, id, inTurn, problem, seatTaken, start, stream } from './network.mjs';
+import { A, abi, id, inSequence, problem, seatTaken, start, stream } from './network.mjs';
 
 const xtId = id(1);
 const results = (gasUsed) => [{ chainId: A, transactions: [{ gasUsed, logs: [] }] }];
@@ -10,7 +10,7 @@ const committed = event(2, 'COMMITTED', { results: results(1) });
 const corrected = event(3, 'COMMITTED', { event: 'CORRECTED', results: results(2) });
 const report = (...timeline) => ({ status: timeline.at(-1).status, timeline });
 const following = (t, reports, streams) =>
-  start(t, { [`xts/${xtId}`]: inTurn(...reports), [`xts/${xtId}/events`]: inTurn(...streams) });
+  start(t, { [`xts/${xtId}`]: inSequence(...reports), [`xts/${xtId}/events`]: inSequence(...streams) });
 
 test('waitForXt returns at the commit, or at the status that it is given', async (t) => {
   const { client } = await following(t, [report(queued)], [stream([queued, committed, corrected, event(4, 'INCLUDED')])]);
@@ -20,7 +20,7 @@ test('waitForXt returns at the commit, or at the status that it is given', async
   assert.deepEqual([late.status, late.results, late.corrected], ['INCLUDED', results(2), true]);
 });
 
-test('a stream that goes silent is opened again', async (t) => {
+test('a stream that stalls is opened again', async (t) => {
   const real = setTimeout;
   t.mock.method(globalThis, 'setTimeout', (then, millis, ...rest) => real(then, millis === 25_000 ? 50 : millis, ...rest));
   const { client } = await following(t, [report(queued), report(queued, committed)], [stream([queued])]);
@@ -44,12 +44,12 @@ test('a commit without results waits for the correction that brings them', async
 });
 
 test('a late caller hears that the xT has broken, and not that it has committed', async (t) => {
-  const broken = event(3, 'BROKEN', { reason: { summary: 'Chain 77777 cannot put it back.' } });
+  const broken = event(3, 'BROKEN', { reason: { summary: 'Chain 77777 cannot restore it.' } });
   const { client } = await following(t, [report(queued, committed, broken)], [stream([queued, committed, broken])]);
   await assert.rejects(client.waitForXt({ xtId }), { status: 'BROKEN', shortMessage: broken.reason.summary });
 });
 
-test('an xT that is being withdrawn may still commit, so the wait goes on', async (t) => {
+test('an xT that is being cancelled may still commit, so the wait goes on', async (t) => {
   const ends = [event(3, 'COMMITTED', { results: results(1) }), event(3, 'CANCELLED')];
   const { client } = await following(t, [report(queued, event(2, 'CANCELLING'))], ends.map((end) => stream([end])));
   assert.equal((await client.waitForXt({ xtId })).status, 'COMMITTED');
@@ -78,7 +78,7 @@ test('watchXt reports each change once, through an outage and a broken stream', 
   assert.deepEqual(seen, [['QUEUED', undefined], ['COMMITTED', 1], ['COMMITTED', 2], ['FINALIZED', 2]]);
 });
 
-test('a silent network ends the wait at the timeout or at the signal, and an unknown xT at once', async (t) => {
+test('an unresponsive network ends the wait at the timeout or at the signal, and an unknown xT at once', async (t) => {
   const { client } = await following(t, [report(queued)], [stream([])]);
   await assert.rejects(client.waitForXt({ xtId, timeout: 50 }), { name: 'WaitTimeoutError' });
   await assert.rejects(client.waitForXt({ xtId, signal: AbortSignal.abort() }), { name: 'AbortError' });

@@ -1,4 +1,4 @@
-// Plays a network whose answers the test chooses, so that it can be a hostile one.
+// Plays a network whose responses the test chooses, so that it can be a hostile one.
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { createWalletClient, encodeErrorResult, http, parseAbi } from 'viem';
@@ -29,8 +29,8 @@ export const stream = (events, { end = false } = {}) => (response) => {
   if (end) response.end();
 };
 
-/** Gives each answer once, and then repeats the last. */
-export const inTurn = (...answers) => () => (answers.length > 1 ? answers.shift() : answers[0]);
+/** Gives each response once, and then repeats the last. */
+export const inSequence = (...responses) => () => (responses.length > 1 ? responses.shift() : responses[0]);
 
 export async function start(t, routes, settings) {
   const requests = [];
@@ -38,9 +38,9 @@ export async function start(t, routes, settings) {
     const path = request.url.replace('/api/v1/', '');
     const body = JSON.parse(await text(request) || 'null');
     requests.push({ path, body, key: request.headers.authorization });
-    const answer = routes[path]?.(body) ?? problem(404, 'not-found');
-    if (typeof answer === 'function') answer(response);
-    else response.setHeader('Content-Type', 'application/json').end(JSON.stringify(answer));
+    const reply = routes[path]?.(body) ?? problem(404, 'not-found');
+    if (typeof reply === 'function') reply(response);
+    else response.setHeader('Content-Type', 'application/json').end(JSON.stringify(reply));
   });
   await new Promise((listening) => server.listen(0, '127.0.0.1', listening));
   t.after(() => server.close().closeAllConnections());

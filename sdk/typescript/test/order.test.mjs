@@ -4,7 +4,9 @@ import {
   decodeFunctionData, encodeAbiParameters, encodeEventTopics, encodeFunctionData, encodeFunctionResult, erc20Abi,
 } from 'viem';
 import { ordersAbi } from '../dist/index.js';
-import { A, B, abi, account, addresses, app, id, inTurn, overloaded, problem, seatTaken, start } from './network.mjs';
+import {
+  A, B, abi, account, addresses, app, id, inSequence, overloaded, problem, seatTaken, start,
+} from './network.mjs';
 
 const token = `0x${'70'.repeat(20)}`;
 const relayer = `0x${'88'.repeat(20)}`;
@@ -99,7 +101,7 @@ for (const [name, [change, message, own]] of Object.entries(hostileTerms)) {
       relayer: () => ({ ...terms, ...change }),
       'orders/quote': () => ({ ...quote, ...change }),
     });
-    await assert.rejects(client.sendOrder({ ...parameters, ...own }), { name: 'BadAnswerError', message });
+    await assert.rejects(client.sendOrder({ ...parameters, ...own }), { name: 'BadResponseError', message });
     assert.deepEqual(signed, []);
   });
 }
@@ -127,8 +129,8 @@ test('an order that was never taken ends with the last refusal, and waits as Ret
   assert.equal(sentTo('orders').length, 1);
 });
 
-test('an order may still commit if one of its tries had no clear answer', async (t) => {
-  const { client } = await relaying(t, allowed, { orders: inTurn(problem(503, 'unavailable'), overloaded(3600)) });
+test('an order may still commit if one of its tries had no clear response', async (t) => {
+  const { client } = await relaying(t, allowed, { orders: inSequence(problem(503, 'unavailable'), overloaded(3600)) });
 
   const signed = await client.signOrder(parameters);
   await assert.rejects(client.sendOrder({ signed, timeout: 1500 }), { name: 'WaitTimeoutError' });
@@ -136,7 +138,7 @@ test('an order may still commit if one of its tries had no clear answer', async 
 
 test('an order is followed to its next xT, past a busy relayer, with the same signature', async (t) => {
   const { client, routes, signed, sentTo } = await relaying(t, allowed, {
-    orders: inTurn({ xtId: id(1) }, problem(503, 'relayer-busy'), { xtId: id(2) }),
+    orders: inSequence({ xtId: id(1) }, problem(503, 'relayer-busy'), { xtId: id(2) }),
     [`xts/${id(1)}`]: () => ({ status: 'EXPIRED' }),
   });
   const order = await client.sendOrder(parameters);
@@ -151,7 +153,7 @@ test('an order is followed to its next xT, past a busy relayer, with the same si
 
 test("after an abort the relayer's refusal is decoded with the app's ABI", async (t) => {
   const { client } = await relaying(t, allowed, {
-    orders: inTurn({ xtId: id(1) }, problem(422, 'would-fail', { reason: seatTaken })),
+    orders: inSequence({ xtId: id(1) }, problem(422, 'would-fail', { reason: seatTaken })),
     [`xts/${id(1)}`]: () => ({ status: 'ABORTED' }),
   });
   await assert.rejects(client.waitForOrder(await client.sendOrder(parameters)), /88888 refused: seat taken/);

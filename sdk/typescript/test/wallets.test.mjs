@@ -39,7 +39,7 @@ const { Models: models } = JSON.parse(solc.compile(JSON.stringify({
   settings: { outputSelection: { '*': { '*': ['abi', 'evm.deployedBytecode.object'] } } },
 }))).contracts;
 const abi = [...models.Erc2612.abi, ...models.Dai.abi, ...models.Wallet.abi, ...ordersAbi];
-const place = (model, address, rollup = a) =>
+const install = (model, address, rollup = a) =>
   rollup.setCode({ address, bytecode: `0x${models[model].evm.deployedBytecode.object}` });
 
 async function send(transaction) {
@@ -62,15 +62,15 @@ after(() => [a, b].forEach((rollup) => rollup.stop()));
 
 const forwardTo = (rollup) => (body) => async (response) => {
   const headers = { 'Content-Type': 'application/json' };
-  const answer = fetch(rollup.transport.url, { method: 'POST', headers, body: JSON.stringify(body) });
-  response.writeHead(200, headers).end(await answer.then((it) => it.text()).catch(() => ''));
+  const reply = fetch(rollup.transport.url, { method: 'POST', headers, body: JSON.stringify(body) });
+  response.writeHead(200, headers).end(await reply.then((it) => it.text()).catch(() => ''));
 };
 
 /** Makes a user with 1,000 of a new token, and a browser wallet whose `signs` and `sends` a test may replace. */
 async function newUser(t, model, { domain = { version: '1', chainId: A }, ether = '1' } = {}) {
   const [key, { address: token }] = [newKey(), newKey()];
   const { address } = key;
-  await place(model, token);
+  await install(model, token);
   await write(token, 'mint', address, 1000n);
   await a.setBalance({ address, value: parseEther(ether) });
   if (model !== 'Usdt') {
@@ -170,7 +170,7 @@ test('what cannot work says why before any prompt', async (t) => {
   assert.deepEqual(user.prompts, []);
 });
 
-test('an approval that is rejected, lowered or never answered ends the wait, and blocks no later order', async (t) => {
+test('an approval that is rejected, lowered or left pending ends the wait, and blocks no later order', async (t) => {
   const user = await newUser(t, 'Usdt');
   const { sends } = user;
   user.sends = () => Promise.reject(Object.assign(new Error('No.'), { code: 4001 }));
@@ -183,11 +183,11 @@ test('an approval that is rejected, lowered or never answered ends the wait, and
   await run(await user.order());
 });
 
-for (const [name, answer] of [['its own hash', () => id(7)], ['nothing', never]]) {
-  test(`a smart wallet answers the approval with ${name}, and wraps its signature`, async (t) => {
+for (const [name, reply] of [['its own hash', () => id(7)], ['nothing', never]]) {
+  test(`a smart wallet responds to the approval with ${name}, and wraps its signature`, async (t) => {
     const user = await newUser(t, 'Erc2612', { ether: '0' });
-    await place('Wallet', user.address);
-    user.sends = ({ to, data }) => write(user.address, 'run', to, data).then(answer);
+    await install('Wallet', user.address);
+    user.sends = ({ to, data }) => write(user.address, 'run', to, data).then(reply);
     user.signs = wrapped;
     await run(await user.order());
     assert.deepEqual(user.prompts, ['approve', ORDER]);
@@ -197,7 +197,7 @@ for (const [name, answer] of [['its own hash', () => id(7)], ['nothing', never]]
 test('an order waits for a Safe that signs on chain', async (t) => {
   const user = await newUser(t, 'Usdt');
   await approve(user.address, user.token, 100n);
-  await place('Wallet', user.address);
+  await install('Wallet', user.address);
   user.signs = (_, hash) => (setTimeout(() => write(user.address, 'sign', hash), 300), '0x');
   await run(await user.order());
 });
@@ -207,7 +207,7 @@ test('a delegated account is a key on every rollup, but its delegate must take s
   const delegate = newKey().address;
   await a.setCode({ address: user.address, bytecode: concat(['0xef0100', delegate]) });
   await assert.rejects(user.order(), { problem: 'signature-refused' });
-  await place('Wallet', delegate);
+  await install('Wallet', delegate);
   user.signs = withLowV;
   await run(await user.order());
   await user.order({ receive: { chainId: B, token: app, atLeast: 1n } });
@@ -217,7 +217,7 @@ test('no order pays a smart wallet on a rollup that lacks it', async (t) => {
   const [user, friend] = [await newUser(t, 'Usdt'), await newUser(t, 'Erc2612')];
   const { address, token } = user;
   await approve(address, token, 100n);
-  await place('Wallet', address);
+  await install('Wallet', address);
   const ofBridge = (functionName, ...args) =>
     ({ address: addresses.bridge, abi: bridgeAbi, functionName, args, receive: undefined });
   const farCall = (data) => ofBridge('sendAndCall', [B, token, 100n, app, data, A, token, 0n, address]);
@@ -237,14 +237,14 @@ test('no order pays a smart wallet on a rollup that lacks it', async (t) => {
   await user.order(farCall('0x'));
   const receive = { chainId: B, token, atLeast: 1n, receiver: app };
   await user.order({ ...ofBridge('send', B, token, 100n, app), receive });
-  await place('Wallet', address, b);
+  await install('Wallet', address, b);
   for (const trap of traps) await user.order(trap);
 });
 
 test('a smart wallet that its approval deploys is caught before it signs the order', async (t) => {
   const user = await newUser(t, 'Erc2612', { ether: '0' });
   user.signs = wrapped;
-  user.sends = ({ to, data }) => place('Wallet', user.address).then(() => write(user.address, 'run', to, data));
+  user.sends = ({ to, data }) => install('Wallet', user.address).then(() => write(user.address, 'run', to, data));
   await assert.rejects(user.order({ receive: { chainId: B, token: app, atLeast: 1n } }), { problem: 'no-receiver' });
   assert.deepEqual(user.prompts, ['Permit', 'approve']);
 });

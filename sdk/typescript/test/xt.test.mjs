@@ -2,25 +2,25 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encodeErrorResult, encodeFunctionData, encodePacked, parseAbi, parseTransaction, toHex } from 'viem';
 import { bindingHash, ordersAbi, routerAbi } from '../dist/index.js';
-import { A, B, abi, account, addresses, app, id, inTurn, problem, seatTaken, start } from './network.mjs';
+import { A, B, abi, account, addresses, app, id, inSequence, problem, seatTaken, start } from './network.mjs';
 
 const calls = [{ to: app, abi, functionName: 'buy', args: [7n] }];
 const serve = { to: addresses.router, data: encodeFunctionData({ abi: routerAbi, functionName: 'serve', args: [[A]] }) };
 const now = () => Math.floor(Date.now() / 1000);
 
-/** Prepares as the queue does. The binding fits whatever `change` makes of the answer. */
+/** Prepares as the queue does. The binding fits whatever `change` makes of the response. */
 const preparing = (change = () => {}) => (request) => {
   const fees = { nonce: 3, gas: 100_000, maxFeePerGas: 20, maxPriorityFeePerGas: 1 };
   const legs = [...request.legs, { chainId: B, calls: [{ from: request.serveFrom, ...serve }] }]
     .map(({ chainId, calls }) => ({ chainId, transactions: calls.map((call) => ({ ...fees, ...call })) }));
   const binding = { networkId: 'devnet', deadline: request.deadline ?? now() + 600 };
-  const answer = { wouldCommit: true, legs, binding, unsafeAlone: [] };
-  change(answer);
+  const response = { wouldCommit: true, legs, binding, unsafeAlone: [] };
+  change(response);
   const all = legs.flatMap(({ chainId, transactions }) => transactions.map((each) => (
     { ...each, chainId, value: BigInt(each.value ?? 0) }
   )));
-  answer.binding.hash = bindingHash('devnet', answer.binding.deadline, all);
-  return answer;
+  response.binding.hash = bindingHash('devnet', response.binding.deadline, all);
+  return response;
 };
 
 test('the binding is that of the vector in docs/spec/xt.md', () => {
@@ -67,7 +67,7 @@ test('quoteXt decodes each result in the order of the calls, and prices every le
 });
 
 test('prepareXt asks again while the network is overloaded', async (t) => {
-  const next = inTurn(() => problem(503, 'overloaded'), preparing());
+  const next = inSequence(() => problem(503, 'overloaded'), preparing());
   const { client, sentTo } = await start(t, { 'xts/prepare': (request) => next()(request) });
 
   await client.prepareXt({ calls });
@@ -75,18 +75,19 @@ test('prepareXt asks again while the network is overloaded', async (t) => {
   assert.equal(sentTo('xts/prepare').length, 2);
 });
 
-const question = (chainId, bytes = 4) =>
+const viewRequest = (chainId, bytes = 4) =>
   encodePacked(['uint64', 'address', 'address', 'bytes'], [chainId, app, app, `0x${'11'.repeat(bytes)}`]);
 const ofRouter = (functionName, ...args) =>
   ({ to: addresses.router, data: encodeFunctionData({ abi: routerAbi, functionName, args }) });
-const [take, answer] = [ofRouter('take', [question(B, 848)]), ofRouter('answer', A, [question(B, 848)])];
+const readViewResults = ofRouter('readViewResults', [viewRequest(B, 848)]);
+const runViews = ofRouter('runViews', A, [viewRequest(B, 848)]);
 const inFront = (leg, ...more) => ({ legs }) =>
   legs[leg].transactions.unshift(...more.map((call) => ({ ...legs[leg].transactions[0], ...call })));
 
-for (const [name, far] of Object.entries({ alone: [answer], 'before serve': [answer, serve] })) {
-  test(`sendXt signs take in front of the call, and answer ${name}`, async (t) => {
+for (const [name, far] of Object.entries({ alone: [runViews], 'before serve': [runViews, serve] })) {
+  test(`sendXt signs readViewResults in front of the call, and runViews ${name}`, async (t) => {
     const withViews = (prepared) => {
-      inFront(0, take)(prepared);
+      inFront(0, readViewResults)(prepared);
       inFront(1, ...far)(prepared);
       prepared.legs[1].transactions.pop();
     };
@@ -95,16 +96,16 @@ for (const [name, far] of Object.entries({ alone: [answer], 'before serve': [ans
     await client.sendXt({ calls });
 
     assert.deepEqual(signed.map(({ chainId, data }) => [chainId, data]),
-      [[A, take.data], [A, encodeFunctionData(calls[0])], ...far.map(({ data }) => [B, data])]);
+      [[A, readViewResults.data], [A, encodeFunctionData(calls[0])], ...far.map(({ data }) => [B, data])]);
   });
 }
 
-test('quoteXt leaves take and answer out of the results, but not out of the fee', async (t) => {
+test('quoteXt leaves readViewResults and runViews out of the results, but not out of the fee', async (t) => {
   let count = 0;
   const withViews = ({ legs }) => {
     legs.pop();
     legs.forEach((leg, i) => {
-      inFront(i, [take, answer][i])({ legs });
+      inFront(i, [readViewResults, runViews][i])({ legs });
       leg.results = leg.transactions.map(() => ({ gasUsed: 3800, l1Fee: '0', returnData: id(++count) }));
     });
   };
@@ -135,36 +136,39 @@ const attacks = {
   'an added leg on a rollup that has one': [({ legs }) => (legs[1].chainId = A), /two legs/],
   'nine added legs': [({ legs }) => [1, 2, 3, 4, 5, 6, 7, 8].map((chainId) => legs.push({ ...legs[1], chainId })), /many/],
   'an empty added leg': [({ legs }) => legs[1].transactions.pop(), /does not serve/],
-  'two calls in front': [inFront(0, take, take), /does not serve/],
+  'two calls in front': [inFront(0, readViewResults, readViewResults), /does not serve/],
   'serve in front': [inFront(0, serve), /does not serve/],
   'a post in front': [inFront(0, ofRouter('post', B, app, '0x')), /does not serve/],
-  'take on another contract': [inFront(0, { ...take, to: app }), /does not serve/],
-  'take with a value': [inFront(0, { ...take, value: '1' }), /binding belongs/],
-  'take from another sender': [inFront(0, { ...take, from: app }), /binding belongs/],
-  'take in place of the call': [own(take), /binding belongs/],
-  'take in an added leg': [inFront(1, ofRouter('take', [question(A)])), /does not serve/],
-  'answer behind serve': [({ legs: [, leg] }) => leg.transactions.push({ ...leg.transactions[0], ...answer }), /not serve/],
-  'take with more bytes': [inFront(0, { ...take, data: `${take.data}00` }), /adds views/],
-  'no question': [inFront(0, ofRouter('take', [])), /adds views/],
-  'nine questions': [inFront(0, ofRouter('take', Array(9).fill(question(B)))), /adds views/],
-  'a long question': [inFront(0, ofRouter('take', [question(B, 849)])), /adds views/],
-  'a question for a rollup without a leg': [inFront(0, ofRouter('take', [question(5)])), /adds views/],
-  'an answer to itself': [inFront(1, ofRouter('answer', B, [question(B)])), /adds views/],
-  "an answer to another rollup's question": [inFront(1, ofRouter('answer', A, [question(A)])), /adds views/],
-  'no word on what is unsafe alone': [(answer) => delete answer.unsafeAlone, /does not say which/],
+  'readViewResults on another contract': [inFront(0, { ...readViewResults, to: app }), /does not serve/],
+  'readViewResults with a value': [inFront(0, { ...readViewResults, value: '1' }), /binding belongs/],
+  'readViewResults from another sender': [inFront(0, { ...readViewResults, from: app }), /binding belongs/],
+  'readViewResults in place of the call': [own(readViewResults), /binding belongs/],
+  'readViewResults in an added leg': [inFront(1, ofRouter('readViewResults', [viewRequest(A)])), /does not serve/],
+  'runViews behind serve':
+    [({ legs: [, leg] }) => leg.transactions.push({ ...leg.transactions[0], ...runViews }), /not serve/],
+  'readViewResults with more bytes':
+    [inFront(0, { ...readViewResults, data: `${readViewResults.data}00` }), /adds views/],
+  'no view request': [inFront(0, ofRouter('readViewResults', [])), /adds views/],
+  'nine view requests': [inFront(0, ofRouter('readViewResults', Array(9).fill(viewRequest(B)))), /adds views/],
+  'a long view request': [inFront(0, ofRouter('readViewResults', [viewRequest(B, 849)])), /adds views/],
+  'a view request for a rollup without a leg':
+    [inFront(0, ofRouter('readViewResults', [viewRequest(5)])), /adds views/],
+  'runViews for its own rollup': [inFront(1, ofRouter('runViews', B, [viewRequest(B)])), /adds views/],
+  "runViews with another rollup's view request": [inFront(1, ofRouter('runViews', A, [viewRequest(A)])), /adds views/],
+  'no word on what is unsafe alone': [(response) => delete response.unsafeAlone, /does not say which/],
   'no legs': [({ legs }) => legs.splice(0), /cannot be read/],
 };
 for (const [name, [change, message, parameters]] of Object.entries(attacks)) {
   test(`nothing is signed if the network prepares ${name}`, async (t) => {
     const { client, signed } = await start(t, { 'xts/prepare': preparing(change) });
-    await assert.rejects(client.sendXt({ calls, ...parameters }), { name: 'BadAnswerError', message });
+    await assert.rejects(client.sendXt({ calls, ...parameters }), { name: 'BadResponseError', message });
     assert.deepEqual(signed, []);
   });
 }
 
 const unsafeAlone = [{ chainId: A, index: 1 }];
 const unsafe = {
-  'a call that does not use the mailbox': [calls[0], (answer) => Object.assign(answer, { unsafeAlone })],
+  'a call that does not use the mailbox': [calls[0], (response) => Object.assign(response, { unsafeAlone })],
   'a payment that the network calls safe': [{ to: app, value: 1n }],
 };
 for (const [name, [call, change]] of Object.entries(unsafe)) {
@@ -204,7 +208,7 @@ const reverts = {
     encodeErrorResult({ abi: ordersAbi, errorName: 'ReceivedTooLittle', args: [1n, 2n] }),
   'Rollup 88888 refused: sold out.': encodeErrorResult({ abi: parseAbi(['error Error(string)']), args: ['sold out'] }),
   'Rollup 88888 refused: a view of another rollup was not fetched; prepare the xT again, with at most eight views.':
-    encodeErrorResult({ abi: routerAbi, errorName: 'ViewMissing', args: [question(A)] }),
+    encodeErrorResult({ abi: routerAbi, errorName: 'ViewMissing', args: [viewRequest(A)] }),
   "Rollup 88888 refused: a view crosses only before the xT's first message; declare that function without view.":
     encodeErrorResult({ abi: routerAbi, errorName: 'ViewAfterMessage' }),
   "Rollup 88888 refused: a call to another rollup ran outside an xT, or through another network's mailbox.":
@@ -222,7 +226,7 @@ for (const [shortMessage, revertData] of Object.entries(reverts)) {
   });
 }
 
-test('a refusal has the name of its problem, and an endless answer is cut off', async (t) => {
+test('a refusal has the name of its problem, and an endless response is cut off', async (t) => {
   const { client } = await start(t, {
     xts: () => problem(429, 'signer-limit'),
     'xts/simulate': () => (response) => response.write(' '.repeat(5 << 20)),

@@ -42,7 +42,7 @@ apps:
       wouldCommit: true
       votes: [{chainId: 77777, commits: true}, {chainId: 88888, commits: true}]
       unsafeAlone: []
-  xts.submit: {tag: *xts, request: *signed, answer: {xtId: *xt, status: QUEUED}}
+  xts.submit: {tag: *xts, request: *signed, response: {xtId: *xt, status: QUEUED}}
   xts.xt: {tag: *xts}
   xts.eventsOf: {tag: *xts}
   xts.xts: {tag: *xts}

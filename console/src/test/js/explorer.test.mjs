@@ -165,7 +165,7 @@ const event = (emitter, signature, topics, data) => (
   { address: emitter, topics: [keccak(signature), ...topics.map((topic) => `0x${word(topic)}`)], data: `0x${data}` });
 const packed = (...parts) => parts.join('').replaceAll('0x', '');
 const string = (text) => `0x${word(32)}${tail(utf8(text))}`;
-const ANSWERS = {
+const RESPONSES = {
   [`1 ${GOLD} 0x95d89b41`]: string('GOLD'), [`1 ${GOLD} 0x313ce567`]: `0x${word(2)}`,
   [`2 ${SILVER} 0x95d89b41`]: string('SILVER'), [`2 ${SILVER} 0x313ce567`]: `0x${word(3)}`,
   [`1 ${ORDERS} ${revert('executorOf(address)', USER)}`]: `0x${word(EXECUTOR)}`,
@@ -199,8 +199,9 @@ function order({
   return [report, legs];
 }
 
-async function swap({ answers = ANSWERS, ...changes } = {}) {
-  const { sentences, notes } = await summarize(...order(changes), async (chain, _, asked) => answers[`${chain} ${asked.to ?? asked} ${asked.data ?? ''}`] ?? null);
+async function swap({ responses = RESPONSES, ...changes } = {}) {
+  const { sentences, notes } = await summarize(...order(changes),
+    async (chain, _, params) => responses[`${chain} ${params.to ?? params} ${params.data ?? ''}`] ?? null);
   return [...sentences, ...notes].map(inWords);
 }
 
@@ -223,7 +224,7 @@ test('a swap says who sent what, what came back, and the fee', async () => {
     'On rollup 2, GOLD.1 is a wrapper. Its home is rollup 1.',
     'On rollup 1, SILVER.2 is a wrapper. Its home is rollup 2.',
   ]);
-  assert.match((await swap({ answers: {} }))[0], /^ee sent 1,000 60 from/);
+  assert.match((await swap({ responses: {} }))[0], /^ee sent 1,000 60 from/);
 });
 
 const MILLI = 10n ** 15n;
@@ -287,49 +288,57 @@ test('an app can forge neither a transfer of the bridge nor an order, and cannot
 
 test('without an order, the fee is the gas of all legs', async () => {
   const receipt = { gasUsed: '0x10', effectiveGasPrice: '0x2' };
-  const answers = { '1 0x00 ': receipt, '2 0x01 ': { ...receipt, l1Fee: '0x1' } };
-  assert.ok((await swap({ orders: APP, answers })).includes('The fee was 0.000000000000000065 ETH for gas.'));
+  const responses = { '1 0x00 ': receipt, '2 0x01 ': { ...receipt, l1Fee: '0x1' } };
+  assert.ok((await swap({ orders: APP, responses })).includes('The fee was 0.000000000000000065 ETH for gas.'));
 });
 
-/** Makes the report and the legs of a plain transaction that reads a view, and may then call. */
+/** Makes the report and the legs of a sponsored transaction that reads a view, and may then call. */
 function sponsoredTx({ result = word(7), router = ROUTER, post } = {}) {
-  const question = packed(word(2).slice(48), APP, POOL, revert('decimals()'));
-  const view = message(2, 1, router, keccak256(`0x${question}`), result, utf8('view'));
-  const answered = event(router, 'ViewAnswered(uint256,bytes)', [1], word(32) + tail(question));
+  const request = packed(word(2).slice(48), APP, POOL, revert('decimals()'));
+  const view = message(2, 1, router, keccak256(`0x${request}`), result, utf8('view'));
+  const executed = event(router, 'ViewExecuted(uint256,bytes)', [1], word(32) + tail(request));
   const sponsored = (signature, ...logs) => ({ from: RELAYER, to: ROUTER, selector: revert(signature), logs });
   const calls = [
-    [sponsored('take(bytes[])', view.read), { from: USER, to: APP, selector: revert('deposit()'), logs: post ? [post.write] : [] }],
-    [sponsored('answer(uint256,bytes[])', view.write, answered), ...(post ? [sponsored('serve(uint256[])', post.read)] : [])],
+    [sponsored('readViewResults(bytes[])', view.read),
+      { from: USER, to: APP, selector: revert('deposit()'), logs: post ? [post.write] : [] }],
+    [sponsored('runViews(uint256,bytes[])', view.write, executed),
+      ...(post ? [sponsored('serve(uint256[])', post.read)] : [])],
   ];
   return [
     { signers: [RELAYER], chains: [1, 2], results: calls.map((transactions, index) => ({ chainId: index + 1, transactions })) },
-    calls.map((leg, place) => ({ ...LEGS[place], calls: leg.map(({ from, to, selector }, index) => ({ from, to, selector, index })) })),
+    calls.map((leg, legIndex) =>
+      ({ ...LEGS[legIndex], calls: leg.map(({ from, to, selector }, index) => ({ from, to, selector, index })) })),
   ];
 }
 
-test('a plain transaction is told as its sender’s, with its view and without the sponsor’s calls', async () => {
-  const { sentences } = await summarize(...sponsoredTx(), async () => ({ gasUsed: '0x1', effectiveGasPrice: `0x${MILLI.toString(16)}` }));
+test('a sponsored transaction is told as its sender’s, with its view and without the sponsor’s calls', async () => {
+  const { sentences } =
+    await summarize(...sponsoredTx(), async () => ({ gasUsed: '0x1', effectiveGasPrice: `0x${MILLI.toString(16)}` }));
   assert.deepEqual(sentences.map(inWords), [
     'cc called deposit on aa on rollup 1.',
     'bb on rollup 2 served the view decimals for aa on rollup 1.',
     'The fee was 0.001 ETH for gas. A sponsor paid 0.002 ETH more.',
   ]);
-  assert.equal(inWords(headlineOf(...sponsoredTx(), [])), 'cc sent a transaction on 1. It fetched decimals from bb on 2.');
-  assert.equal(inWords(headlineOf(...sponsoredTx({ post: call(1, 2, 0, '11111111') }), [])), 'For cc, aa sent a call of 0x11111111 from 1 to bb on 2.');
+  assert.equal(inWords(headlineOf(...sponsoredTx(), [])),
+    'cc sent a transaction on 1. It fetched decimals from bb on 2.');
+  assert.equal(inWords(headlineOf(...sponsoredTx({ post: call(1, 2, 0, '11111111') }), [])),
+    'For cc, aa sent a call of 0x11111111 from 1 to bb on 2.');
 });
 
-test('the answer to a view never passes for a call, and an app cannot forge one', () => {
+test('the response to a view never passes for a call, and an app cannot forge one', () => {
   const drawn = (changes) => outline(messagesOf(sponsoredTx(changes)[0].results, LEGS));
   for (const first of ['00', '01', '02']) assert.deepEqual(drawn({ result: packed(first, USER, GOLD) }), ['2>1 view']);
   assert.deepEqual(drawn({ router: APP }), ['2>1 message']);
 });
 
 test('a symbol is one short word, and an amount has few digits', async () => {
-  const symbol = async (answer, decimals = 18) =>
-    (await describe(async (...asked) => (asked[2] === '0x95d89b41' ? answer : `0x${word(decimals)}`), { address: GOLD })).symbol;
+  const symbol = async (response, decimals = 18) =>
+    (await describe(async (...params) => (params[2] === '0x95d89b41' ? response : `0x${word(decimals)}`),
+      { address: GOLD })).symbol;
   assert.deepEqual([await symbol(string('USDC.e')), await symbol(`0x${utf8('MKR').padEnd(64, '0')}`)], ['USDC.e', 'MKR']);
-  for (const answer of [...['', 'ETH', 'eth_', '1ETH', 'Ethereum', '\u0415TH', 'ETH.77777', 'GOLD.1', 'A to you', '000', 'A\u202e', 'A'.repeat(13)].map(string), '0x', null, {}])
-    assert.equal(await symbol(answer), undefined);
+  for (const response of [...['', 'ETH', 'eth_', '1ETH', 'Ethereum', '\u0415TH', 'ETH.77777', 'GOLD.1',
+    'A to you', '000', 'A\u202e', 'A'.repeat(13)].map(string), '0x', null, {}])
+    assert.equal(await symbol(response), undefined);
   assert.equal(await symbol(string('GOLD'), -1), undefined);
   assert.deepEqual([0n, 10n ** 11n, 1_992_019_999n, 1_000_000_001n, 12_345n].map((amount) => roughly(amount, 8)),
     ['0', '1,000', '19.9201', '10', '0.0001234']);

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { ask } from '../../main/resources/page/js/ask.js';
+import { fetchJson } from '../../main/resources/page/js/http.js';
 import { feedsOf } from '../../main/resources/page/js/feeds.js';
 import { follow, pauseBefore } from '../../main/resources/page/js/stream.js';
 import { plural, reasonText, seconds, short } from '../../main/resources/page/js/text.js';
@@ -72,7 +72,7 @@ test('no script makes markup or code of text, and no markup holds a script or a 
     assert.doesNotMatch(readFileSync(join(PAGE, name), 'utf8'), /<script(?![^>]*\bsrc=)|\son[a-z]+=|\sstyle=|<style/);
 });
 
-test('a lane names outstanding xTs and blocks that are kept back, if there are any', () => {
+test('a lane names outstanding xTs and blocks that are withheld, if there are any', () => {
   const report = { state: 'BUILDING_FREE', head: { number: 7 }, blockTime: 1, outstandingXts: [], blocksWithheld: 0 };
   const words = (facts) => statusTextOf({ chain: 77777, report: { ...report, ...facts } }, null);
   assert.match(words({}), /, block #7, every 1 s$/);
@@ -92,10 +92,10 @@ test('a lane gives the age of its last block, and does not call a frozen rollup 
     'held up, block #7, 720 s old, every 1 s');
 });
 
-test('the page asks an overloaded network again, until Retry-After is beyond its patience', async (t) => {
+test('the page asks an overloaded network again, until Retry-After is beyond its timeout', async (t) => {
   const pauses = ['1', '3600'];
   t.mock.method(globalThis, 'fetch', async () => Response.json(
     { type: 'urn:superblock:problem:overloaded', detail: 'later' },
     { status: 503, headers: { 'Retry-After': pauses.shift() } }));
-  await assert.rejects(ask('/api/v1/xts', {}), { message: 'later', retryAfter: 3600 });
+  await assert.rejects(fetchJson('/api/v1/xts', {}), { message: 'later', retryAfter: 3600 });
 });

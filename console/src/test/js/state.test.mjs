@@ -1,9 +1,9 @@
-// What the page makes of the services' answers and events.
+// What the page makes of the services' responses and events.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nothing, reduce } from '../../main/resources/page/js/state/store.js';
-import { clockOf, placeIn } from '../../main/resources/page/js/state/slots.js';
+import { clockOf, positionIn } from '../../main/resources/page/js/state/slots.js';
 import { progressOf, timeTaken } from '../../main/resources/page/js/state/xts.js';
 import { brokenXts, troubles } from '../../main/resources/page/js/state/progress.js';
 import { newestFirst } from '../../main/resources/page/js/state/superblocks.js';
@@ -20,7 +20,9 @@ const slot = (number, facts = {}) => ({
 const news = (facts) => ({ slot: 1, state: 'FREE', at: at(13), xts: [], chains: [], detail: '', ...facts });
 const play = (...actions) => actions.reduce(reduce, nothing);
 const slotEvent = (kind, facts) => ({ type: 'slot/event', kind, news: news(facts) });
-const current = (report) => ({ type: 'slot/current', report: { now: at(13), leader: 'one', term: 3, slot: report }, askedAt: BEGIN + 13_900, answeredAt: BEGIN + 14_100 });
+const current = (report) => ({ type: 'slot/current',
+  report: { now: at(13), leader: 'one', term: 3, slot: report },
+  requestedAt: BEGIN + 13_900, respondedAt: BEGIN + 14_100 });
 const configured = {
   type: 'configured', at: 0, chains: [77777, 88888],
   services: [{ id: 'slots', label: 'slot-service', kind: 'slots' }, { id: 'xts', label: 'xt-queue-service', kind: 'xts' }],
@@ -42,7 +44,7 @@ test('a slot that starts gets its seal from the one before until its report come
   assert.equal(state.slots.latest, 3);
   const opened = state.slots.byNumber[3];
   assert.deepEqual([opened.startedAt, opened.sealsAt], [at(32), at(44)]);
-  assert.equal(placeIn(opened, at(38)), 0.5);
+  assert.equal(positionIn(opened, at(38)), 0.5);
 });
 
 test('an xT locks the slot and frees it, and told twice it is still one', () => {
@@ -100,20 +102,20 @@ test('marks and slots are forgotten in time', () => {
 
 /** Makes the report of an xT that has taken one of these steps each second. */
 const after = (...steps) => ({ status: steps.at(-1), timeline: steps.map((status, id) => ({ id, at: at(id), event: status, status })) });
-const places = (report) => progressOf(report).steps.map((step) => step.place).join(' ');
+const stepStates = (report) => progressOf(report).steps.map((step) => step.stepState).join(' ');
 
 test('an xT walks from queued to final, or shows where it stopped', () => {
-  assert.equal(places(after('QUEUED', 'STARTED', 'COMMITTED')), 'done done now next next next next');
-  assert.equal(places(after('PUBLISHED', 'FINALIZED')), 'done done done done done done done');
-  assert.equal(places(after('FINALIZED', 'INCLUDED')), 'done done done now next next next');
-  assert.equal(places(after('QUEUED', 'STARTED', 'EXPIRED')), 'done done failed next next next next');
-  assert.equal(places(after('SETTLED', 'BROKEN')), 'done done done failed next next next');
+  assert.equal(stepStates(after('QUEUED', 'STARTED', 'COMMITTED')), 'done done now next next next next');
+  assert.equal(stepStates(after('PUBLISHED', 'FINALIZED')), 'done done done done done done done');
+  assert.equal(stepStates(after('FINALIZED', 'INCLUDED')), 'done done done now next next next');
+  assert.equal(stepStates(after('QUEUED', 'STARTED', 'EXPIRED')), 'done done failed next next next next');
+  assert.equal(stepStates(after('SETTLED', 'BROKEN')), 'done done done failed next next next');
   assert.deepEqual([1, 2].map((attempts) => progressOf({ status: 'STARTED', attempts }).requeues), [0, 1]);
 });
 
 test('an xT of a list tells where it stopped without its history', () => {
-  assert.equal(places({ status: 'ABORTED' }), 'done done failed next next next next');
-  assert.equal(places({ status: 'EXPIRED' }), 'done failed next next next next next');
+  assert.equal(stepStates({ status: 'ABORTED' }), 'done done failed next next next next');
+  assert.equal(stepStates({ status: 'EXPIRED' }), 'done failed next next next next next');
 });
 
 test('an xT’s time runs from its last submission to its first commit, or to its end', () => {
@@ -176,16 +178,16 @@ test('what happens is told in words, newest first', () => {
   assert.equal(state.log[0].tone, 'bad');
 });
 
-test('live services are not good while a health check fails or is silent', () => {
+test('live services are not good while a health check fails or is unresponsive', () => {
   const live = configured.services.map(({ id, label }) => ({ type: 'service/state', id, label, status: 'live', at: 0 }));
-  const answer = (id, components) => ({ type: 'progress', id, health: components && { components } });
+  const response = (id, components) => ({ type: 'progress', id, health: components && { components } });
   const tone = (state) => summary(state.services, troubles(state.progress)).tone;
 
   const suspended = play(configured, ...live,
-    answer('xt-queue-service', { brokenXts: { status: 'UP', details: { count: 2 } } }),
-    answer('slots', { pairs: { status: 'DOWN', details: { reason: '1 and 2' } } }));
+    response('xt-queue-service', { brokenXts: { status: 'UP', details: { count: 2 } } }),
+    response('slots', { pairs: { status: 'DOWN', details: { reason: '1 and 2' } } }));
   assert.deepEqual([tone(suspended), troubles(suspended.progress)], ['bad', ['slots: 1 and 2']]);
-  const resumed = reduce(suspended, answer('slots', { pairs: { status: 'UP' } }));
+  const resumed = reduce(suspended, response('slots', { pairs: { status: 'UP' } }));
   assert.deepEqual([tone(resumed), brokenXts(resumed.progress)], ['good', 2]);
-  assert.equal(tone(reduce(resumed, answer('slots'))), 'bad');
+  assert.equal(tone(reduce(resumed, response('slots'))), 'bad');
 });

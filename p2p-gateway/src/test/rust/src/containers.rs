@@ -39,7 +39,7 @@ pub struct SignedCommitment {
     pub signature: Vector<u8, 65>,
 }
 
-/// A list has the same form in gossip and in an answer.
+/// A list has the same form in gossip and in a response.
 #[derive(Default, SimpleSerialize)]
 pub struct TxList {
     pub hash: Hash,

@@ -181,17 +181,17 @@ impl Node {
         match event {
             Event::Message { message: Message::Request { request, channel, .. }, .. } => {
                 if self.admit(kind) {
-                    let answer = self.answer(kind, &request)?;
-                    self.protocol(kind).send_response(channel, answer).map_err(|_| "the peer did not wait")?;
+                    let response = self.respond(kind, &request)?;
+                    self.protocol(kind).send_response(channel, response).map_err(|_| "the peer did not wait")?;
                     println!("served {kind:?}");
                 } else {
                     println!("dropped {kind:?}");
                 }
             }
             Event::Message { message: Message::Response { response, .. }, .. } => {
-                println!("answer {}", describe_answer(kind, &response)?)
+                println!("response {}", describe_response(kind, &response)?)
             }
-            Event::OutboundFailure { error, .. } => println!("unanswered {kind:?} {error}"),
+            Event::OutboundFailure { error, .. } => println!("failed {kind:?} {error}"),
             Event::InboundFailure { .. } | Event::ResponseSent { .. } => {}
         }
         Ok(())
@@ -199,14 +199,14 @@ impl Node {
 
     fn admit(&mut self, kind: Request) -> bool {
         self.served.retain(|(_, time)| time.elapsed() < WINDOW);
-        let has_room = self.served.iter().filter(|(earlier, _)| *earlier == kind).count() < REQUESTS_IN_WINDOW;
-        if has_room {
+        let has_capacity = self.served.iter().filter(|(earlier, _)| *earlier == kind).count() < REQUESTS_IN_WINDOW;
+        if has_capacity {
             self.served.push((kind, Instant::now()));
         }
-        has_room
+        has_capacity
     }
 
-    fn answer(&self, kind: Request, request: &[u8]) -> Result<Vec<u8>> {
+    fn respond(&self, kind: Request, request: &[u8]) -> Result<Vec<u8>> {
         Ok(match kind {
             Request::Head => {
                 deserialize::<HeadRequest>(request)?;
@@ -237,18 +237,18 @@ impl Node {
     }
 }
 
-fn describe_answer(kind: Request, answer: &[u8]) -> Result<String> {
+fn describe_response(kind: Request, response: &[u8]) -> Result<String> {
     match kind {
         Request::Head => {
-            let head: Head = deserialize(answer)?;
+            let head: Head = deserialize(response)?;
             Ok(format!("head {} until {}", small(&head.block_number)?, small(&head.submission_window_end)?))
         }
         Request::Commitments => {
-            let page: Page = deserialize(answer)?;
+            let page: Page = deserialize(response)?;
             let blocks = page.commitments.iter().map(describe_block).collect::<Result<Vec<_>>>()?;
             Ok(format!("[{}]", blocks.join(", ")))
         }
-        Request::TxList => describe_list(&deserialize(answer)?),
+        Request::TxList => describe_list(&deserialize(response)?),
     }
 }
 

@@ -79,7 +79,7 @@ fn gossip_config() -> gossipsub::Config {
         .expect("settings that agree")
 }
 
-/// A request and its answer are one frame each: a varint length and that many bytes.
+/// A request and its response are one frame each: a varint length and that many bytes.
 #[derive(Clone)]
 pub struct Frames {
     max_request: usize,

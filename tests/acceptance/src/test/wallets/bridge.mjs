@@ -18,8 +18,8 @@ await assert.rejects(a.quoteOrder({ ...order, address: stranger }), /Rollup 7777
 const sent = await a.sendOrder({ ...order, maxFee: (await a.quoteOrder(order)).fee });
 await report('first order of a delivery', await a.waitForOrder({ ...sent, until: 'INCLUDED' }));
 assert.equal(await read(b, { address: goldOfB, abi: erc20Abi }, 'balanceOf', stranger), parseEther('0.9995'));
-for (const turn of ['first', 'later']) {
-  await report(`${turn} move`, await writeXt(a, bridge, 'send', B, gold, amount, stranger));
+for (const round of ['first', 'later']) {
+  await report(`${round} move`, await writeXt(a, bridge, 'send', B, gold, amount, stranger));
 }
 
 for (const [change, refusal] of [

@@ -17,20 +17,20 @@ const urlOfChain = new Map([['0x1', undefined]]);
 let active = '0x1';
 let accounts = [];
 
-const answering = (answer) => (request, response, _, end) => {
-  response.result = answer(request.params?.[0]) ?? null;
+const respondWith = (resultOf) => (request, response, _, end) => {
+  response.result = resultOf(request.params?.[0]) ?? null;
   end();
 };
 
 const engine = new JsonRpcEngine();
 engine.push(createScaffoldMiddleware({
-  eth_chainId: answering(() => active),
-  eth_requestAccounts: answering(() => (accounts = [address])),
-  wallet_addEthereumChain: answering(({ chainId, rpcUrls }) => {
+  eth_chainId: respondWith(() => active),
+  eth_requestAccounts: respondWith(() => (accounts = [address])),
+  wallet_addEthereumChain: respondWith(({ chainId, rpcUrls }) => {
     urlOfChain.set(chainId, rpcUrls[0]);
     active = chainId;
   }),
-  wallet_switchEthereumChain: answering(({ chainId }) => {
+  wallet_switchEthereumChain: respondWith(({ chainId }) => {
     if (!urlOfChain.has(chainId)) throw Object.assign(new Error('Unrecognized chain ID'), { code: 4902 });
     active = chainId;
   }),
@@ -53,11 +53,11 @@ engine.push(createWalletMiddleware({
 }));
 
 createServer(async (request, response) => {
-  const answer = request.method === 'POST'
+  const reply = request.method === 'POST'
     ? { ...await engine.handle({ jsonrpc: '2.0', id: 1, ...await json(request) }), active }
     : signed;
   response.writeHead(200, { 'Access-Control-Allow-Origin': '*', 'Content-Type': 'application/json' });
-  response.end(JSON.stringify(answer));
+  response.end(JSON.stringify(reply));
 }).listen(Number(port), '127.0.0.1');
 
 // The wallet ends with the test's process, even if that is killed.

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { ContractFactory, JsonRpcProvider, Wallet, WebSocketProvider, keccak256, toQuantity } from 'ethers';
 
 const [key, bytecode, ...urls] = process.argv.slice(2);
-// By default ethers would answer from its cache, with a nonce that is used by then.
+// By default ethers would respond from its cache, with a nonce that is used by then.
 const options = { pollingInterval: 200, cacheTimeout: -1 };
 const [a, b] = urls.map((url) => new Wallet(key, new JsonRpcProvider(url, undefined, options)));
 const socket = new WebSocketProvider(urls[0].replace('http', 'ws'));

@@ -98,7 +98,8 @@ CREATE TABLE placement (
     PRIMARY KEY (chain_id, number, position)
 );
 COMMENT ON COLUMN placement.start IS 'the StartSC with those of the bundle''s xTs that the block holds';
-COMMENT ON COLUMN placement.verdict IS 'at position 0 the parent''s mailbox roots and the resets; else the xTs'' messages';
+COMMENT ON COLUMN placement.verdict IS
+  'at position 0 the parent''s mailbox roots and the resets; else the xTs'' messages';
 
 -- A block that was accepted, and that a rewind has dropped. A sequencer reads its lost xTs here.
 CREATE TABLE dropped_block (

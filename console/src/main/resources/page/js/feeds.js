@@ -1,10 +1,11 @@
 // Defines, per kind of service, the events to handle and the state to fetch on connect.
 
-import { ask } from './ask.js';
+import { fetchJson } from './http.js';
 import { STATUS_OF } from './state/superblocks.js';
 
-const XT_EVENTS = ['QUEUED', 'REQUEUED', 'DEFERRED', 'REORGED', 'ROLLED_BACK', 'STARTED', 'COMMITTED', 'ABORTED', 'INCLUDED',
-  'SETTLED', 'PUBLISHED', 'FINALIZED', 'EXPIRED', 'CANCELLED', 'REPLACED', 'CANCELLING', 'REWOUND', 'BROKEN', 'CORRECTED'];
+const XT_EVENTS = ['QUEUED', 'REQUEUED', 'DEFERRED', 'REORGED', 'ROLLED_BACK', 'STARTED', 'COMMITTED', 'ABORTED',
+  'INCLUDED', 'SETTLED', 'PUBLISHED', 'FINALIZED', 'EXPIRED', 'CANCELLED', 'REPLACED', 'CANCELLING', 'REWOUND',
+  'BROKEN', 'CORRECTED'];
 const SLOT_EVENTS = ['StartSlot', 'RollBackAndStartSlot', 'StartSc', 'Decided', 'RequestSeal', 'SlotClosed', 'XtsOverdue'];
 const SEQUENCER_EVENTS = ['vote', 'withdrawal', 'block', 'alarm'];
 const GATEWAY_EVENTS = ['SyncChanged', 'PeerBanned'];
@@ -14,7 +15,7 @@ const GATEWAY_EVENTS = ['SyncChanged', 'PeerBanned'];
  * milliseconds, for state that events do not cover
  */
 export function feedsOf(service, dispatch) {
-  const get = (path) => ask(`/shared/${service.id}${path}`);
+  const get = (path) => fetchJson(`/shared/${service.id}${path}`);
   switch (service.kind) {
     case 'slots':
       return slots(get, dispatch);
@@ -44,9 +45,9 @@ export function feedsOf(service, dispatch) {
 
 function slots(get, dispatch) {
   const current = async () => {
-    const askedAt = Date.now();
+    const requestedAt = Date.now();
     const report = await get('/api/v1/slots/current');
-    dispatch({ type: 'slot/current', report, askedAt, answeredAt: Date.now() });
+    dispatch({ type: 'slot/current', report, requestedAt, respondedAt: Date.now() });
   };
   const whole = async (slot) => dispatch({ type: 'slot/report', report: await get(`/api/v1/slots/${slot}`) });
   return {

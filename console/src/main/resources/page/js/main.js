@@ -1,6 +1,6 @@
 // Wires the services' streams to the state and the state to the page.
 
-import { ask } from './ask.js';
+import { fetchJson } from './http.js';
 import { byId, text } from './dom.js';
 import { feedsOf } from './feeds.js';
 import { announcement, servicesOf } from './state/services.js';
@@ -26,7 +26,7 @@ async function start() {
     return stop(
       'This page needs server-sent events (EventSource), and your browser lacks them. Use a current ' +
         'Firefox, Chrome, Edge or Safari, or watch on the command line: ./superblock tail slot --follow');
-  const network = await ask('/api/v1/network');
+  const network = await fetchJson('/api/v1/network');
   text(byId('network'), network.name);
   document.title = `${network.name} – Superblock console`;
   const store = storeOf(draw());
@@ -34,7 +34,7 @@ async function start() {
   let watching = watch(services, store);
   // The registry can gain or lose a rollup while the page is open.
   repeat(10_000, async () => {
-    const next = await ask('/api/v1/network').then(servicesOf, () => services);
+    const next = await fetchJson('/api/v1/network').then(servicesOf, () => services);
     if (JSON.stringify(next) === JSON.stringify(services)) return;
     watching.abort();
     services = next;
@@ -53,7 +53,7 @@ function watch(services, store) {
   const listeners = new Map();
   for (const service of services) {
     const listener = listen(service, dispatch, signal);
-    const check = (name) => ask(`/shared/${service.id}/actuator/health/${name}`);
+    const check = (name) => fetchJson(`/shared/${service.id}/actuator/health/${name}`);
     // The relayer has no event stream, so poll its readiness instead.
     if (service.kind !== 'relayer') listeners.set(service.id, listener);
     else repeat(3000, async () => listener({ type: await check('readiness').then(() => 'connected', () => 'unreachable') }), signal);

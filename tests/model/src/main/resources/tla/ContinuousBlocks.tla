@@ -238,19 +238,19 @@ P8_P9_Close ==
 (* The candidate block of a lying sequencer is accepted unless its state is  *)
 (* invented, or its parent is not the last accepted block.                   *)
 AcceptCandidate(r) ==
-  LET Judge(v) == IF v.verdict = "waits" /\ v.parent = Len(accepted[r])
-                  THEN [v EXCEPT !.verdict = "accepted"] ELSE v
+  LET Validate(v) == IF v.verdict = "waits" /\ v.parent = Len(accepted[r])
+                     THEN [v EXCEPT !.verdict = "accepted"] ELSE v
   IN /\ r \in Liars
-     /\ \E v \in Range(unread[r]) \cup {current[r]} : Judge(v) # v
-     /\ unread' = [unread EXCEPT ![r] = [k \in DOMAIN @ |-> Judge(@[k])]]
-     /\ current' = [current EXCEPT ![r] = Judge(@)]
+     /\ \E v \in Range(unread[r]) \cup {current[r]} : Validate(v) # v
+     /\ unread' = [unread EXCEPT ![r] = [k \in DOMAIN @ |-> Validate(@[k])]]
+     /\ current' = [current EXCEPT ![r] = Validate(@)]
      /\ UNCHANGED <<log, released, withdrawn, late, version, store, blocks, seq, counts>>
 
 (* An accepted candidate block has the same parent as the next block, and    *)
 (* the log holds no response to its vote: the block may have to hold its xT. *)
 (* An honest sequencer sends no block then.                                  *)
 MustWait(r) ==
-  /\ Fault # "blocks do not wait for the answer to a vote"
+  /\ Fault # "blocks do not wait for the response to a vote"
   /\ \E v \in Range(unread[r]) \cup {current[r]} :
        v.verdict = "accepted" /\ v.parent = Len(accepted[r]) /\ v.number > withdrawn[r]
 
@@ -280,7 +280,7 @@ ExceedMissedSeals(r) ==
 
 Ends(r) == {i \in Own(r) : i > known[r] /\ i <= started}
 At(r) == IF Ends(r) = {} THEN 0 ELSE Min(Ends(r))   \* the instance that r is in, as it knows
-HasRoom(r) == Len(chain[r]) < MaxBlocks
+HasCapacity(r) == Len(chain[r]) < MaxBlocks
 Draft(r) == {i \in Own(r) \cap Committed : i <= known[r]} \ All(chain[r])
 
 (* Q2 and Q3: the candidate block stands on the head. When the xT runs again *)
@@ -299,14 +299,14 @@ Q3_Vote(r) ==
 
 (* A block is due without a vote that waits.                                 *)
 Q6_MakeBlock(r) ==
-  /\ mode[r] = "free" /\ (HasRoom(r) \/ Draft(r) # {})
+  /\ mode[r] = "free" /\ (HasCapacity(r) \/ Draft(r) # {})
   /\ chain' = [chain EXCEPT ![r] = Append(@, Draft(r))]
   /\ sent' = [sent EXCEPT ![r] = Len(chain'[r])]
   /\ UNCHANGED <<log, released, votes, store, refused, seq, counts>>
 
 (* A block is due after the vote.                                            *)
 Q7_Withdraw(r) ==
-  /\ mode[r] = "voted" /\ HasRoom(r)
+  /\ mode[r] = "voted" /\ HasCapacity(r)
   /\ unread' = IF Running(At(r)) THEN [unread EXCEPT ![r] = Append(@, Withdrawal(number[r]))] ELSE unread
   /\ mode' = [mode EXCEPT ![r] = "asked"]
   /\ UNCHANGED <<log, released, current, withdrawn, late, version, store, blocks, known, number, counts>>
@@ -314,9 +314,9 @@ Q7_Withdraw(r) ==
 (* Without a response, or while a restarted sequencer still reads, blocks    *)
 (* come, but are not sent.                                                   *)
 Q8_Withhold(r) ==
-  /\ mode[r] \in {"asked", "down"} /\ HasRoom(r)
+  /\ mode[r] \in {"asked", "down"} /\ HasCapacity(r)
   /\ chain' = [chain EXCEPT ![r] = Append(@, IF mode[r] = "down" THEN {} ELSE Draft(r))]
-  /\ sent' = IF Fault = "blocks without an answer are sent" THEN [sent EXCEPT ![r] = Len(chain'[r])] ELSE sent
+  /\ sent' = IF Fault = "blocks without a response are sent" THEN [sent EXCEPT ![r] = Len(chain'[r])] ELSE sent
   /\ UNCHANGED <<log, released, votes, store, refused, seq, counts>>
 
 ReleaseIsNext(r) == IF released[r] = <<>> THEN FALSE ELSE Head(released[r])[1] = At(r)
@@ -452,7 +452,7 @@ EachXtOnce ==
   /\ \A r \in Honest : Exact(r, chain[r], sent[r])
 
 (* An xT decided 1 that is in no accepted block can always be in the next.   *)
-HasItsPlace ==
+CommitIsIncludable ==
   \A r \in Rollups : \A i \in (Own(r) \cap Committed) \ All(accepted[r]) :
     basis[i][r].parent = Len(accepted[r])
 
@@ -471,7 +471,7 @@ Ordered ==
 (* A due block can be made, whatever happens outside the rollup.             *)
 NeverBlocked ==
   \A r \in Honest :
-    \/ ~HasRoom(r)
+    \/ ~HasCapacity(r)
     \/ ENABLED Q6_MakeBlock(r) \/ ENABLED Q7_Withdraw(r) \/ ENABLED Q8_Withhold(r)
 
 OneDecision == [][\A i \in Instances : decision[i] # "none" => decision'[i] = decision[i]]_vars

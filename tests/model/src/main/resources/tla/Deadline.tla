@@ -70,5 +70,5 @@ Spec == Init /\ [][Next]_vars
 InTime == landed <= Deadline
 
 (* The deadline undoes no commit: the candidate block stays acceptable.     *)
-HasItsPlace == status = "committed" => candidate \in Timestamps /\ MayHold(candidate, FALSE)
+CommitIsIncludable == status = "committed" => candidate \in Timestamps /\ MayHold(candidate, FALSE)
 =============================================================================

@@ -51,7 +51,7 @@ IsSettled(m) == process[m].knows /\ process[m].new = 0
 (* The claim ends the votes of all others, and the log shows the earlier ones. *)
 Claim ==
   /\ ~(process[leader].joined /\ process[leader].knows)
-  /\ xt = "open" => Fault = "an earlier vote needs no answer"
+  /\ xt = "open" => Fault = "an earlier vote needs no response"
   /\ claim' = leader
   /\ LET new == IF process[leader].knows /\ (claim = leader \/ Fault = "another's claim delays no vote")
                 THEN process[leader].new
@@ -74,14 +74,14 @@ Decide ==
   /\ xt = "open" /\ xt' \in {"none", "committed"}
   /\ UNCHANGED <<head, leader, claim, note, process, harm, counts>>
 
-ReadAnswer(m) ==
+ReadResponse(m) ==
   /\ process[m].xt = "open" /\ xt # "open"
   /\ process' = [process EXCEPT ![m].xt = xt]
   /\ UNCHANGED <<head, leader, claim, xt, note, harm, counts>>
 
 Close(m) ==
   /\ note[m].open /\ IsSettled(m)
-  /\ process[m].xt = "none" \/ (process[m].xt = "committed" /\ Fault = "the answer closes the note")
+  /\ process[m].xt = "none" \/ (process[m].xt = "committed" /\ Fault = "the response closes the note")
   /\ note' = [note EXCEPT ![m].open = FALSE]
   /\ UNCHANGED <<head, leader, claim, xt, process, harm, counts>>
 
@@ -92,15 +92,15 @@ Block(top, users, call) == [top |-> top, users |-> users, call |-> call]
 
 (* A user can make our build slow, and the mempool can hold a call of the    *)
 (* coordinator. The empty set stands for an error.                           *)
-Answers(p, isSlow, hasCall) ==
+Responses(p, isSlow, hasCall) ==
   LET owes == p.xt = "committed"
-      isLight == p.forUsers /\ ~owes /\ Fault # "the users' block is not light"
-  IN IF ~isSlow \/ isLight THEN {Block(owes, TRUE, FALSE)}
+      isLowGas == p.forUsers /\ ~owes /\ Fault # "the users' block is not low-gas"
+  IN IF ~isSlow \/ isLowGas THEN {Block(owes, TRUE, FALSE)}
      ELSE IF owes /\ Fault # "the candidate is no fallback" THEN {Block(TRUE, FALSE, FALSE)}
      ELSE IF ~hasCall \/ Fault = "the client's block is not checked" THEN {Block(FALSE, TRUE, hasCall)}
      ELSE IF Fault = "the deposits are no fallback" THEN {} ELSE {Block(FALSE, FALSE, FALSE)}
 
-MayAnswer == head < MaxBlocks /\ process[leader].knows /\ process[leader].xt # "open"
+MayRespond == head < MaxBlocks /\ process[leader].knows /\ process[leader].xt # "open"
 HandingOut(n) == [n EXCEPT !.own = (@ \cap {head}) \cup {head + 1}]
 Choosing(n) == IF head + 1 \in n.own THEN [n EXCEPT !.own = {head + 1}] ELSE OpenNote
 
@@ -120,9 +120,9 @@ Following(p, n, forUsers) ==
 If(condition, what) == IF condition THEN {what} ELSE {}
 
 MakeBlock ==
-  /\ MayAnswer
+  /\ MayRespond
   /\ \E isSlow, hasCall \in BOOLEAN :
-       \E block \in Answers(process[leader], isSlow, hasCall), other \in NotesOfFollower(3 - leader) :
+       \E block \in Responses(process[leader], isSlow, hasCall), other \in NotesOfFollower(3 - leader) :
          /\ note' = [m \in Members |-> IF m = leader THEN Choosing(HandingOut(note[m])) ELSE other]
          /\ process' = [m \in Members |-> Following(process[m], note'[m], m = leader /\ ~block.users)]
          /\ harm' = harm \cup If(xt # "none" /\ ~block.top, "broken") \cup If(block.call, "call")
@@ -135,7 +135,7 @@ MakeBlock ==
 
 (* op-node crashes or loses the lead just after it has got the block.        *)
 DropBlock ==
-  /\ MayAnswer /\ dropped < MaxDropped /\ dropped' = dropped + 1
+  /\ MayRespond /\ dropped < MaxDropped /\ dropped' = dropped + 1
   /\ note' = [note EXCEPT ![leader] = HandingOut(@)]
   /\ UNCHANGED <<head, leader, claim, xt, process, harm, crashes, moves>>
 
@@ -158,12 +158,12 @@ Replace(m) ==
 
 Next ==
   \/ Claim \/ Decide \/ MakeBlock \/ DropBlock \/ MoveLead
-  \/ \E m \in Members : Vote(m) \/ ReadAnswer(m) \/ Close(m) \/ Restart(m) \/ Replace(m)
+  \/ \E m \in Members : Vote(m) \/ ReadResponse(m) \/ Close(m) \/ Restart(m) \/ Replace(m)
 Spec == Init /\ [][Next]_vars
 
 -----------------------------------------------------------------------------
 NoRestartBreaks == "broken" \notin harm
 NoCallFromMempool == "call" \notin harm
-RoomForUsers == "shut out" \notin harm
-AlwaysABlock == \A isSlow, hasCall \in BOOLEAN : Answers(process[leader], isSlow, hasCall) # {}
+CapacityForUsers == "shut out" \notin harm
+AlwaysABlock == \A isSlow, hasCall \in BOOLEAN : Responses(process[leader], isSlow, hasCall) # {}
 =============================================================================

@@ -22,7 +22,7 @@ VARIABLES
   \* The publisher.
   decision,    \* of each xT that has started: "none", "0" or "1"
   vote,        \* on the running xT: "none", "sent" or "accepted"
-  place,       \* of each xT: the parent of its candidate block
+  parentOf,    \* of each xT: the parent of its candidate block
   broken,
   accepted,    \* the chain of accepted blocks
   floor,       \* how many of them count as finalized
@@ -43,7 +43,7 @@ VARIABLES
   excused,     \* xTs that may break, by the limits that the protocol admits
   rewinds, crashes, bypasses, timeouts, expiries
 
-log    == <<decision, vote, place>>
+log    == <<decision, vote, parentOf>>
 store  == <<broken, accepted, floor>>
 node   == <<chain, abandoned, final>>
 memory == <<known, legs, givenUp>>
@@ -69,19 +69,19 @@ Block(top, breaks) == [top |-> top, breaks |-> breaks, fork |-> rewinds]
 
 IsRepeatable(x) ==
   /\ \A k \in DOMAIN chain : x \notin chain[k].breaks
-  /\ x \in Fragile => Len(chain) = Len(place[x])
+  /\ x \in Fragile => Len(chain) = Len(parentOf[x])
 
 (* Both sides derive their lists from what the blocks hold.                  *)
 Owed == (legs \ givenUp) \ Held(chain)
 Outstanding == (Committed \ broken) \ Held(accepted)
-Lost == {x \in Outstanding : place[x] # accepted}
+Lost == {x \in Outstanding : parentOf[x] # accepted}
 
 (* The xT whose decision the sequencer has not read, if it has voted on it.  *)
 Open == IF mode \in {"voted", "holding", "doubt", "unguarded"} THEN {known + 1} ELSE {}
 IsUp == mode # "down"
 
 Init ==
-  /\ decision = <<>> /\ vote = "none" /\ place = [x \in Xts |-> <<>>]
+  /\ decision = <<>> /\ vote = "none" /\ parentOf = [x \in Xts |-> <<>>]
   /\ broken = {} /\ accepted = <<>> /\ floor = 0
   /\ chain = <<>> /\ abandoned = <<>> /\ final = 0
   /\ mode = "free" /\ known = 0 /\ legs = {} /\ givenUp = {} /\ sent = <<>> /\ topic = <<>>
@@ -93,24 +93,24 @@ Init ==
 Start ==
   /\ Last < MaxXts /\ ~IsRunning /\ Lost = {}
   /\ decision' = Append(decision, "none") /\ vote' = "none"
-  /\ UNCHANGED <<place, store, node, mode, memory, outbox, excused, counts>>
+  /\ UNCHANGED <<parentOf, store, node, mode, memory, outbox, excused, counts>>
 
 AcceptCandidate ==
-  /\ IsRunning /\ vote = "sent" /\ place[Last] = accepted
+  /\ IsRunning /\ vote = "sent" /\ parentOf[Last] = accepted
   /\ vote' = "accepted"
-  /\ UNCHANGED <<decision, place, store, node, mode, memory, outbox, excused, counts>>
+  /\ UNCHANGED <<decision, parentOf, store, node, mode, memory, outbox, excused, counts>>
 
 (* The leader may not have read a withdrawal or a rewind yet.                *)
 Commit ==
   /\ IsRunning /\ vote = "accepted"
   /\ decision' = [decision EXCEPT ![Last] = "1"] /\ vote' = "none"
-  /\ UNCHANGED <<place, store, node, mode, memory, outbox, excused, counts>>
+  /\ UNCHANGED <<parentOf, store, node, mode, memory, outbox, excused, counts>>
 
 (* VoteReleased has the same effect on the rollup.                           *)
 Abort ==
   /\ IsRunning /\ vote # "none"
   /\ decision' = [decision EXCEPT ![Last] = "0"] /\ vote' = "none"
-  /\ place' = [place EXCEPT ![Last] = <<>>]
+  /\ parentOf' = [parentOf EXCEPT ![Last] = <<>>]
   /\ UNCHANGED <<store, node, mode, memory, outbox, excused, counts>>
 
 (* Rule 4: the top is a beginning of what is outstanding, in the order of    *)
@@ -127,7 +127,7 @@ Kept(common) ==
   IF common >= floor THEN UpTo(accepted, Min({common, Len(accepted)}))
   ELSE IF Fault = "a report below the floor drops nothing" THEN accepted ELSE UpTo(accepted, floor)
 
-Judge ==
+Validate ==
   /\ topic # <<>>
   /\ LET record == Head(topic)
      IN /\ accepted' = CASE record.type = "rewind" -> Kept(record.common)
@@ -150,8 +150,8 @@ ReadFinalized ==
 
 Vote ==
   /\ IsRunning /\ vote = "none" /\ mode = "free" /\ known = Last - 1 /\ sent = chain
-  /\ \A x \in Owed : place[x] = chain
-  /\ vote' = "sent" /\ place' = [place EXCEPT ![Last] = chain] /\ mode' = "voted"
+  /\ \A x \in Owed : parentOf[x] = chain
+  /\ vote' = "sent" /\ parentOf' = [parentOf EXCEPT ![Last] = chain] /\ mode' = "voted"
   /\ UNCHANGED <<decision, store, node, memory, outbox, excused, counts>>
 
 (* op-node asks for the block before the response has come.                  *)
@@ -172,7 +172,7 @@ EndOfDoubt ==
 ReadDecided ==
   /\ IsUp /\ known < Last /\ decision[known + 1] # "none"
   /\ known' = known + 1 /\ mode' = "free"
-  /\ LET isDropped == Fault = "a decision for an earlier parent is ignored" /\ place[known'] # chain
+  /\ LET isDropped == Fault = "a decision for an earlier parent is ignored" /\ parentOf[known'] # chain
      IN legs' = IF known' \in Committed /\ ~isDropped THEN legs \cup {known'} ELSE legs
   /\ UNCHANGED <<log, store, node, givenUp, outbox, excused, counts>>
 
@@ -202,7 +202,7 @@ GiveUp ==
 EndOfRestore ==
   /\ IsUp /\ sent = chain /\ expiries < MaxExpiries /\ expiries' = expiries + 1
   /\ \E x \in Owed :
-       /\ place[x] # chain
+       /\ parentOf[x] # chain
        /\ givenUp' = givenUp \cup {x} /\ excused' = excused \cup {x}
        /\ topic' = Append(topic, [type |-> "broken", xt |-> x])
   /\ UNCHANGED <<log, store, node, mode, known, legs, sent, rewinds, crashes, bypasses, timeouts>>
@@ -210,8 +210,8 @@ EndOfRestore ==
 (* Lost xTs may need several blocks. A draft always fits, as it did at the vote. *)
 Tops ==
   {top \in SUBSET Owed :
-     /\ Fault # "xTs are put back in any order" => \A x \in top, y \in Owed \ top : x < y
-     /\ (\A x \in Owed : place[x] = chain) => top = Owed}
+     /\ Fault # "xTs are restored in any order" => \A x \in top, y \in Owed \ top : x < y
+     /\ (\A x \in Owed : parentOf[x] = chain) => top = Owed}
 
 (* The legs that the mempool section may invalidate.                         *)
 Exposed(top) ==
@@ -275,7 +275,7 @@ Finalize ==
   /\ UNCHANGED <<log, store, chain, abandoned, mode, memory, outbox, excused, counts>>
 
 Next ==
-  \/ Start \/ AcceptCandidate \/ Commit \/ Abort \/ Judge \/ ReadFinalized
+  \/ Start \/ AcceptCandidate \/ Commit \/ Abort \/ Validate \/ ReadFinalized
   \/ Vote \/ Hold \/ EndOfHold \/ EndOfDoubt \/ ReadDecided \/ EndOfRestore \/ Report \/ GiveUp
   \/ MakeBlock \/ Crash \/ Recover
   \/ Bypass \/ Rewind \/ DeriveAgain \/ Finalize
@@ -303,7 +303,7 @@ NoNeedlessBreak == broken \subseteq Fragile \cup excused
 (* vote.                                                                     *)
 HoldingBreaksNothing ==
   timeouts + rewinds + bypasses = 0 =>
-    \A x \in Committed : Len(chain) > Len(place[x]) => x \in chain[Len(place[x]) + 1].top
+    \A x \in Committed : Len(chain) > Len(parentOf[x]) => x \in chain[Len(parentOf[x]) + 1].top
 
 (* An xT is FINALIZED only in a block that op-node can no longer replace.    *)
 FinalStays == floor <= Common(accepted, UpTo(chain, final))

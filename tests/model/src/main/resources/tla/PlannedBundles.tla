@@ -6,7 +6,7 @@
 (* then becomes of each xT of a bundle, and who is at fault. In each xT,    *)
 (* rollup 1 asks and rollup 2 responds. The state of a rollup is one counter *)
 (* modulo 2. A plan's rounds are one step. PlannedMessages has the          *)
-(* dishonest publisher, and Credit has what a fault costs.                  *)
+(* dishonest publisher, and Reputation has what a fault costs.              *)
 EXTENDS Naturals, Sequences, FiniteSets
 
 CONSTANTS

@@ -46,7 +46,7 @@ LegsFor(peer) == Lists([does : {"write", "read"}, peer : {peer}, label : 1..2], 
 (* No check of events can see a look. So a leg that looks at its response    *)
 (* before it asks lets the publisher choose both messages.                  *)
 Setups ==
-  IF Fault = "a leg looks at its answer before it asks"
+  IF Fault = "a leg looks at its response before it asks"
   THEN {<< <<Look(2), Write(2), Read(2)>>, <<Read(1), Write(1)>> >>}
   ELSE Examples \cup (LegsFor(2) \X LegsFor(1))
 
@@ -56,7 +56,7 @@ Header(r, step) == IF step.does = "write" THEN <<r, step.peer, step.label>> ELSE
 Source(m) == m.header[1]
 Receiver(m) == m.header[2]
 Holds(plan, header) == \E m \in Range(plan) : m.header = header
-Place(plan, header) == CHOOSE i \in DOMAIN plan : plan[i].header = header
+Position(plan, header) == CHOOSE i \in DOMAIN plan : plan[i].header = header
 Between(list, from, to) == SelectSeq(list, LAMBDA m : Source(m) = from /\ Receiver(m) = to)
 
 Plans ==
@@ -73,7 +73,7 @@ RunOn(r, plan, i, data) ==
   ELSE LET step == legs[r][i]
            header == Header(r, step)
        IN IF step.does # "write" /\ ~Holds(plan, header) THEN <<>>
-          ELSE LET next == IF step.does = "write" THEN data ELSE plan[Place(plan, header)].data
+          ELSE LET next == IF step.does = "write" THEN data ELSE plan[Position(plan, header)].data
                IN <<[does |-> step.does, header |-> header, data |-> next]>> \o RunOn(r, plan, i + 1, next)
 Run(r, plan) == RunOn(r, plan, 1, 0)
 
@@ -111,7 +111,7 @@ MustPrecede(early, late) ==
 FitsOrder(run, plan) ==
   \A j \in DOMAIN run : \A i \in 1..(j - 1) :
     MustPrecede(run[i], run[j]) /\ Holds(plan, run[j].header) /\ Holds(plan, run[i].header)
-      => Place(plan, run[i].header) < Place(plan, run[j].header)
+      => Position(plan, run[i].header) < Position(plan, run[j].header)
 
 Confirms(r, plan) ==
   LET run == Run(r, plan)

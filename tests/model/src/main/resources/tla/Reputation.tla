@@ -41,7 +41,7 @@ Pays(released) == paid < MaxPaid /\ paid' = paid + 1 /\ reputation' = reputation
 Reserved == Unless("an xT reserves no reputation", Cover)
 GriefsBundle == reputation >= Cover /\ reputation' = reputation - Reserved /\ wasted' = wasted + Size
 
-TailWastes(gas, counted) ==
+LowPriorityWastes(gas, counted) ==
   /\ pause = 0 /\ pause' = BackOff * counted
   /\ excess' = excess + BackOff * gas
 
@@ -53,8 +53,8 @@ OthersCommit ==
 
 (* An xT without reputation cannot change the xTs before it, but they must  *)
 (* run again. So the back-off counts their gas too.                         *)
-TailLeavesPlan ==
-  /\ TailWastes(Size, IF Fault = "the back-off counts only the gas of the tail" THEN 1 ELSE Size)
+LowPriorityLeavesPlan ==
+  /\ LowPriorityWastes(Size, IF Fault = "the back-off counts only the gas of the low-priority lane" THEN 1 ELSE Size)
   /\ UNCHANGED <<paid, reputation, throttled, inPrefix, wasted, victim>>
 
 LeavePlan == GriefsBundle /\ throttled' = throttled + 1 /\ UNCHANGED <<paid, inPrefix, pause, excess, victim>>
@@ -80,7 +80,7 @@ Forfeits(fault) == reputation' = reputation + Reserved - Unless(fault, Reserved)
 
 ThrottledFails ==
   /\ throttled > 0 /\ throttled' = throttled - 1 /\ Forfeits("a fault costs no reputation")
-  /\ pause = 0 \/ Fault = "a throttled xT does not wait for the tail"
+  /\ pause = 0 \/ Fault = "a throttled xT does not wait for the low-priority lane"
   /\ pause' = pause + BackOff /\ excess' = excess + BackOff
   /\ UNCHANGED <<paid, inPrefix, wasted, victim>>
 
@@ -102,11 +102,11 @@ PrefixEnds ==
 VictimEnds ==
   /\ victim = "throttled"
   /\ \/ pause = 0 /\ victim' = "committed"
-     \/ pause > 0 /\ Fault = "a victim expires while the tail is out" /\ victim' = "charged"
+     \/ pause > 0 /\ Fault = "a victim expires while the low-priority lane is out" /\ victim' = "charged"
   /\ UNCHANGED <<paid, reputation, throttled, inPrefix, wasted, pause, excess>>
 
 Next ==
-  \/ Commit \/ OthersCommit \/ TailLeavesPlan \/ LeavePlan \/ Sabotage \/ PrefixCommits
+  \/ Commit \/ OthersCommit \/ LowPriorityLeavesPlan \/ LeavePlan \/ Sabotage \/ PrefixCommits
   \/ ThrottledCommits \/ ThrottledFails \/ ThrottledEnds \/ PrefixEnds \/ VictimEnds
 Spec == Init /\ [][Next]_vars
 

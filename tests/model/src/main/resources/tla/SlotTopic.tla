@@ -44,41 +44,41 @@ Apply(view, r) ==
     [] r.type = "Decided" /\ view.state[r.instance] = "runs" -> [view EXCEPT !.state[r.instance] = r.decision]
     [] OTHER -> view
 
-RECURSIVE Fold(_)
-Fold(records) ==
+RECURSIVE ApplyAll(_)
+ApplyAll(records) ==
   IF records = <<>> THEN Start
-  ELSE Apply(Fold(SubSeq(records, 1, Len(records) - 1)), records[Len(records)])
+  ELSE Apply(ApplyAll(SubSeq(records, 1, Len(records) - 1)), records[Len(records)])
 
 Init ==
   /\ log = <<>>
-  /\ reader = [x \in Readers |-> [place |-> 0, last |-> Claim(0, "nobody"), view |-> Start]]
+  /\ reader = [x \in Readers |-> [offset |-> 0, last |-> Claim(0, "nobody"), view |-> Start]]
   /\ leader = [p \in Replicas |-> [phase |-> "follows", term |-> 0, end |-> 0, state |-> Start.state]]
   /\ losses = 0
 
 -----------------------------------------------------------------------------
 (* The record before a reader's offset is still the one that it read last.   *)
-HasItsPlace(x) ==
-  IF reader[x].place \in DOMAIN log THEN log[reader[x].place] = reader[x].last ELSE reader[x].place = 0
+HasValidOffset(x) ==
+  IF reader[x].offset \in DOMAIN log THEN log[reader[x].offset] = reader[x].last ELSE reader[x].offset = 0
 
-IsAtTheEnd(x) == HasItsPlace(x) /\ reader[x].place = Len(log)
+IsAtTheEnd(x) == HasValidOffset(x) /\ reader[x].offset = Len(log)
 
 Read(x) ==
-  /\ HasItsPlace(x) \/ Fault = "readers do not look whether their place is still there"
-  /\ reader[x].place < Len(log)
-  /\ LET next == log[reader[x].place + 1]
-     IN reader' = [reader EXCEPT ![x] = [place |-> @.place + 1, last |-> next, view |-> Apply(@.view, next)]]
+  /\ HasValidOffset(x) \/ Fault = "readers do not look whether their offset is still there"
+  /\ reader[x].offset < Len(log)
+  /\ LET next == log[reader[x].offset + 1]
+     IN reader' = [reader EXCEPT ![x] = [offset |-> @.offset + 1, last |-> next, view |-> Apply(@.view, next)]]
   /\ UNCHANGED <<log, leader, losses>>
 
 (* It begins again and forgets who leads, but not what it knows.              *)
 ReadAgain(x) ==
-  /\ ~HasItsPlace(x) /\ Fault # "readers do not look whether their place is still there"
-  /\ reader' = [reader EXCEPT ![x].place = 0, ![x].view.leads = Nobody]
+  /\ ~HasValidOffset(x) /\ Fault # "readers do not look whether their offset is still there"
+  /\ reader' = [reader EXCEPT ![x].offset = 0, ![x].view.leads = Nobody]
   /\ UNCHANGED <<log, leader, losses>>
 
 (* Kafka comes back without its last records. The block store had read them:  *)
 (* without its verdicts nothing is decided 1. The model assumes that a leader *)
 (* that was replaced has read its successor's claim by now.                   *)
-Leads(p) == Fold(log).leads = [term |-> leader[p].term, by |-> p]
+Leads(p) == ApplyAll(log).leads = [term |-> leader[p].term, by |-> p]
 
 Lose ==
   /\ losses < MaxLosses /\ IsAtTheEnd(Store)
@@ -91,11 +91,11 @@ Lose ==
 Append1(records) == Len(log) + Len(records) <= MaxRecords /\ log' = log \o records
 
 TakeTheLead(p) ==
-  LET folded == Fold(log)
-      term == folded.leads.term + 1
+  LET applied == ApplyAll(log)
+      term == applied.leads.term + 1
   IN /\ leader[p].phase = "follows" /\ term <= MaxTerm
      /\ Append1(<<Claim(term, p)>>)
-     /\ leader' = [leader EXCEPT ![p] = [phase |-> "waits", term |-> term, end |-> Len(log'), state |-> folded.state]]
+     /\ leader' = [leader EXCEPT ![p] = [phase |-> "waits", term |-> term, end |-> Len(log'), state |-> applied.state]]
      /\ UNCHANGED <<reader, losses>>
 
 Known(state, i) == state[i] # "none"
@@ -105,7 +105,7 @@ Known(state, i) == state[i] # "none"
 Begin(p) ==
   /\ leader[p].phase = "waits"
   /\ IsAtTheEnd(Store) \/ Fault = "a new leader does not wait for the comparison"
-  /\ LET mine == Fold(log).state
+  /\ LET mine == ApplyAll(log).state
          copy == IF Fault = "a new leader does not wait for the comparison" THEN mine ELSE reader[Store].view.state
          t == leader[p].term
          Again(i) ==
@@ -116,7 +116,8 @@ Begin(p) ==
          RECURSIVE AllAgain(_)
          AllAgain(i) == IF i > MaxInstances THEN <<>> ELSE Again(i) \o AllAgain(i + 1)
      IN /\ Append1(AllAgain(1))
-        /\ leader' = [leader EXCEPT ![p] = [@ EXCEPT !.phase = "leads", !.end = Len(log'), !.state = Fold(log').state]]
+        /\ leader' = [leader EXCEPT ![p] = [@ EXCEPT !.phase = "leads", !.end = Len(log'),
+                                                     !.state = ApplyAll(log').state]]
   /\ UNCHANGED <<reader, losses>>
 
 (* A record that lands below one that the leader has written or read shows it *)
@@ -155,12 +156,12 @@ Spec == Init /\ [][Next]_vars
 (* Whatever somebody once read as decided, nobody reads otherwise.            *)
 Agreement ==
   \A i \in Instances :
-    LET known == {reader[x].view.state[i] : x \in Readers} \cup {Fold(log).state[i]}
+    LET known == {reader[x].view.state[i] : x \in Readers} \cup {ApplyAll(log).state[i]}
     IN ~({"0", "1"} \subseteq known)
 
 (* Once a leader is at work, the log says again what the block store knows.   *)
 NothingForgotten ==
   \A p \in Replicas : leader[p].phase = "leads" /\ Leads(p) /\ Len(log) >= leader[p].end =>
     \A i \in Instances :
-      reader[Store].view.state[i] \in {"0", "1"} => Fold(log).state[i] = reader[Store].view.state[i]
+      reader[Store].view.state[i] \in {"0", "1"} => ApplyAll(log).state[i] = reader[Store].view.state[i]
 =============================================================================

@@ -63,7 +63,10 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
   /** The result of an effect that a rollup's validator requested. */
   private record EffectResult(ChainId chain, ChainInput response) implements Input {}
 
-  /** Defers an {@code XtsOverdue} record until the block topic is read up to {@code end}. */
+  /**
+   * Delays handling the publisher's notice that a rollup is late with committed xTs, until the
+   * block topic is read up to {@code end}. An unread block may still contain the xTs.
+   */
   private record AwaitingTopicEnd(XtsOverdue record, InputOffsets end) implements Input {}
 
   /** A trusted node has reported its finalized block. */
@@ -187,7 +190,8 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
         case FinalityReported(var report) ->
             finality(batch, report).ifPresent(each -> batch.of(each.chain(), each.response()));
         case EffectResult(var chain, var response) -> batch.of(chain, response);
-        // Go through the inbox, so that all records read so far are processed first.
+        // Queue the result in the loop's inbox instead of handling it now, so that all Kafka
+        // records read so far are processed first.
         case AwaitingTopicEnd(var record, var end) when hasRead(end) ->
             postResult(record.chain(), new ReadUpTo(record));
         case AwaitingTopicEnd _ -> inbox().at(clock.instant().plus(POLL_INTERVAL), input);
@@ -247,7 +251,10 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
         : Optional.empty();
   }
 
-  /** Validates and persists the batch so far, so that the database has all earlier verdicts. */
+  /**
+   * Validates the inputs collected so far and persists the verdicts, so that the next database
+   * query sees them.
+   */
   private void store(InputRouter batch) throws InterruptedException {
     finish(batch);
     outbox.flush(chains, position, clock.instant());
@@ -291,7 +298,8 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
       case ChainEffect.StorePlacement(var placement) -> outbox.add(placement);
       case Execute(var block) -> clients.execute(block, result -> postResult(chain, result));
       case Adopt(var block) -> {
-        // A fork choice update also adopts all ancestors, so most are skipped while catching up.
+        // While the verifying client catches up, update its fork choice only periodically. One
+        // update makes all ancestors of the block canonical too.
         if (!chains.isCatchingUp(chain) || block.number().value() % BLOCKS_PER_FORK_CHOICE == 0) {
           clients.adopt(block);
         }

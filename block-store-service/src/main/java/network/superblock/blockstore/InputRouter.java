@@ -44,14 +44,19 @@ final class InputRouter {
   private final List<BlockRequest> requests = new ArrayList<>();
   private LogPosition position;
 
-  /** Starts a batch at {@code from}. {@code known} lists the rollups that were seen before. */
+  /**
+   * Creates a router for one batch of Kafka records.
+   *
+   * @param from the topic offsets at which the batch starts
+   * @param known the rollups that the block store already tracks
+   */
   InputRouter(LogPosition from, Collection<ChainId> known, Instant now) {
     this.position = from;
     this.known = known;
     this.now = now;
   }
 
-  /** Lists each rollup's inputs in order. */
+  /** Returns the batch's validator inputs, grouped by rollup and in arrival order. */
   SortedMap<ChainId, List<ChainInput>> inputs() {
     return inputs;
   }
@@ -68,7 +73,7 @@ final class InputRouter {
     return position;
   }
 
-  /** Clears the routed inputs but keeps the position in the topics. */
+  /** Discards the inputs collected from the current batch, but keeps the consumed Kafka offsets. */
   void clear() {
     inputs.clear();
     settlements.clear();
@@ -108,7 +113,8 @@ final class InputRouter {
     return switch (record) {
       case Opens opens -> union(known, opens.opening().ledger().rollups().keySet());
       case StartSc start -> start.bundle().chains();
-      // A decision does not list its rollups, so route it to all. Non-participants ignore it.
+      // A commit or abort record does not list the bundle's rollups, so pass it to every rollup's
+      // validator. Validators of uninvolved rollups ignore it.
       case Decided _ -> union(known, inputs.keySet());
       case VoteReleased released -> List.of(released.chain());
       case XtsOverdue overdue -> List.of(overdue.chain());
@@ -140,7 +146,7 @@ final class InputRouter {
       case BlockRequest request -> requests.add(request);
       case SuperblockStatus.Finalized superblock ->
           settlements.add(new SettlementChange.Finalized(superblock.number()));
-      // The block store does not need the other messages.
+      // The block store ignores all other message types.
       default -> {}
     }
   }

@@ -31,21 +31,25 @@ final class WasteLimit {
   }
 
   /**
-   * Enables the rate limit. The backlog after an outage is exempt, because it contains the retries
-   * of honest rollups.
+   * Starts rate-limiting the rollups once the startup backlog in Kafka has been read. The backlog
+   * is exempt, because honest rollups resend blocks while the block store is down.
    */
   void backlogRead() {
     isOn = true;
   }
 
-  /** Returns true if the message is within its rollup's rate limit. Charges for reports. */
+  /**
+   * Returns true if the message is within its rollup's rate limit. Every admitted rewind or
+   * finality report counts against that limit.
+   */
   boolean admits(ProtocolMessage message) {
     return !isOn
         || switch (message) {
           case L2Block block -> admits(block.chain());
           case CandidateBlock candidate -> admits(candidate.block().chain());
           case FinalityReport report -> admitsReport(report.chain(), Optional.empty());
-          // A rewind interrupts the block being executed, so charge for validating it again.
+          // A rewind report forces the block that is being re-executed to be validated again, so
+          // count that block's size against the rollup's rate limit.
           case RewindReport report ->
               admitsReport(
                   report.chain(),

@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What stands in the topics that no reader may believe: it is put aside and changes nothing. */
+/**
+ * What stands in the topics that no reader may believe: it is dead-lettered and changes nothing.
+ */
 @Timeout(300)
 @Tag("acceptance")
 class BadRecordsIT {

@@ -90,7 +90,7 @@ class BlockStoreIT {
     assertThat(verdicts.on(second)).returns("height_taken", BlockStoreIT::reason);
   }
 
-  /** The vote's block is judged at once, the next block when the vote is answered. */
+  /** The vote's block is validated at once, the next block when the vote has a response. */
   @Test
   void judgesCandidateBlocksBeforeTheDecisionAndTheBlockAfterIt() {
     var xt = TestRollup.xt("decided " + publisher.slot(), a, partner);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A store that goes away between a vote and its decision, and two that take turns. */
+/** A store that goes away between a vote and its decision, and two that alternate. */
 @Timeout(300)
 @Tag("acceptance")
 class RestartIT {

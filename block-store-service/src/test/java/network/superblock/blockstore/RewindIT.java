@@ -87,7 +87,7 @@ class RewindIT {
     assertThat(verdicts.on(child)).isInstanceOf(Accepted.class);
   }
 
-  /** All records may come in one batch, so the store must judge the earlier ones first. */
+  /** All records may come in one batch, so the store must validate the earlier ones first. */
   @Test
   void refusesARewindBelowTheFinalizedBlock() {
     var common = op.head();

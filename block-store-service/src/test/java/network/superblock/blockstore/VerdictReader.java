@@ -40,7 +40,7 @@ final class VerdictReader implements AutoCloseable {
                 "earliest",
                 ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
                 false,
-                // A question for the end offsets waits behind an open fetch.
+                // A request for the end offsets waits behind an open fetch.
                 ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
                 50),
             new ByteArrayDeserializer(),
@@ -71,7 +71,7 @@ final class VerdictReader implements AutoCloseable {
     return on(block, 1).getFirst();
   }
 
-  /** The answers with this block so far; waits until there are {@code count}. */
+  /** The responses with this block so far; waits until there are {@code count}. */
   List<L2Block> recovered(L2Block block, int count) {
     return await(L2Block.class, each -> each.hash().equals(block.hash()), count);
   }

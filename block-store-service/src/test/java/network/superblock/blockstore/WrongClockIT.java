@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A store whose clock is wrong judges as any other: what a block must hold, the slot topic says.
+ * A store whose clock is wrong validates as any other: what a block must hold, the slot topic says.
  */
 @Timeout(300)
 @Tag("acceptance")

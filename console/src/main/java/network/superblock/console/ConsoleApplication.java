@@ -20,7 +20,7 @@ public class ConsoleApplication {
     var _ = ServiceApplication.run(ConsoleApplication.class, NAME, args);
   }
 
-  /** Sets the gateway's response timeout, unless the operator has configured one. */
+  /** Sets Spring Cloud Gateway's response timeout, unless the operator has configured one. */
   @Bean
   static BeanPostProcessor defaultResponseTimeout() {
     return new BeanPostProcessor() {

@@ -25,7 +25,10 @@ final class LiveXts {
 
   static final int ROWS = 12;
 
-  /** Rows reserved for decided xTs. Under load, the newest xTs are all pending and private. */
+  /**
+   * How many rows of the live page's xT table are reserved for decided xTs. Under load, the table
+   * would otherwise show only undecided xTs, whose content is not public yet.
+   */
   private static final int ROWS_FOR_DECIDED = 8;
 
   private static final int SEARCHED_FOR_DECIDED = 100;
@@ -38,15 +41,18 @@ final class LiveXts {
   record Response(List<Row> xts, List<TokenNames.Name> tokens) {}
 
   /**
-   * One xT.
+   * One row of the live page's xT table.
    *
-   * @param report the queue's report; only its entry in the list, if that could not be read
-   * @param legs its calls; absent while it has no results
+   * @param report the queue's full report on the xT, or its summary if fetching the report failed
+   * @param legs the xT's calls; absent until the xT has results
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Row(JsonNode report, @Nullable JsonNode legs) {
 
-    /** Returns whether the row needs no refetch. The list shows no late results or failed reads. */
+    /**
+     * Returns whether all of this xT's details were fetched, so that they can be cached. The cache
+     * key, the xT's summary, does not change when results arrive late or a fetch fails.
+     */
     private boolean isComplete() {
       return legs != null || (report.has("timeline") && report.path("final").asBoolean(false));
     }
@@ -56,7 +62,7 @@ final class LiveXts {
   private final WebClient client;
   private final TokenNames names;
 
-  /** Caches the last rows by list entry, so an xT is refetched when its entry changes. */
+  /** Caches each displayed xT's details by its summary, so a changed summary causes a refetch. */
   private volatile Map<JsonNode, Row> known = Map.of();
 
   LiveXts(ConsoleProperties properties, WebClient client, TokenNames names) {
@@ -69,7 +75,7 @@ final class LiveXts {
     this.names = names;
   }
 
-  /** Fetches the rows. Fails only if the request for the queue's list of xTs fails. */
+  /** Fetches the newest xTs for the live page. Fails only if the queue cannot list its xTs. */
   Mono<Response> read() {
     return newest(ROWS)
         .filter(xts -> xts.size() < ROWS || decided(xts).count() == ROWS_FOR_DECIDED)

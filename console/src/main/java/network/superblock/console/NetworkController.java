@@ -82,7 +82,8 @@ class NetworkController {
   @ApiResponse(responseCode = "200", description = "All are ready")
   @ApiResponse(responseCode = "503", description = "Some are not ready", useReturnTypeSchema = true)
   Mono<ResponseEntity<Map<String, Boolean>>> readiness() {
-    // Only configured services count for readiness, not sequencers found in the registry.
+    // The network's readiness covers only the services in the console's settings, and ignores
+    // sequencers that were discovered in the registry.
     return Flux.fromIterable(properties.services())
         .flatMap(service -> isReady(service).map(ready -> Map.entry(service.name(), ready)))
         .collectMap(Map.Entry::getKey, Map.Entry::getValue, TreeMap::new)

@@ -45,7 +45,8 @@ class OpenApiController {
   Mono<JsonNode> document(ServerHttpRequest request) {
     var self =
         URI.create("http://127.0.0.1:" + requireNonNull(request.getLocalAddress()).getPort());
-    // A sequencer may be third-party, so its document is merged last and overrides nothing.
+    // Merge a sequencer's OpenAPI document last, so that it overrides nothing: a third party may
+    // run that sequencer.
     var others =
         Flux.fromIterable(upstreams.routed())
             .distinct(Upstream::kind)

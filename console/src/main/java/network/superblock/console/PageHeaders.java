@@ -34,8 +34,7 @@ final class PageHeaders implements WebFilter {
           headers.set("X-Content-Type-Options", "nosniff");
           headers.set("X-Frame-Options", "DENY");
           headers.set("Referrer-Policy", "no-referrer");
-          // Always revalidate, so that browsers never mix files of two versions. They are
-          // small.
+          // Make browsers revalidate cached files, so that a page never mixes two releases.
           headers.setCacheControl(CacheControl.noCache());
         }));
     return chain.filter(exchange);

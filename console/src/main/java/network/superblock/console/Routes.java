@@ -39,7 +39,7 @@ class Routes {
       Upstreams upstreams,
       ConsoleProperties properties,
       HttpClient client) {
-    // The gateway calls this locator again when the set of rollups changes.
+    // Spring Cloud Gateway calls this again to rebuild its routes when the set of rollups changes.
     return () -> routesTo(upstreams.routed(), builder.routes(), properties, client).getRoutes();
   }
 
@@ -56,7 +56,7 @@ class Routes {
       for (var path : service.paths()) {
         routes.route(own + path, r -> r.path(path).filters(f -> f.filter(outageFilter)).uri(url));
       }
-      // `superblock doctor` reads health and metrics.
+      // Also proxy each service's health and metrics endpoints, which `superblock doctor` reads.
       routes.route(
           own,
           r ->

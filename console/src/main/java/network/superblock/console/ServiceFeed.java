@@ -27,7 +27,10 @@ import tools.jackson.databind.JsonNode;
  */
 final class ServiceFeed {
 
-  /** How long the stream stays open without readers, so that a reconnect loses no events. */
+  /**
+   * How long the console stays subscribed to a service's events after its last client has left, so
+   * that a client that reconnects misses none.
+   */
   private static final Duration LINGER = Duration.ofMinutes(1);
 
   /** Capacity of the event history, in characters. */
@@ -56,7 +59,10 @@ final class ServiceFeed {
             .refCount(1, LINGER);
   }
 
-  /** Emits the connection state, then the events after the id (only new ones if it is unknown). */
+  /**
+   * Emits whether the service is reachable, then its events after the given event id. If that id is
+   * unknown, only new events follow.
+   */
   Flux<Event> after(@Nullable String id) {
     return Flux.defer(() -> {
       var read = new AtomicLong();
@@ -82,8 +88,8 @@ final class ServiceFeed {
   }
 
   /**
-   * Returns the reader's next event, if any. If that event was evicted, returns the connection
-   * event instead, which prompts the reader to reload the service's state.
+   * Returns a client's next buffered event, if any. If that event was already evicted, repeats the
+   * last "connected" or "unreachable" event, which makes the client reload the service's state.
    */
   private synchronized Optional<Event> next(AtomicLong read) {
     if (read.get() == newest) {

@@ -27,13 +27,16 @@ class SharedReadsController {
   private static final Duration COALESCING_WINDOW = Duration.ofMillis(250);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** A longer coalescing window for the xT rows, which cost the queue up to 26 requests. */
+  /**
+   * How long requests for the live page's xT table are collected to share one response. It is
+   * longer than for other data, because building the table takes up to 26 requests to the queue.
+   */
   private static final Duration XT_COALESCING_WINDOW = Duration.ofSeconds(1);
 
   /** Limits response size: responses are buffered, and a sequencer may be third-party. */
   private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
-  /** Limits each list to the number of rows that the live page shows. */
+  /** The query string that requests only as many list items as the console's live page shows. */
   private static final String QUERY = "?limit=" + LiveXts.ROWS;
 
   private final Upstreams upstreams;

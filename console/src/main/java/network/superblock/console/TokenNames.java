@@ -33,7 +33,10 @@ final class TokenNames {
   private static final Duration FAILURE_TTL = Duration.ofSeconds(10);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** How long xT rows wait for token metadata. A late response is cached for the next read. */
+  /**
+   * How long a response to the live page waits for token symbols and decimals. Those that arrive
+   * later are cached for the next request.
+   */
   private static final Duration MAX_WAIT = Duration.ofMillis(500);
 
   /** A token's metadata as raw hex return data. The page validates it. */

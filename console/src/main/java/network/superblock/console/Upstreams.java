@@ -72,7 +72,7 @@ final class Upstreams implements AutoCloseable {
             .onErrorComplete()
             .repeatWhen(ends -> ends.delayElements(INTERVAL))
             .filter(found -> !found.equals(registered))
-            // Leave the event loop, because the gateway blocks while it refreshes its routes.
+            // Leave the event loop, because Spring Cloud Gateway blocks while it refreshes routes.
             .publishOn(Schedulers.boundedElastic())
             .subscribe(found -> {
               registered = found;
@@ -89,7 +89,10 @@ final class Upstreams implements AutoCloseable {
         .toList();
   }
 
-  /** Skips endpoints that would be invalid as settings: a path could loop back to the console. */
+  /**
+   * Returns a registered rollup's sequencer as a proxy target, or nothing if its URL is invalid. A
+   * URL with a path is invalid, because it could route requests back to the console.
+   */
   private static Stream<Upstream> sequencerOf(Entry entry) {
     try {
       return Stream.of(

@@ -83,7 +83,7 @@ final class WebSocketRelay {
             .concatMap(frame -> caller.send(Mono.just(message(caller, frame))), 0)
             .then(from.receiveCloseStatus())
             .flatMap(status -> caller.close(closeStatus(status)));
-    // Reactor Netty consumes the sequencer's pings, so ping the caller separately.
+    // Send our own WebSocket pings to the client: Reactor Netty does not forward the sequencer's.
     return Mono.firstWithSignal(frames, JsonRpcSockets.pings(caller));
   }
 

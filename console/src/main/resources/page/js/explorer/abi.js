@@ -43,7 +43,7 @@ export const selectorIn = (input) => (input.length >= 10 ? input.slice(0, 10) : 
 
 export const valuesOf = (fields) => Object.fromEntries(fields.map(({ name, value }) => [name, value]));
 
-/** Reads bytes as UTF-8. A question mark replaces each character that could hide or reverse the text around it. */
+/** Reads bytes as UTF-8. A request mark replaces each character that could hide or reverse the text around it. */
 export function textOf(hex) {
   return new TextDecoder().decode(bytesOfHex(hex)).replace(/[\p{C}\p{Zl}\p{Zp}]/gu, '?');
 }

@@ -81,5 +81,7 @@ export function openReturn(response, call) {
     return amount > 0n ? { amount, token } : null;
   });
   const paid = returned && eventsOf(response.logsAfter ?? [], call.carrier, 'TokensReceived')[0]?.to;
-  return { ...response, call, returned, unspent, paid, exchanges: exchangesIn(call, response), data: cut(response.data, 64) };
+  return {
+    ...response, call, returned, unspent, paid, exchanges: exchangesIn(call, response), data: cut(response.data, 64),
+  };
 }

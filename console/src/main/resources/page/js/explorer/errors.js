@@ -43,7 +43,7 @@ export const WORDS = {
   ViewCrossesAgain: 'A view that another rollup has asked for cannot read a further rollup.',
   ViewTooLarge: 'A view’s call data or its result has {size} bytes, but the limit is {limit}.',
   TooManyViews: 'An xT can fetch at most eight views for a rollup.',
-  InvalidQuestion: 'A view request is truncated, or is meant for another rollup.',
+  InvalidViewRequest: 'A view request is truncated, or is meant for another rollup.',
   TooLittleGasForView: 'The transaction that serves the views has too low a gas limit.',
   ValueNotSupported: 'Ether cannot travel with a call to another rollup. Use the token bridge instead.',
   OneTransactionPerRollup: 'Two transactions of one leg call rollup {chainId}. Make all calls in one transaction.',

@@ -1,6 +1,6 @@
 // Queries the services for the term in the search box.
 
-import { ask, askRollup } from '../ask.js';
+import { fetchJson, callRollup } from '../http.js';
 import { count } from '../text.js';
 import { pathOf } from './paths.js';
 import { wasCommitted } from './view/xts.js';
@@ -25,7 +25,8 @@ export async function find(term, network, cursor) {
     return responses.flat();
   };
   let next;
-  const blocks = ask(`/api/v1/blocks/${term.value}${cursor ? `?cursor=${encodeURIComponent(cursor)}` : ''}`).then((page) => {
+  const blocksUrl = `/api/v1/blocks/${term.value}${cursor ? `?cursor=${encodeURIComponent(cursor)}` : ''}`;
+  const blocks = fetchJson(blocksUrl).then((page) => {
     next = page.next;
     return page.items.map((block) => ({
       title: `Block ${count(block.number)} of rollup ${block.chainId}`, hash: block.hash, path: pathOf('block', block.chainId, block.number),
@@ -39,27 +40,28 @@ export async function find(term, network, cursor) {
   // Anybody can wrap another user's transaction in a failing xT, so list such xTs only if there is no other hit.
   let found = hits.filter((hit) => !hit.isAttempt);
   if (found.length === 0 && term.kind === 'hash') {
-    const relayed = askRelayer(network, term.value).then((known) => (known ? [transactionHit(known.chainId, term.value)] : []));
+    const relayed =
+      findSponsoredTx(network, term.value).then((known) => (known ? [transactionHit(known.chainId, term.value)] : []));
     found = await collect([['Relayer', relayed]]);
     if (found.length === 0 && hits.every((hit) => hit.hasEnded)) {
-      const asked = chainsOf(network).slice(0, MOST_ROLLUPS);
-      found = await collect(asked.map((chain) => [`Rollup ${chain}`, transactions(chain, term.value)]));
+      const queried = chainsOf(network).slice(0, MOST_ROLLUPS);
+      found = await collect(queried.map((chain) => [`Rollup ${chain}`, transactions(chain, term.value)]));
     }
   }
   return { hits: found.length > 0 ? found : hits, failures, next };
 }
 
 /** Returns the relayer's report on a sponsored transaction; null if it is unknown or the network has no relayer. */
-export async function askRelayer(network, hash) {
+export async function findSponsoredTx(network, hash) {
   if (!network.relayer) return null;
-  return ask(`/api/v1/relayer/transactions/${hash}`).catch((failure) => {
+  return fetchJson(`/api/v1/relayer/transactions/${hash}`).catch((failure) => {
     if (failure.status !== 404) throw failure;
     return null;
   });
 }
 
 async function xts(hash) {
-  const page = await ask(`/api/v1/xts?hash=${hash}`);
+  const page = await fetchJson(`/api/v1/xts?hash=${hash}`);
   return page.items.map((xt) => ({
     title: 'Cross-chain transaction', hash: xt.xtId, path: pathOf('xt', xt.xtId),
     isAttempt: !wasCommitted(xt.status) && ![xt.xtId, xt.bindingHash].includes(hash), hasEnded: xt.final,
@@ -67,12 +69,12 @@ async function xts(hash) {
 }
 
 async function superblocks(name) {
-  const { number, hash } = await ask(`/api/v1/superblocks/${name}`);
+  const { number, hash } = await fetchJson(`/api/v1/superblocks/${name}`);
   return [{ title: `Superblock #${count(number)}`, hash, path: pathOf('superblock', name) }];
 }
 
 async function transactions(chain, hash) {
-  const found = await askRollup(chain, 'eth_getTransactionByHash', hash);
+  const found = await callRollup(chain, 'eth_getTransactionByHash', hash);
   return found ? [transactionHit(chain, hash)] : [];
 }
 

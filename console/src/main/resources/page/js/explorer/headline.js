@@ -42,7 +42,8 @@ function ofResults(report, legs) {
 
 function withoutSteps(report, transactions, [view, ...others]) {
   const sponsoredTx = sponsoredTxOf(report, transactions);
-  const start = sponsoredTx ? say`${{ account: sponsoredTx.from }} sent a transaction on ${sponsoredTx.chain}.` : ofSigners(report);
+  const start =
+    sponsoredTx ? say`${{ account: sponsoredTx.from }} sent a transaction on ${sponsoredTx.chain}.` : ofSigners(report);
   if (!view) return start;
   const { selector, sender, source } = view;
   const more = others.length > 0 ? `, and ${plural(others.length, 'more view')}` : '';

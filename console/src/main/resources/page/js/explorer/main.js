@@ -1,6 +1,6 @@
 // Renders the view for the page's URL. Each link loads a new page, so every view can be reloaded.
 
-import { ask } from '../ask.js';
+import { fetchJson } from '../http.js';
 import { byId, text } from '../dom.js';
 import { offerSearch } from '../view/search.js';
 import { followTheme } from '../view/theme.js';
@@ -25,7 +25,7 @@ start().catch((failure) => {
 });
 
 async function start() {
-  const network = await ask('/api/v1/network');
+  const network = await fetchJson('/api/v1/network');
   text(byId('network'), network.name);
   const route = routeOf(location.pathname);
   if (!route) {

@@ -32,14 +32,15 @@ export function messagesOf(results, legs) {
   const calls = new Map(ordered.filter(({ data }) => data.startsWith('0x00'))
     .filter((each) => isBetween(each, contracts.get(each.source)?.router))
     .map((each) => [`${each.source}>${each.destination}:${keccak256(sessionOf(each) + each.data.slice(2))}`, each]));
-  const viewRequests = new Map(results.flatMap((leg) => viewRequestsOf(leg, contracts)).map((each) => [keccak256(each), each]));
+  const viewRequests =
+    new Map(results.flatMap((leg) => viewRequestsOf(leg, contracts)).map((each) => [keccak256(each), each]));
   return ordered.map((message) => interpret(message, contracts.get(message.source), calls, viewRequests));
 }
 
 /** Lists the view requests that a leg's router served. A view response contains only its request's hash. */
 function viewRequestsOf({ chainId, transactions }, contracts) {
   return transactions.flatMap(({ logs }) => logs).filter((log) => log.address === contracts.get(String(chainId))?.router)
-    .map(decodeLog).filter((event) => event?.name === 'ViewAnswered').map((event) => valuesOf(event.fields).question);
+    .map(decodeLog).filter((event) => event?.name === 'ViewExecuted').map((event) => valuesOf(event.fields).request);
 }
 
 /** Lists a leg's mailbox reads and writes, ignoring lookalike events from other contracts. */
@@ -53,7 +54,8 @@ function stepsOf(leg, contracts) {
     const other = String(writes ? chainMessageRecipient : chainMessageSender);
     if (other === own || !contracts.has(other)) return [];
     const [source, destination] = writes ? [own, other] : [other, own];
-    const around = writes ? { logsBefore: logs.slice(0, logIndex), writtenIn: index } : { logsAfter: logs.slice(logIndex + 1) };
+    const around =
+      writes ? { logsBefore: logs.slice(0, logIndex), writtenIn: index } : { logsAfter: logs.slice(logIndex + 1) };
     return [{ writes, message: { ...message, ...around, source, destination, key: `${source}>${destination}:${key}` } }];
   }));
 }
@@ -75,19 +77,20 @@ function interpret(message, contracts, calls, viewRequests) {
   const callOf = (each) => (isBetween(each, contracts?.router) ? asCall(each, contracts) : null);
   const { data } = message;
   if (isBetween(message, contracts?.router) && data.startsWith('0x01') && data.length >= RETURN_HEAD) {
-    const asked = calls.get(`${message.destination}>${message.source}:0x${data.slice(4, RETURN_HEAD)}`);
-    const call = asked && callOf(asked);
+    const callMessage = calls.get(`${message.destination}>${message.source}:0x${data.slice(4, RETURN_HEAD)}`);
+    const call = callMessage && callOf(callMessage);
     if (call) {
       const result = `0x${data.slice(RETURN_HEAD)}`;
       const ends = { sender: call.receiver, receiver: call.sender };
       return openReturn({ ...message, ...ends, kind: 'return', selector: call.selector, data: result }, call);
     }
   }
-  const viewRequest = isBetween(message, contracts?.router, VIEW_LABEL) ? viewRequests.get(sessionOf(message)) : undefined;
+  const viewRequest =
+    isBetween(message, contracts?.router, VIEW_LABEL) ? viewRequests.get(sessionOf(message)) : undefined;
   if (viewRequest?.length >= VIEW_REQUEST_HEAD) {
     const [caller, target] = [`0x${viewRequest.slice(18, 58)}`, `0x${viewRequest.slice(58, VIEW_REQUEST_HEAD)}`];
-    const asked = `0x${viewRequest.slice(VIEW_REQUEST_HEAD)}`;
-    return { ...message, kind: 'view', sender: target, receiver: caller, selector: selectorIn(asked), asked };
+    const callData = `0x${viewRequest.slice(VIEW_REQUEST_HEAD)}`;
+    return { ...message, kind: 'view', sender: target, receiver: caller, selector: selectorIn(callData), callData };
   }
   const minimum = isBetween(message, contracts?.orders) && decode(MINIMUM, data.slice(2));
   if (minimum) return { ...message, kind: 'minimum', ...valuesOf(minimum) };

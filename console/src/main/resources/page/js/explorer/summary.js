@@ -7,7 +7,7 @@ import { plural } from '../text.js';
 import { selectorIn, valuesOf } from './abi.js';
 import { messagesOf } from './messages.js';
 import { decodeLog, functionName, selectorOf } from './signatures.js';
-import { answerOf, describe, ETHER, heldOn, isEther } from './tokens.js';
+import { decodeResult, describe, ETHER, heldOn, isEther } from './tokens.js';
 
 /** The summary covers this many steps, orders and receipts, because each costs requests to a rollup. */
 export const MOST = 12;
@@ -37,7 +37,8 @@ export async function summarize(report, legs, rpc) {
   const exchanges = messages.flatMap((message) => (message.exchanges ?? []).map((exchange) => [exchange, message.source]));
   await Promise.all(exchanges.slice(0, MOST).map(async ([exchange, chain]) => {
     const { contracts } = legs.find((leg) => String(leg.chainId) === chain);
-    const [taken] = answerOf(await call(chain, exchange.reserve, withArgument(COUNTERPART, exchange.paidToken)), 'address');
+    const [taken] =
+      decodeResult(await call(chain, exchange.reserve, withArgument(COUNTERPART, exchange.paidToken)), 'address');
     exchange.tokens = await Promise.all([exchange.paidToken, taken].map((token) => token && tokenAt(token, chain, contracts, call)));
   }));
   const steps = [
@@ -88,19 +89,20 @@ async function lookUp(order, call) {
     call(chain, contracts.orders, withArgument(EXECUTOR_OF, user)),
     terms && tokenAt(terms.token, chain, contracts, call),
   ]);
-  return { ...order, executor: answerOf(executor, 'address')[0], token };
+  return { ...order, executor: decodeResult(executor, 'address')[0], token };
 }
 
 /** Resolves a token address, asking the rollup's bridge whether it is a wrapped token. */
 async function tokenAt(local, chain, contracts, call) {
   const origin = local === ETHER ? null : await call(chain, contracts?.bridge, withArgument(ORIGIN_OF, local));
-  const [home, address] = answerOf(origin, 'uint64', 'address');
+  const [home, address] = decodeResult(origin, 'uint64', 'address');
   return heldOn(chain, home && String(home) !== chain ? { home: String(home), address, chain } : { home: chain, address: local, chain });
 }
 
 /** Returns whether a transaction only relays calls or views between rollups. */
 export const onlyCarries = ({ to, selector }, contracts = {}) =>
-  ['serve', 'take', 'answer'].includes(functionName(selector)) && [contracts.router, contracts.orders].includes(to);
+  ['serve', 'readViewResults', 'runViews'].includes(functionName(selector)) &&
+    [contracts.router, contracts.orders].includes(to);
 
 /** Finds the xT's sponsored transaction, whose sender is not among the xT's signers. */
 export const sponsoredTxOf = ({ signers }, transactions) => transactions.find(({ from }) => !signers.includes(from));
@@ -135,7 +137,9 @@ function ofMessage(message, who) {
     ].filter(Boolean);
   }
   // The xT's signer chooses the view requests, so do not claim that the receiver made this request.
-  if (kind === 'view') return [say`${from} on rollup ${source} served the view ${{ selector }} for ${to} on rollup ${destination}.`];
+  if (kind === 'view') {
+    return [say`${from} on rollup ${source} served the view ${{ selector }} for ${to} on rollup ${destination}.`];
+  }
   if (kind !== 'call' || message.createsWrapper) return [];
   if (!sent) return [say`${from} on rollup ${source} called ${{ selector }} on ${to} on rollup ${destination}.`];
   const called = message.isTransfer || message.route ? '' : say`, and called ${{ selector }} on it`;
@@ -164,7 +168,8 @@ function ofReserves({ call, exchanges = [], source: chain }) {
   });
   if (route?.receiver) {
     const position = call.sent && exchanges[0]?.reserve === route.reserveIn ? 1 : 0;
-    steps.splice(position, 0, say`${at(call.receiver)} called ${{ selector: route.selector }} on ${at(route.receiver)}.`);
+    steps.splice(position, 0,
+      say`${at(call.receiver)} called ${{ selector: route.selector }} on ${at(route.receiver)}.`);
   }
   return steps;
 }

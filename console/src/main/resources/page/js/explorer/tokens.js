@@ -23,12 +23,13 @@ export async function describe(call, token) {
 
 /** Returns `symbol` and `decimals`, or neither. A wrapped token's symbol ends with its home chain ID. */
 export function nameOf({ home, address, isWrapper }, symbolResult, decimalsResult) {
-  const [symbol, decimals] = address === ETHER ? ['ETH', 18n] : [symbolIn(symbolResult), ...answerOf(decimalsResult, 'uint256')];
+  const [symbol, decimals] =
+    address === ETHER ? ['ETH', 18n] : [symbolIn(symbolResult), ...decodeResult(decimalsResult, 'uint256')];
   return symbol && decimals <= MOST_DECIMALS ? { symbol: isWrapper ? `${symbol}.${home}` : symbol, decimals: Number(decimals) } : {};
 }
 
 /** ABI-decodes a short `eth_call` result. Returns no values if it does not match the types. */
-export function answerOf(hex, ...types) {
+export function decodeResult(hex, ...types) {
   const fields = hex?.length <= 1024 && isHex(hex) && decode(types.map((type) => ({ type })), hex.slice(2));
   return fields ? fields.map(({ value }) => value) : [];
 }
@@ -36,7 +37,8 @@ export function answerOf(hex, ...types) {
 /** Decodes a token symbol. Accepts only one short word that cannot spoof prose, ether or a wrapped token. */
 function symbolIn(response) {
   // Some old tokens return bytes32 instead of a string.
-  const symbol = answerOf(response, 'string')[0] ?? wordOf(answerOf(response, 'bytes32')[0]?.replace(/(00)+$/, '')) ?? '';
+  const symbol =
+    decodeResult(response, 'string')[0] ?? wordOf(decodeResult(response, 'bytes32')[0]?.replace(/(00)+$/, '')) ?? '';
   return /^\d?[a-z][\w.+-]{0,10}$/i.test(symbol) && !/^\d?(eth|ethers?|ethereum|g?wei)(?![a-z])|\.\d/i.test(symbol) ? symbol : null;
 }
 

@@ -74,7 +74,8 @@ function sequencerLine(chain, kind, news) {
 }
 
 // Log texts for events that return an xT to an earlier status or lose one of its legs.
-const BACK = { REQUEUED: 'is queued again', DEFERRED: 'will run again', REORGED: 'has lost its L1 block', ROLLED_BACK: 'must settle again',
+const BACK = { REQUEUED: 'is queued again', DEFERRED: 'will run again', REORGED: 'has lost its L1 block',
+  ROLLED_BACK: 'must settle again',
   REWOUND: 'must be restored', BROKEN: 'is broken, and its rollups stop trading' };
 
 function xtLine(news) {

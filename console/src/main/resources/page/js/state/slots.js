@@ -20,9 +20,9 @@ export function slots(state, action) {
   }
 }
 
-function current(state, { report, askedAt, answeredAt }) {
+function current(state, { report, requestedAt, respondedAt }) {
   // Estimate the clock offset, assuming the server responded halfway through the round trip.
-  const offset = Date.parse(report.now) - (askedAt + answeredAt) / 2;
+  const offset = Date.parse(report.now) - (requestedAt + respondedAt) / 2;
   const next = { ...state, offset, leader: report.leader, term: report.term };
   return report.slot ? put(next, report.slot) : next;
 }
@@ -86,7 +86,7 @@ export function clockOf(state, now) {
 }
 
 /** Returns a timestamp's relative position within a slot, from 0 to 1. */
-export function placeIn(slot, at) {
+export function positionIn(slot, at) {
   const begins = Date.parse(slot.startedAt);
   const length = Math.max(1, Date.parse(slot.sealsAt) - begins);
   return Math.min(1, Math.max(0, (Date.parse(at) - begins) / length));

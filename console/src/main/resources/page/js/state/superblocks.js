@@ -37,7 +37,9 @@ function event(state, kind, news) {
   const status = STATUS_OF[kind];
   if (!status || news.slot === undefined) return state;
   const update = { number: news.number, slot: news.slot, status };
-  for (const fact of ['hash', 'l1Transaction', 'l1BlockNumber']) if (news[fact] !== undefined) update[fact] = news[fact];
+  for (const fact of ['hash', 'l1Transaction', 'l1BlockNumber']) {
+    if (news[fact] !== undefined) update[fact] = news[fact];
+  }
   if (kind === 'superblock-queued') update.closedAt = news.at;
   return keep(put(state, news.slot, update));
 }

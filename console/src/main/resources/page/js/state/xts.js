@@ -34,23 +34,23 @@ export function progressOf(xt) {
   const reached = failed ? lastStep(xt) : STEPS.indexOf(xt.status === 'CANCELLING' ? 'QUEUED' : xt.status);
   return {
     failed,
-    steps: STEPS.map((name, index) => ({ name, place: placeOf(index, reached, failed, xt.status) })),
+    steps: STEPS.map((name, index) => ({ name, stepState: stepStateOf(index, reached, failed, xt.status) })),
     label: LABELS[xt.status] ?? xt.status.toLowerCase(),
     requeues: Math.max(0, (xt.attempts ?? 0) - (xt.status === 'QUEUED' ? 0 : 1)),
   };
 }
 
-function placeOf(index, reached, failed, status) {
+function stepStateOf(index, reached, failed, status) {
   if (index < reached) return 'done';
   if (index > reached) return failed && index === reached + 1 ? 'failed' : 'next';
   return failed || status === 'FINALIZED' ? 'done' : 'now';
 }
 
 function lastStep(xt) {
-  const places = (xt.timeline ?? []).map((each) => STEPS.indexOf(each.status));
+  const indexes = (xt.timeline ?? []).map((each) => STEPS.indexOf(each.status));
   if (xt.status === 'BROKEN') return STEPS.indexOf('COMMITTED');
   // List entries have no timeline. An aborted xT failed at the vote, or in the queue's simulation.
-  return Math.max(xt.status === 'ABORTED' ? 1 : 0, ...places);
+  return Math.max(xt.status === 'ABORTED' ? 1 : 0, ...indexes);
 }
 
 const LABELS = {

@@ -1,11 +1,11 @@
 // Submits a demo xT (devnet only). The devnet signs it with a well-known key, and this page sends it to the queue.
 
-import { ask } from '../ask.js';
+import { fetchJson } from '../http.js';
 import { byId, el, set, text } from '../dom.js';
 import { short } from '../text.js';
 
 export async function offerDemos(store) {
-  const demos = await ask('/api/v1/demos').catch(() => null);
+  const demos = await fetchJson('/api/v1/demos').catch(() => null);
   if (!demos) return void setTimeout(() => offerDemos(store), 5000);
   const select = byId('demo-name');
   select.replaceChildren(...demos.map((demo) => el('option', { value: demo.name, title: demo.description }, demo.name)));
@@ -20,8 +20,8 @@ export async function offerDemos(store) {
     try {
       const demo = demos.find((each) => each.name === select.value);
       say(`Signing ${demo.name}…`);
-      const request = await ask(`/api/v1/demos/${encodeURIComponent(demo.name)}`, {});
-      const receipt = await ask('/api/v1/xts', request);
+      const request = await fetchJson(`/api/v1/demos/${encodeURIComponent(demo.name)}`, {});
+      const receipt = await fetchJson('/api/v1/xts', request);
       store.dispatch({ type: 'xt/own', xtId: receipt.xtId, label: `your ${demo.name}` });
       say(`You sent ${demo.name} as ${short(receipt.xtId)}: ${demo.description}.`, 'good');
     } catch (failure) {

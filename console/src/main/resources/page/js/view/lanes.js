@@ -1,7 +1,7 @@
 // Renders each rollup's row on the current slot's timeline, and the previous slots.
 
 import { byId, el, hidden, keyed, set, text } from '../dom.js';
-import { placeIn } from '../state/slots.js';
+import { positionIn } from '../state/slots.js';
 import { clockTime, count, plural, sequencerState, short, wholeSeconds } from '../text.js';
 
 const MARKS = {
@@ -40,7 +40,7 @@ function fill(row, lane, slot, { services, progress, slots }) {
   text(name, lane.chain);
   text(statusText, lost ? 'sequencer unreachable' : statusTextOf(lane, slot, Date.now() + slots.offset, isHeldUp));
   const marks = slot ? lane.marks.filter((mark) => Date.parse(mark.at) >= Date.parse(slot.startedAt)) : [];
-  keyed(row.querySelector('.marks'), marks, (mark) => mark.key, createMark, (mark, each) => place(mark, each, slot));
+  keyed(row.querySelector('.marks'), marks, (mark) => mark.key, createMark, (mark, each) => position(mark, each, slot));
 }
 
 /** @param now the network's time, in milliseconds */
@@ -65,8 +65,8 @@ function createMark(mark) {
   return el('li', { class: `m m-${mark.kind}`, title: words }, hidden(words));
 }
 
-function place(element, mark, slot) {
-  element.style.setProperty('--at', placeIn(slot, mark.at).toFixed(4));
+function position(element, mark, slot) {
+  element.style.setProperty('--at', positionIn(slot, mark.at).toFixed(4));
 }
 
 export function drawPast(slots) {

@@ -10,7 +10,7 @@ import { clockTime, count, short } from '../text.js';
 
 export const STEP_NAMES = { QUEUED: 'Queued', STARTED: 'Started', COMMITTED: 'Committed', INCLUDED: 'Included', SETTLED: 'Settled',
   PUBLISHED: 'Published', FINALIZED: 'Final' };
-export const PLACES = { done: 'done', now: 'now', next: 'to come', failed: 'failed' };
+export const STEP_STATES = { done: 'done', now: 'now', next: 'to come', failed: 'failed' };
 
 const MOST_EVENTS = 40;
 
@@ -46,11 +46,11 @@ function fill(item, { report: xt, legs }, { tokens, own }) {
   text(find('.xt-own'), own[xt.xtId] ?? '');
   text(find('.xt-time'), timeTaken(xt));
   text(find('.xt-label'), labelOf(xt, progress));
-  progress.steps.forEach(({ place }, index) => {
+  progress.steps.forEach(({ stepState }, index) => {
     const step = find('.steps').children[index];
-    set(step, 'data-place', place);
-    set(step, 'aria-current', place === 'now' ? 'step' : null);
-    text(step.lastElementChild, PLACES[place]);
+    set(step, 'data-progress', stepState);
+    set(step, 'aria-current', stepState === 'now' ? 'step' : null);
+    text(step.lastElementChild, STEP_STATES[stepState]);
   });
   const reason = explainReason(xt.reason);
   const line = reason && !progress.failed ? `before: ${reason}` : reason;

@@ -116,7 +116,7 @@ class ConsoleTest {
       return new SimpleUrlHandlerMapping(Map.of("/", echo), 0);
     }
 
-    /** A sequencer cuts a large answer into frames in the same way. */
+    /** A sequencer cuts a large response into frames in the same way. */
     private static WebSocketMessage frame(WebSocketSession session, int index, String text) {
       var isLast = index == FRAMES - 1;
       return new WebSocketMessage(

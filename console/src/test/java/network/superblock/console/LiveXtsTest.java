@@ -25,7 +25,7 @@ class LiveXtsTest {
 
   private final List<String> asked = new CopyOnWriteArrayList<>();
 
-  /** The xTs' statuses, newest first. An xT's id is its place here. */
+  /** The xTs' statuses, newest first. An xT's id is its index here. */
   private final List<String> statuses = new CopyOnWriteArrayList<>();
 
   private volatile Mono<String> rollup = Mono.just("{\"result\":\"0x12\"}");

@@ -82,7 +82,9 @@ public record GatewayProperties(
       }
     }
 
-    /** Builds the lookahead, and starts following a published schedule. */
+    /**
+     * Returns the schedule of each slot's signer: a fixed one, or one kept up to date from a URL.
+     */
     Lookahead lookahead() {
       return schedule == null ? fixed() : FollowedLookahead.follow(ScheduleSource.at(schedule));
     }

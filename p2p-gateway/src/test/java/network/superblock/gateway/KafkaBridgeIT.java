@@ -141,7 +141,7 @@ class KafkaBridgeIT {
   @Test
   @Order(3)
   void whatIsReadIsDurableBeforeItIsPassed() throws InterruptedException {
-    // The failpoint would hold either gateway, so a plain peer listens in place of the second.
+    // The failpoint would hold either gateway, so a plain peer listens instead of the second.
     gateways.peer(OURS, BridgedGateways.address(first));
     second.close();
     until("the third block", () -> headOf(sdk(first, OURS)) == 3);
@@ -163,7 +163,7 @@ class KafkaBridgeIT {
     until("the records are passed", () -> !position().equals(place));
   }
 
-  /** Everybody is told, and what stood is judged and found again. */
+  /** Everybody is told, and what stood is validated and found again. */
   @Test
   @Order(4)
   void aReorgOfL1IsNoticed() throws InterruptedException {

@@ -24,7 +24,7 @@ final class KillableGateway implements AutoCloseable {
     this.client = client;
   }
 
-  /** Starts it; it answers a while later. */
+  /** Starts it; it responds a while later. */
   static KillableGateway start(Map<String, Object> settings, Path log) throws IOException {
     var port = Port.findFree();
     var command =

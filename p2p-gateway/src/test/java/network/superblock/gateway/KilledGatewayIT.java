@@ -106,7 +106,7 @@ class KilledGatewayIT {
       says(steadyClient, number);
       heardBy(left, number);
     }
-    // Its list is nowhere but with the peer in the middle, who answers like a Rust node.
+    // Its list is nowhere but with the peer in the middle, who responds like a Rust node.
     publish(left, PROTOCOLS.commitmentTopic(), block(7).encode());
     until("block 7", () -> headOf(steadyClient) == 7);
     var list = Promises.list(6);
@@ -171,7 +171,7 @@ class KilledGatewayIT {
         client.actuator().health("preconfirmation").details().get("synced"));
   }
 
-  /** Returns the highest block, or -1 while nobody answers or the chain is not yet carried. */
+  /** Returns the highest block, or -1 while nobody responds or the chain is not yet carried. */
   private static long headOf(SuperblockClient client) {
     try {
       return client.gateway().head(CHAIN).blockNumber().longValueExact();
@@ -200,7 +200,7 @@ class KilledGatewayIT {
   }
 
   private static void answers(JsPeer peer, String protocol, Object with) {
-    peer.run("answer", Map.of("protocol", protocol, "with", with));
+    peer.run("respond", Map.of("protocol", protocol, "with", with));
   }
 
   private static void heardBy(JsPeer peer, int number) {

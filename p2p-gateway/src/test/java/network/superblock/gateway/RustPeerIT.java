@@ -86,19 +86,19 @@ class RustPeerIT {
     gossipsBothWays(RawTxList.MAX_TXLIST);
 
     rust.run("ask Commitments 2 2");
-    rust.awaitEvent("answer " + List.of(describe(blocks.get(1)), describe(blocks.get(2))));
+    rust.awaitEvent("response " + List.of(describe(blocks.get(1)), describe(blocks.get(2))));
     rust.run("ask Commitments 5 256");
-    rust.awaitEvent("answer []");
+    rust.awaitEvent("response []");
     rust.run("ask TxList " + lists.getLast().hash());
-    rust.awaitEvent("answer " + describe(lists.getLast()));
+    rust.awaitEvent("response " + describe(lists.getLast()));
     rust.run("ask TxList " + UNKNOWN);
-    rust.awaitEvent("answer list " + UNKNOWN + " of 0 bytes");
+    rust.awaitEvent("response list " + UNKNOWN + " of 0 bytes");
 
     for (var i = 0; i <= REQUEST_LIMIT; i++) {
       rust.run("ask Head");
     }
-    rust.awaitEvent("unanswered Head");
-    rust.awaitEvents(REQUEST_LIMIT, "answer head 4 until " + Promises.WINDOW);
+    rust.awaitEvent("failed Head");
+    rust.awaitEvents(REQUEST_LIMIT, "response head 4 until " + Promises.WINDOW);
     gossipsBothWays(100);
   }
 
@@ -125,7 +125,7 @@ class RustPeerIT {
     assertThatThrownBy(sdk().requestTxList(peer, UNKNOWN)::join)
         .hasCauseInstanceOf(SdkException.MissingData.class);
 
-    // The host does not pace its requests, so these meet the limit.
+    // The host does not rate-limit its requests, so these meet the limit.
     var protocol = sdk().config().protocols().commitments();
     var unpaced =
         Stream.generate(() -> node().host().request(peer, protocol, page.encode()))

@@ -231,7 +231,7 @@ class TwoGatewaysIT {
     return context;
   }
 
-  /** Publishes a schedule that gives one signer every turn until a Unix time. */
+  /** Publishes a schedule that gives one signer every window until a Unix time. */
   private HttpServer schedule(Address signer, long end) throws IOException {
     var turn = "{\"start\": 0, \"end\": %d, \"signer\": \"%s\"}".formatted(end, signer);
     var body = ("{\"turns\": [" + turn + "]}").getBytes(UTF_8);

@@ -97,7 +97,10 @@ final class KeyFunds {
                     + new TreeSet<>(needs.keySet())));
   }
 
-  /** Returns how many balance doublings, over all rollups, a key needs for the costliest order. */
+  /**
+   * Scores how short of ether a relayer key is: how often its balance must double to pay for the
+   * most expensive order allowed, summed over all rollups.
+   */
   int shortageOf(Address key) {
     return balances.keySet().stream()
         .flatMap(chain -> balanceOf(chain, key).stream())

@@ -26,10 +26,13 @@ import org.springframework.stereotype.Component;
 @Component
 public final class KeyPool {
 
-  /** One caller may hold this many keys for each that is free, in all groups together. */
+  /** Across all rollups, one caller may borrow this many relayer keys for each key still free. */
   private static final int IN_ALL_GROUPS = 3;
 
-  /** The caller that borrows a key. Its orders and its sponsored transactions count separately. */
+  /**
+   * The client that borrows a relayer key. It has separate key quotas for orders and for sponsored
+   * transactions.
+   */
   sealed interface Borrower {
     record Order(String caller) implements Borrower {}
 
@@ -47,13 +50,19 @@ public final class KeyPool {
    */
   private record Holder(Borrower borrower, Set<ChainId> group) {}
 
-  /** The least recently used key comes first, so that its last xT is in a block by now. */
+  /**
+   * The relayer's keys, least recently used first, so that a key's previous xT has time to be mined
+   * before the key is reused.
+   */
   private final SequencedMap<Address, SigningKey> keys = new LinkedHashMap<>();
 
   private final List<Address> addresses;
   private final KeyFunds funds;
 
-  /** With two rollups every order needs both, so no keys are kept for other groups. */
+  /**
+   * Whether the relayer serves at most two rollups. All orders then use the same rollups, so no
+   * keys need to be kept free for orders on other rollups.
+   */
   private final boolean hasOneGroup;
 
   /** The keys that requests in progress have borrowed. */
@@ -61,7 +70,10 @@ public final class KeyPool {
 
   private final Map<Address, Holder> stored = new HashMap<>();
 
-  /** The keys whose xTs were stored too recently for a running Postgres query to see them. */
+  /**
+   * The relayer keys whose xTs were stored since the last query for busy keys began. That query may
+   * not see them, so they must stay busy whatever it returns.
+   */
   private final Map<Address, Holder> justStored = new HashMap<>();
 
   KeyPool(RelayerProperties settings, KeyFunds funds) {
@@ -79,7 +91,8 @@ public final class KeyPool {
   }
 
   /**
-   * Returns a free key, which must be given back; empty if the order's share is used up.
+   * Lends out a free relayer key, which must be given back. Returns empty if none is available
+   * within the caller's fair share of the keys.
    *
    * @param needs the ether that the key must have on the order's rollups, as far as they are known
    */
@@ -94,7 +107,10 @@ public final class KeyPool {
     return Optional.ofNullable(keys.get(key));
   }
 
-  /** Returns true if an order may keep its key, now that a simulation has found all its rollups. */
+  /**
+   * Returns whether an order may keep its borrowed relayer key. Key quotas apply per set of
+   * rollups, so they are checked again once a simulation has found all the order's rollups.
+   */
   synchronized boolean confirm(Address key, Map<ChainId, Wei> needs) {
     var others = free(needs).size();
     var before = requireNonNull(lent.remove(key));
@@ -105,9 +121,9 @@ public final class KeyPool {
   }
 
   /**
-   * Returns true if a holder may have one more key. It must hold fewer than are free, as with the
-   * dynamic thresholds of a switch's buffer. Each other caller of its group counts as one of its
-   * own keys. So neither a few callers nor a failing rollup can take them all.
+   * Returns whether a caller may borrow another relayer key. Its keys for these rollups, plus one
+   * for each other caller using the same rollups, must be fewer than the free keys. So neither a
+   * few callers nor a failing rollup can occupy all keys.
    */
   private boolean hasShare(Holder holder, int free) {
     var all = busy().values();
@@ -117,7 +133,8 @@ public final class KeyPool {
             .filter(it -> !hasOneGroup && it.group().equals(holder.group()) && !it.equals(holder))
             .distinct()
             .count();
-    // Sponsored transactions pay no fee, so together they get the share of one caller.
+    // Sponsored transactions pay the relayer no fee, so all of them together may occupy only as
+    // many relayer keys as a single caller.
     var sponsored = all.stream().filter(it -> it.borrower() instanceof Borrower.Sponsored).count();
     return (holder.borrower() instanceof Borrower.Order || sponsored < free)
         && Collections.frequency(all, holder) + neighbours < free
@@ -158,7 +175,8 @@ public final class KeyPool {
     var open = reading.get();
     synchronized (this) {
       stored.keySet().retainAll(Set.copyOf(open.stream().map(OpenXt::sender).toList()));
-      // The groups of xTs from before a restart are not known, but those xTs end soon.
+      // The rollups of an xT from before a restart are unknown, so its key counts against no rollup
+      // group's quota. That is harmless, because such xTs end soon.
       open.forEach(xt -> stored.putIfAbsent(xt.sender(), holder(Borrower.of(xt), Set.of())));
       stored.putAll(justStored);
     }
@@ -174,7 +192,10 @@ public final class KeyPool {
     lent.remove(key.address());
   }
 
-  /** Frees a key whose xT has ended, or that cannot send. All other keys are used first. */
+  /**
+   * Frees a relayer key whose xT has ended or that cannot send, and moves it to the end of the
+   * lending order.
+   */
   synchronized void useLast(Address address) {
     stored.remove(address);
     justStored.remove(address);

@@ -56,7 +56,7 @@ record OrderCost(Wei now, Map<ChainId, Wei> maxByChain) {
     return new Wei(new BigInteger(digits));
   }
 
-  /** Returns the cost at prices that are higher by a quarter. */
+  /** Returns the order's cost plus a 25% margin for rising gas prices. */
   OrderCost withMargin() {
     UnaryOperator<Wei> raise = it -> it.plus(new Wei(it.amount().shiftRight(2)));
     var more = new TreeMap<>(maxByChain);

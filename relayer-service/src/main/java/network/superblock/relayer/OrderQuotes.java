@@ -36,7 +36,10 @@ public final class OrderQuotes {
    */
   private static final long GAS_AT_HOME = 200_000;
 
-  /** Extra gas on each other rollup, which may have to check the order's minimum output. */
+  /**
+   * The gas that a quote adds for each rollup except the order's source, since that rollup may have
+   * to check that the user receives the minimum amount.
+   */
   private static final long GAS_ELSEWHERE = 90_000;
 
   private final OrderTerms terms;
@@ -81,7 +84,8 @@ public final class OrderQuotes {
   private UnsignedXt stepsOf(UnsignedOrder order) {
     var executor =
         network.rollup(order.chainId()).read(orders, OrdersContract.executorOf(order.user()));
-    // Transfer at least one unit if there is a fee, since some tokens revert on zero transfers.
+    // If the relayer charges a fee, simulate a transfer of at least one token unit even for an
+    // order amount of zero, because some tokens revert on zero transfers.
     var rate = terms.settings().rateOf(order.chainId(), order.token()).orElseThrow();
     var taken = order.amount().max(rate.min(BigInteger.ONE));
     var calls =

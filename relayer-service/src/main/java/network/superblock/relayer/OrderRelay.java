@@ -74,7 +74,7 @@ public final class OrderRelay {
    */
   static final Duration XT_LIFETIME = Duration.ofSeconds(20);
 
-  /** An order is prepared with at most this many keys in a row. */
+  /** How many of its signing keys the relayer tries in a row to create an xT for one order. */
   private static final int KEYS_TO_TRY = 3;
 
   static final Wei ANY_ETHER = Wei.of(1);
@@ -353,7 +353,7 @@ public final class OrderRelay {
         return new WouldFail(reason);
       }
     } catch (ApiException.Refused e) {
-      // The queue may have pruned the xT.
+      // The queue may have deleted the aborted xT by now, so fall back to a generic error.
       var _ = NetworkFailures.ofRequest(e);
     }
     return new Refused(Refusal.REFUSED_BY_NETWORK, "The order keeps aborting. Sign a new one");

@@ -26,7 +26,7 @@ record OrderTerms(RelayerProperties settings) {
     return Optional.empty();
   }
 
-  /** Checks the rollups and the cost that a simulation has found. */
+  /** Rejects a simulated order that reaches an unsupported rollup or costs the relayer too much. */
   Optional<Refused> refusalOf(OrderCost cost) {
     for (var chain : cost.maxByChain().keySet()) {
       if (!serves(chain)) {

@@ -30,7 +30,10 @@ final class OrderXts {
             .withMaxFee(new Wei(settings.maxCost()));
   }
 
-  /** Returns the calls of an order. The network adds those of the rollups that its app calls. */
+  /**
+   * Returns the unsigned xT that executes an order on its source rollup. The queue adds the legs on
+   * other rollups when it prepares the xT.
+   */
   UnsignedXt calls(SignedOrder signed, Address sender, Instant deadline) {
     var calls = List.of(UnsignedCall.of(sender, orders, signed.execution()));
     return new UnsignedXt(
@@ -38,9 +41,9 @@ final class OrderXts {
   }
 
   /**
-   * Returns an order's calls with the prepared tip raised by a third, so tips still suffice if gas
-   * use drops by half instead of by a third. An order with an approval needs this, because another
-   * order may pay for the permit and the executor contract first.
+   * Returns an order's calls with the tip per gas raised by a third, so that the total tip suffices
+   * even at half the simulated gas. An order with a token approval can use that little if another
+   * order first executes the permit and deploys the user's executor contract.
    */
   static UnsignedXt withHigherTip(UnsignedXt calls, PreparedXt prepared) {
     var home = calls.legs().getFirst();

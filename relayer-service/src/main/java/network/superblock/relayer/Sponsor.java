@@ -238,7 +238,8 @@ final class Sponsor {
       // An xT below the base fee would wait, and tie up a relayer key at no cost to the sender.
       throw JsonRpcException.limitExceeded("max fee per gas less than block base fee: " + baseFee);
     }
-    // The wallet's tip may be near zero, so the sponsor's call pays the tips of both.
+    // The user's transaction may tip almost nothing, so the sponsor's transaction in the same leg
+    // tips enough for the gas of both.
     var gasOfBoth = home.results().stream().mapToLong(PreparedXt.PredictedResult::gasUsed).sum();
     var tip =
         Math.multiplyExact(

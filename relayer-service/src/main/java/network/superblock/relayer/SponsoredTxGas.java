@@ -22,7 +22,10 @@ record SponsoredTxGas(long min, long recommended, long max) {
   /** The highest sponsored gas limit. Reserves gas for the relayer's {@code serve([])} call. */
   static final long HIGHEST = LegBudget.GAS_LIMITS - 100_000;
 
-  /** Derives the gas range from a quote whose first leg ends with the sponsored transaction. */
+  /**
+   * Derives a sponsored transaction's acceptable gas limits from the simulated legs of its xT. It
+   * must be the last transaction of the first leg.
+   */
   static SponsoredTxGas of(List<PreparedLeg> legs) {
     var home = legs.getFirst();
     var min = home.results().getLast().gasUsed();

@@ -306,7 +306,8 @@ final class SponsoredTxRelay {
   }
 
   private void advance(SponsoredTxRow row) {
-    // Check the deadline before reading the nonce, or the xT could be mined in between.
+    // Check the xT's deadline before reading the sender's nonce. In the opposite order, an xT mined
+    // between the two reads would be mistaken for an expired one.
     var deadline = row.status() == Status.WAITING ? Instant.MAX : requireNonNull(row.deadline());
     var isOverdue = clock.instant().isAfter(deadline) && nodes.hasBlockAfter(row.chain(), deadline);
     var mined = nodes.minedNonce(row.chain(), row.account());

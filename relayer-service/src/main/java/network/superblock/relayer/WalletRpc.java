@@ -88,7 +88,8 @@ public final class WalletRpc {
                       first(params, Address::fromHex),
                       () -> RollupNodes.quantity(node.get()).longValue()))
               : node.get();
-      // These methods would skip sponsoring. Without them, libraries fall back to separate calls.
+      // Report these RPC methods as unsupported, because forwarding them to the node would bypass
+      // the relayer's sponsoring. Wallet libraries then fall back to the standard methods.
       case "eth_fillTransaction", "eth_sendRawTransactionSync" ->
           throw JsonRpcException.methodNotFound(method);
       default -> node.get();

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The relayer has a real Postgres, and a queue that answers as each test says. */
+/** The relayer has a real Postgres, and a queue that responds as each test says. */
 @Tag("acceptance")
 class OrderRelayIT {
 

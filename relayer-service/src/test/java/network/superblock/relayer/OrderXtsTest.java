@@ -59,13 +59,13 @@ class OrderXtsTest {
         .hasMessageContaining("may cost");
   }
 
-  /** Signs an answer in which each transaction has 500,000 gas at this price. */
+  /** Signs a response in which each transaction has 500,000 gas at this price. */
   private XtRequest sign(SignedOrder order, long feeCap, List<TransactionPosition> unsafeAlone) {
     var calls = xts.calls(order, SENDER, DEADLINE);
     return xts.sign(calls, prepared(calls, feeCap, unsafeAlone));
   }
 
-  /** Answers as the queue does for an app that calls B. */
+  /** Responds as the queue does for an app that calls B. */
   static PreparedXt prepared(UnsignedXt calls, long feeCap, List<TransactionPosition> unsafeAlone) {
     var sender = requireNonNull(calls.serveFrom());
     var deadline =

@@ -21,10 +21,16 @@ public interface BlockSource {
 
   void respond(long request, PayloadResponse respond);
 
-  /** Called after each step with whether op-node may next get the client's own block. */
+  /**
+   * Called after each sequencer step with whether the next getPayload may need the block that the
+   * execution client built from its mempool alone.
+   */
   default void needsClientsBlock(boolean isNeeded) {}
 
-  /** Opens or closes the restart note. Throws if an open note cannot be persisted. */
+  /**
+   * Records on disk, for the next process, whether a vote or a committed xT may be pending. Throws
+   * if {@code isOpen} is true and cannot be persisted.
+   */
   void writeNote(boolean isOpen);
 
   /** Called when a sequencer that was asked to leave has no pending votes or xTs left. */

@@ -196,7 +196,8 @@ public final class SequencerStarter {
           } catch (UnavailableException e) {
             var reason = String.valueOf(e.getMessage());
             monitor.waiting(reason);
-            // Each retry raises the alert again, so that it stays active until an operator acts.
+            // Raise the wrong-client alert on every retry, so that it stays active until an
+            // operator acts.
             if (e instanceof WrongClientException) {
               monitor.alarmed(new SequencerAlert.ClientFailed(reason), clock.instant());
             }

@@ -77,8 +77,8 @@ final class StandaloneSequencer implements BlockSource, SmartLifecycle {
   }
 
   /**
-   * Raises an alert and stops the process. After a restart it takes over again, so the rollup
-   * continues if the other process has exited.
+   * Raises an alert and stops this process, because another has taken over as the sequencer. A
+   * restart claims the role again, so the rollup continues if the other process has exited.
    */
   @Override
   public void replaced(SequencerAlert.Replaced alarm) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a sequencer at work may not believe is put aside with the reason, and costs nothing. */
+/** What a sequencer at work may not believe is dead-lettered with the reason, and costs nothing. */
 @Timeout(300)
 @Tag("acceptance")
 class BadRecordsIT {

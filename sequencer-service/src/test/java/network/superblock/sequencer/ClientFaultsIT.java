@@ -187,7 +187,7 @@ class ClientFaultsIT {
     return Files.writeString(folder.resolve("jwt.hex"), "5e".repeat(32));
   }
 
-  /** A real geth cannot be made to answer SYNCING to a block that it has just built. */
+  /** A real geth cannot be made to return SYNCING for a block that it has just built. */
   @Test
   void buildsNoBlockOnAClientThatIsSyncing() {
     try (var rollup = TestRollup.onAnvil(71_063, network.clock())) {

@@ -172,7 +172,7 @@ class CredentialsIT {
     return QueueToken.sign(networkId, chain, SimulationPurpose.OFFER, QUEUE, key, issued).header();
   }
 
-  /** The question is malformed, which only a caller who may ask gets to hear. */
+  /** The request is malformed, which only a caller who may ask gets to hear. */
   private static boolean maySimulate(String header, String value) {
     var code = call(SimulateLegRequest.METHOD, header, value).at("/error/code").asInt();
     assertThat(code).isIn(-32602, -32000);

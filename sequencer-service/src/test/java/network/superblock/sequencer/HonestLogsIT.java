@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An honest leg logs the same in a round and in a block, or it could be taken for a spoiler. */
+/** An honest leg logs the same in a round and in a block, or it could be taken for a griefer. */
 @Timeout(120)
 @Tag("acceptance")
 class HonestLogsIT {

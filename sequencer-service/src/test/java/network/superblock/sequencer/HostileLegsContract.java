@@ -56,7 +56,7 @@ import org.junit.jupiter.api.Timeout;
 import org.web3j.crypto.ContractUtils;
 
 /**
- * Trials and simulations must judge hostile legs alike, on every client. Only a traced simulation
+ * Trials and simulations must treat hostile legs alike, on every client. Only a traced simulation
  * counts calls, and sees a failed read that a contract catches.
  */
 @Timeout(120)

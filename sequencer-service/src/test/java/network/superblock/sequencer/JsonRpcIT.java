@@ -230,14 +230,15 @@ class JsonRpcIT {
       }
       assertThat(subscribe(sockets)).doesNotContain("result");
       sockets.getFirst().abort();
-      // The place must be free before the ping after 30 s would find that the peer is gone.
+      // The connection's permit must be free before the ping after 30 s would find that the peer is
+      // gone.
       await().atMost(Duration.ofSeconds(25)).until(() -> subscribe(sockets).contains("result"));
     } finally {
       sockets.forEach(WebSocket::abort);
     }
   }
 
-  /** Opens one more socket, and gives its first answer or the reason why it was closed. */
+  /** Opens one more socket, and gives its first response or the reason why it was closed. */
   private static String subscribe(List<WebSocket> sockets) {
     var response = new CompletableFuture<String>();
     var listener =

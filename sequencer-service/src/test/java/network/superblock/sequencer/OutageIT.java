@@ -26,7 +26,9 @@ import org.junit.jupiter.api.Timeout;
 @Tag("acceptance")
 class OutageIT {
 
-  /** How long a due block waits for the answer to a withdrawal. See docs/spec/sequencer.md, Q7. */
+  /**
+   * How long a due block waits for the response to a withdrawal. See docs/spec/sequencer.md, Q7.
+   */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(200);
 
   @AutoClose private static TestNetwork network;
@@ -93,7 +95,7 @@ class OutageIT {
     }
   }
 
-  /** The candidate block takes the place of the blocks that came meanwhile. */
+  /** The candidate block replaces the blocks that came meanwhile. */
   @Test
   void keepsAnXtThatWasDecidedAllTheSame() {
     try (var rollup = TestRollup.onAnvil(71_014, clock);

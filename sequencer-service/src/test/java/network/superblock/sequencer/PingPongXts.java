@@ -53,7 +53,7 @@ final class PingPongXts {
     return List.of(new MailboxMessage(ping, HELLO), pong);
   }
 
-  /** What the peer answers. */
+  /** The peer's response. */
   static MailboxMessage pongTo(XtRequest xt, TestRollup rollup) {
     // The peer's transaction is nothing but the session.
     var there = (Decoded) new TransactionDecoder(PEER).decode(xt.transactionsOn(PEER).getFirst());

@@ -114,7 +114,7 @@ class PublicCallsIT {
     await().atMost(TIMEOUT).until(() -> readers.unsentBytes() == 0);
   }
 
-  /** Returns when the answer has begun. */
+  /** Returns when the response has begun. */
   private static Socket askWithoutReading(String request) throws IOException {
     var socket = new Socket();
     socket.setReceiveBufferSize(4096);

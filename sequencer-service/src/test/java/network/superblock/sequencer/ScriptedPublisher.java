@@ -69,7 +69,7 @@ import org.awaitility.Awaitility;
 
 /**
  * Says what the publisher would say, when a test wants it: slot-service decides by itself. Blocks
- * are judged as block-store-service judges them, by the same {@link ChainValidator}.
+ * are validated as block-store-service validates them, by the same {@link ChainValidator}.
  */
 final class ScriptedPublisher implements AutoCloseable {
 
@@ -102,7 +102,7 @@ final class ScriptedPublisher implements AutoCloseable {
 
   /**
    * A schedule for tests in real time. This publisher writes only when a test tells it to, so a
-   * slot must outlast the test, or the sequencer would call the publisher silent.
+   * slot must outlast the test, or the sequencer would call the publisher unresponsive.
    */
   static SlotSchedule longSlots() {
     return new SlotSchedule(
@@ -112,7 +112,7 @@ final class ScriptedPublisher implements AutoCloseable {
         TestNetwork.SCHEDULE.scpTimer());
   }
 
-  /** What was judged of a rollup. */
+  /** The validation state of a rollup. */
   private static final class JudgedRollup {
 
     private final ChainHead anchor;
@@ -256,7 +256,7 @@ final class ScriptedPublisher implements AutoCloseable {
     commit(xt, vote, () -> {});
   }
 
-  /** Decides for the xT, and judges no block until {@code meanwhile} has returned. */
+  /** Decides for the xT, and validates no block until {@code meanwhile} has returned. */
   void commit(XtRequest xt, Vote vote, Runnable meanwhile) {
     awaitCandidateAccepted(vote);
     var ballot = (Ballot.Commit) vote.ballot();

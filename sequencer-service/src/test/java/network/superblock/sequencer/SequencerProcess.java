@@ -18,7 +18,7 @@ import network.superblock.testkit.TestNetwork;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/** Runs sequencer-service in a JVM of its own, with the test network's keys in place of L1's. */
+/** Runs sequencer-service in a JVM of its own, with the test network's keys instead of L1's. */
 @Import({SequencerServiceApplication.class, TopicsAutoConfiguration.class})
 class SequencerProcess {
 

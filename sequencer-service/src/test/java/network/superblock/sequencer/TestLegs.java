@@ -158,7 +158,7 @@ final class TestLegs {
     return simulate(round(inbox, true), sign(TestRollup.ALICE, programs)).result();
   }
 
-  /** Moves the clock when the client has answered a call of this method. */
+  /** Moves the clock when the client has responded to a call of this method. */
   void delay(String method, Duration by) {
     afterCall =
         called -> {
@@ -215,7 +215,7 @@ final class TestLegs {
     return new LegSimulator(client.simulation(request.block()), rollup.mailbox(), request).run();
   }
 
-  /** Plans a leg whose peer reads all its messages, and answers each with the next session. */
+  /** Plans a leg whose peer reads all its messages, and responds to each with the next session. */
   Planner plan(InitCode program) {
     var leg = sign(TestRollup.ALICE, program);
     var planner = new Planner(List.of(rollup.chain(), PingPongXts.PEER));

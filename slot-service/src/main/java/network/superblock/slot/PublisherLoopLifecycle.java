@@ -72,7 +72,8 @@ final class PublisherLoopLifecycle implements ServiceTask {
 
   @Override
   public synchronized void start() {
-    // The inbox needs the loop and the loop needs the inbox; nothing comes in before both exist.
+    // A future breaks the circular dependency between the publisher's loop and its inbox. No input
+    // arrives before both are constructed.
     var loop = new CompletableFuture<PublisherLoop>();
     var inbox = Inbox.<SlotInput>start(INBOX, clock, batch -> loop.join().accept(batch));
     var feed = new SlotLogReader(clients, inbox, RecentSlotReports.SLOTS_KEPT);

@@ -19,6 +19,6 @@ public sealed interface SlotInput {
   /** The timer scheduled for {@code at} has fired. */
   record TimerFired(Instant at) implements SlotInput {}
 
-  /** Any other input of the publisher. */
+  /** Wraps an input that is passed unchanged to the publisher's state machine. */
   record OtherInput(PublisherInput input) implements SlotInput {}
 }

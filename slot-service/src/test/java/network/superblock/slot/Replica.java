@@ -86,7 +86,7 @@ final class Replica {
         .set("superblock.slot.append-timeout", TIMEOUT);
   }
 
-  /** Waits until it has read the whole log, and then lets the leader's silence run out. */
+  /** Waits until it has read the whole log, and then lets the leader timeout run out. */
   void outwaitLeader() {
     eventually("it follows", () -> !observer.roles.isEmpty() && role() instanceof FollowerState);
     var log = network.read(Topic.SLOT);
@@ -98,8 +98,8 @@ final class Replica {
 
   /** Makes it the leader. The leader before it must write no more. */
   Replica elect() {
-    // A claim fails if Kafka does not answer in three real seconds, and then the replica waits
-    // anew.
+    // A claim fails if Kafka does not respond in three real seconds, and then the replica waits
+    // again.
     do {
       eventually("it has read the log", () -> !observer.roles.isEmpty());
       var before = observer.roles.size();

@@ -80,7 +80,7 @@ class RestartIT {
     }
   }
 
-  /** A replica's feed that keeps the place of one slot, with all that it has fed. */
+  /** A replica's feed that keeps the offset of one slot, with all that it has fed. */
   private static final class Feed implements AutoCloseable {
 
     final List<SlotInput> read = new CopyOnWriteArrayList<>();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The leader falls silent right after a decision. */
+/** The leader becomes unresponsive right after a decision. */
 @Timeout(300)
 @Tag("acceptance")
 class TakeOverIT {

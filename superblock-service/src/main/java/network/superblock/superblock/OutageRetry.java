@@ -18,7 +18,8 @@ final class OutageRetry {
 
   private static final Logger log = LoggerFactory.getLogger(OutageRetry.class);
 
-  // This many failures take at least ten seconds, so a DependencyMonitor notices an outage first.
+  // Warn only after this many failed calls, which take at least ten seconds. That gives the
+  // dependency's own monitor time to log the outage, and avoids a duplicate warning.
   private static final int FAILURES_BEFORE_WARNING = 7;
 
   interface Call {

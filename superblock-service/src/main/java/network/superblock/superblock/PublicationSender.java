@@ -87,7 +87,7 @@ final class PublicationSender {
     return l1.receipt(transaction);
   }
 
-  /** Loads the first superblocks whose heads fit into one transaction, and at least one. */
+  /** Loads as many of the next superblocks as fit into one L1 transaction, but at least one. */
   private List<Publication> loadBatch(List<SuperblockHeader> headers) {
     var batch = new ArrayList<Publication>();
     var heads = 0;
@@ -173,7 +173,8 @@ final class PublicationSender {
                 gwei(attempt.fee().priority()),
                 nodeMessage);
     var words = nodeMessage.toLowerCase(Locale.ROOT);
-    // Our replacements always outbid our own transactions, so the conflicting one is not ours.
+    // An "underpriced replacement" error means that another process uses the publisher's L1
+    // account, because this service always outbids its own pending transactions.
     if (words.contains("replace")) {
       return facts + ". " + sharedKeyAdvice();
     }

@@ -63,7 +63,8 @@ final class SuperblockAuditor {
 
   private SortedSet<SuperblockNumber> due(SuperblockNumber head) {
     var due = new TreeSet<>(await(superblocks.unverified(MAX_NEW_PER_POLL).collectList()));
-    // Recheck the lowest faulty superblock, which determines the last valid one, and one other.
+    // Of the superblocks that failed verification, always recheck the lowest, because it determines
+    // how far to roll back. Recheck the others in rotation, one per poll.
     superblocks.faultAbove(GENESIS).blockOptional().ifPresent(lowest -> due.add(lowest.number()));
     lastFaulty =
         superblocks

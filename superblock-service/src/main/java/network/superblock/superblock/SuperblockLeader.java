@@ -88,7 +88,8 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
   }
 
   private Inbox<WorkerInput> startWorker(String name, Inbox.BatchConsumer<WorkerInput> work) {
-    // Worker inputs are timers, which use no inbox capacity. One batch drains any backlog.
+    // A worker's inbox needs almost no capacity, because it receives only timers, which do not
+    // count against it. All due timers are handled in one batch.
     var options = new InboxOptions(name, /* capacity= */ 1, /* maxBatch= */ Integer.MAX_VALUE);
     var worker = Inbox.start(options, clock, work);
     onClose(worker::abort);

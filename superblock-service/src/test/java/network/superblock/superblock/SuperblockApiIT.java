@@ -85,7 +85,7 @@ class SuperblockApiIT {
     fixture.mineUntil(before, FINALIZED);
     var path = EVENTS + "?from=now";
     try (var events = raw.events(path)) {
-      // The answer's head has come: whatever happens from here on is streamed.
+      // The response's head has come: whatever happens from here on is streamed.
       var next = number(fixture.build());
       assertThat(number(events.next())).isEqualTo(next);
     }

@@ -106,7 +106,10 @@ final class OfferWriter {
     return scheduler.takeTasks();
   }
 
-  /** Returns the rollups whose planning nodes are currently reserved, and closed to users. */
+  /**
+   * Returns the rollups whose execution clients are needed for a bundle right now, so that users'
+   * simulations on them must wait.
+   */
   Set<ChainId> neededNodes() {
     return scheduler.neededNodes();
   }
@@ -193,7 +196,8 @@ final class OfferWriter {
         if (!each.hasMore()) {
           work.remove(StoredWork.CANDIDATE);
         }
-        // This xT may replace an offered xT whose Postgres notification has not arrived yet.
+        // Look for cancelled xTs without waiting for Postgres's notification, because the xT just
+        // loaded may be the replacement of an xT that is already offered.
         if (each.hasCancelled()) {
           work.add(StoredWork.CANCELLED);
         }

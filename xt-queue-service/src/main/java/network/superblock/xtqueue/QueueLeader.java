@@ -57,7 +57,10 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record TopicRead(ReceivedRecord record) implements Input {}
 
-  /** Signals that all xTs in the unread log are stored, so no verdict can precede its xT. */
+  /**
+   * Signals that any xTs lost in a Postgres restore have been recovered from Kafka, so the leader
+   * can read verdicts without meeting an unknown xT.
+   */
   private record Rebuilt(TopicReader reader) implements Input {}
 
   /** Signals that the slot topic has been read up to its end at the time of the takeover. */
@@ -100,9 +103,11 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private Instant tickedAt = Instant.MIN;
   private Instant tickAt = Instant.EPOCH;
   private Instant pruneAt = Instant.MIN;
-  // The kinds of work that may be pending in the store. While empty, Postgres is not polled.
+  // The kinds of work, such as xTs to offer or expire, that may be pending in Postgres. While this
+  // set is empty, the leader does not poll Postgres.
   private final Set<StoredWork> work = EnumSet.allOf(StoredWork.class);
-  // False when a step has only a task result or a wake-up, so that it can skip Postgres.
+  // Whether the scheduler must load new and cancelled xTs from Postgres. A finished planning task
+  // or a scheduler wake-up does not set this flag, which saves those queries.
   private boolean needsRefill = true;
 
   QueueLeader(
@@ -202,8 +207,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
           slotRecords.add(entry.record());
         }
         case TopicRead(var record) when !position.isPast(record) -> {
-          // Flush first: a batch writes result corrections first, but they must follow earlier
-          // events.
+          // This block may correct the results of committed xTs. Persist the buffered records
+          // first, or the corrections would precede older events in the xTs' histories.
           if (record.message() instanceof BlockVerdict.Accepted block
               && !block.results().isEmpty()
               && !batch.isEmpty()) {
@@ -243,7 +248,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       return;
     }
     var now = clock.instant();
-    // After the clock was set back, the next tick and the next pruning may lie far ahead.
+    // If the system clock was set back, run the periodic expiry and pruning now, because their
+    // scheduled times may be far in the future.
     var wasSetBack = now.isBefore(tickedAt);
     if (wasSetBack) {
       pruneAt = now;
@@ -252,8 +258,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       tick(now);
     }
     schedule();
-    // A block's verdict arrives just as time-critical planning for the next block begins, so
-    // persisting it is deferred until planning ends or the next tick.
+    // Write buffered Kafka records to Postgres only while no bundle is being planned, or on the
+    // periodic tick. A block's verdict arrives just as urgent planning for the next block begins.
     if (!batch.isEmpty() && planningTasks == 0) {
       flush();
       schedule();
@@ -295,7 +301,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     offers.applied(slotRecords, changes, clock.instant());
     batch = new RecordBatch();
     slotRecords = new ArrayList<>();
-    // After a slot change, planned xTs must be marked as offered again before any notification.
+    // A new slot clears the xTs' "offered" marks. Reload waiting xTs without awaiting Postgres's
+    // notification, so that already planned bundles can be offered in the new slot.
     if (changes.stream().anyMatch(change -> change.after().isWaiting())) {
       work.addAll(List.of(StoredWork.CANDIDATE, StoredWork.CANCELLED));
     }

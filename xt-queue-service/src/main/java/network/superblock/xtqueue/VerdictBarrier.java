@@ -30,7 +30,11 @@ final class VerdictBarrier {
   private final Supplier<InputOffsets> verdictsEnd;
   private final SequencedSet<CountedVote> delivered = new LinkedHashSet<>();
 
-  /** Creates the barrier. {@code verdictsEnd} supplies the verdict topic's end offsets. */
+  /**
+   * Creates a barrier that delays commit decisions until their verdicts have been read.
+   *
+   * @param verdictsEnd supplies the end offsets of the Kafka topic with the verdicts
+   */
   VerdictBarrier(Supplier<InputOffsets> verdictsEnd) {
     this.verdictsEnd = verdictsEnd;
   }

@@ -36,7 +36,7 @@ public final class XtRebuilder implements ServiceTask {
     this.validator = validator;
   }
 
-  /** Returns whether the store has every xT that had run when this process started. */
+  /** Returns whether the startup recovery of xTs lost in a Postgres restore has finished. */
   public boolean isDone() {
     return isDone;
   }

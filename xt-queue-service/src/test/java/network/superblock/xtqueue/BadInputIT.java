@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever is sent, the answer says what is wrong with it, by a type that clients branch on. */
+/** Whatever is sent, the response says what is wrong with it, by a type that clients branch on. */
 @Timeout(240)
 @Tag("acceptance")
 class BadInputIT {

@@ -179,7 +179,7 @@ class BindingIT {
     }
   }
 
-  /** The path takes the binding hash in place of the id. */
+  /** The path takes the binding hash instead of the id. */
   private StatusResponse cancel(Swap swap, Wallet signer) {
     return cancel(new XtId(swap.binding), swap.cancellationBy(signer));
   }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Withdraws xTs from a queue that checks API keys and forgets ended xTs after a second. */
+/** Cancels xTs from a queue that checks API keys and forgets ended xTs after a second. */
 @Timeout(240)
 @Tag("acceptance")
 class CancellationIT {

@@ -42,7 +42,7 @@ class HaltSwitchIT {
     scene.registry.traffic = XtTraffic.NOT_READ_YET;
     var xt = scene.submitted(91);
     var cancelled = scene.submitted(92);
-    // The leader looks for offers after it has folded the first slot, and before the second.
+    // The leader looks for offers after it has applied the first slot, and before the second.
     scene.nextSlot();
     scene.nextSlot();
 

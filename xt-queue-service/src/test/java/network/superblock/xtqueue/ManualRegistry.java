@@ -22,7 +22,7 @@ final class ManualRegistry {
   /** This rollup is registered, but takes no part now. */
   static final ChainId IDLE = new ChainId(55555);
 
-  /** This rollup has a planning node, which never answers. */
+  /** This rollup has a planning node, which never responds. */
   static final ChainId VERIFIED = new ChainId(66666);
 
   /** Only one test uses this rollup, because the queue remembers its next block for 12 s. */

@@ -48,7 +48,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The queue admits as a mempool does, and screens the xTs of signers without credit. */
+/**
+ * The queue admits as a mempool does, and runs solo simulations for the xTs of signers without
+ * reputation.
+ */
 @Timeout(240)
 @Tag("acceptance")
 class MempoolIT {
@@ -261,7 +264,7 @@ class MempoolIT {
     onB = failure(VoteRefusal.Cause.NODE_UNAVAILABLE);
     var xt = submit(xt(0));
 
-    // One screening asks twice at most, the second time for a trace.
+    // One solo simulation asks twice at most, the second time for a trace.
     publisher.passTimeUntil(() -> b.singleRounds() > 2);
     publisher.poll();
     assertThat(publisher.offered()).doesNotContain(xt);

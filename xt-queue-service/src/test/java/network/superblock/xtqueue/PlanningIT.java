@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The queue asks scripted rollups for plans, and offers only what they have answered. */
+/** The queue asks scripted rollups for plans, and offers only what they have returned. */
 @Timeout(240)
 @Tag("acceptance")
 class PlanningIT {
@@ -177,7 +177,7 @@ class PlanningIT {
     b.answers(response);
     scene.submit(xt);
 
-    // The plan gets no answer, and neither does the next one.
+    // The plan gets no response, and neither does the next one.
     publisher.passTimeUntil(() -> b.rounds().size() >= before + 2);
     publisher.poll();
     assertThat(publisher.offersOf(xt.id())).isEmpty();

@@ -16,7 +16,7 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.testkit.ProblemAssertions;
 
-/** The checks that many tests make of a queue's answers. */
+/** The checks that many tests make of a queue's responses. */
 final class QueueAssertions {
 
   private QueueAssertions() {}

@@ -203,7 +203,7 @@ class QueueLifecycleIT {
     try (var lock =
             DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
         var statement = lock.createStatement()) {
-      // The fold waits for this lock, and the records gather behind it.
+      // The applier waits for this lock, and the records gather behind it.
       statement.execute("BEGIN; SELECT FROM xt_queue_service.queue FOR UPDATE");
       tell(new SuperblockStatus.Reorged(new SuperblockNumber(999), SENT));
       publisher.take(xt);
@@ -330,7 +330,7 @@ class QueueLifecycleIT {
 
   @Test
   void aHigherTipDoesNotOvertakeTheWalletsEarlierNonce() {
-    // Only a signer with credit has several xTs planned at a time, and gains from its tips.
+    // Only a signer with reputation has several xTs planned at a time, and gains from its tips.
     var wallet = scene.trusted(484);
     var cheap = wallet.xt(BigInteger.valueOf(10_000), Wallet.A, B);
     var generous = wallet.xt(Wallet.A, B);

@@ -76,14 +76,14 @@ final class QueueScene {
           waiting.forEach(xt -> client.xts().cancelAsOperator(xt.xtId()));
           return waiting.isEmpty();
         });
-    // An offered xT is withdrawn when the next slot starts.
+    // An offered xT is cancelled when the next slot starts.
     nextSlot();
     for (var status : List.of(QUEUED, CANCELLING, STARTED)) {
       assertThat(client.xts().withStatus(status, null, null).items()).isEmpty();
     }
   }
 
-  /** Starts the next slot, and waits until the queue has folded that. */
+  /** Starts the next slot, and waits until the queue has applied that. */
   void nextSlot() {
     publisher.nextSlot();
     await().atMost(TIMEOUT).until(() -> store.openSlot().slot(), publisher.slot()::equals);
@@ -99,7 +99,7 @@ final class QueueScene {
     assertQueued(client, xt);
   }
 
-  /** Withdraws an xT that is not offered. */
+  /** Cancels an xT that is not offered. */
   void cancel(XtId xt) {
     assertThat(client.xts().cancelAsOperator(xt).status()).isEqualTo(CANCELLED);
   }
@@ -118,12 +118,12 @@ final class QueueScene {
     publisher.awaitOffer(xt);
   }
 
-  /** Waits until a screening has aborted the xT. */
+  /** Waits until a solo simulation has aborted the xT. */
   void awaitAbort(XtId xt) {
     publisher.passTimeUntil(() -> client.xts().get(xt).status() == StatusName.ABORTED);
   }
 
-  /** Returns a wallet whose credit covers ten xTs. */
+  /** Returns a wallet whose reputation covers ten xTs. */
   Wallet trusted(int number) {
     var wallet = new Wallet(number);
     settleFor(assertQueued(client, wallet.xt(A, B)), 1_000_000);
@@ -178,7 +178,7 @@ final class QueueScene {
     }
   }
 
-  /** Returns the wallet's credit in gas, without what its xTs have staked. */
+  /** Returns the wallet's reputation in gas, without what its xTs have staked. */
   long reputationOf(Wallet wallet) throws SQLException {
     var sql = "SELECT coalesce(sum(gas), 0) FROM xt_queue_service.reputation WHERE signer = ?";
     try (var connection =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Postgres answers every question and takes no writes. */
+/** Postgres serves every query and takes no writes. */
 @Timeout(240)
 @Tag("nightly")
 class ReadOnlyPostgresIT {
@@ -83,7 +83,7 @@ class ReadOnlyPostgresIT {
 
       admin.makeWritable();
       service.awaitReady();
-      // Its sessions are replaced one by one: until then some answers are that it is unavailable.
+      // Its sessions are replaced one by one: until then some responses are that it is unavailable.
       assertThat(onceAvailable(() -> client.xts().get(kept.id())).xtId()).isEqualTo(kept.id());
       assertThat(onceAvailable(() -> ifFound(() -> client.xts().get(refused.id())))).isEmpty();
       onceAvailable(() -> assertQueued(client, refused));

@@ -143,14 +143,14 @@ class RefusalIT {
 
   @Test
   void refusesWhatTheQueueHasNoRoomFor() {
-    // No sequencer answers here, so new signers get only a tenth of the places.
+    // No sequencer responds here, so new signers get only a tenth of the capacity.
     var first = new Wallet(24).xt(A, B);
     assertQueued(client, first);
     for (var i = 25; i < 28; i++) {
       assertQueued(client, new Wallet(i).xt(A, C));
     }
     assertRefusedForNow(new Wallet(28).xt(A, B), 503, "queue-full");
-    // What is in there already has its place.
+    // What is in there already counts against the capacity.
     assertKnown(client, first);
   }
 

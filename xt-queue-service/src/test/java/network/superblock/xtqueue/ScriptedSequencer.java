@@ -46,8 +46,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Answers the queue's JSON-RPC calls over HTTP as the test says. Until then each leg succeeds, and
- * it knows no account.
+ * Responds to the queue's JSON-RPC calls over HTTP as the test says. Until then each leg succeeds,
+ * and it knows no account.
  */
 final class ScriptedSequencer implements AutoCloseable {
 
@@ -76,7 +76,7 @@ final class ScriptedSequencer implements AutoCloseable {
   ScriptedSequencer() {
     announces(FAR_AHEAD, Wei.of(1_000), L1Fees.NONE);
     simulates(_ -> new SimulationResult.Succeeded(List.of()));
-    // Without this the server's two writes of an answer would wait 40 ms for an acknowledgement.
+    // Without this the server's two writes of a response would wait 40 ms for an acknowledgement.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     try {
       server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -126,12 +126,14 @@ final class ScriptedSequencer implements AutoCloseable {
     plans(round -> Optional.of(resultsOf(round, simulation)));
   }
 
-  /** Answers only the rounds of bundles. An empty answer refuses the whole round. */
+  /** Responds to only the rounds of bundles. An empty response refuses the whole round. */
   void plans(Function<BundleRound, Optional<List<SimulatedLeg>>> plan) {
     bundles = round -> "\"result\":" + SimulationJson.writeBundleResponse(plan.apply(round));
   }
 
-  /** Each transaction claims to use the mailbox, or the queue would screen its xT for that. */
+  /**
+   * Each transaction claims to use the mailbox, or the queue would simulate its xT solo for that.
+   */
   static List<SimulatedLeg> resultsOf(
       BundleRound round, Function<SimulateLegRequest, SimulationResult> simulation) {
     var each = new SimulatedLeg.CallResult(50_000, true, Bytes.EMPTY, List.of(), false);
@@ -149,12 +151,12 @@ final class ScriptedSequencer implements AutoCloseable {
     return List.copyOf(rounds);
   }
 
-  /** Counts the rounds of single xTs: screenings, and the simulations of users. */
+  /** Counts the rounds of single xTs: solo simulations, and the simulations of users. */
   int singleRounds() {
     return singleRounds.get();
   }
 
-  /** Makes the answer for a leg whose transactions all use the same gas. */
+  /** Makes the response for a leg whose transactions all use the same gas. */
   static SimulatedLeg answerOf(SimulationResult result, long gas, int transactions) {
     if (!(result instanceof SimulationResult.Succeeded(var accesses))) {
       return new SimulatedLeg(result, List.of(), true);
@@ -193,7 +195,7 @@ final class ScriptedSequencer implements AutoCloseable {
     bundles = _ -> rest;
   }
 
-  /** Answers for the accounts with these nonces and balances. */
+  /** Responds for the accounts with these nonces and balances. */
   void reports(ChainId chain, Wei baseFee, Function<Address, AccountStates.State> states) {
     reports(chain, new AccountStates.Prices(baseFee), states);
   }

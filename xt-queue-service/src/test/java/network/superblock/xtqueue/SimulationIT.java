@@ -61,7 +61,7 @@ import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 
-/** The sequencers' answers are scripted here; their own tests have real nodes behind them. */
+/** The sequencers' responses are scripted here; their own tests have real nodes behind them. */
 @Timeout(240)
 @Tag("acceptance")
 class SimulationIT {
@@ -280,7 +280,7 @@ class SimulationIT {
     assertThat(waiting).succeedsWithin(TIMEOUT);
   }
 
-  /** Asks for more simulations than the places and the line take. */
+  /** Asks for more simulations than can run or wait. */
   private void takeAllPlacesOf(String user, Disposable.Composite held) {
     for (var i = 0; i < 100; i++) {
       held.add(scene.simulator.simulate(user, Mono.never()).onErrorComplete().subscribe());

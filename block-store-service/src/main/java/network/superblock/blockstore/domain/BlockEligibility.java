@@ -22,10 +22,18 @@ sealed interface BlockEligibility {
 
   record Refused(BlockFault fault, String detail) implements BlockEligibility {}
 
-  /** The block needs no verdict: its vote is obsolete, or it predates the tracked chain. */
+  /**
+   * The block needs no verdict: it backs a vote that no longer counts, or it is from before the
+   * block store began to follow the rollup.
+   */
   record Past() implements BlockEligibility {}
 
-  /** Classifies a received block. {@code before} lists earlier blocks that await a verdict. */
+  /**
+   * Decides whether a received block can be validated now, must wait, or can never extend the
+   * chain.
+   *
+   * @param before the blocks that arrived earlier and still await a verdict
+   */
   static BlockEligibility of(Sent sent, List<Sent> before, Known chain) {
     return switch (sent) {
       case BlockSent block -> onHead(block.block(), before, chain);

@@ -36,8 +36,8 @@ final class BlockWindow {
   }
 
   /**
-   * Returns true if the waiting blocks exceed the count or size limit. Proofs have a separate size
-   * limit, because sequencers do not count them.
+   * Returns true if a rollup's blocks that await a verdict exceed the count or size limit. Their
+   * state proofs are limited separately, because a sequencer's flow control ignores proof sizes.
    */
   private static boolean isOverfull(List<Sent> waiting) {
     var blocks = waiting.stream().filter(BlockSent.class::isInstance).map(Sent::block).toList();
@@ -47,15 +47,19 @@ final class BlockWindow {
   }
 
   /**
-   * Returns true if the block sizes, excluding the largest, reach the window's byte limit. A
-   * sequencer's last block may cross the limit, and resending (spec rule Q10) may reorder blocks.
+   * Returns true if the blocks that await a verdict reach the byte limit even without the largest.
+   * An honest sequencer may exceed the limit by one block, which can arrive at any position after a
+   * resend (spec rule Q10).
    */
   private static boolean exceedsByteLimit(LongStream sizes) {
     var all = sizes.summaryStatistics();
     return all.getCount() > 0 && all.getSum() - all.getMax() >= BlockLimits.WINDOW_BYTES;
   }
 
-  /** Counts the bytes that {@link L2Block#size} omits. Only a malicious sender inflates them. */
+  /**
+   * Returns the size of a block's state proofs and xT lists, which {@link L2Block#size} omits. They
+   * are small unless the sequencer is malicious.
+   */
   static long extraBytesOf(L2Block block) {
     var evidence = block.evidence();
     var nodes =

@@ -12,9 +12,10 @@ public sealed interface BundleProgress {
   Bundle bundle();
 
   /**
-   * The bundle has started, but the rollup has no current vote with an accepted candidate block.
+   * Voting on the bundle has started, but the block store has not accepted a candidate block for
+   * the rollup's current vote.
    *
-   * @param released the rollup's votes up to this number no longer count
+   * @param released the rollup's votes up to this number were withdrawn and no longer count
    */
   record Started(Bundle bundle, VoteNumber released) implements BundleProgress {}
 

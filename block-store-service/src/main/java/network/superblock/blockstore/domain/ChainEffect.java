@@ -17,9 +17,9 @@ public sealed interface ChainEffect {
   record PublishVerdict(L2Block block, BlockVerdict verdict) implements ChainEffect {}
 
   /**
-   * Persists and then publishes a verdict that has no new block. {@code Rewound} also drops the
-   * later blocks and their {@link Placement} records. {@code Finalized} allows deleting those
-   * records up to the finalized block.
+   * Persists and then publishes a verdict that adds no block. A {@code Rewound} verdict also drops
+   * the reorged blocks and their {@link Placement undo data}. A {@code Finalized} verdict allows
+   * deleting the undo data up to the finalized block.
    */
   record Announce(BlockVerdict verdict) implements ChainEffect {}
 

@@ -40,7 +40,10 @@ public sealed interface ChainInput {
     }
   }
 
-  /** The block topic has been read as far as {@link ChainEffect.ReadToEnd} requested. */
+  /**
+   * The block store has read all blocks that were in Kafka when the validator asked it to catch up
+   * with {@link ChainEffect.ReadToEnd}.
+   */
   record ReadUpTo(SlotRecord.XtsOverdue record) implements ChainInput {}
 
   /**

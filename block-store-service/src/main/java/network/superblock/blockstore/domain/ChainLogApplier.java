@@ -40,8 +40,9 @@ final class ChainLogApplier {
   private ChainLogApplier() {}
 
   /**
-   * Returns true if the chain state must be reinitialized from the settlement ledger: the rollup is
-   * new, has a later anchor block, or the block store has lost accepted blocks.
+   * Returns true if the block store must reinitialize a rollup's state from the publisher's ledger:
+   * the rollup is new, has registered a later starting block, or the store has lost accepted
+   * blocks.
    */
   static boolean needsReset(ChainState state, SlotOpening opening) {
     return switch (state) {
@@ -49,7 +50,8 @@ final class ChainLogApplier {
       case Executing s -> needsReset(s.known(), opening);
       case Known s -> {
         var rollup = opening.ledger().rollups().get(s.chain());
-        // Ignore a ledger that predates the block store's last rewind: its head was dropped.
+        // Ignore the publisher's view of the rollup if it predates the block store's last rewind,
+        // because that rewind dropped the head that the publisher lists.
         yield rollup != null
             && (rollup.rewinds().count() == s.rewinds()
                 ? rollup.head().number().compareTo(s.head().number()) > 0
@@ -59,8 +61,9 @@ final class ChainLogApplier {
   }
 
   /**
-   * Starts the chain at the ledger's last accepted block. The chain stays unknown until a later
-   * slot if the store has not read the start of every outstanding xT.
+   * Starts tracking a rollup at the last accepted block that the publisher lists. Waits for a later
+   * slot if the rollup must still include a committed xT whose content the block store has not
+   * read.
    */
   static ChainState start(ChainState state, SlotOpening opening) {
     var chain = state.chain();

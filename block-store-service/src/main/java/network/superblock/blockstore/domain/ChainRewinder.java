@@ -22,7 +22,8 @@ final class ChainRewinder {
 
   static Step<ChainState, ChainEffect> rewind(
       ChainState.Known chain, RewindReport report, RewindHistory history) {
-    // Ignore a duplicate rewind report, unless the dropped block was resent and is waiting again.
+    // Ignore a rewind report that was already applied, unless the sequencer has since resent the
+    // abandoned block and that block awaits a verdict.
     if (history.isRepeated() && !isWaiting(chain, report.dropped())) {
       return Step.to(chain);
     }
@@ -30,10 +31,12 @@ final class ChainRewinder {
     var base = RewindHistory.Query.of(chain, report).base();
     var rest = chain.waitingFor(waitingUpTo(chain, common.number()));
     var effects = new ArrayList<ChainEffect>();
-    // An honest rewind report can reach below the finalized block: op-node may have returned to the
-    // old blocks and finalized them since. Still drop the blocks above the finalized one.
+    // Even an honest sequencer may report a reorg below the finalized block, if op-node later
+    // switched back to the old fork and finalized it. In that case drop only the unfinalized
+    // blocks.
     var isTooDeep = !base.equals(common.number());
-    // After a database restore, the store starts at the ledger's head and replays old reports.
+    // After a database restore, the block store resumes from the head that the publisher lists and
+    // rereads old rewind reports. Do not reject those for being too deep.
     var isReplay = chain.rewinds() > 0 && chain.head().number().equals(chain.since());
     if (isTooDeep && !isReplay) {
       effects.add(refusal(report, BlockFault.BELOW_FINALIZED, "block " + base + " is finalized"));
@@ -72,7 +75,8 @@ final class ChainRewinder {
     if (!history.isComplete()) {
       disturbed.addAll(now.pairs().keySet());
     }
-    // Consumers merge these mailbox roots into their own, so keep an entry for every peer.
+    // List the restored mailbox roots of every peer rollup, even if zero. Consumers of the verdict
+    // would keep their stale roots for an omitted peer.
     var before = history.placements().isEmpty() ? now : history.placements().getFirst().before();
     var roots = new TreeMap<>(now.pairs());
     roots.replaceAll((peer, _) -> before.towards(peer));
@@ -85,8 +89,9 @@ final class ChainRewinder {
   }
 
   /**
-   * Returns the waiting blocks that survive a rewind: those up to {@code common}, and all candidate
-   * blocks. Candidates are kept so that their rejection aborts their bundle promptly.
+   * Returns the unvalidated blocks to keep after a rewind: those up to the common ancestor, and all
+   * candidate blocks. A stale candidate is kept so that it gets rejected, which aborts its bundle
+   * without a timeout.
    */
   static List<ChainInput.Sent> waitingUpTo(ChainState chain, BlockNumber common) {
     return chain.waiting().stream()

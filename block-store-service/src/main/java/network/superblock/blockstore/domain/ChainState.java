@@ -29,7 +29,10 @@ public sealed interface ChainState {
   /** Returns the blocks and candidate blocks that await a verdict, in arrival order. */
   List<Sent> waiting();
 
-  /** Returns the chain state without any running execution; empty for an unknown rollup. */
+  /**
+   * Returns the rollup's validation state, treating a block that is being re-executed as still
+   * queued. Returns empty if the rollup is not tracked yet.
+   */
   default Optional<Known> asKnown() {
     return switch (this) {
       case Unknown _ -> Optional.empty();
@@ -157,7 +160,10 @@ public sealed interface ChainState {
       return Stream.concat(Stream.of(sent), known.waiting().stream()).toList();
     }
 
-    /** Returns the chain state with the executing block requeued. This state is persisted. */
+    /**
+     * Returns the validation state to persist, in which the block that the verifying client is
+     * executing is queued for validation again.
+     */
     public Known interrupted() {
       return known.waitingFor(waiting());
     }

@@ -107,8 +107,8 @@ public final class ChainValidator {
   }
 
   /**
-   * Announces an OP rollup's initial head as finalized. This first finality verdict signals to
-   * consumers that the rollup's later blocks may be reorged.
+   * Announces the first tracked block of an OP Stack rollup as finalized. Only rollups that can
+   * reorg get finality verdicts, so this also tells consumers that later blocks may be reorged.
    */
   private Step<ChainState, ChainEffect> start(ChainState state) {
     return isOp() && state instanceof Known chain
@@ -151,7 +151,10 @@ public final class ChainValidator {
     return new ChainEffect.Announce(new BlockVerdict.Finalized(chain.chain(), block));
   }
 
-  /** Declares the overdue xTs broken, unless a block with xTs still awaits its verdict. */
+  /**
+   * Declares that the rollup will never execute the committed xTs that it failed to include in
+   * time. Does nothing while a block that may contain them awaits validation.
+   */
   private static Step<ChainState, ChainEffect> breakOverdueXts(Known chain, XtsOverdue record) {
     if (chain.waiting().stream()
         .anyMatch(sent -> sent instanceof BlockSent && !sent.block().includedXts().isEmpty())) {
@@ -213,7 +216,8 @@ public final class ChainValidator {
     }
     return switch (validity) {
       case Valid valid -> verify(new Executing(chain, sent, valid, Optional.empty()));
-      // An OP block cannot be replaced, so rejecting it would exclude the rollup permanently.
+      // If an OP Stack block executed xTs incorrectly, try to accept it without counting its xTs.
+      // The rollup cannot replace the block, so a rejection would exclude the rollup permanently.
       case Invalid invalid
           when isOp() && sent instanceof BlockSent && invalid.fault().breaksAnXt() ->
           switch (rules.check().checkWithoutXts(expected, sent.block())) {
@@ -254,7 +258,8 @@ public final class ChainValidator {
   }
 
   private Step<ChainState, ChainEffect> executed(Executing s) {
-    // Recheck eligibility: a candidate block's vote may have been released during execution.
+    // Check again that the block may be accepted: while a candidate block was being re-executed,
+    // the rollup may have withdrawn the vote that it backs.
     var eligibility = BlockEligibility.of(s.sent(), List.of(), s.known());
     var step =
         eligibility instanceof BlockEligibility.Due

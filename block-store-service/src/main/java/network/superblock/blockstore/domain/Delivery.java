@@ -39,12 +39,12 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
   }
 
   /**
-   * Splits the outstanding xTs into those that an OP block includes and those that it breaks. The
-   * block covers all bundles up to the last one that it lists. Covered xTs that it does not include
-   * are broken; later bundles remain outstanding.
+   * Splits the committed xTs that an OP Stack rollup must still execute into those that the block
+   * includes and those that it skips for good ("broken"). Bundles after the last one that the block
+   * mentions stay pending.
    *
    * @param holds the xTs that count as included
-   * @param otherwise the reason for a broken xT if the block gives none
+   * @param otherwise the reason to report for a skipped xT if the block gives none
    */
   private static Delivery of(
       ChainState.Known chain, L2Block block, Set<XtId> holds, String otherwise) {
@@ -78,19 +78,28 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
     return new Delivery(held, broken);
   }
 
-  /** Expects exactly the outstanding xTs that an OP block claims to include. */
+  /**
+   * Selects the pending committed xTs that an OP Stack block claims to include, so that the block
+   * is validated against them.
+   */
   static Delivery asNamed(ChainState.Known chain, L2Block block) {
     return of(chain, block, new HashSet<>(block.includedXts()), SKIPPED);
   }
 
-  /** Marks all xTs that an OP block covers as broken, because the block violates an xT rule. */
+  /**
+   * Handles an OP Stack block that executed xTs incorrectly: all pending committed xTs, up to the
+   * last bundle that the block mentions, count as permanently lost on this rollup.
+   */
   static Delivery failed(ChainState.Known chain, L2Block block, BlockValidity.Invalid fault) {
     var detail =
         "block %s is %s: %s".formatted(block.number(), fault.fault().label(), fault.detail());
     return of(chain, block, Set.of(), UntrustedText.clean(detail));
   }
 
-  /** Marks the rollup's outstanding xTs up to {@code last} as broken, after a timeout. */
+  /**
+   * Declares that the rollup will never execute its pending committed bundles up to {@code last},
+   * because it did not include them in time.
+   */
   static Delivery overdue(ChainState.Known chain, InstanceId last) {
     var broken = new ArrayList<BlockVerdict.Broken>();
     chain
@@ -131,7 +140,10 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
     return bundles;
   }
 
-  /** Lists the bundle instances that are no longer outstanding after the block. */
+  /**
+   * Lists the committed bundles that the rollup no longer has to include, because it has now
+   * included or abandoned them.
+   */
   Set<InstanceId> ended() {
     var ended = new TreeSet<>(held.keySet());
     broken.forEach(each -> ended.add(each.instance()));

@@ -41,7 +41,10 @@ final class LegResults {
     return read(block, top, Set.of(instance));
   }
 
-  /** Returns a block's leg results, omitting bundles unchanged since their candidate block. */
+  /**
+   * Returns the gas and logs of each leg in a block. Omits bundles whose receipts are the same as
+   * in the candidate block, whose verdict already reported them.
+   */
   static List<LegResult> ofBlock(ChainState.Known chain, L2Block block, Delivery delivery) {
     var rerun = new TreeSet<>(delivery.held().keySet());
     rerun.removeIf(instance ->
@@ -51,8 +54,9 @@ final class LegResults {
   }
 
   /**
-   * Returns true if the block's receipts start with the candidate block's. Ignores the candidate's
-   * last receipt, which belongs to no leg and may be displaced by a later bundle.
+   * Returns true if a block's receipts start with those of the candidate block that was voted on.
+   * Ignores the candidate's last receipt, for the mailbox's {@code end} call, because the block may
+   * have more bundles before that call.
    */
   private static boolean repeats(L2Block block, L2Block candidate) {
     var first = candidate.evidence().receipts();
@@ -86,7 +90,8 @@ final class LegResults {
         for (var xt : bundle.getValue().xts()) {
           var leg = xt.transactionsOn(block.chain());
           var end = begin + 1 + leg.size();
-          // Skip legs without receipts: the simulator's block check accepts such blocks.
+          // Skip a leg whose receipts are missing. This happens only in the test simulator, which
+          // accepts blocks without them.
           if (wanted.contains(bundle.getKey()) && end <= receipts.size()) {
             var own = results(leg, receipts.subList(begin, end), maxBytes);
             results.add(new LegResult(bundle.getKey(), xt.id(), own));
@@ -112,7 +117,8 @@ final class LegResults {
     for (var i = 0; i < leg.size(); i++) {
       var receipt = Receipt.decode(receipts.get(i + 1));
       var logs = left.takeFirst(receipt.logs());
-      // Clamp to 0: without a verifying client, nothing checks that cumulative gas increases.
+      // Avoid a negative gas figure: unless the block is re-executed, nothing checks that the
+      // cumulative gas in the sequencer's receipts increases.
       var gas = Math.max(0, receipt.cumulativeGasUsed() - gasBefore);
       var isCut = logs.size() < receipt.logs().size();
       results.add(new TransactionResult(Keccak256.hash(leg.get(i)), gas, logs, isCut));

@@ -30,7 +30,10 @@ public record RewindHistory(
    * @param maxXts loading stops once this many xTs are exceeded; the first block is always loaded
    */
   public record Query(BlockNumber base, int maxXts) {
-    /** Returns the query for a report. No rewind goes below the finalized block. */
+    /**
+     * Determines which stored blocks to load for a reported reorg: those above the common ancestor,
+     * or above the finalized block if that is higher.
+     */
     public static Query of(ChainState state, RewindReport report) {
       var common = report.common().number();
       return state

@@ -45,7 +45,10 @@ final class VerifyingClient implements AutoCloseable {
   private volatile Optional<String> failure = Optional.empty();
   private volatile boolean hasResponded;
 
-  /** The latest execution request. The validator awaits only one, and a rewind replaces it. */
+  /**
+   * The latest request to re-execute a block. It replaces any earlier request, as after a rewind,
+   * because the validator waits for only one block at a time.
+   */
   private final AtomicReference<ExecutionRequest> newest = new AtomicReference<>();
 
   VerifyingClient(ChainId chain, ExecutionClient client, StoredBlocks archive) {
@@ -132,7 +135,8 @@ final class VerifyingClient implements AutoCloseable {
    */
   private void backfillAncestors(L2Block block) {
     backfillAcceptedBelow(block.number());
-    // Also follow parent hashes: the client's head or this block may be on an abandoned fork.
+    // Sending ancestors by height is not enough if the execution client's head or this block is on
+    // an abandoned fork, so also find missing ancestors by parent hash.
     var missing = new ArrayDeque<Hash32>();
     var parent = archive.find(chain, block.parentHash());
     while (parent.isPresent()

@@ -84,7 +84,8 @@ public final class BlockArchive implements StoredBlocks {
                     ? new ChainHead(query.base(), row.hash(), Instant.EPOCH, MailboxRoots.EMPTY)
                     : row.verdict().head().with(MailboxRoots.EMPTY))
             .blockOptional(TIMEOUT);
-    // Load no xTs for a rewind report that drops no block: such reports are free to spam.
+    // Skip loading xTs if the sequencer's rewind report drops no block. Otherwise a sequencer could
+    // cause expensive queries by spamming such reports.
     if (isRepeated
         || base.filter(head ->
                 head.ref().equals(report.common())
@@ -110,7 +111,10 @@ public final class BlockArchive implements StoredBlocks {
     return new RewindHistory(false, base, placements, isComplete);
   }
 
-  /** Finds an accepted or dropped block, or an accepted candidate whose xT awaits inclusion. */
+  /**
+   * Finds a block by hash among the accepted blocks, the blocks dropped by a rewind, and the
+   * accepted candidate blocks whose xTs await inclusion.
+   */
   @Override
   public Optional<L2Block> find(ChainId chain, Hash32 hash) {
     var candidates =

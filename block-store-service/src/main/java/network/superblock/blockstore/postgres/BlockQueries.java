@@ -24,7 +24,10 @@ public interface BlockQueries extends Repository<BlockReport, Hash32> {
       """;
   String OF_CHAIN = REPORTS + "WHERE chain_id = :chain ";
 
-  /** Prefix of queries that look up one block per chain, which avoids an extra index. */
+  /**
+   * The start of an SQL query that searches each chain's blocks separately, so that no index across
+   * all chains is needed.
+   */
   String IN_EACH_CHAIN =
       "SELECT b.* FROM chain c, LATERAL (" + REPORTS + "WHERE chain_id = c.chain_id ";
 

@@ -11,7 +11,10 @@ import reactor.core.publisher.Mono;
 /** The statements that add, settle and delete accepted blocks. {@link BlockQueries} reads them. */
 interface BlockRepository extends Repository<BlockRow, Hash32> {
 
-  /** Adds an event for each block that the rows in {@code changed} settle. */
+  /**
+   * An SQL fragment that inserts an API event for each block covered by a change in settlement. The
+   * enclosing query must provide the affected rollup heads as {@code changed}.
+   */
   String EVENTS_OF_CHANGED =
       """
       INSERT INTO event (at, kind, chain_id, slot, number, hash, superblock)

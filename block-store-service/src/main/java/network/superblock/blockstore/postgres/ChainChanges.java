@@ -14,7 +14,10 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 
-/** The rows in which the rollups' current states differ from the stored ones. */
+/**
+ * The database rows to write or delete so that each rollup's stored validation state matches the
+ * state in memory.
+ */
 public final class ChainChanges {
 
   record InstanceKey(ChainId chainId, Slot slot, SequenceNumber sequence) {}

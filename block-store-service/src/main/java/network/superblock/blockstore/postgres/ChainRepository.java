@@ -26,7 +26,10 @@ interface ChainRepository extends Repository<ChainRow, ChainId> {
   @Query("SELECT message FROM unsent_verdict ORDER BY id")
   Flux<UnsentVerdictRow> unsentVerdicts();
 
-  /** Stores a batch's small rows, and replaces the previous batch's unsent verdicts. */
+  /**
+   * Saves a validation batch in one statement: updates the chain heads, deletes finished bundles
+   * and validated blocks from the pending tables, adds events, and replaces the verdict outbox.
+   */
   @Query(
       """
       WITH heads AS (
@@ -56,7 +59,10 @@ interface ChainRepository extends Repository<ChainRow, ChainId> {
       JsonRows verdicts,
       JsonRows events);
 
-  /** Adds the verdicts of the batch that did not fit into {@link #save}. */
+  /**
+   * Inserts more verdicts into the outbox table, when a batch is too large for one {@link #save}
+   * statement.
+   */
   @Query("INSERT INTO unsent_verdict (message) SELECT jsonb_array_elements_text(:verdicts)::bytea")
   Mono<Void> addVerdicts(JsonRows verdicts);
 

@@ -16,7 +16,10 @@ import reactor.core.publisher.Mono;
 /** The statements that prepare and carry out the rewinds of OP rollups. */
 interface RewindRepository extends Repository<PlacementRow, Long> {
 
-  /** The block that a rewind returns to. Has no verdict if it is the anchor or was pruned. */
+  /**
+   * The block that becomes a rollup's head after a rewind. Its verdict is null if it is the
+   * rollup's registered starting block or was pruned.
+   */
   record BaseRow(Hash32 hash, @Nullable Accepted verdict) {}
 
   record DroppedRow(L2Block message) {}
@@ -27,8 +30,9 @@ interface RewindRepository extends Repository<PlacementRow, Long> {
   Mono<Void> deleteByChainIdAndNumberLessThanEqual(ChainId chain, BlockNumber finalized);
 
   /**
-   * Moves the blocks above the base to {@code dropped_block}. Lowers the settled heads, so that
-   * existing superblocks do not settle the replacement blocks.
+   * Moves a rollup's reorged blocks, those above height {@code base}, to the table {@code
+   * dropped_block}. Also caps the recorded settled heights, so that the replacement blocks do not
+   * appear as already settled.
    */
   @Query(
       """
@@ -53,7 +57,10 @@ interface RewindRepository extends Repository<PlacementRow, Long> {
       """)
   Mono<BaseRow> base(ChainId chain, BlockNumber base);
 
-  /** Lists the placement rows above the base, in whole blocks, until a limit is exceeded. */
+  /**
+   * Lists the undo data of a rollup's blocks above height {@code base}. Stops after the block with
+   * which the total exceeds {@code maxXts} or {@code maxBytes}.
+   */
   @Query(
       """
       SELECT * FROM placement WHERE chain_id = :chain AND number > :base AND number <= (

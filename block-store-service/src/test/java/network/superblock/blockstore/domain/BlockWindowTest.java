@@ -69,7 +69,8 @@ class BlockWindowTest {
     store.sends(window.getLast()).thenNothing();
     store.when(new ChainInput.FoundValid(first.hash()));
 
-    // The sequencer's probe (Q10) has crossed the verdict, which then makes room for a new block.
+    // The sequencer's probe (Q10) has crossed the verdict, which then frees capacity for a new
+    // block.
     store.sends(first).thenNothing();
     send(1, 1);
 

@@ -27,7 +27,7 @@ import network.superblock.protocol.message.block.LegResult;
 import network.superblock.protocol.message.block.LegResult.TransactionResult;
 import org.junit.jupiter.api.Test;
 
-/** Checks the results that the judge puts into its verdicts. */
+/** Checks the results that the validator puts into its verdicts. */
 class LegResultsTest {
   private static final XtRequest X = xt(PEER, "x");
   private static final XtRequest Y = xt(PEER, "y1", "y2");

@@ -53,7 +53,7 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.LostBundle;
 import org.junit.jupiter.api.Test;
 
-/** The judge of an OP rollup, which cannot replace a block and whose op-node may drop some. */
+/** The validator of an OP rollup, which cannot replace a block and whose op-node may drop some. */
 class OpJudgeTest {
   private static final XtRequest X = xt(PEER, "x");
   private static final XtRequest Y = xt(PEER, "y");

@@ -35,7 +35,7 @@ class RollupAllowancesTest {
     assertThat(requests.isUsedUp(PEER, now)).isFalse();
   }
 
-  /** The sequencer asks for the next block at once, and after a second if no answer comes. */
+  /** The sequencer asks for the next block at once, and after a second if no response comes. */
   @Test
   void aRollupRestoresTwentyThousandSmallBlocksWithinTwoMinutes() {
     var block = Optional.of(blockOf(1_000));

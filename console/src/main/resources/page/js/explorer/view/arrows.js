@@ -57,7 +57,7 @@ function titleOf(message) {
 function content(message, index, contracts) {
   if (message.kind === 'minimum' || message.kind === 'missing' || message.data === '0x') return null;
   const pairs = message.kind === 'call' && !message.isPayload ? pairsOf(argumentsOf(message.data), contracts) : [];
-  if (message.kind === 'view') pairs.push(['request', bytes(message.asked)]);
+  if (message.kind === 'view') pairs.push(['request', bytes(message.callData)]);
   if (message.kind === 'message') pairs.push(['session', String(message.sessionId)]);
   return details(`message-${index}`, 'Data', facts([...pairs, ['data', bytes(message.data)]]));
 }

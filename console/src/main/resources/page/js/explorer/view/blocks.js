@@ -1,11 +1,11 @@
 // Shows the rollups' blocks and transactions. The block store has validated a block's header; the transactions come
 // from the rollup's own node, which is untrusted.
 
-import { ask, askRollup } from '../../ask.js';
+import { fetchJson, callRollup } from '../../http.js';
 import { el } from '../../dom.js';
 import { count } from '../../text.js';
 import { explainRevert } from '../errors.js';
-import { askRelayer } from '../find.js';
+import { findSponsoredTx } from '../find.js';
 import { pathOf, queryOf } from '../paths.js';
 import { argumentsOf, functionName } from '../signatures.js';
 import {
@@ -20,7 +20,7 @@ const COLUMNS = ['Block', 'Status', 'Transactions', 'xTs', 'Time'];
 const finality = (block) => badge(...FINALITY[block.finality]);
 const rowOf = (block) =>
   [blockLink(block.chainId, block.number), finality(block), count(block.transactions), count(block.includedXts.length), time(block.timestamp)];
-const pageOf = (path, query) => ask(path + queryOf({ limit: PAGE_SIZE, cursor: query.get('cursor') }));
+const pageOf = (path, query) => fetchJson(path + queryOf({ limit: PAGE_SIZE, cursor: query.get('cursor') }));
 
 /** Parses a JSON-RPC quantity; returns null if it is malformed. */
 const quantity = (hex) => (/^0x[0-9a-f]{1,64}$/i.test(hex) ? BigInt(hex) : null);
@@ -45,7 +45,7 @@ export async function blocks({ query }, chain) {
 }
 
 export async function block({ network, query }, chain, name) {
-  const found = await ask(`/api/v1/chains/${chain}/blocks/${name}`);
+  const found = await fetchJson(`/api/v1/chains/${chain}/blocks/${name}`);
   const sections = [
     title(`Block ${count(found.number)}`, found.hash, finality(found), ownExplorer(network, chain, 'block', found.number)),
     panel('overview', null, facts([
@@ -65,7 +65,7 @@ export async function block({ network, query }, chain, name) {
 }
 
 async function transactionsOf(found, chain, query) {
-  const response = await askRollup(chain, 'eth_getBlockByHash', found.hash, false).catch(() => null);
+  const response = await callRollup(chain, 'eth_getBlockByHash', found.hash, false).catch(() => null);
   if (!Array.isArray(response?.transactions)) return hint('The rollup’s node does not tell this block’s transactions.');
   return paged(query, 'transactions', response.transactions, (hashes) =>
     el('ul', { class: 'hashes' }, hashes.map((hash) => el('li', {}, link(pathOf('tx', chain, hash), mono(String(hash)))))));
@@ -73,12 +73,12 @@ async function transactionsOf(found, chain, query) {
 
 export async function transaction({ network, query }, chain, hash) {
   const [sent, receipt, xts] = await Promise.all([
-    askRollup(chain, 'eth_getTransactionByHash', hash),
-    askRollup(chain, 'eth_getTransactionReceipt', hash),
-    ask(`/api/v1/xts?hash=${hash}`).then((page) => page.items, () => []),
+    callRollup(chain, 'eth_getTransactionByHash', hash),
+    callRollup(chain, 'eth_getTransactionReceipt', hash),
+    fetchJson(`/api/v1/xts?hash=${hash}`).then((page) => page.items, () => []),
   ]);
   const committed = xts.filter((xt) => wasCommitted(xt.status));
-  const relayed = committed.length > 0 ? null : await askRelayer(network, hash).then(
+  const relayed = committed.length > 0 ? null : await findSponsoredTx(network, hash).then(
     (known) => (String(known?.chainId) === chain ? relayerPanel(known) : null),
     (failure) => notice(`The relayer may know more, but the request failed: ${failure.message}`));
   if (!sent) {

@@ -1,6 +1,6 @@
 // Shows what an xT did, in plain words.
 
-import { askRollup } from '../../ask.js';
+import { callRollup } from '../../http.js';
 import { el } from '../../dom.js';
 import { count } from '../../text.js';
 import { pathOf } from '../paths.js';
@@ -14,7 +14,7 @@ const responses = new Map();
 /** Calls a rollup's JSON-RPC, and caches every non-null result. */
 async function rpc(...request) {
   const key = JSON.stringify(request);
-  if (!responses.has(key)) responses.set(key, askRollup(...request).catch(() => null));
+  if (!responses.has(key)) responses.set(key, callRollup(...request).catch(() => null));
   const response = await responses.get(key);
   if (response === null) responses.delete(key);
   return response;

@@ -1,6 +1,6 @@
 // Shows the superblocks, and what each of them settles.
 
-import { ask } from '../../ask.js';
+import { fetchJson } from '../../http.js';
 import { WORDS } from '../../state/superblocks.js';
 import { count } from '../../text.js';
 import { pathOf, queryOf } from '../paths.js';
@@ -13,7 +13,7 @@ const TONES = { QUEUED: 'wait', SENT: 'wait', INCLUDED: 'good', FINALIZED: 'good
 const statusBadge = ({ status }) => badge(WORDS[status][0].toUpperCase() + WORDS[status].slice(1), TONES[status] ?? 'bad');
 
 export async function superblocks({ query }) {
-  const page = await ask(`/api/v1/superblocks${queryOf({ limit: PAGE_SIZE, cursor: query.get('cursor') })}`);
+  const page = await fetchJson(`/api/v1/superblocks${queryOf({ limit: PAGE_SIZE, cursor: query.get('cursor') })}`);
   // Link by hash, because superblock numbers are reused after a rollback.
   const rows = page.items.map((each) => [
     link(pathOf('superblock', each.hash), `#${count(each.number)}`),
@@ -25,7 +25,7 @@ export async function superblocks({ query }) {
 }
 
 export async function superblock({ query }, name) {
-  const found = await ask(`/api/v1/superblocks/${name}`);
+  const found = await fetchJson(`/api/v1/superblocks/${name}`);
   const rowOf = ({ chainId, number, hash }) => {
     const path = pathOf('block', chainId, hash);
     return [link(pathOf('blocks', chainId), `Rollup ${chainId}`), link(path, `Block ${count(number)}`), hashLink(path, hash)];

@@ -1,10 +1,10 @@
 // Shows one xT, and polls it until its status can no longer change.
 
-import { ask } from '../../ask.js';
+import { fetchJson } from '../../http.js';
 import { el, hidden } from '../../dom.js';
 import { progressOf } from '../../state/xts.js';
 import { clockTime, count, plural, reasonText, short } from '../../text.js';
-import { PLACES, STEP_NAMES } from '../../view/xts.js';
+import { STEP_STATES, STEP_NAMES } from '../../view/xts.js';
 import { explainReason, explainRevert, isBareRevert, servedCalls } from '../errors.js';
 import { messagesOf } from '../messages.js';
 import { pathOf } from '../paths.js';
@@ -41,9 +41,9 @@ export async function xt({ network }, id) {
   let report = null;
   let summary = null;
   const load = async () => {
-    const next = await ask(`/api/v1/xts/${id}`);
+    const next = await fetchJson(`/api/v1/xts/${id}`);
     if (JSON.stringify(next) !== JSON.stringify(report)) {
-      const legs = await ask(`/api/v1/xts/${id}/calls`);
+      const legs = await fetchJson(`/api/v1/xts/${id}/calls`);
       const words = withoutResults(next);
       // Render early: the summary queries the rollups, and a slow rollup must not delay the whole page.
       if (!words) show(draw(network, next, legs, summary ?? shortSummary('This xT has committed.')));
@@ -84,8 +84,9 @@ function draw(network, report, legs, summary) {
 function overview(report, legs, progress) {
   const sponsoredTx = sponsoredTxOf(report, legs.flatMap(({ calls }) => calls));
   const role = report.users ? 'Relayed by' : 'Signed by';
-  const steps = progress.steps.map(({ name, place }) =>
-    el('li', { class: 'step', 'data-place': place }, el('span', { class: 'step-name' }, STEP_NAMES[name]), hidden(PLACES[place])));
+  const steps = progress.steps.map(({ name, stepState }) =>
+    el('li', { class: 'step', 'data-progress': stepState },
+      el('span', { class: 'step-name' }, STEP_NAMES[name]), hidden(STEP_STATES[stepState])));
   const others = report.bundles.find((each) => each.slot === report.slot && each.sequence === report.sequence)?.ranWith;
   return panel('overview', null,
     el('ol', { class: 'steps', 'aria-label': 'Progress' }, steps),
@@ -128,7 +129,8 @@ function failure(report, legs) {
     ]),
     missingMessage(reason?.missingMessage, legs),
     canBeSentAgain(report, Date.now())
-      ? hint('Anybody who has its signed transactions can send it again until its deadline, unless a signer cancels it.')
+      ? hint(
+        'Anybody who has its signed transactions can send it again until its deadline, unless a signer cancels it.')
       : null);
 }
 
@@ -173,10 +175,11 @@ function results(network, report, legs) {
     const block = report.blocks?.find(onChain);
     const receipts = report.results?.find(onChain)?.transactions ?? [];
     const isBroken = report.status === 'BROKEN' && report.reason.chains.includes(leg.chainId);
-    const place = block ? ['In block ', blockLink(leg.chainId, block.number)] : 'Not in a block yet';
+    const inclusion = block ? ['In block ', blockLink(leg.chainId, block.number)] : 'Not in a block yet';
     return el('section', { class: 'panel leg' },
       el('div', { class: 'panel-head' },
-        el('h3', {}, `Leg on rollup ${leg.chainId}`), isBroken ? badge('Lost', 'bad') : el('p', { class: 'quiet' }, place)),
+        el('h3', {}, `Leg on rollup ${leg.chainId}`),
+          isBroken ? badge('Lost', 'bad') : el('p', { class: 'quiet' }, inclusion)),
       leg.calls.map((call) => legCall(network, leg, call, receipts[call.index], block)));
   }));
 }

@@ -1,6 +1,6 @@
 // Lists all xTs, or those of an address.
 
-import { ask } from '../../ask.js';
+import { fetchJson } from '../../http.js';
 import { el } from '../../dom.js';
 import { queryOf } from '../paths.js';
 import {
@@ -42,7 +42,8 @@ export async function address({ network, query }, account) {
 }
 
 const pageOf = (query, filter) =>
-  ask(`/api/v1/xts${queryOf({ ...filter, limit: PAGE_SIZE, status: query.get('status'), cursor: query.get('cursor') })}`);
+  fetchJson('/api/v1/xts'
+    + queryOf({ ...filter, limit: PAGE_SIZE, status: query.get('status'), cursor: query.get('cursor') }));
 
 /** Links to an xT's users if it has any, because the signer of an order's xT is only the relayer. */
 function senders(xt) {

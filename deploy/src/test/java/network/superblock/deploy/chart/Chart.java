@@ -22,7 +22,7 @@ final class Chart {
   static final Path PRODUCTION = DIRECTORY.resolve("examples/production.yaml");
   static final Path FEATURES = DIRECTORY.resolve("examples/cluster-features.yaml");
 
-  /** The copy of the chart has this annotation in place of {@code helm.sh/hook}. */
+  /** The copy of the chart has this annotation instead of {@code helm.sh/hook}. */
   static final String HOOK = "hook";
 
   static final String RELEASE = "one";
@@ -113,7 +113,7 @@ final class Chart {
 
   /**
    * This binding of Helm does not print hooks, so the copy has them as plain manifests. It would
-   * also send a lookup to the developer's cluster, so the value {@code global} is the answer.
+   * also send a lookup to the developer's cluster, so the value {@code global} is the response.
    */
   private static Path testableCopy() {
     try {

@@ -23,7 +23,8 @@ public final class ApiJson {
       JsonMapper.builder()
           .addModule(new ProtocolJson())
           .annotationIntrospector(new RequiredFields())
-          // RequiredFields already checks primitives, and exempts those marked @JsonIgnore.
+          // Disable Jackson's null check for primitives. RequiredFields does the same check, but
+          // exempts fields marked @JsonIgnore.
           .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .build();
 

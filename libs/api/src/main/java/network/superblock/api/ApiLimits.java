@@ -14,13 +14,16 @@ public final class ApiLimits {
   /** Timeout of the queue's own simulations. */
   public static final Duration SIMULATION = Duration.ofSeconds(10);
 
-  /** Timeout multiplier for users' simulations, which are interleaved with each other. */
+  /**
+   * Simulations that users request get this multiple of the normal timeout, because several of them
+   * run interleaved.
+   */
   public static final int USER_TIME_FACTOR = 2;
 
   /** The longest that the queue may take to prepare or simulate an xT, including queueing time. */
   private static final Duration PREPARATION = SIMULATION.multipliedBy(USER_TIME_FACTOR);
 
-  /** Time allowed for a service's own work, on top of its downstream call. */
+  /** The margin by which a caller's timeout exceeds that of the service that it calls. */
   private static final Duration MARGIN = Duration.ofSeconds(5);
 
   /** How long the relayer waits for the queue to prepare an xT before a retryable error. */
@@ -36,8 +39,8 @@ public final class ApiLimits {
   public static final int STATUSES = 50;
 
   /**
-   * The minimum remaining validity of an order that the relayer accepts. An order that expires
-   * during execution would cost its user the reputation staked on it.
+   * The relayer rejects an order whose deadline is closer than this, because an order that expires
+   * during execution would lower its user's reputation.
    */
   public static final Duration MIN_ORDER_LIFETIME = Duration.ofSeconds(15);
 

@@ -95,7 +95,9 @@ final class AbiValues {
     return new String(bytes().toArray(), UTF_8);
   }
 
-  /** Follows the offset of an array, or of a struct that has a dynamic member. */
+  /**
+   * Returns a reader for the next ABI value, an array or dynamic struct, by following its offset.
+   */
   AbiValues nested() {
     return from(number());
   }

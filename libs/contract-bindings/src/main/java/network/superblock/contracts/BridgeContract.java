@@ -92,12 +92,18 @@ public final class BridgeContract {
     return TOKEN_BRIDGE.query(AbiValues::integer, "locked", peer, token);
   }
 
-  /** Donates tokens to cover unbacked wrappers on a peer rollup. Requires an allowance. */
+  /**
+   * Encodes a donation of tokens to the bridge, to back wrapped tokens on a peer rollup for which
+   * nothing is locked. Requires an allowance.
+   */
   public static Bytes fill(ChainId peer, Address token, BigInteger amount) {
     return TOKEN_BRIDGE.call("fill", peer, token, amount);
   }
 
-  /** Lowers a limit at once, or raises it after two days. Only the mailbox's admin may call it. */
+  /**
+   * Encodes a change of the bridge's hourly limit for a token. A decrease applies at once, and an
+   * increase after two days. Only the mailbox's admin may send it.
+   */
   public static Bytes setHourlyLimit(ChainId peer, Address token, BigInteger limit) {
     return TOKEN_BRIDGE.call("setHourlyLimit", peer, token, limit);
   }
@@ -115,8 +121,8 @@ public final class BridgeContract {
   }
 
   /**
-   * Returns the two calls that the source rollup's bridge makes on its first ether transfer. Only
-   * that bridge's proxy may make them.
+   * Encodes the two calls that a bridge receives when a rollup first sends it ether: one deploys
+   * the wrapped token, and one mints it. Only the sending bridge's local proxy may make them.
    */
   public static List<Bytes> firstEtherFrom(ChainId home, Wei amount, Address to) {
     var packed = "%016x%042x%064x".formatted(home.value(), 0, amount.amount());

@@ -62,22 +62,27 @@ public final class CallRouterContract {
 
   /** Encodes a call that runs the requested views and sends their results to {@code home}. */
   public static Bytes runViews(ChainId home, List<ViewRequest> requests) {
-    return CALL_ROUTER.call("answer", home, requests.stream().map(ViewRequest::encoded).toList());
+    return CALL_ROUTER.call("runViews", home, requests.stream().map(ViewRequest::encoded).toList());
   }
 
   /** Encodes a call that reads and caches remote view results for the following transactions. */
   public static Bytes readViewResults(List<ViewRequest> requests) {
-    return CALL_ROUTER.call("take", requests.stream().map(ViewRequest::encoded).toList());
+    return CALL_ROUTER.call(
+        "readViewResults", requests.stream().map(ViewRequest::encoded).toList());
   }
 
   /** Returns true if the input is a router call that runs remote views or reads their results. */
   public static boolean fetchesViews(Bytes input) {
-    return CALL_ROUTER.isCallOf("answer", input) || CALL_ROUTER.isCallOf("take", input);
+    return CALL_ROUTER.isCallOf("runViews", input)
+        || CALL_ROUTER.isCallOf("readViewResults", input);
   }
 
-  /** Returns the gas headroom that a router call needs, as each view is given a fixed amount. */
+  /**
+   * Returns how far a router transaction's gas limit must exceed its gas use. Running views for
+   * another rollup needs this headroom, because each view must be offered a fixed amount of gas.
+   */
   public static long gasHeadroomOf(Bytes input) {
-    return CALL_ROUTER.isCallOf("answer", input) ? 310_000 : 0;
+    return CALL_ROUTER.isCallOf("runViews", input) ? 310_000 : 0;
   }
 
   /**

@@ -106,10 +106,12 @@ public final class MailboxContract {
     return MAILBOX.call("begin", block.value(), xt.hash(), ascending, messages);
   }
 
-  /** Returns the input of an earlier {@link #begin} with another block's number. */
+  /**
+   * Rewrites the calldata that opens the mailbox for an xT, so that it is valid in another block.
+   */
   public static Bytes beginAgain(BlockNumber block, Bytes input) {
     var patched = ByteBuffer.wrap(input.toArray());
-    // The block number is the first word after the selector.
+    // The block number is the call's first argument, right after the four-byte selector.
     patched.putLong(4 + 32 - Long.BYTES, block.value());
     return Bytes.of(patched.array());
   }

@@ -32,9 +32,9 @@ public record MailboxView(ChainId chain, Address mailbox) {
   private static final int WRITTEN_BEFORE = 6;
 
   /**
-   * A read of a missing message.
+   * A leg's attempt to read a mailbox message that has not been delivered.
    *
-   * @param writesBefore the messages written before it, although the revert undid them
+   * @param writesBefore the messages that the transaction had written before the read reverted it
    */
   public record MissingRead(MailboxHeader header, List<MailboxMessage> writesBefore) {
     public MissingRead {
@@ -51,9 +51,9 @@ public record MailboxView(ChainId chain, Address mailbox) {
   }
 
   /**
-   * Reads the data of a {@code MessageNotFound}; empty for all other data. Never throws. A contract
-   * may forge such data, which is harmless: a leg commits only if its receipts hold every message
-   * that was sent for it.
+   * Decodes the mailbox's {@code MessageNotFound} error; empty for other revert data. Never throws.
+   * A contract may forge the error and the writes that it lists. That is harmless, because a leg
+   * commits only if its receipts show every message that was sent on its behalf.
    */
   public Optional<MissingRead> missingReadIn(Bytes revertData) {
     if (!(Revert.of(revertData) instanceof Revert.MessageNotFound(var header))) {

@@ -34,7 +34,7 @@ public final class OpStackContracts {
       Address batchInbox,
       Address portal) {
 
-    /** Encodes {@code initialize}, for a rollup without bridges and dispute games. */
+    /** Encodes {@code SystemConfig.initialize}, for a rollup without bridges and dispute games. */
     public Bytes initialize() {
       var none = Address.ZERO;
       return call(
@@ -59,7 +59,9 @@ public final class OpStackContracts {
     return Abi.encode(WEEK, WEEK / 2);
   }
 
-  /** Encodes the portal's {@code initialize}. Without dispute games it allows no withdrawal. */
+  /**
+   * Encodes {@code OptimismPortal2.initialize}, without dispute games and so without withdrawals.
+   */
   public static Bytes initializePortal(Address systemConfig) {
     return call(
         "initialize(address,address,address,uint32)", Address.ZERO, systemConfig, Address.ZERO, 0L);

@@ -16,12 +16,12 @@ public final class PingPongContract {
     return PING_PONG.creation(mailbox);
   }
 
-  /** Writes PING to the peer, then reads its PONG. */
+  /** Encodes the demo call that writes a PING message to another rollup, then reads its PONG. */
   public static ContractCall<Bytes> ping(ChainId chain, Address peer, Hash32 session, Bytes data) {
     return PING_PONG.query(AbiValues::bytes, "ping", chain, peer, session, data);
   }
 
-  /** Reads the peer's PING, then writes PONG. */
+  /** Encodes the demo call that reads another rollup's PING message, then writes a PONG. */
   public static ContractCall<Bytes> pong(ChainId chain, Address peer, Hash32 session, Bytes data) {
     return PING_PONG.query(AbiValues::bytes, "pong", chain, peer, session, data);
   }

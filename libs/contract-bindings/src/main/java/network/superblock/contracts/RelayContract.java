@@ -19,23 +19,23 @@ public final class RelayContract {
     return RELAY.creation(mailbox);
   }
 
-  /** Encodes the leader's call, which writes messages 1, 3, 5 and so on, and reads the others. */
+  /** Encodes the demo call that starts an exchange of messages, alternately writing and reading. */
   public static Bytes lead(ChainId chain, Address peer, Hash32 session, int hops, Bytes data) {
     return RELAY.call("relay", chain, peer, session, (long) hops, true, data);
   }
 
-  /** Encodes the follower's call, which reads messages 1, 3, 5 and so on, and writes the others. */
+  /** Encodes the demo call that joins an exchange of messages, alternately reading and writing. */
   public static Bytes follow(ChainId chain, Address peer, Hash32 session, int hops) {
     return RELAY.call("relay", chain, peer, session, (long) hops, false, Bytes.EMPTY);
   }
 
-  /** Writes one message for each label, in order; nobody needs to read them. */
+  /** Encodes a demo call that writes one mailbox message per label, and awaits no response. */
   public static Bytes send(
       ChainId chain, Address peer, Hash32 session, List<Bytes> labels, Bytes data) {
     return RELAY.call("send", chain, peer, session, labels, data);
   }
 
-  /** Reads one message for each label, in this order. */
+  /** Encodes a demo call that reads one mailbox message per label, in the given order. */
   public static Bytes receiveAll(ChainId chain, Address peer, Hash32 session, List<Bytes> labels) {
     return RELAY.call("receiveAll", chain, peer, session, labels);
   }

@@ -101,8 +101,8 @@ public sealed interface Revert {
   }
 
   /**
-   * Decodes the header of a missing message. With an impossible chain id the revert stays an
-   * ordinary error, because no message could help.
+   * Decodes which message the mailbox's {@code MessageNotFound} error asks for. If it names an
+   * invalid chain id, no rollup could send that message, so it is treated as an ordinary revert.
    */
   private static Revert notFound(Bytes arguments, Custom otherwise) {
     var v = new AbiValues(arguments);

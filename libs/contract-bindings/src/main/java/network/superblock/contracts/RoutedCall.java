@@ -68,14 +68,16 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
     return selector.equals(TOKEN_BRIDGE.selector("createWrapper"));
   }
 
-  /** Returns the call that Route makes for this input, or this call if the input is malformed. */
+  /**
+   * Decodes which app the Route contract will call. Returns this call unchanged for other input.
+   */
   private RoutedCall unwrapRoute(Bytes input) {
     if (!ContractArtifact.ROUTE.isCallOf("run", input)) {
       return this;
     }
     try {
       var values = new AbiValues(input.slice(Abi.SELECTOR_SIZE, input.size())).nested();
-      // Skip the three fields before the target: token, amount and input reserve.
+      // Skip the ABI fields before the target contract's address: token, amount and input reserve.
       for (var skipped = 0; skipped < 3; skipped++) {
         var _ = values.word();
       }

@@ -31,7 +31,7 @@ public final class SettlementContract {
   /** The contract stores these fields of each superblock. */
   public record StoredFields(Hash32 hash, Hash32 blocksRoot, Slot slot) {}
 
-  /** The topics of the events that {@link #event} decodes, without the many per-rollup events. */
+  /** The log topics for published superblocks, rollbacks and changes of the publisher. */
   public static final List<Hash32> SUPERBLOCK_TOPICS =
       List.of(
           SETTLEMENT.topic("SuperblockPublished"),

@@ -23,10 +23,11 @@ public final class TokenContract {
   }
 
   /**
-   * Sets the token's contract on another rollup. Both limits are in the token's smallest unit.
+   * Encodes a call that links a cross-chain token to its peer contract on another rollup. Both
+   * limits are in the token's smallest unit.
    *
    * @param mintLimit the most that the peer may mint here, beyond what was sent to it
-   * @param hourlyLimit the net amount that may come from it at once, and again in each hour
+   * @param hourlyLimit the net amount that may come from the peer at once, and again in each hour
    */
   public static Bytes setPeer(
       ChainId chain, Address token, BigInteger mintLimit, BigInteger hourlyLimit) {

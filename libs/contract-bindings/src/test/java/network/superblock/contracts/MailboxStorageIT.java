@@ -90,7 +90,7 @@ class MailboxStorageIT {
             tuple("_delivered", 0, 28),
             tuple("inboxRoot", 1, 0),
             tuple("outboxRoot", 2, 0),
-            tuple("_folded", 3, 0),
+            tuple("_fingerprints", 3, 0),
             tuple("_inbox", 4, 0),
             tuple("admin", 36, 0),
             tuple("resets", 37, 0),

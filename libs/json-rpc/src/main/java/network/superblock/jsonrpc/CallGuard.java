@@ -24,7 +24,7 @@ public interface CallGuard {
     IDEMPOTENT,
     /** The call must not be repeated. If no response comes, it may still have run. */
     ONCE,
-    /** A user chose the method and its parameters, so a failure says little about the node. */
+    /** A user's forwarded RPC request. Its failure need not mean that the node is unhealthy. */
     FORWARDED
   }
 

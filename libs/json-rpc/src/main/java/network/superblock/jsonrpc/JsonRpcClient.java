@@ -219,7 +219,7 @@ public final class JsonRpcClient {
     if (!source.request(SMALL_FORWARDED)) {
       return body(method, response);
     }
-    // This wait is bounded, because each holder of the semaphore has a call timeout.
+    // Wait until no other large response is being read. Each read has a timeout, so the wait ends.
     largeForwarded.acquireUninterruptibly();
     try {
       var limit = Math.min(maxResponse, LARGEST_FORWARDED);

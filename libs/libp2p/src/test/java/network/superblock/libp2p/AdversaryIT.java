@@ -214,7 +214,9 @@ class AdversaryIT {
     stream.write(Unpooled.wrappedBuffer(new byte[size]));
   }
 
-  /** Returns when the host has read what the deed has sent: the answer to a ping comes after it. */
+  /**
+   * Returns when the host has read what the deed has sent: the response to a ping comes after it.
+   */
   private void awaitArrival(Deed deed) {
     eventually("done", deed.opened()::isDone);
     ping.ping(host.peerId()).toCompletableFuture().join();
@@ -275,7 +277,7 @@ class AdversaryIT {
     }
   }
 
-  /** Takes bytes and never makes room for more. */
+  /** Takes bytes and never frees capacity for more. */
   private record BlackHole(YamuxStream stream) implements StreamListener {
 
     @Override

@@ -16,13 +16,13 @@ final class ReadPermissions {
   static Set<Role> readersOf(Topic topic) {
     return switch (topic) {
       case SLOT -> Set.of(Role.values());
-      // A sequencer that restarts reads its own votes and blocks again.
+      // Sequencers may read the vote and block topics, to recover what they sent before a restart.
       case VOTE -> Set.of(SLOT_SERVICE, SEQUENCER);
       case BLOCK -> Set.of(BLOCK_STORE_SERVICE, SEQUENCER);
       case BLOCK_VERDICT -> Set.of(SLOT_SERVICE, XT_QUEUE_SERVICE, SEQUENCER);
       case HEARTBEAT, XT -> Set.of(SLOT_SERVICE);
       case SUPERBLOCK -> Set.of(SLOT_SERVICE, XT_QUEUE_SERVICE, BLOCK_STORE_SERVICE, P2P_GATEWAY);
-      // A sequencer reads its own preconfirmations again.
+      // Sequencers may read this topic, to learn which preconfirmations they have already sent.
       case PRECONF_COMMITMENT -> Set.of(P2P_GATEWAY, SEQUENCER);
       case PRECONF_TXLIST -> Set.of(P2P_GATEWAY);
     };

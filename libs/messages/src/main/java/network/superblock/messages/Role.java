@@ -24,7 +24,9 @@ public enum Role {
     this.wireName = wireName;
   }
 
-  /** Returns the name in sender ids, which is part of the wire format. */
+  /**
+   * Returns the role's name as Kafka records carry it in their sender id, so it must not change.
+   */
   public String wireName() {
     return wireName;
   }

@@ -52,7 +52,8 @@ public record TopicLayout(
     var configs = configs(topic.maxMessageBytes(), retention, "delete");
     configs.put("unclean.leader.election.enable", "false");
     if (topic == Topic.SLOT) {
-      // Retain by size: time-based retention would delete the last slot during a long outage.
+      // Limit the slot topic by size, not by age. During a long outage, an age limit would delete
+      // the latest slot's records, from which the publisher recovers its state.
       configs.put("retention.ms", "-1");
       configs.put("retention.bytes", Long.toString(slotRetentionBytes));
     } else {

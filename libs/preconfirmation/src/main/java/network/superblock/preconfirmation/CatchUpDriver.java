@@ -45,7 +45,10 @@ final class CatchUpDriver {
   private final AtomicBoolean isHeadEventQueued = new AtomicBoolean();
   private volatile HeadSyncStatus status = new HeadSyncStatus.Idle();
 
-  /** Runs on {@code thread}. Calls {@code afterPage} after importing each page of commitments. */
+  /**
+   * Creates a driver that fetches missed preconfirmations on {@code thread}, and calls {@code
+   * afterPage} after importing each page of them.
+   */
   CatchUpDriver(
       SdkConfig config,
       PreconfirmationStorage storage,
@@ -68,7 +71,7 @@ final class CatchUpDriver {
     return status;
   }
 
-  /** Starts or restarts catch-up. */
+  /** Starts or restarts fetching missed preconfirmations from peers. */
   void executionSynced() {
     post(() -> new CatchUpEvent.ExecutionSynced(local()));
   }
@@ -113,7 +116,7 @@ final class CatchUpDriver {
         now.add(peer.id());
       }
     }
-    // Update the peer list first, since catch-up may fetch from a peer right after PeerJoined.
+    // Update the peer list before announcing new peers, because the sync may use them at once.
     var before = present;
     present = now;
     for (var peer : now) {
@@ -200,7 +203,8 @@ final class CatchUpDriver {
   private Supplier<CatchUpEvent> requestPage(PeerId peer, UInt256 start) {
     try {
       var size = config.maxCommitmentsPerPage();
-      // Start high enough that the page reaches above our head, or it would bring no new block.
+      // Raise the first requested block until the page extends beyond our own head. Otherwise the
+      // response could contain only blocks that we already have.
       var first = start.max(storage.confirmedNumber().next()).max(local().next().minus(size - 1));
       var page = requests.commitments(peer, new CommitmentsRequest(first, size)).join();
       var hasNewBlocks = validator.importPage(peer, page);

@@ -88,8 +88,8 @@ final class CommitmentImporter {
   }
 
   /**
-   * Validates an already stored commitment. A valid duplicate is still forwarded, because the first
-   * copy may have had a malleated signature.
+   * Decides whether to gossip a preconfirmation that is already stored. A valid duplicate is
+   * forwarded, because the first copy may have been held back for its malleated signature.
    */
   private ValidationOutcome known(SignerRecovery.Signed recovered, KnownCommitment known) {
     var maySend = !recovered.malleated() && validate(known).equals(ValidationOutcome.valid());
@@ -106,7 +106,8 @@ final class CommitmentImporter {
     }
     var known = KnownCommitment.of(recovered.signer(), recovered.canonical());
     var outcome = validate(known);
-    // The slot is over, so the sender will not retry. Keep the commitment pending for its children.
+    // This preconfirmation cannot be validated yet, and its sender will not retry after the slot
+    // has ended. Buffer it, because later preconfirmations need it as their parent.
     if (outcome.status() == Status.PENDING && isSlotOver(known.preconfirmation())) {
       list.ifPresent(it -> txList(it, Origin.LOCAL));
       addPending(known, outcome.reason(), Optional.empty());
@@ -146,7 +147,7 @@ final class CommitmentImporter {
     };
   }
 
-  /** Stores the confirmed tip and prunes the blocks below it. */
+  /** Stores the last block confirmed on L1, and deletes the preconfirmations of earlier blocks. */
   void confirm(ConfirmedTip tip) {
     storage.setConfirmedTip(tip);
     isPruned = false;
@@ -201,8 +202,8 @@ final class CommitmentImporter {
   }
 
   /**
-   * Retries the next page of commitments that wait for the signer schedule. Paging prevents
-   * commitments whose signer is still unknown from starving the others.
+   * Revalidates the next batch of preconfirmations that wait for the signer schedule. Each call
+   * moves on to another batch, so that entries that must keep waiting do not starve the others.
    */
   private void retrySchedule() {
     var some = storage.pendingSchedule(skipped, RETRY_BATCH_SIZE);
@@ -263,7 +264,10 @@ final class CommitmentImporter {
     events.publish(new SdkEvent.CommitmentPending(known, reason));
   }
 
-  /** Imports a commitment's pending descendants. Housekeeping resumes after a storage failure. */
+  /**
+   * Imports the buffered preconfirmations that were waiting for this parent, recursively. If the
+   * storage fails, a periodic task imports the remaining ones later.
+   */
   private void importDescendants(Hash32 parent) {
     var parents = new ArrayDeque<Hash32>();
     parents.add(parent);

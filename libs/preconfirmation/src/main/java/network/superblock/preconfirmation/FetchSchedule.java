@@ -42,7 +42,9 @@ final class FetchSchedule {
    */
   private record FetchAttempt(Hash32 hash, long number, int count, Instant next, boolean running) {}
 
-  /** A request to make now. {@code attempt} counts from 0 and selects the peer. */
+  /**
+   * A missing transaction list to request now. {@code attempt}, from 0, selects the peer to ask.
+   */
   record DueList(Hash32 hash, int attempt) {}
 
   FetchSchedule(SdkConfig.Timeouts timeouts) {
@@ -59,7 +61,8 @@ final class FetchSchedule {
     List.copyOf(attempts.keySet()).stream()
         .filter(hash -> !current.contains(hash))
         .forEach(this::found);
-    // Skip the delay after an overflow: the backlog is too old to still arrive by gossip.
+    // If more transaction lists were missing than could be tracked, request the remaining ones at
+    // once: they are too old to still arrive by gossip.
     var next = wasFull ? now : now.plus(timeout);
     for (var hash : missing) {
       if (!attempts.containsKey(hash)) {

@@ -62,7 +62,7 @@ public final class P2pNode implements AutoCloseable {
     try {
       var node = new P2pNode(Libp2pHost.start(config, identity, clock), clock, metrics, banned);
       metrics.watch(SdkMetrics.PEERS, () -> node.host.peers().size());
-      // The counter starts at zero, so that the first ban shows as an increase.
+      // Register the metric for peer bans at zero, so that the first ban shows as an increase.
       metrics.meters().counter(SdkMetrics.BANS);
       var _ =
           node.timer.scheduleWithFixedDelay(

@@ -329,8 +329,8 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   /**
-   * Runs the importer's housekeeping, and fetches missing transaction lists. An idle node skips
-   * most ticks to avoid storage queries.
+   * Periodically prunes old data, retries pending preconfirmations and fetches missing transaction
+   * lists. An idle node skips most runs to avoid storage queries.
    */
   private void tick() {
     var isQuiet = catchUp.status() instanceof HeadSyncStatus.Live && txLists.isIdle();

@@ -94,8 +94,8 @@ final class WriterThread implements AutoCloseable {
   }
 
   /**
-   * Stops taking work, and reports the error. An error may leave work half done, so the node must
-   * be replaced.
+   * Stops accepting tasks after a fatal error, and reports it. A task may be half done, so the
+   * caller must close the preconfirmation node and start a new one.
    */
   private void breakWith(Error error) {
     log.error("the worker ended abnormally", error);

@@ -8,7 +8,7 @@ import network.superblock.preconfirmation.api.SdkEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A commitment that is judged before its parent waits, and is then never forwarded. */
+/** A commitment that is validated before its parent waits, and is then never forwarded. */
 @Timeout(120)
 class GossipOrderTest {
 

@@ -44,7 +44,7 @@ import network.superblock.preconfirmation.validation.ValidationReason;
 
 /**
  * What happens to a node, always the same: it publishes, hears gossip, catches up, follows a
- * reorganisation and its end, and prunes, on a storage that may fail. Whoever gets no answer asks
+ * reorganisation and its end, and prunes, on a storage that may fail. Whoever gets no response asks
  * again: a user at once, peers when the node catches up.
  */
 public final class History {

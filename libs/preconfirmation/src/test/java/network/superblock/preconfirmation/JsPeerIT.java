@@ -59,7 +59,7 @@ class JsPeerIT {
             Map.of(
                 "topics",
                 List.of(PROTOCOLS.commitmentTopic(), PROTOCOLS.txListTopic()),
-                "answers",
+                "responses",
                 Map.of(
                     PROTOCOLS.head().name(),
                     TestBytes.hex(headAt(1).encode()),

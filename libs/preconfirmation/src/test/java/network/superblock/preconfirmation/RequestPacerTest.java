@@ -9,7 +9,7 @@ import network.superblock.libp2p.peer.Identity;
 import network.superblock.preconfirmation.api.SdkConfig;
 import org.junit.jupiter.api.Test;
 
-/** Catch-up paces itself, for Rust peers drop what is too much. */
+/** Catch-up limits its rate, for Rust peers drop what is too much. */
 class RequestPacerTest {
 
   private static final Duration WINDOW = Duration.ofSeconds(10);

@@ -32,7 +32,7 @@ final class TestNode implements AutoCloseable {
   private final RecordedMetrics metrics = new RecordedMetrics();
   private final List<SdkEvent> events = new ArrayList<>();
 
-  /** How peers are judged: by which clock, and how long they are banned. */
+  /** How peers are scored: by which clock, and how long they are banned. */
   private record Peers(InstantSource clock, Duration ban) {
     static final Peers DEFAULT = new Peers(CLOCK, Duration.ofMinutes(5));
   }
@@ -76,7 +76,7 @@ final class TestNode implements AutoCloseable {
     return new TestNode(HOST, config, storage, lookahead, clock, Peers.DEFAULT);
   }
 
-  /** One that judges its peers by another clock, and bans them for this long. */
+  /** One that scores its peers by another clock, and bans them for this long. */
   static TestNode judging(SdkConfig config, InstantSource clock, Duration ban) {
     var storage = new MemoryStorage(config.caches());
     var anytime = new NoopLookahead(Samples.KEY.address());

@@ -38,7 +38,7 @@ final class GatewayEvents {
   }
 
   private synchronized void add(ChainId chain, SdkEvent event) {
-    // Skip RequestServed events, because peers could flood the buffer with them.
+    // Do not stream an event for each request served to a peer, or peers could flood the buffer.
     if (event instanceof SdkEvent.RequestServed) {
       return;
     }

@@ -5,7 +5,7 @@ import network.superblock.preconfirmation.api.SdkException;
 import network.superblock.service.http.ProblemType;
 import org.springframework.http.HttpStatus;
 
-/** Maps a node's failures to HTTP problems. */
+/** Maps a preconfirmation node's exceptions to HTTP error responses. */
 final class SdkProblems {
 
   static final ProblemType REFUSED =

@@ -49,11 +49,16 @@ final class GossipToKafka {
   private final MeterRegistry meters;
 
   /**
-   * Transaction lists to write on arrival. Anyone can gossip one, so only referenced lists qualify.
+   * The hashes of transaction lists that accepted preconfirmations reference and that are to be
+   * copied to Kafka when they arrive. Other lists are not copied, because anyone can gossip one.
    */
   private final Set<Hash32> awaitedLists = Collections.newSetFromMap(new LruMap<>(MAX_AWAITED));
 
-  /** {@code readToEnd} must block until {@code known} covers all records now in the topics. */
+  /**
+   * Creates the task that copies gossiped preconfirmations to Kafka.
+   *
+   * @param readToEnd must block until {@code known} has the ids of all records now in Kafka
+   */
   GossipToKafka(
       PreconfirmationSdk sdk,
       KnownRecords known,

@@ -46,7 +46,7 @@ final class KafkaBridge implements ServiceTask {
   private static final Set<Topic> TOPICS = Set.of(Topic.PRECONF_COMMITMENT, Topic.PRECONF_TXLIST);
   private static final String PURPOSE = "preconfirmations";
 
-  /** Offsets are saved after this many records. A restart republishes the records since then. */
+  /** Kafka offsets are saved after this many records. A restart gossips the later records again. */
   private static final int MAX_UNSAVED_RECORDS = 32;
 
   private final GatewayNode gateway;

@@ -62,7 +62,8 @@ final class KafkaToGossip {
     var lists = new LinkedHashMap<Hash32, RawTxList>();
     var commitments = new ArrayList<SignedCommitment>();
     for (var record : records) {
-      // Publish only sequencers' records: those from gateways are in the gossip network already.
+      // Gossip only the Kafka records that a sequencer wrote. A gateway's records are copies of
+      // messages that the gossip network already has.
       var isOurs = publishes && record.sender() instanceof Sender.Sequencer;
       try {
         switch ((PreconfirmationRecord) record.message()) {
@@ -92,7 +93,8 @@ final class KafkaToGossip {
         count("malformed", 1);
       }
     }
-    // Mark the records as known before gossiping, or a peer's copy would be written to Kafka again.
+    // Note that Kafka has these preconfirmations before gossiping them. Otherwise the gateway would
+    // write them to Kafka again when a peer sends them back.
     known.add(ids);
     for (var signed : commitments) {
       publish(signed, lists.remove(signed.preconfirmation().rawTxListHash()));
@@ -116,8 +118,8 @@ final class KafkaToGossip {
   }
 
   /**
-   * Returns whether a refused commitment is worth another try. L1 may settle the missing parent, or
-   * the schedule may come back, before the slot ends.
+   * Returns whether publishing a rejected preconfirmation is worth retrying. Before its slot ends,
+   * L1 may still confirm its missing parent block, or the signer schedule may become available.
    */
   private boolean mayBecomeValid(SignedCommitment signed, Throwable failure) {
     var left =

@@ -29,7 +29,7 @@ final class KnownRecords {
   private final Set<Hash32> unsaved = new HashSet<>();
   private Instant nextPruning = Instant.MIN;
 
-  /** Without a Postgres table, record ids are tracked only in a larger in-memory cache. */
+  /** Tracks the ids of Kafka records in Postgres, or only in memory if {@code table} is empty. */
   KnownRecords(
       ChainId chain,
       Optional<KafkaRecordRepository> table,
@@ -50,7 +50,7 @@ final class KnownRecords {
     return Hash32.of(Keccak256.hash(signed.encode().toByteArray()));
   }
 
-  /** Remembers the ids in memory, until {@link #save} stores them. */
+  /** Notes that Kafka has the records with these ids. {@link #save} persists the ids later. */
   synchronized void add(Collection<Hash32> ids) {
     if (table.isPresent()) {
       unsaved.addAll(uncached(ids));
@@ -59,7 +59,7 @@ final class KnownRecords {
     ids.forEach(id -> recent.putIfAbsent(id, now));
   }
 
-  /** Stores the new ids, and forgets those whose records Kafka has deleted. */
+  /** Persists the ids of newly seen Kafka records, and deletes ids older than Kafka's retention. */
   synchronized void save() {
     var now = clock.instant();
     table.ifPresent(

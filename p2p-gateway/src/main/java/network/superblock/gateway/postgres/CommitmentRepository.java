@@ -107,7 +107,10 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
       @Nullable Hash32 list,
       Bytes body);
 
-  /** Removes commitments after a reorg. Rows with a {@code missing} value become pending. */
+  /**
+   * Removes preconfirmations after a reorg. Those whose row names a {@code missing} parent or
+   * signer schedule move to the pending table, to be validated again later.
+   */
   @Query(
       """
       WITH leaving AS (SELECT * FROM jsonb_populate_recordset(NULL::pending, :rows)),

@@ -16,7 +16,9 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Holds the commitments that wait for a parent or a schedule. */
+/**
+ * Stores preconfirmations that cannot be validated until their parent or slot's signer is known.
+ */
 interface PendingRepository extends Repository<PendingRepository.PendingRow, Long> {
 
   record PendingRow(

@@ -116,7 +116,8 @@ public final class PostgresStorage implements PreconfirmationStorage {
       return new CommitmentWrite.Contradicts(row.boundTo());
     }
     if (!row.added()) {
-      // An earlier attempt may have committed after the cache was loaded.
+      // The preconfirmation is already stored, perhaps by a write that seemed to fail but committed
+      // later. Invalidate the cache, which may not reflect that write.
       cache = null;
       newList.ifPresent(it -> storeTxList(it, Instant.EPOCH));
       return new CommitmentWrite.AlreadyStored(newList.isPresent());
@@ -154,7 +155,8 @@ public final class PostgresStorage implements PreconfirmationStorage {
     if (latestBelow(head.next()).filter(it -> it.blockNumber().equals(head)).isEmpty()) {
       return all(commitments.latestOfEach(chain, from, limit));
     }
-    // Walking down from the head is slow, and only a fork needs it.
+    // Query by block number first. Following parent hashes from the head is slow, and is needed
+    // only if a fork has left several preconfirmations with one number.
     var page = all(commitments.from(chain, from, limit + 1));
     if (page.stream().map(KnownCommitment::blockNumber).distinct().count() < page.size()) {
       return all(commitments.ancestorsOfHead(chain, from, limit));
@@ -208,7 +210,10 @@ public final class PostgresStorage implements PreconfirmationStorage {
     return isStored;
   }
 
-  /** Evicts unreferenced transaction lists, but only if the new list then fits. */
+  /**
+   * Frees storage for a new transaction list by evicting lists that no preconfirmation references.
+   * Evicts nothing if that would not free enough.
+   */
   private boolean ensureCapacity(RawTxList list) {
     var limit = limits.txListBytes() - charge(list);
     if (cache().listBytes <= limit) {

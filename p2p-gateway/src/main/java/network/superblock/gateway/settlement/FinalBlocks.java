@@ -86,10 +86,12 @@ final class FinalBlocks {
     if (closed == null || !closed.superblock().equals(last.hash())) {
       return Optional.empty();
     }
-    // A superblock names only the chains that it advances, so merge the earlier ones too.
+    // A superblock lists only the rollups whose head it advances, so take the other rollups'
+    // finalized heads from earlier superblocks.
     var heads = new TreeMap<ChainId, BlockNumber>();
     waiting.headMap(last.number(), true).values().forEach(each -> heads.putAll(each.heads()));
-    // Keep the latest finalized superblock, because its record is redelivered after a failure.
+    // Forget all finalized superblocks but the latest, whose Kafka record may be delivered again
+    // after a failure.
     waiting.headMap(last.number(), false).clear();
     waiting.put(last.number(), new Closed(last.hash(), heads, closed.after()));
     var position =

@@ -111,8 +111,8 @@ final class FinalityFollower implements ServiceTask {
   }
 
   /**
-   * Advances the node's confirmed block, or moves it back after a rollback. A failed call may be
-   * partly applied, so the Kafka consumer retries it.
+   * Tells a preconfirmation node its chain's last block that is final on L1, which a rollback can
+   * lower. A failed call may be partly applied, so the Kafka consumer retries it.
    */
   static void apply(PreconfirmationSdk node, FinalityChange decided) {
     var head = decided.heads().get(node.config().chain());

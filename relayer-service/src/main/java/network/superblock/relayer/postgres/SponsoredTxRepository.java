@@ -71,7 +71,10 @@ public interface SponsoredTxRepository
       """)
   Flux<SponsoredTxNonce> from(ChainId chain, Address account, long nonce);
 
-  /** Returns whether a caller uses less than a sixteenth of the free capacity. */
+  /**
+   * Returns whether a caller may add a sponsored transaction: its pending ones must number less
+   * than a sixteenth of the relayer's free capacity.
+   */
   @Query(
       """
       SELECT 16 * count(*) FILTER (WHERE caller = :caller) < :capacity - count(*)

@@ -43,7 +43,7 @@ public abstract sealed class ApiException extends RuntimeException {
 
     @Override
     public boolean isTemporary() {
-      // A reverse proxy's own timeouts and rate limits come without a problem type.
+      // A reverse proxy's 408 or 429 response has no RFC 9457 problem type, but is retryable too.
       var isProxysLimit =
           problem.type().equals("about:blank")
               && (problem.status() == 408 || problem.status() == 429);

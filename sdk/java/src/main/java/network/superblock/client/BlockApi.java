@@ -39,11 +39,11 @@ public interface BlockApi {
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor);
 
-  /** Says which records of the slot topic the store has copied. */
+  /** Returns the range of offsets in the block store's copy of the Kafka slot topic. */
   @GetExchange("/slot-log")
   SlotLogExtent slotLog();
 
-  /** Reads copied records from an offset on. It needs an admin's API key. */
+  /** Reads the block store's copy of the Kafka slot topic. Needs an admin's API key. */
   @PostExchange("/slot-log/records")
   List<CopiedRecord> slotRecords(@RequestParam long from, @RequestParam int limit);
 }

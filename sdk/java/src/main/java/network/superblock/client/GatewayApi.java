@@ -29,7 +29,7 @@ public interface GatewayApi {
   @GetExchange("/chains/{chain}/head")
   HeadView head(@PathVariable ChainId chain);
 
-  /** Lists one commitment for each block, from the block number {@code from} on. */
+  /** Lists one signed preconfirmation for each block, starting at block number {@code from}. */
   @GetExchange("/chains/{chain}/commitments")
   Page<CommitmentView> commitments(
       @PathVariable ChainId chain,
@@ -37,7 +37,7 @@ public interface GatewayApi {
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor);
 
-  /** Returns a commitment by the hash of its preconfirmation. */
+  /** Returns a signed preconfirmation by its hash. */
   @GetExchange("/chains/{chain}/commitments/{hash}")
   CommitmentView commitment(@PathVariable ChainId chain, @PathVariable Hash32 hash);
 

@@ -82,7 +82,7 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
     if (apiKey != null) {
       web.defaultHeaders(headers -> headers.setBearerAuth(apiKey));
     }
-    // The protocol's value types are records whose toString() is their URL form.
+    // Write record arguments, such as chain ids and hashes, into URLs with their toString().
     var arguments = new DefaultConversionService();
     arguments.addConverter(Record.class, String.class, Record::toString);
     return HttpServiceProxyFactory.builderFor(new HttpExchanges(web.build(), url, timeout))
@@ -163,7 +163,10 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
         "the response of " + server + " cannot be read: " + why, cause);
   }
 
-  /** Parses an error response. Returns empty for a failing health check, a normal result. */
+  /**
+   * Converts an HTTP error response into an exception. Returns empty for a 503 from a health
+   * endpoint, whose body is a health report that the caller wants to read.
+   */
   private static Mono<ApiException.Refused> refusal(ClientResponse response) {
     var status = response.statusCode().value();
     if (status == HttpStatus.SERVICE_UNAVAILABLE.value()

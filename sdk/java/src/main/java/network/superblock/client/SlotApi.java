@@ -35,7 +35,7 @@ public interface SlotApi {
   @GetExchange("/rollups")
   RegistryReport registry();
 
-  /** Lists the pairs of rollups that run no xT with each other. */
+  /** Lists the pairs of rollups between which xTs are suspended. */
   @GetExchange("/rollups/suspended-pairs")
   List<SuspendedPair> suspendedPairs();
 }

@@ -133,8 +133,8 @@ public interface XtApi {
       @RequestParam Hash32 hash, @RequestParam(required = false) @Nullable ChainId chain);
 
   /**
-   * Lists an account's nonces, from {@code from} on, in xTs that wait, run or are committed. It
-   * leaves out an xT that waits for a missing nonce on any of its rollups.
+   * Lists the nonces, starting at {@code from}, that an account uses in queued, running or
+   * committed xTs. Ignores xTs that are blocked by a nonce gap on any of their rollups.
    */
   @GetExchange("/xts/nonces")
   List<Long> nonces(
@@ -156,7 +156,7 @@ public interface XtApi {
   @PostExchange("/admission/pause")
   AdmissionReport pause();
 
-  /** Admits xTs again. It needs an operator's API key. */
+  /** Resumes the queue's admission of new xTs after a pause. Needs an operator's API key. */
   @PostExchange("/admission/resume")
   AdmissionReport resume();
 }

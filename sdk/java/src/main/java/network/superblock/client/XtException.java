@@ -41,7 +41,7 @@ public abstract sealed class XtException extends RuntimeException {
       OTHER_MAILBOX,
       /** The deadline is over an hour away by the signer's clock. */
       FAR_DEADLINE,
-      /** The gas may cost more than the signer allows. */
+      /** The xT's maximum gas cost exceeds the signer's fee limit. */
       FEE_TOO_HIGH,
       /** A transaction could also run without the rest of the xT. */
       UNSAFE_ALONE

@@ -26,7 +26,10 @@ final class XtFollower {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
-  /** Non-blocking API calls, so that a single timeout can cancel them all. */
+  /**
+   * The queue's endpoints for following an xT. They are non-blocking, so that one overall timeout
+   * can cancel any request in flight.
+   */
   @HttpExchange("/api/v1/xts/{xt}")
   interface Calls {
 
@@ -72,7 +75,7 @@ final class XtFollower {
    */
   XtReport until(Predicate<StatusName> wanted, Duration timeout, Consumer<EventReport> onEvent) {
     return events()
-        // Prefetch only one event, since each may be as large as the response limit.
+        // Prefetch only one event to bound memory: each may be as large as a whole HTTP response.
         .publishOn(Schedulers.boundedElastic(), 1)
         .doOnNext(onEvent)
         .filter(event -> wanted.test(event.status()))

@@ -35,16 +35,20 @@ import org.jspecify.annotations.Nullable;
  * each transaction from the caller's own call, takes only nonces, gas and fees from the response,
  * and computes the binding itself. It does no I/O, and many threads may share it.
  *
- * <p>It must trust the network on one point: which transactions use the mailbox. Only their
- * execution shows that. A plain payment counts as unsafe alone whatever the network says. See
- * docs/apps/submit.md, "Prepare".
+ * <p>By default it refuses a transaction that does not use the mailbox, because that could be
+ * executed without the rest of the xT. It must trust the network's simulation to identify such
+ * transactions, except for plain ether transfers, which it detects itself. See docs/apps/submit.md,
+ * "Prepare".
  */
 public final class XtSigner {
 
-  /** The gas of one xT may cost this much unless the caller says otherwise: 0.1 ether. */
+  /** The default limit on the total gas cost of one xT: 0.1 ether. */
   public static final Wei DEFAULT_MAX_FEE = Wei.of(100_000_000_000_000_000L);
 
-  /** Limits added calldata, for which an OP rollup charges an L1 fee. Enough for 250 calls. */
+  /**
+   * The calldata limit of a helper call that the network adds to a user's xT, since an OP rollup
+   * charges an L1 fee for calldata. It is enough for 250 cross-rollup calls.
+   */
   private static final int MAX_SERVE_BYTES = 8 << 10;
 
   /** Contract addresses, equal on all rollups. Cached, since deriving them hashes bytecode. */
@@ -166,8 +170,9 @@ public final class XtSigner {
   }
 
   /**
-   * Adds the calls that the network may insert: a first call that fetches cross-rollup views and,
-   * in an added leg only, a last call that executes incoming cross-rollup calls.
+   * Extends a leg with the helper calls that the network may add when it prepares an xT. Any leg
+   * may begin with a call that fetches the results of cross-rollup view calls. A leg without calls
+   * of the user may end with one that executes the calls arriving from other rollups.
    */
   private UnsignedLeg withAddedCalls(
       UnsignedLeg own, List<PreparedTransaction> prepared, @Nullable Address sender) {
@@ -187,7 +192,10 @@ public final class XtSigner {
     return new UnsignedLeg(own.chainId(), all);
   }
 
-  /** Rebuilds a call that the network added. It must be {@code serve}, and sends no ether. */
+  /**
+   * Validates and rebuilds a call that the network added to the user's xT. It must call {@code
+   * serve}, which executes calls arriving from other rollups, and is rebuilt without ether.
+   */
   private UnsignedCall serve(Address sender, PreparedTransaction added) {
     checkMailbox(added);
     var data = added.data();
@@ -240,7 +248,10 @@ public final class XtSigner {
     }
   }
 
-  /** Compares the binding hashes, which differ if the network changed any field of a call. */
+  /**
+   * Throws if the locally computed binding hash differs from the one in the network's response, as
+   * it does if the network changed any field of a call.
+   */
   private static void checkBinding(XtBinding own, Hash32 named) {
     if (!own.hash().equals(named)) {
       throw wrong("its binding belongs to other transactions");

@@ -390,7 +390,7 @@ class SuperblockClientTest {
     };
   }
 
-  /** Sends the start of an answer and leaves it open. Single quotes stand for double ones. */
+  /** Sends the start of a response and leaves it open. Single quotes stand for double ones. */
   private static HttpHandler begun(int status, String type, String body) {
     return exchange -> {
       exchange.getResponseHeaders().set("Content-Type", type);

@@ -124,7 +124,8 @@ public final class BlockBuilder {
             ClientCommand.Trace _ -> {}
       }
     } catch (UnavailableException | JsonRpcException | IllegalArgumentException _) {
-      // Ignored: the next command hits the same failure and reports it.
+      // Ignore a failed cleanup or prefetch. The next command to the execution client will hit the
+      // same failure and report it.
     }
   }
 
@@ -241,7 +242,8 @@ public final class BlockBuilder {
     var slots = List.copyOf(MailboxLayout.provenSlots(peers));
     var topEnd = command.attributes().depositCount() + sizeOf(command.top());
     var block = block(payload, evidence.withTop(payload, receipts, topEnd, slots));
-    // On an OP rollup only a vote needs proofs now. Other blocks are re-read once canonical.
+    // On an OP rollup, only a trial block needs its storage proofs at once, for the vote. The
+    // proofs of other blocks can be read later, once they are canonical.
     if (block.evidence().lacksProofs()
         && (command.isTrial() || command.attributes().op().isEmpty())) {
       return new Failed(
@@ -318,7 +320,8 @@ public final class BlockBuilder {
     if (blamed.size() == 1) {
       refusal = naming(refusal, flagged.getFirst(), refused.sender().orElseThrow());
     }
-    // Blame the last matching leg's bundle: the client already built a block with the earlier legs.
+    // If several legs could hold the rejected transaction, blame the bundle of the last one. The
+    // execution client has already built a block with the earlier bundles.
     return new TopRefused(flagged.getLast().instance(), refusal, blamed);
   }
 
@@ -399,8 +402,8 @@ public final class BlockBuilder {
       return known;
     }
     var header = client.block(block.number()).orElseGet(client::head);
-    // Fail early: an OP client may regain the missing parent before the build starts. Other clients
-    // reject the build and report their head.
+    // If an OP client lacks the parent block, fail now: it may regain that block before the build,
+    // which would then use the wrong nonce. Other clients reject the build themselves.
     if (client instanceof OpClient && !header.ref().equals(block)) {
       throw new UnavailableException("the execution client lacks op-node's head " + block);
     }

@@ -75,7 +75,8 @@ final class BlockReader {
         peers.addAll(event.peers());
       }
     }
-    // There may be no event: anyone can cause a bloom filter false positive for a begin.
+    // The block may have no mailbox event after all: anyone can cause a false positive in its bloom
+    // filter.
     return end == 0
         ? evidence.withoutTop(block)
         : evidence.withTop(block, receipts, end, MailboxLayout.provenSlots(peers));

@@ -144,8 +144,9 @@ public final class CoordinatorAccount {
   }
 
   /**
-   * Signs a top that re-executes xTs from another block. Each {@code begin} delivers the same
-   * messages as before, because a leg may depend on a message that no event shows.
+   * Signs a top that re-executes xTs from another block. Each mailbox {@code begin} call delivers
+   * all messages of the original call, because a leg may depend on a message without emitting an
+   * event for it.
    *
    * @param first the transactions of the original block
    */

@@ -81,7 +81,10 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
     return block.header().mayHaveLog(mailbox, MailboxLayout.ROOTS_RESET);
   }
 
-  /** Counts the receipts up to the last reset of the mailbox roots, for the block store. */
+  /**
+   * Returns how many of the block's first receipts the block store needs in order to see every
+   * event that resets a mailbox root.
+   */
   private int resetsEnd(Payload block, List<Bytes> receipts) {
     var end = mayReset(block) ? receipts.size() : 0;
     while (end > 0 && !resets(receipts.get(end - 1))) {

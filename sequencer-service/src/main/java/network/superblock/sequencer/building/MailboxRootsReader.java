@@ -36,7 +36,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class MailboxRootsReader {
 
-  /** The read timeout. While a read still hangs, later blocks do not wait at all. */
+  /**
+   * How long a block waits for the execution client to return its mailbox roots. While such a
+   * request still hangs, later blocks do not wait at all.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   /** The cache size: several times the number of blocks that may await a verdict. */

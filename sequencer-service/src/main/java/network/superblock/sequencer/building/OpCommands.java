@@ -87,7 +87,8 @@ final class OpCommands {
 
   private CommandResponse restore(Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool) {
     var top = signedAgain(command, first, 0);
-    // No timeout at the original height, because later legs may need the old mempool section.
+    // When rebuilding a lost block at its original height, set no timeout. A timeout would drop
+    // some of its mempool transactions, on which later legs may depend.
     var built =
         command.attributes().number().equals(command.first().number())
             ? client.build(command.attributes(), top, pool)
@@ -126,7 +127,8 @@ final class OpCommands {
     var drafted = base.includedXts().size();
     forced.addAll(signedAgain(command, first, drafted == 0 ? 0 : drafted + 1));
     var built = client.build(command.attributes(), forced);
-    // A full block is not a failure of the xTs, since they would get a block of their own.
+    // If the xTs in doubt merely do not fit into this test block, report success: after a commit
+    // they would get a block of their own.
     return isFull(built)
         ? BlockBuilder.unproven(before, List.of(), List.of())
         : compared(
@@ -143,7 +145,8 @@ final class OpCommands {
   }
 
   /**
-   * Executes the block, and continues only if its top at {@code start} has its original results.
+   * Executes the block, and calls {@code next} only if the re-executed xTs, from transaction index
+   * {@code start}, have the same results as in their original block.
    */
   private CommandResponse compared(
       Repeat command,

@@ -102,7 +102,8 @@ final class TrialBlock {
     try {
       return client.trace(payload);
     } catch (ResponseTooLargeException | JsonRpcException | UnavailableException _) {
-      // The receipts already show the failure. A leg must not avoid blame by making the trace fail.
+      // Ignore a failed trace, since the receipts already show which leg failed. Otherwise a leg
+      // could avoid blame by making the trace fail.
       return List.of();
     }
   }

@@ -39,7 +39,10 @@ import org.springframework.stereotype.Component;
 @Component
 public final class TrialRunner {
 
-  /** The time until the block is due must suffice for the dry run, the build and the import. */
+  /**
+   * How many executions of a trial block must fit before the next block is due: the dry run, the
+   * build and the import.
+   */
   private static final int RUNS_WITH_DRY_RUN = 3;
 
   private final BlockBuilder builder;
@@ -132,7 +135,8 @@ public final class TrialRunner {
         trial,
         top,
         payload -> {
-          // Each further execution of these transactions takes about as long as the first one.
+          // Use the build's duration to estimate whether the trial block can be executed again
+          // before the next block is due.
           var took = Duration.between(start, clock.instant());
           var due = trial.attributes().timestamp();
           BooleanSupplier hasTime =

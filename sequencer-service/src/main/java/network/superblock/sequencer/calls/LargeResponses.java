@@ -14,7 +14,10 @@ import tools.jackson.databind.JsonNode;
  */
 final class LargeResponses {
 
-  /** The size threshold. It exceeds any single transaction, so mempool reads never count. */
+  /**
+   * A JSON-RPC response above this size counts as large. It exceeds any single transaction, so
+   * looking up a mempool transaction never counts.
+   */
   private static final int LARGE = 512 << 10;
 
   private static final int REMEMBERED = 16_384;
@@ -33,7 +36,10 @@ final class LargeResponses {
     return large.contains(key);
   }
 
-  /** Runs a read and records whether it was large. A tag such as latest can turn small again. */
+  /**
+   * Runs a JSON-RPC read, and records whether its response was large. A small response clears the
+   * record, because the result for a tag such as {@code latest} changes.
+   */
   JsonNode measure(String key, Supplier<JsonNode> read) {
     try {
       var response = read.get();

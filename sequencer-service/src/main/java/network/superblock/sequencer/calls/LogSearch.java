@@ -22,7 +22,10 @@ final class LogSearch {
 
   private static final int BLOCKS = 10_000;
 
-  /** The hash limit per chunk. Geth rehashes each address and topic for every block. */
+  /**
+   * The most hashes that geth may compute for one chunk of a log search. It hashes each of the
+   * filter's addresses and topics again for every block.
+   */
   private static final int HASHES = 640_000;
 
   /** The most blocks that geth returns in one {@code eth_feeHistory} call. */
@@ -43,7 +46,7 @@ final class LogSearch {
     var head = Hex.quantity(client.read("eth_blockNumber"));
     var from = number(field(criteria, "fromBlock"), head);
     var to = number(field(criteria, "toBlock"), head);
-    // The first two error messages match geth's.
+    // Reject a reversed or future block range with the same error messages as geth.
     if (from > to) {
       throw JsonRpcException.invalidParams("invalid block range params");
     }

@@ -13,7 +13,10 @@ import network.superblock.service.lifecycle.UnavailableException;
  */
 public final class SecondClient {
 
-  /** The most blocks that a user's call waits to copy. {@link #catchUp} closes larger gaps. */
+  /**
+   * The most blocks that are copied to a lagging second execution client while a user's call waits.
+   * {@link #catchUp} closes larger gaps.
+   */
   private static final int BLOCKS_FOR_A_CALL = 8;
 
   private final ExecutionClient first;

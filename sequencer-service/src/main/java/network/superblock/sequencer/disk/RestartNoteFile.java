@@ -33,7 +33,7 @@ public final class RestartNoteFile {
   private final OutageLog outage = new OutageLog(log, "the restart note can be written again");
   private RestartNote note = RestartNote.OPEN;
 
-  /** The file's content, or nothing if that is unknown. */
+  /** The text of the restart note as it is on disk; empty if unknown. */
   private String stored = "";
 
   public RestartNoteFile(DataDirectory directory) {

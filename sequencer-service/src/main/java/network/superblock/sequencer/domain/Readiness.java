@@ -46,7 +46,10 @@ final class Readiness {
     isForkAhead = isAhead;
   }
 
-  /** Returns a reason to refuse xTs that also aborts a running bundle not yet voted on. */
+  /**
+   * Returns why the rollup must refuse new xTs and also abort a running bundle on which it has not
+   * voted yet, if it must.
+   */
   Optional<WaitReason> waitReason(Instant now) {
     return isLeaving
         ? Optional.of(WaitReason.LEAVING)

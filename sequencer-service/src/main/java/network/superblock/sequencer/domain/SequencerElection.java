@@ -23,9 +23,15 @@ final class SequencerElection {
     CLAIMING_VOTES,
     CLAIMING_BLOCKS,
     HELD,
-    /** Another process produced a block, and may have written a claim not read here yet. */
+    /**
+     * Another process has produced a block, so it may have taken over the sequencer role with a
+     * claim that we have not read yet.
+     */
     DOUBTED,
-    /** Our claim was sent again. Any claim of a higher term will be read before it. */
+    /**
+     * This process has resent its claim to the sequencer role, to check that it still holds it. If
+     * another process has taken over, that process's claim is read first.
+     */
     CONFIRMING,
     LOST
   }

@@ -71,8 +71,9 @@ final class SequencerRecovery {
   }
 
   /**
-   * Returns whether the election is pending, so that another process may have cast a vote not read
-   * here. False if the slot does not list the rollup, because readers then drop its claims.
+   * Returns whether this process's claim to the sequencer role is unconfirmed, so that it may have
+   * missed another process's vote. False if the rollup is not a member in this slot, because Kafka
+   * readers then drop its claims.
    */
   boolean awaitsClaim() {
     return (isReading() || election.isDoubted())

@@ -128,7 +128,7 @@ final class SequencerTable {
 
   private SequencerState next(SequencerEvent event, Instant now) {
     return switch (new When(state, event)) {
-      // After a restart
+      // After a restart: resolve any vote that the previous process may have left pending
       case When(_, Recovered e) -> resume(e, now);
       case When(BuildingLocked(Inherited p), SlotRecordRead(VoteReleased r)) when releases(p, r) ->
           refuseInherited(p);
@@ -200,7 +200,7 @@ final class SequencerTable {
       // Submission: the publisher seals the slot
       case When(_, SlotRecordRead(RequestSeal r)) -> seal(r);
 
-      // Q9, Q10: a verdict updates the blocks, and the next tick derives the new state.
+      // Q9, Q10: apply the block store's verdict. Any state change follows on the next tick.
       case When(_, VerdictRead(var verdict)) -> read(verdict);
 
       // Q1b, Q9, and the conditions under which an OP rollup refuses xTs
@@ -229,15 +229,15 @@ final class SequencerTable {
     };
   }
 
-  // Transition guards
+  // The following methods are the conditions of the state machine's transitions.
 
   private static boolean isOf(BundleParticipation participation, InstanceId instance) {
     return participation.instance().equals(instance);
   }
 
   /**
-   * Returns whether the slot is new, but not later than the slot of the previous process's vote.
-   * The slot log and the votes are consumed in parallel, so the log may lag.
+   * Returns whether a newly read slot start is older than the pending vote recovered after a
+   * restart. That can happen because slots and votes are read from Kafka in parallel.
    */
   private boolean precedes(Opens opens, Inherited inherited) {
     return readiness.isLater(opens.slot()) && !opens.slot().isAfter(inherited.instance().slot());
@@ -249,9 +249,10 @@ final class SequencerTable {
   }
 
   /**
-   * Returns whether a commit counts a vote of this rollup other than its pending vote. Only that
-   * vote may commit: after any other, the rollup may have sent its next block. The candidate hash
-   * is compared as well as the vote number, because the publisher can start an instance twice.
+   * Returns whether the publisher's commit uses a vote of this rollup other than its pending one.
+   * Such a commit is unsafe, because the rollup may since have sent a block without the xTs. The
+   * voted block's hash is compared as well as the vote number, because the publisher can start the
+   * same two-phase commit twice.
    */
   private boolean countsAnotherVote(BundleParticipation participation, Decided decided) {
     if (!(decided.decision() instanceof Decision.Commit(var votes))) {
@@ -270,8 +271,8 @@ final class SequencerTable {
   }
 
   /**
-   * Returns whether this process has already voted in the commit's instance or a later one. This
-   * stops the publisher from collecting votes and committing them at a time of its choice.
+   * Returns whether this process has already voted to commit this bundle or a later one. The check
+   * stops the publisher from saving up old votes and committing them at a time of its choice.
    */
   private boolean isPassed(Decided commit) {
     return highestVoted.filter(it -> commit.instance().compareTo(it) <= 0).isPresent();
@@ -288,8 +289,8 @@ final class SequencerTable {
   }
 
   /**
-   * Returns the xTs that the next block must not include, with reasons. Checked on the tick before
-   * each trial build, so it also prevents a new vote once the head's timestamp is too late.
+   * Returns the xTs whose bindings forbid the next block's timestamp, with reasons. This is checked
+   * before each trial build, so an xT that has expired meanwhile gets no new vote to commit.
    */
   private SequencedMap<XtId, VoteRefusal> barred(Unvoted unvoted, Instant now) {
     return unvoted.legs().barredFrom(blocks.next().earliestTimestamp(), now);
@@ -359,7 +360,8 @@ final class SequencerTable {
    * next block is almost due.
    */
   private SequencerState voteIfDone(Unvoted unvoted, Instant now) {
-    // A new head resets the legs' results, so the last trial build is still valid here.
+    // The last trial block is still on the current head: a new head would have cleared the legs'
+    // results, and this method would not run.
     var executed = lastTrial.orElseThrow();
     if (!blocks.canVote() || !blocks.next().acceptsVotes(now)) {
       return new BuildingLocked(unvoted);

@@ -119,7 +119,8 @@ final class RpcMethods {
   }
 
   private Mono<JsonNode> forward(Caller caller, String method, ArrayNode given) {
-    // A filter would be pinned to the tag's current block number, and never report anything.
+    // Reject a log filter that ends at safe or finalized. The tag would be replaced by its current
+    // block number, so the filter would never report anything.
     if (method.equals("eth_newFilter")
         && SettledTags.NAMES.contains(given.at("/0/toBlock").asString(""))) {
       throw JsonRpcException.invalidParams("a filter cannot end at this tag; use eth_getLogs");

@@ -39,7 +39,7 @@ import tools.jackson.databind.JsonNode;
 @Component
 final class SimulateLegRpcMethod {
 
-  /** A due block usually needs this long to become the head. */
+  /** The usual time from a block being due until it is the execution client's head. */
   private static final Duration ADOPTION = Duration.ofMillis(50);
 
   /**
@@ -49,11 +49,15 @@ final class SimulateLegRpcMethod {
 
   private static final int MAX_POLLS = 10;
 
-  /** The coordinator's minimum balance, in empty legs: a margin for messages and gas limits. */
+  /**
+   * The coordinator must be able to pay for the mailbox calls of this many legs without messages.
+   * The multiple is a margin for messages and gas limits.
+   */
   private static final int LEGS_TO_AFFORD = 20;
 
   /**
-   * Caps the draft's gas limits, in blocks. It uses half a block, but limits may far exceed use.
+   * In a simulation, the gas limits of the draft's transactions may add up to this many blocks. A
+   * draft uses about half a block at most, but gas limits may far exceed the gas used.
    */
   private static final int BLOCKS_OF_A_DRAFT = 8;
 
@@ -141,8 +145,9 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Returns the next block's actual attributes, needed because an OP rollup's randomness changes
-   * with its L1 origin. Omits op-node's deposits: with them, querying the fees would build a block.
+   * Returns the next block's actual attributes for simulations, because an OP rollup's prevRandao
+   * changes with its L1 origin. Omits op-node's deposits, with which a fee query would have to
+   * build a block.
    */
   private Optional<BlockAttributes> plannedAfter(BlockHeader head) {
     for (var polls = 0; polls < MAX_POLLS && awaitsOpNode(head); polls++) {
@@ -212,8 +217,8 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Refuses a block whose parent is not on this chain. With a false number, BLOCKHASH would walk
-   * the whole chain back for 20 gas.
+   * Refuses to simulate a block whose parent is not on this chain. With a false block number, the
+   * BLOCKHASH opcode would make the client walk back the whole chain for only 20 gas.
    */
   private void requireOwnParent(
       ExecutionClient client, BlockHeader head, ChainId chain, AnnouncedBlock block) {

@@ -103,7 +103,7 @@ public final class SequencerInputReader implements AutoCloseable {
             return true;
           });
     } catch (InterruptedException | InboxStoppedException _) {
-      // The reader was closed.
+      // The Kafka reader was closed, so its thread ends.
     }
   }
 
@@ -216,7 +216,7 @@ public final class SequencerInputReader implements AutoCloseable {
         return true;
       }
     } catch (MalformedRlpException | IllegalArgumentException _) {
-      // A malformed block falls through to the warning below.
+      // Treat a block that cannot be decoded like one that does not match: warn and reject it.
     }
     log.warn("the block store returned bytes that do not match block {}", claimed.ref());
     return false;

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class SettledHeadReader {
 
-  /** The first search range in L1 blocks. It contains a head unless the rollup was down. */
+  /**
+   * How many L1 blocks are searched first for the rollup's last settled head. That is enough unless
+   * the rollup was down.
+   */
   private static final long FIRST_RANGE = 64;
 
   /** The search limit, one day of L1 blocks. An older head is unknown until the next superblock. */
@@ -49,7 +52,10 @@ final class SettledHeadReader {
   /** The current heads, and the heads that L1 has settled since the last read, oldest first. */
   record Reading(Heads heads, List<BlockRef> added) {}
 
-  /** A cached search: the newest head up to an L1 block, in superblocks up to {@code lastValid}. */
+  /**
+   * A cached search result: the rollup's newest head that was settled by {@code l1Block}, in a
+   * superblock numbered at most {@code lastValid}.
+   */
   private record Search(long l1Block, long lastValid, Optional<HeadSettled> found) {
 
     boolean holdsFor(long otherLastValid) {
@@ -96,7 +102,8 @@ final class SettledHeadReader {
     }
     var continues = before != null && isCanonical(before);
     var readUpTo = before != null && continues ? before.number() : last.l1Block();
-    // After long downtime, skip old L1 blocks: the backward search finds the head among them.
+    // After long downtime, do not scan all missed L1 blocks. A separate backward search finds the
+    // rollup's last settled head in the finalized ones.
     var added = events(Math.max(readUpTo, finalized - FIRST_RANGE) + 1, latest.number());
     if (!isCanonical(latest)) {
       return new Reading(heads, List.of());
@@ -105,7 +112,8 @@ final class SettledHeadReader {
         Stream.concat(continues ? notFinal.stream() : Stream.empty(), added.stream())
             .filter(event -> event.block().number() > finalized)
             .toList();
-    // A rollback counts before it is final, or else finalized would be ahead of safe.
+    // Apply a rollback of superblocks even before it is final on L1. Otherwise the rollup's
+    // finalized head would be ahead of its safe head.
     var lastValid = lastValid(recent, NO_ROLLBACK);
     last = new Search(finalized, lastValid, search(finalized, lastValid));
     seen = latest;
@@ -134,7 +142,10 @@ final class SettledHeadReader {
     return l1.block(block.number()).equals(block);
   }
 
-  /** Searches back from a finalized block in growing ranges, to a head or the cached result. */
+  /**
+   * Finds the rollup's newest settled head by searching L1 backwards from a finalized block, in
+   * growing ranges. Reuses the previous search's result on reaching its block.
+   */
   private Optional<HeadSettled> search(long finalized, long lastValidSince) {
     var lastValid = lastValidSince;
     var range = FIRST_RANGE;

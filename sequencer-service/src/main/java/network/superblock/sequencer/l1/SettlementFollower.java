@@ -77,7 +77,7 @@ final class SettlementFollower implements HealthIndicator, AutoCloseable {
         Thread.sleep(poll);
       }
     } catch (InterruptedException _) {
-      // The service stops.
+      // The service is shutting down, so stop polling L1.
     }
   }
 

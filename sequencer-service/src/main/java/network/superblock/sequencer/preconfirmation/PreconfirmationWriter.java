@@ -166,7 +166,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
     }
     var number = block.number();
     var list = preconfirmed.txList();
-    // All empty blocks have the same list, so it is written once in a slot.
+    // All empty blocks have the same transaction list, so write each list only once per slot.
     var isRepeated = block.slot().equals(listSlots.put(list.hash(), block.slot()));
     send(number, Optional.of(list).filter(_ -> !isRepeated), signed);
     lastWrites.add(() -> send(number, Optional.of(list), signed));
@@ -175,7 +175,10 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
     }
   }
 
-  /** Writes blocks in order, each list before its commitment, since readers need the list. */
+  /**
+   * Writes preconfirmations to Kafka in block order. A block's transaction list precedes its signed
+   * commitment, because readers of the commitment need the list.
+   */
   private void send(BlockNumber number, Optional<RawTxList> list, SignedCommitment signed) {
     var commitment =
         new PreconfirmationRecord.Commitment(chain, Bytes.of(signed.encode().toByteArray()));

@@ -106,7 +106,10 @@ final class BlockTranslator {
         .isEmpty();
   }
 
-  /** Returns whether the client's own block holds a call of the coordinator. */
+  /**
+   * Returns whether the block that the execution client built from its mempool contains anything
+   * signed with the coordinator's key.
+   */
   boolean holdsOurCall(JsonNode envelope) {
     return clientsBlock(envelope, coordinator.address()).holdsCoordinatorCall();
   }

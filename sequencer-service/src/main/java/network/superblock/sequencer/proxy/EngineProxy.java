@@ -215,7 +215,8 @@ public final class EngineProxy implements AutoCloseable {
     if (started.isPresent() && !started.equals(job)) {
       meters.ifPresent(it -> it.jobStarted(started.get()));
     }
-    // Check the request itself: while getPayload is held, op-node may restart an identical job.
+    // Detect a new block build by the request's payload attributes. Comparing build jobs would miss
+    // an identical one that op-node starts while getPayload is delayed.
     if (call.json().at("/params/1").isObject()) {
       Failpoints.reach("sequencer.engine.job-started");
     }

@@ -31,7 +31,7 @@ final class EngineProxyInitializer
   @Override
   public void initialize(GenericApplicationContext context) {
     var binder = Binder.get(context.getEnvironment());
-    // Services that share a JVM also share their initializers.
+    // Spring runs this initializer for every service in the JVM, so skip all but the sequencer.
     if (!SequencerServiceApplication.NAME.equals(
         context.getEnvironment().getProperty("spring.application.name"))) {
       return;

@@ -32,7 +32,10 @@ final class ForkChoiceLock implements Interceptor {
   private final Deque<Job> jobs = new ArrayDeque<>();
   private Optional<ForkChoice> latest = Optional.empty();
 
-  /** False after a fork choice without a VALID response, when the client's head is unknown. */
+  /**
+   * Whether the execution client's head is known. False after a fork choice call that did not
+   * return VALID.
+   */
   private boolean isHeadCertain;
 
   ForkChoiceLock(UnknownForkDetector forks) {
@@ -89,7 +92,10 @@ final class ForkChoiceLock implements Interceptor {
     return jobs.stream().filter(job -> job.id().equals(id)).findFirst();
   }
 
-  /** Discards op-node's build jobs, so that only a new job triggers a sequencer election. */
+  /**
+   * Forgets op-node's block build jobs, so that a restarted sequencer claims the sequencer role
+   * only once op-node starts a new build.
+   */
   synchronized void forgetJobs() {
     jobs.clear();
     latest = latest.map(ForkChoice::withoutJob);

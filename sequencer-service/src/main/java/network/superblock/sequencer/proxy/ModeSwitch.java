@@ -160,8 +160,8 @@ public final class ModeSwitch implements SmartLifecycle {
       since = clock.instant();
       engineMeters.restartReport();
       if (wanted == Mode.ON) {
-        // Close the restart note: op-node has used the client's own blocks so far, so one more is
-        // safe.
+        // Set the restart note to "no vote is pending", so that op-node need not wait for startup.
+        // It has used the execution client's own blocks so far, so one more is safe.
         proxy.note().change(it -> it.withOpen(false));
       }
       enter(wanted);
@@ -188,7 +188,8 @@ public final class ModeSwitch implements SmartLifecycle {
     hasMode = true;
     log.info("the mode is {}", mode.label());
     if (mode != Mode.ON) {
-      // An open restart note is not rewritten per block, which avoids disk writes in these modes.
+      // Set the restart note to "a vote may be pending". In that state its file is not rewritten
+      // for each block, so the modes off and observe avoid those disk writes.
       proxy.note().change(it -> it.withOpen(true));
     }
     switch (mode) {

@@ -111,8 +111,8 @@ final class OpNodeSequencer implements BlockSource, OpNodeHandler, AutoCloseable
     }
     try {
       feedForkChoice();
-      // Fetch the client's own block only if needed: a transaction may be slow only in a block
-      // without the top, and must not delay a committed xT.
+      // Fetch the block that the execution client built from its mempool only if op-node may get
+      // it. A transaction could be slow in that block alone, and must not delay a committed xT.
       var clients =
           needsClientsBlock ? Optional.of(forward.get()) : Optional.<EngineResponse>empty();
       return switch (decide(blocks.attributes(job.get()), clients.flatMap(blocks::clientsBlock))) {
@@ -146,9 +146,10 @@ final class OpNodeSequencer implements BlockSource, OpNodeHandler, AutoCloseable
     }
   }
 
-  /** Feeds only the newest fork choice, so that nothing piles up while op-node syncs. */
+  /** Passes only op-node's newest fork choice to the sequencer, to avoid a backlog during sync. */
   private synchronized void feedForkChoice() {
-    // Read the restart note first: a newer note may no longer list the fork choice's head.
+    // Read the restart note before the fork choice. The note lists only our latest blocks, so a
+    // newer note could make that fork choice's head look like another sequencer's block.
     var note = proxy.note().note();
     var newest = proxy.forkChoice();
     if (newest.isEmpty() || newest.equals(fed)) {

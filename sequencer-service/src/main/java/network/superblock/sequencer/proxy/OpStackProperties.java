@@ -33,7 +33,7 @@ public record OpStackProperties(
     @DefaultValue("10m") Duration maxRestore,
     @Nullable URI conductor) {
 
-  /** This setting turns the proxy on. */
+  /** The name of the port setting whose presence enables the Engine API proxy for op-node. */
   public static final String PORT = "superblock.sequencer.op-stack.port";
 
   private static final String UNLIMITED = "unlimited";

@@ -65,7 +65,8 @@ final class PayloadJournal {
    * data loss.
    */
   synchronized void follow(Hash32 head) {
-    // op-node may repeat its old head between newPayload and the fork choice for the new block.
+    // Ignore an unchanged head. op-node may repeat it right after newPayload, which must not delete
+    // the new block from the journal.
     if (head.equals(chosen)) {
       return;
     }

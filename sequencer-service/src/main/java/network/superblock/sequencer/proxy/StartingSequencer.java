@@ -47,14 +47,16 @@ final class StartingSequencer implements OpNodeHandler {
       throws InterruptedException {
     var clients = forward.get();
     if (job.filter(Job::isClosed).isPresent()) {
-      // Open the restart note: a derived block may come from another sequencer that voted on it.
+      // Record on disk that a vote may be pending: a block derived from L1 may come from another
+      // sequencer, which may have voted on top of it.
       note.change(it -> it.withOpen(true));
       return clients;
     }
     if (mayPass.test(clients)) {
       return clients;
     }
-    // The build job is unknown and may derive a block from L1, so make op-node restart it.
+    // This process did not see the build start, and cannot tell whether it derives a block from L1.
+    // Return an error so that op-node starts the build again.
     if (job.isEmpty()) {
       return EngineResponse.unknownPayload(call);
     }

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 @Component("blocksHealthIndicator")
 final class BlocksHealth implements HealthIndicator {
 
-  /** A block may be this late, or wait this long for its verdict. */
+  /** The health check tolerates a block that is this late, or waits this long for its verdict. */
   private static final Duration TOLERATED = Duration.ofSeconds(10);
 
   private final SequencerMonitor monitor;
@@ -57,7 +57,7 @@ final class BlocksHealth implements HealthIndicator {
     return health.build();
   }
 
-  /** Ignores the problem on an op-conductor follower, which by design sends no blocks or votes. */
+  /** Suppresses a health problem on an op-conductor follower, which sends no blocks or votes. */
   private Optional<String> ofLeader(Optional<String> trouble) {
     return trouble.filter(_ -> !monitor.isFollowing());
   }

@@ -94,7 +94,7 @@ public final class SequencerMonitor {
     gauge("superblock.sequencer.in.sync", s -> outOfSync(s).isEmpty() ? 1 : 0);
   }
 
-  /** Records that no sequencer runs although one should, and why. */
+  /** Records, for the status report, why the sequencer is enabled but not running. */
   public void waiting(String reason) {
     waiting = reason;
     status = Optional.empty();

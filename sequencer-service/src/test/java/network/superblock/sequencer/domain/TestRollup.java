@@ -81,7 +81,7 @@ import network.superblock.sequencer.domain.standalone.BlockClock;
 
 /**
  * One rollup with its topics. The test speaks for the publisher and the block store; the execution
- * client answers at once unless it is held.
+ * client responds at once unless it is held.
  */
 public final class TestRollup {
 
@@ -138,7 +138,7 @@ public final class TestRollup {
   private Optional<SequencerEffect.IssueCommand> command = Optional.empty();
   public Instant now = GENESIS;
 
-  /** The answers to op-node's getPayload, by request. */
+  /** The responses to op-node's getPayload, by request. */
   public final Map<Long, PayloadResponse> payloads = new HashMap<>();
 
   private final Optional<OpRules> op;
@@ -235,7 +235,7 @@ public final class TestRollup {
     command.ifPresent(this::carryOut);
   }
 
-  /** Answers the command that the client has; it stays held. */
+  /** Responds to the command that the client has; it stays held. */
   public void answerHeld(CommandResponse response) {
     var answered = command.orElseThrow().number();
     command = Optional.empty();
@@ -512,7 +512,7 @@ public final class TestRollup {
             Decision.abort(new Decision.AbortReason.LeaderChanged())));
   }
 
-  /** Answers the last withdrawal. */
+  /** Responds to the last withdrawal. */
   public void release() {
     var last = lastSent(VoteWithdrawn.class);
     read(new SlotRecord.VoteReleased(last.instance(), US, last.number()));

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The file holds an answer of op-geth. Each test changes what a real chain would keep. */
+/** The file holds a response of op-geth. Each test changes what a real chain would keep. */
 class BlockObserverTest {
 
   private final JsonNode trial = answer();

@@ -182,7 +182,8 @@ public final class Publisher {
         next = electionDeadline;
       }
     }
-    // A timer that fires early is just set again, which is cheaper than moving it each time.
+    // Keep the pending wake-up timer if it fires no later than the next deadline. Waking up early
+    // is cheaper than rescheduling the timer after every input.
     var isSet = now.isBefore(timerDeadline) && !next.isBefore(timerDeadline);
     if (isSet || next.equals(Instant.MAX)) {
       return;

@@ -91,7 +91,8 @@ public record ScpLeader(
     var commits = new TreeMap<ChainId, CountedVote>();
     participants.forEach((chain, participant) ->
         participant.counted(age).ifPresent(vote -> commits.put(chain, vote)));
-    // A message mismatch is blamed on an xT only if all candidate blocks are valid.
+    // Compare the rollups' sent and received messages only after all candidate blocks are
+    // validated, so that no xT is blamed for a sequencer's invalid block.
     return firstMismatch(commits)
         .map(this::withinBundle)
         .or(() -> Optional.of(unlessRootsDiffer(new Decision.Commit(commits))));
@@ -119,9 +120,9 @@ public record ScpLeader(
   }
 
   /**
-   * Restricts an abort's blame to this bundle's xTs, since a malicious sequencer may name any id. A
-   * lone xT needs no explicit blame, except after a slow execution, which the machine may have
-   * caused.
+   * Filters the xTs blamed for an abort to those in this bundle, since a malicious sequencer may
+   * name any id. A single-xT bundle lists none, because the blame is implied. The exception is an
+   * execution timeout, which a slow machine may have caused.
    */
   private Decision withinBundle(Decision.Abort abort) {
     var blamed =
@@ -212,7 +213,8 @@ public record ScpLeader(
             Optional.of(new Decision.Abort(new AbortReason.VotedDown(chain, refusal), blamed));
         case Ballot.Commit commit -> {
           var candidate = commit.candidate().hash();
-          // The other rollups would reject a commit based on a vote for another bundle or plan.
+          // Abort if the commit vote signs a different bundle or different planned messages. The
+          // other rollups would reject a commit decision that relies on such a vote.
           var isForAnother = !commit.bundle().equals(bundle) || !commit.plan().equals(plan);
           yield Optional.ofNullable(rejected.get(candidate))
               .or(() -> Optional.of(WRONG_BUNDLE).filter(_ -> isForAnother))

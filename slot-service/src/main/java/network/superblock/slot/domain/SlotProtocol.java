@@ -283,7 +283,10 @@ final class SlotProtocol {
             step.state().ledger(), rules.settleAfterSlots(), rules.maxMissedSeals()));
   }
 
-  /** Returns true if the rollback is not applied yet and covers the ledger's last superblock. */
+  /**
+   * Returns true if the publisher has not applied this L1 rollback yet, and the event accounts for
+   * every superblock that the publisher has built so far.
+   */
   private static boolean isNew(LedgerState ledger, RollBackFinalized e) {
     return e.ordinal() > ledger.rollBacks() && e.last().compareTo(ledger.number()) >= 0;
   }

@@ -62,7 +62,10 @@ public final class SlotLogReader implements ServiceTask {
     }
   }
 
-  /** Returns true if reading starts at offset 0, even if that record will be rejected. */
+  /**
+   * Returns true if the slot topic will be read in full from offset 0, whether or not its first
+   * record is valid.
+   */
   private boolean isWhole(SlotLogPosition from) {
     if (!from.equals(SlotLogPosition.BEGINNING)) {
       return false;

@@ -51,7 +51,8 @@ public final class SlotLogWriter implements AutoCloseable {
     var batch =
         records.stream().map(record -> new OutgoingMessage(Topic.SLOT, term, record)).toList();
     var known = read.getAsLong();
-    // Check the end offset for data loss once per term. Later, each append's offset reveals it.
+    // Before a leader's first write, query the topic's end offset to detect whether Kafka has lost
+    // records. For later writes, the offset that Kafka returns reveals a loss.
     var appended =
         begins(term)
             ? CompletableFuture.runAsync(
@@ -68,8 +69,8 @@ public final class SlotLogWriter implements AutoCloseable {
   }
 
   /**
-   * Appends a heartbeat to its own topic. If Kafka is slow to acknowledge it, the heartbeat goes to
-   * the log instead, so that only the log decides whether the leadership ends.
+   * Writes the leader's heartbeat to the heartbeat topic, and falls back to the slot topic if that
+   * fails or is slow. The leader thus steps down only if it cannot write to the slot topic.
    */
   public CompletableFuture<?> sendHeartbeat(SlotRecord.LeaderClaim claim) {
     var heartbeat = new OutgoingMessage(Topic.HEARTBEAT, claim.term(), claim);
@@ -82,8 +83,8 @@ public final class SlotLogWriter implements AutoCloseable {
   }
 
   /**
-   * Checks the log's end again and appends the claim, because Kafka may have restarted and lost
-   * records.
+   * Writes a leadership claim to the slot topic, after checking that Kafka has not lost any of the
+   * topic's records in a restart.
    */
   private CompletableFuture<?> appendAfterCheck(SlotRecord.LeaderClaim claim) {
     synchronized (this) {
@@ -107,7 +108,8 @@ public final class SlotLogWriter implements AutoCloseable {
   }
 
   private synchronized TopicWriter writer() {
-    // Closing fails any pending heartbeat, whose fallback must not reopen the log's producer.
+    // Never reopen the Kafka producer after close(). Closing makes a pending heartbeat fail, which
+    // then retries on the slot topic through this method.
     if (closed) {
       throw new IllegalStateException("the writer is closed");
     }

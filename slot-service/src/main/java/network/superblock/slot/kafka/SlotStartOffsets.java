@@ -23,7 +23,10 @@ final class SlotStartOffsets {
     return end;
   }
 
-  /** Records the entry. If it starts a slot, returns the position for a new replica to start at. */
+  /**
+   * Tracks a slot topic record. If the record starts a slot, returns the offset of the oldest
+   * tracked slot, where a new replica should begin reading.
+   */
   Optional<SlotLogPosition> read(SlotEntry entry) {
     var before = end;
     end = entry.after();

@@ -72,7 +72,8 @@ final class RollupMetrics implements SlotObserver {
   @Override
   public void leadershipChanged(LeadershipState leadershipState) {
     votings.clear();
-    // A replica gets a role only after it has caught up. Earlier records are not counted.
+    // The first leader election role signals that this replica has caught up with the log. The
+    // metrics do not count the old records replayed before that.
     caughtUp = true;
   }
 
@@ -107,7 +108,7 @@ final class RollupMetrics implements SlotObserver {
   private void opened(SlotOpening opening, Instant now) {
     var rows = new ArrayList<MultiGauge.Row<?>>();
     for (var chain : opening.heads().keySet()) {
-      // Prometheus sees no increase in a counter that starts at 1.
+      // Register the counter at 0, or Prometheus would miss its first increment.
       countLeftOut(chain, 0);
       var age = between(opening.acceptedUpTo(chain).orElse(now), now);
       rows.add(MultiGauge.Row.of(Tags.of("chain", chain.toString()), age.toSeconds()));
@@ -138,8 +139,8 @@ final class RollupMetrics implements SlotObserver {
   }
 
   /**
-   * Counts a bundle's xTs. Checks the bundles lost in a rewind first, because those may have
-   * settled and left the unsettled map.
+   * Counts the xTs of a bundle that the rollup must still include. A bundle dropped by a reorg may
+   * have settled already, so it is looked up separately from the unsettled bundles.
    */
   private static int countXts(Ledger ledger, RollupLedger rollup, InstanceId instance) {
     var lost = rollup.rewinds().lost().get(instance);

@@ -57,7 +57,7 @@ public final class SlotHealth implements SlotObserver {
     var details = new LinkedHashMap<String, Object>();
     details.put("slot", due.value());
     started.ifPresent(slot -> details.put("started", slot.value()));
-    // A replica that has read no slot yet counts missed slots from its own startup.
+    // If this replica has not seen any slot start yet, measure the delay from its own startup.
     var since = started.orElseGet(() -> schedule.openAt(began)).value();
     if (due.value() - since <= TOLERATED) {
       return (started.isPresent() ? Health.up() : Health.unknown()).withDetails(details).build();

@@ -70,7 +70,10 @@ final class SlotMetrics implements SlotObserver {
     enter(state.getClass().getSimpleName(), read);
   }
 
-  /** Updates the gauges, also for records from before the replica's start. */
+  /**
+   * Updates the term, slot and superblock gauges from a log record, even an old one that is
+   * replayed at startup.
+   */
   private void updateGauges(SlotEntry read) {
     term.set(read.leader().term().value());
     if (read.record() instanceof Opens opens) {

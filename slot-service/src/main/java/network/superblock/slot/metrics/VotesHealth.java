@@ -36,7 +36,10 @@ import org.springframework.stereotype.Component;
 @Component("votesHealthIndicator")
 final class VotesHealth implements SlotObserver, HealthIndicator {
 
-  /** Failures expire after this time, since without new xTs a recovery would go unnoticed. */
+  /**
+   * How long the health check remembers that a rollup caused an abort. Without this expiry, a
+   * recovered rollup would look unhealthy until its next xT.
+   */
   private static final Duration FAILURE_TTL = Duration.ofMinutes(1);
 
   /** A rollup's failures in a row, with the reason for the last one. */

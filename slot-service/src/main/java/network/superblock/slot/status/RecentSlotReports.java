@@ -85,7 +85,10 @@ public final class RecentSlotReports implements SlotObserver {
         .toList();
   }
 
-  /** Maps each rollup pair suspended at the last slot's start to its members that have reset. */
+  /**
+   * Returns the rollup pairs between which xTs were suspended at the last slot's start. Each pair
+   * maps to those of its two rollups that have reset their mailbox roots in order to resume.
+   */
   public synchronized SortedMap<ChainPair, SortedSet<ChainId>> suspended() {
     return builders.isEmpty()
         ? new TreeMap<>()

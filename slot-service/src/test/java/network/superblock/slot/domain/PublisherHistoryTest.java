@@ -222,7 +222,7 @@ class PublisherHistoryTest {
       return ((Decision.Commit) decided.decision()).votes();
     }
 
-    /** A replica that folds the log and reads the inputs again has the leader's ledger. */
+    /** A replica that applies the log and reads the inputs again has the leader's ledger. */
     void verifyNewLeaderKnowsAsMuch() {
       world.run(Duration.ofMillis(200));
       var openings = world.logged(Opens.class);

@@ -21,7 +21,7 @@ public final class SlotFixtures {
         /* sealGrace= */ Duration.ofMillis(250),
         maxUnsettled,
         /* settleAfter= */ Duration.ofMinutes(10),
-        /* patience= */ 25);
+        /* maxMissedSeals= */ 25);
   }
 
   public static ActiveRollups rollups(ChainId... chains) {

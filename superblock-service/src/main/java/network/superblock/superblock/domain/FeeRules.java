@@ -13,7 +13,10 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
 
   private static final int MIN_BUMP_PERCENT = 10;
 
-  /** A replacement tips at least 1% of the tip cap: percentage bumps barely raise a tiny tip. */
+  /**
+   * A replacement L1 transaction pays at least 1% of the maximum priority fee, because a percentage
+   * increase would barely raise a tiny fee.
+   */
   private static final int MIN_TIP_DIVISOR = 100;
 
   public FeeRules {

@@ -29,7 +29,10 @@ public record L1View(
     events = List.copyOf(events);
   }
 
-  /** Returns true if the contract's state is ahead of the fetched events, as on a lagging node. */
+  /**
+   * Returns true if the settlement contract's state shows superblocks or rollbacks whose logs the
+   * L1 node did not return, for example because it lags.
+   */
   public boolean lacksEventsAfter(StoredSettlement settlement) {
     var number = settlement.base().number();
     var counted = settlement.rollBacks();

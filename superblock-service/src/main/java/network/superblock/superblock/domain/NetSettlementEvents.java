@@ -19,7 +19,11 @@ record NetSettlementEvents(
 
   record PublishedEvent(SettlementLog.Published log, L1Inclusion where) {}
 
-  /** Applies the L1 snapshot's events. Does not list rollbacks up to {@code appliedRollBacks}. */
+  /**
+   * Computes the net result of the settlement contract's events in an L1 snapshot.
+   *
+   * @param appliedRollBacks how many rollbacks are already stored; the result omits those
+   */
   static NetSettlementEvents of(L1View view, long appliedRollBacks) {
     var published = new TreeMap<SuperblockNumber, PublishedEvent>();
     var rollBacks = new ArrayList<L1Change.RolledBack>();

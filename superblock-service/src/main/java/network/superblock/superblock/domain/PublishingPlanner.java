@@ -59,9 +59,9 @@ public final class PublishingPlanner {
   }
 
   /**
-   * Returns true if a transaction has been pending for enough blocks to be replaced. A transaction
-   * that no node accepted, for example for lack of funds, was never outbid, so it is replaced only
-   * if its tip is below the market's.
+   * Returns true if an L1 transaction has been pending long enough for a fee bump. If no node ever
+   * accepted it, for example for lack of funds, its fee is bumped only if its tip is below the
+   * market rate.
    */
   private boolean isOverdue(PublishAttempt attempt, L1View view) {
     var mayBeTooCheap =

@@ -12,7 +12,10 @@ public sealed interface ReviewResult {
       changes = List.copyOf(changes);
     }
 
-    /** Lists the final rollbacks. If there are any, L1 must be reviewed again before publishing. */
+    /**
+     * Lists the superblock rollbacks newly finalized on L1. If there are any, the database must be
+     * compared with L1 again before publishing.
+     */
     public List<L1Change.RolledBack> rollBacks() {
       return changes.stream()
           .filter(L1Change.RolledBack.class::isInstance)

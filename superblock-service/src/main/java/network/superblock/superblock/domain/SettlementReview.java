@@ -31,7 +31,8 @@ public final class SettlementReview {
               .formatted(view.rollBacks(), settlement.rollBacks()));
     }
     var chain = NetSettlementEvents.of(view, settlement.rollBacks());
-    // Return only the finalized rollbacks; the next comparison with L1 starts from their result.
+    // If L1 has finalized superblock rollbacks, return only those. Other changes are found by
+    // comparing with L1 again once the rollbacks are stored.
     if (!chain.finalRollBacks().isEmpty()) {
       return new Agreed(List.copyOf(chain.finalRollBacks()));
     }
@@ -53,11 +54,13 @@ public final class SettlementReview {
 
   private static ReviewResult close(
       StoredSettlement settlement, L1View view, List<L1Change> changes) {
-    // Do not advance the L1 cursor: events of superblocks not yet stored must be read again.
+    // If L1 has superblocks that this service has not stored yet, do not mark their L1 blocks as
+    // processed, so that their events are read again later.
     if (view.head().number().compareTo(settlement.highest()) > 0) {
       return new Ahead(changes, settlement.highest().next());
     }
-    // Cap the L1 cursor at the snapshot's latest block, where the fetched events end.
+    // Mark L1 as processed only up to the last block whose events were fetched, even if a newer
+    // block was finalized in the meantime.
     var followed = Math.min(view.finalized().number(), view.latest().number());
     if (followed > settlement.followed()) {
       changes.add(new Followed(followed));
@@ -72,11 +75,13 @@ public final class SettlementReview {
       case RollBackHold.Open _ ->
           unsettled ? List.of(new RollBackSeen(counted)) : List.<L1Change>of();
       case RollBackHold.Held(var ordinal) when !unsettled ->
-          // A rollback that became final was reported already.
+          // The superblock rollback is no longer pending. Report it as reorged out of L1, unless it
+          // became final, which has already been reported.
           ordinal > settlement.rollBacks() ? List.of(new RollBackReorgedOut(ordinal)) : List.of();
       case RollBackHold.Held(var ordinal) when counted > ordinal ->
           List.of(new RollBackSeen(counted));
-      // Report the remaining rollback first, so that publishing does not resume in between.
+      // An L1 reorg removed only some of the pending superblock rollbacks. Report the one still
+      // pending before the removal, so that publishing stays paused throughout.
       case RollBackHold.Held(var ordinal) when counted < ordinal ->
           List.of(new RollBackSeen(counted), new RollBackReorgedOut(ordinal));
       case RollBackHold.Held _ -> List.of();
@@ -127,7 +132,8 @@ public final class SettlementReview {
             new Disagreed(header.number(), "L1 holds another header under the same hash"));
       }
     }
-    // Skip the head check during a pending rollback: the contract's head is expected to differ.
+    // While a rollback awaits L1 finality, do not compare the contract's latest superblock with the
+    // database, because they are expected to differ.
     return view.rollBacks() > settlement.rollBacks()
         ? Optional.empty()
         : wrongHead(settlement, view);

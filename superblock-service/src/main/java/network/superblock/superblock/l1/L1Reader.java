@@ -186,7 +186,8 @@ public final class L1Reader {
     blocks.put(finalized.number(), finalized.hash());
     for (var event : events) {
       var block = event.where().block();
-      // Check only finalized events, because only they cause permanent changes.
+      // Verify the L1 block hash only for finalized contract events, because only those change the
+      // database irreversibly.
       if (block.number() > finalized.number()) {
         continue;
       }

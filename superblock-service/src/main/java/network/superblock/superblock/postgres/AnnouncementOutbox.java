@@ -45,7 +45,7 @@ public final class AnnouncementOutbox {
     this.genesis = genesis;
   }
 
-  /** Lists the oldest announcements that may not be in the topic yet. */
+  /** Lists the oldest superblock status messages that are not yet marked as written to Kafka. */
   public Flux<Announcement> unannounced(int limit) {
     // Collect first to release the database connection: rollback events need further queries.
     return settlement

@@ -20,7 +20,10 @@ public final class AuditStore {
   /** The result of loading a superblock. */
   public sealed interface Lookup {
 
-    /** No superblock of that number needs verifying. */
+    /**
+     * There is nothing to verify: no superblock with the requested number is on L1 or marked as
+     * faulty.
+     */
     record Nothing() implements Lookup {}
 
     /** A superblock that is in an L1 block, or that was faulty when L1 reorged it out. */
@@ -57,7 +60,10 @@ public final class AuditStore {
             DamagedSuperblockException.class, e -> Mono.just(new Lookup.Damaged(e.reason())));
   }
 
-  /** Finds the first faulty superblock above a number that no rollback has made void. */
+  /**
+   * Finds the first superblock above the given number that failed verification and has not been
+   * rolled back.
+   */
   public Mono<SuperblockFault> faultAbove(SuperblockNumber number) {
     return superblocks.faultAbove(number);
   }

@@ -139,7 +139,8 @@ public final class ClosedSlotStore {
 
   private Mono<SlotResult> outdate(SlotCheckResult.Built slot) {
     return add(slot, SuperblockState.ROLLED_BACK, EventType.ROLLED_BACK, null)
-        // Announce the rollback again, so the publisher learns that this superblock is void too.
+        // This superblock was built before the publisher applied the last L1 rollback. Announce
+        // that rollback again, so that the publisher discards this superblock too.
         .then(settlement.announceLastRollBack(clock.instant()))
         .thenReturn(new SlotResult.Outdated(slot.superblock().number()));
   }
@@ -150,7 +151,8 @@ public final class ClosedSlotStore {
       EventType event,
       @Nullable String refusal) {
     var superblock = slot.superblock();
-    // The settled state is stored as the message that would announce a rollback to it.
+    // To serialize the rollups' settled heads for the database, wrap them in a rollback message. No
+    // rollback takes place here.
     var settled = new RollBackFinalized(1, slot.settled(), superblock.number(), new TreeMap<>());
     var row =
         new NewSuperblock(

@@ -58,7 +58,11 @@ public final class SettlementStore {
     }
   }
 
-  /** A persisted L1 change. For inclusion and finality, also the time since the slot closed. */
+  /**
+   * A change on L1 that has been saved to the database.
+   *
+   * @param sinceClosed if a superblock was included or finalized, the time since its slot closed
+   */
   public record Applied(L1Change change, Duration sinceClosed) {}
 
   private final SuperblockRepository superblocks;
@@ -117,7 +121,7 @@ public final class SettlementStore {
     return transactions.write(lease, settlement.setSeen(block));
   }
 
-  /** Finds the first refused superblock that no rollback has made void. */
+  /** Finds the first superblock that failed its pre-publication check and was not rolled back. */
   public Mono<Optional<SuperblockFault>> refusal() {
     return superblocks.firstRefusal().singleOptional();
   }

@@ -53,8 +53,8 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
   Mono<SuperblockRow> rollBackTarget(SuperblockNumber number, Hash32 hash);
 
   /**
-   * Lists one superblock for each number above {@code after}, up to {@code last}. If an earlier
-   * rollback has freed a number, the newest superblock with that number counts.
+   * Lists the superblocks numbered above {@code after}, up to {@code last}. If a number was reused
+   * after a rollback, returns only the newest superblock with that number.
    */
   @Query(
       """

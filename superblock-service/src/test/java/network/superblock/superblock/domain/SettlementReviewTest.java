@@ -30,7 +30,7 @@ class SettlementReviewTest {
     agrees(new Scene().sent(1), FOLLOWED);
   }
 
-  /** L1 went on between two questions: what it said in between is still to be read. */
+  /** L1 went on between two requests: what it said in between is still to be read. */
   @Test
   void followsNoFurtherThanTheBlockThatItLookedAt() {
     agrees(new Scene().sent(1).finalizedAt(LATEST + 2), new Followed(LATEST));

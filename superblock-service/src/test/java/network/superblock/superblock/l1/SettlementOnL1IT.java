@@ -145,7 +145,7 @@ class SettlementOnL1IT {
   }
 
   /**
-   * L1 replaces the blocks between two questions of one look: nothing of it counts, whether the
+   * L1 replaces the blocks between two requests of one look: nothing of it counts, whether the
    * newest block alone has gone or final ones too, and the next look sees what is there now.
    */
   @ParameterizedTest

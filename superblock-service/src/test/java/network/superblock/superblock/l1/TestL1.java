@@ -109,7 +109,7 @@ public final class TestL1 implements AutoCloseable {
     return new L1Client(TestNodes.client(URI.create(url)));
   }
 
-  /** A client during whose first question for events L1 replaces its last blocks. */
+  /** A client during whose first request for events L1 replaces its last blocks. */
   L1Client movingClient(int depth) {
     var left = new AtomicBoolean(true);
     Interceptor moving =

@@ -38,7 +38,7 @@ class AbortedXtIT {
 
   AbortedXtIT(TestDevnet network) {
     this.network = network;
-    // Each of these users has had a commit, so its xT joins a batch before it is screened.
+    // Each of these users has had a commit, so its xT joins a batch before it is simulated solo.
     IntStream.rangeClosed(6, 9)
         .mapToObj(user -> network.send(Demo.PINGPONG, Accounts.user(user)))
         .toList()

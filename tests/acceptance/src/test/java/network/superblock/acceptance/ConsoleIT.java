@@ -78,7 +78,7 @@ class ConsoleIT {
     assertThat(browser.text(row + " .xt-own")).isEqualTo("your pingpong");
     browser.awaitParts(row + " .xt-story", "sent a message “PING” from 77777 to", "on 88888");
     assertThat(browser.text(row + " .xt-time")).matches("committed in [\\d.]+ s");
-    assertThat(browser.count(row + " .step[data-place=done]")).isEqualTo(7);
+    assertThat(browser.count(row + " .step[data-progress=done]")).isEqualTo(7);
 
     browser.awaitParts("#log", "77777 votes for xT", "88888 votes for xT");
     browser
@@ -204,7 +204,7 @@ class ConsoleIT {
         " ETH for gas.");
     look("ether");
 
-    // Route's executor pays itself, in place of a pool.
+    // Route's executor pays itself, instead of a pool.
     var caller = onB.read(BRIDGE, BridgeContract.executorOf(A, owner.address()));
     var pool = onB.read(RouteContract.ADDRESS, RouteContract.executorOf(caller));
     var route =

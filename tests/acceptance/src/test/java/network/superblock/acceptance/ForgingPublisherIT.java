@@ -80,8 +80,8 @@ public class ForgingPublisherIT {
   }
 
   /**
-   * Stands for a publisher that owns the brokers. In place of the first {@code Decided} 1 it shows
-   * a 0, signed with slot-service's real key. It shows nothing afterwards.
+   * Stands for a publisher that owns the brokers. Instead of the first {@code Decided} 1 it shows a
+   * 0, signed with slot-service's real key. It shows nothing afterwards.
    */
   public static final class TwoFacedBroker implements ConsumerInterceptor<byte[], byte[]> {
 

@@ -43,7 +43,7 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.web.service.annotation.GetExchange;
 
 /**
- * Reads the real services through the console with the Java client, which fails if an answer lacks
+ * Reads the real services through the console with the Java client, which fails if a response lacks
  * a field of its record.
  */
 @Timeout(300)

@@ -194,7 +194,7 @@ class ManyAtOnceIT {
     assertThat(started.stream().filter(xt -> closed.contains(xt.slot())))
         .containsExactlyElementsOf(
             decided.stream().filter(xt -> closed.contains(xt.slot())).sorted().toList());
-    // An xT that fails its screening never reaches the publisher.
+    // An xT that fails its solo simulation never reaches the publisher.
     var ran = sentXts.stream().filter(xt -> commits(xt) || eventsOf(xt.end()).contains("STARTED"));
     assertThat(relay.decided())
         .flatMap(Decided::xts)

@@ -49,7 +49,7 @@ class OpenApiIT {
   void theAnswersAndEventsOfRealXtsFitTheDocument() throws Exception {
     check(
         "python3",
-        FILES + "/real_answers.py",
+        FILES + "/real_responses.py",
         console.base().toString(),
         signed(Demo.PINGPONG, 3),
         signed(Demo.BRIDGE_NO_FUNDS, 4));

@@ -7,7 +7,7 @@ import java.util.List;
 import network.superblock.ethereum.Address;
 import network.superblock.protocol.XtId;
 
-/** Reads and writes credit in the queue's database. Earning much of it takes minutes. */
+/** Reads and writes reputation in the queue's database. Earning much of it takes minutes. */
 public final class Reputations {
 
   private static final String GRANT =
@@ -31,7 +31,7 @@ public final class Reputations {
     }
   }
 
-  /** Returns whether credit has covered an xT. The API says so only while the xT waits. */
+  /** Returns whether reputation has covered an xT. The API says so only while the xT waits. */
   static boolean hasCovered(TestDevnet network, XtId xt) {
     var sql = "SELECT FROM xt_queue_service.xt WHERE id = ? AND covered";
     try (var connection = connect(network);

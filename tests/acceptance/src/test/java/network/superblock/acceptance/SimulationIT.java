@@ -17,7 +17,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Asking what would become of an xT, which the queue answers with the sequencers' help. */
+/** Asking what would become of an xT, which the queue determines with the sequencers' help. */
 @Timeout(240)
 @WholeNetwork
 class SimulationIT {

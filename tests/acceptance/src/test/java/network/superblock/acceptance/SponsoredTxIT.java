@@ -197,7 +197,9 @@ class SponsoredTxIT {
     assertThat(console.xts().cancelAsOperator(waiting).status()).isEqualTo(StatusName.CANCELLED);
   }
 
-  /** Wraps a guest behind a gap in the stranger's own nonces, so that the xT waits. */
+  /**
+   * Wraps a sponsored transaction behind a gap in the stranger's own nonces, so that the xT waits.
+   */
   private XtRequest wrapped(SignedTransaction sponsoredTx, Address router) {
     var stranger = Accounts.user(7);
     var id = wallet.call("superblock_getNetwork").path("networkId").asString();

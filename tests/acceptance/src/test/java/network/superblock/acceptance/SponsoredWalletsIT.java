@@ -40,7 +40,8 @@ import tools.jackson.databind.json.JsonMapper;
  *   <li>{@code WALLET_RPC} and {@code RPC} lead to A, and {@code FAR_RPC} to B.
  *   <li>{@code KEY} and {@code ME} are its own account, with ether and its own {@code GOLD} on A.
  *   <li>{@code SILVER} is A's proxy of a token on B, where a transfer gives {@code FAR_REVERT}.
- *   <li>{@code ORACLE} is an AaveOracle with two feeds on B, and {@code RECORDER} logs its answer.
+ *   <li>{@code ORACLE} is an AaveOracle with two feeds on B, and {@code RECORDER} logs its
+ *       response.
  *   <li>{@code BRIDGE} and {@code ROUTER} are the network's, and {@code CLOSED} is its advice.
  * </ul>
  */

@@ -143,7 +143,7 @@ public class TestDevnet implements AutoCloseable {
     return demos;
   }
 
-  /** Returns a client that fails unless each answer comes within ten seconds. */
+  /** Returns a client that fails unless each response comes within ten seconds. */
   public static SuperblockClient clientAt(URI service) {
     return new SuperblockClient(service).withTimeout(TO_ANSWER);
   }

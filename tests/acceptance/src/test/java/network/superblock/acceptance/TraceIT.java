@@ -33,7 +33,7 @@ class TraceIT {
     var sentXt = network.send(Demo.PINGPONG, USER);
     assertThat(sentXt.end().status()).isEqualTo(FINALIZED);
     var id = XtTracer.traceIdOf(sentXt.request().id());
-    // Each service sends its spans at its own pace.
+    // Each service sends its spans at its own rate.
     await()
         .atMost(TestDevnet.LIMIT)
         .untilAsserted(() -> {

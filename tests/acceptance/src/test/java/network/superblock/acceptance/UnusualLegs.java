@@ -43,8 +43,8 @@ import org.web3j.crypto.ContractUtils;
 
 /**
  * Sends PingPongs whose messages are hard to plan. Each kind has a new wallet. Its first xT is
- * screened. Then it earns credit, so that two more with consecutive nonces go straight into a
- * batch.
+ * simulated solo. Then it earns reputation, so that two more with consecutive nonces go straight
+ * into a batch.
  */
 final class UnusualLegs {
 
@@ -148,7 +148,7 @@ final class UnusualLegs {
         user,
         earlier -> {
           var creation = Fixtures.constructorPingCreation(B, PING_PONG, AbiWord.of(earlier));
-          // The xT that earns credit takes the nonce 1.
+          // The xT that earns reputation takes the nonce 1.
           var nonce = BigInteger.valueOf(earlier == 0 ? 0 : earlier + 1);
           var created = ContractUtils.generateContractAddress(user.address().toArray(), nonce);
           return new Calls(

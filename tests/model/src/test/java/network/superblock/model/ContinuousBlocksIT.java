@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Every history that the bounds allow keeps the invariants of docs/spec/invariants.md. If one of
- * its rules is left out TLC finds a history that breaks them, so its silence means something.
+ * its rules is left out TLC finds a history that breaks them, so a clean run means something.
  */
 @Tag("nightly")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
@@ -47,12 +47,12 @@ class ContinuousBlocksIT {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "votes have no number, sequencer-crash, MaxVotes = 3, EachXtOnce",
-    "decisions do not wait for verdicts, sequencer-crash, MaxVotes = 1, HasItsPlace",
-    "blocks without an answer are sent, sequencer-crash, MaxVotes = 1, EachXtOnce",
+    "decisions do not wait for verdicts, sequencer-crash, MaxVotes = 1, CommitIsIncludable",
+    "blocks without a response are sent, sequencer-crash, MaxVotes = 1, EachXtOnce",
     "digests are not compared, rejected-block, MaxRejections = 0, SameMessages",
     "xTs start while a sealed slot is outstanding, settlement, MaxCrashes = 0, ConsistentCut",
     "a cut leaves out only who is late, ring, MaxVotes = 1, ConsistentCut",
-    "blocks do not wait for the answer to a vote, liar, MaxVotes = 1, EachXtOnce",
+    "blocks do not wait for the response to a vote, liar, MaxVotes = 1, EachXtOnce",
     "no second client executes a block, liar, MaxVotes = 1, NothingInvented",
   })
   void everyRuleIsNeeded(String fault, String configuration, String bound, String property) {
@@ -63,7 +63,7 @@ class ContinuousBlocksIT {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "a new leader does not wait for the comparison, NothingForgotten",
-    "readers do not look whether their place is still there, Agreement",
+    "readers do not look whether their offset is still there, Agreement",
   })
   void everyRuleForLostRecordsIsNeeded(String fault, String property) {
     var result = new Tlc(directory, "SlotTopic").check("lost-records", fault);

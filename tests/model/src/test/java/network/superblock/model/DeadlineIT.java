@@ -31,8 +31,8 @@ class DeadlineIT {
   @CsvSource({
     "only the start is compared with the deadline, InTime",
     "only candidate blocks are compared with the deadline, InTime",
-    "candidate blocks are not compared with the deadline, HasItsPlace",
-    "verdicts compare the clock with the deadline, HasItsPlace",
+    "candidate blocks are not compared with the deadline, CommitIsIncludable",
+    "verdicts compare the clock with the deadline, CommitIsIncludable",
   })
   void everyRuleIsNeeded(String fault, String property) {
     var result = new Tlc(directory, "Deadline").check("deadline", fault);

@@ -22,7 +22,7 @@ class OpStackIT {
     "op-doubt, OpRollup, Hold EndOfHold EndOfDoubt Recover Bypass GiveUp",
     "op-rewind, OpRollup, Rewind DeriveAgain GiveUp EndOfRestore",
     "op-finality, OpRollup, Rewind DeriveAgain Recover Finalize ReadFinalized",
-    "op-restarts, OpRestarts, Claim Vote ReadAnswer Close MakeBlock DropBlock MoveLead Restart Replace",
+    "op-restarts, OpRestarts, Claim Vote ReadResponse Close MakeBlock DropBlock MoveLead Restart Replace",
     "suspended-pairs, SuspendedPairs, Break Reset Rewind Cut Resume",
   })
   void everyHistoryIsSafe(String configuration, String module, String actions) {
@@ -65,7 +65,7 @@ class OpStackIT {
   @CsvSource({
     "a block must hold what was committed on its parent, op-doubt, MaxXts = 1, FollowsOpNode",
     "a block with a broken xT is rejected, op-rewind, MaxXts = 1, FollowsOpNode",
-    "xTs are put back in any order, op-rewind, MaxExpiries = 0, EachXtOnce",
+    "xTs are restored in any order, op-rewind, MaxExpiries = 0, EachXtOnce",
     "the mempool is let in while legs are lost, op-rewind, MaxExpiries = 0, NoNeedlessBreak",
     "one unrepeatable xT breaks those behind it, op-rewind, MaxExpiries = 0, NoNeedlessBreak",
     "legs are kept only until they are accepted, op-finality, MaxFinal = 0, NothingForgotten",
@@ -84,7 +84,7 @@ class OpStackIT {
     "a new leader votes on its first block, NoRestartBreaks",
     "the client's block is not checked, NoCallFromMempool",
     "the deposits are no fallback, AlwaysABlock",
-    "the block after a fallback takes an xT, RoomForUsers",
+    "the block after a fallback takes an xT, CapacityForUsers",
   })
   void greedyUsersWinWithoutTheRule(String fault, String property) {
     var result = new Tlc(directory, "OpRestarts").check("op-restarts", fault);
@@ -94,15 +94,15 @@ class OpStackIT {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "the answer closes the note, NoRestartBreaks",
+    "the response closes the note, NoRestartBreaks",
     "a lost note counts as closed, NoRestartBreaks",
     "a closed note names no block, NoRestartBreaks",
     "a derived block leaves the note closed, NoRestartBreaks",
-    "an earlier vote needs no answer, NoRestartBreaks",
+    "an earlier vote needs no response, NoRestartBreaks",
     "another's claim delays no vote, NoRestartBreaks",
     "a former leader trusts its claim, NoRestartBreaks",
     "the candidate is no fallback, NoRestartBreaks",
-    "the users' block is not light, RoomForUsers",
+    "the users' block is not low-gas, CapacityForUsers",
   })
   void greedyUsersWinWithoutEachOtherRule(String fault, String property) {
     greedyUsersWinWithoutTheRule(fault, property);

@@ -21,7 +21,7 @@ class PlannedCommitIT {
   @CsvSource({
     "PlannedMessages, Find Vote Commit",
     "PlannedBundles, PlanBatch PlanThrottled SoloSimulation Vote Change NewAttributes Commit OfferPrefix",
-    "Reputation, TailLeavesPlan PrefixCommits PrefixEnds ThrottledCommits ThrottledFails ThrottledEnds",
+    "Reputation, LowPriorityLeavesPlan PrefixCommits PrefixEnds ThrottledCommits ThrottledFails ThrottledEnds",
   })
   void everyHistoryIsSafe(String module, String actions) {
     var result = new Tlc(directory, module).check(configurationOf(module));
@@ -94,8 +94,8 @@ class PlannedCommitIT {
     "a fault costs no reputation, WasteIsPaid",
     "a throttled xT may expire for free, WasteIsPaid",
     "an xT of the prefix may expire for free, WasteIsPaid",
-    "the back-off counts only the gas of the tail, FixedShare",
-    "a throttled xT does not wait for the tail, FixedShare",
+    "the back-off counts only the gas of the low-priority lane, FixedShare",
+    "a throttled xT does not wait for the low-priority lane, FixedShare",
   })
   void everyRuleForReputationIsNeeded(String fault, String property) {
     assertThat(check("Reputation", fault).violated()).hasValue(property);
@@ -104,9 +104,9 @@ class PlannedCommitIT {
   /** The last row shows that an attacker wastes a whole bundle for each small xT that it pays. */
   @ParameterizedTest(name = "{0}: {3}")
   @CsvSource({
-    "PlannedMessages, a leg looks at its answer before it asks, MaxSteps = 0, WrittenBeforeRead",
+    "PlannedMessages, a leg looks at its response before it asks, MaxSteps = 0, WrittenBeforeRead",
     "PlannedBundles, the planning node errs about a throttled xT, MaxErrors = 2, OnlyLiarsPay",
-    "Reputation, a victim expires while the tail is out, MaxPaid = 5, VictimIsFree",
+    "Reputation, a victim expires while the low-priority lane is out, MaxPaid = 5, VictimIsFree",
     "Reputation, none, Factor = 3, WasteIsPaid",
   })
   void noRulePreventsTheseHistories(String module, String fault, String bound, String property) {

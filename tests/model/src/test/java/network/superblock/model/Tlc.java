@@ -72,7 +72,7 @@ final class Tlc {
     return run(text, List.of(), List.of("-workers", "1", "-coverage", "60"));
   }
 
-  /** The shortest history that a planted fault spoils, within a configuration's other bounds. */
+  /** The shortest history that a planted fault breaks, within a configuration's other bounds. */
   Result check(String configuration, String fault, String... bounds) {
     var text = text(MODEL.resolve(configuration + ".cfg"));
     if (!text.contains(SOUND)) {

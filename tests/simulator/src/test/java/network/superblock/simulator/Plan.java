@@ -73,7 +73,7 @@ public record Plan(
   }
 
   /**
-   * Makes some or all of the seed's rollups OP Stack rollups. Some histories outlast the patience.
+   * Makes some or all of the seed's rollups OP Stack rollups. Some histories outlast the timeout.
    */
   public static Plan withOpStack(long seed) {
     var plan = of(seed);

@@ -59,7 +59,9 @@ public final class LaggingBalancer implements AutoCloseable {
     isOverQuota = true;
   }
 
-  /** Returns the number of the lagging node's responses since {@link #lagFor}. */
+  /**
+   * Returns how many requests the load balancer sent to its outdated node since {@link #lagFor}.
+   */
   public int staleResponses() {
     return staleResponses.get();
   }

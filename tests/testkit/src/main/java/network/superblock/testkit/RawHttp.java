@@ -46,7 +46,7 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
     this(base, Map.of(), Duration.ofMinutes(2));
   }
 
-  /** Returns a copy that sends this header too. */
+  /** Returns a copy of this HTTP client that adds the given header to every request. */
   public RawHttp with(String header, String value) {
     var more = new HashMap<>(headers);
     more.put(header, value);
@@ -184,7 +184,7 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
       return ApiJson.MAPPER.readTree(data);
     }
 
-    /** Reads the data as one of the API's records. */
+    /** Parses the server-sent event's JSON data as the given REST API type. */
     public <T> T as(Class<T> type) {
       return ApiJson.MAPPER.readValue(data, type);
     }
@@ -226,7 +226,7 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
       throw new AssertionError("the event stream has ended");
     }
 
-    /** Waits for this many events. */
+    /** Waits for the next {@code count} server-sent events and returns them. */
     public List<Event> next(int count) {
       return Stream.generate(this::next).limit(count).toList();
     }

@@ -43,7 +43,7 @@ public final class RecordedMetrics {
     this.services = List.copyOf(services);
   }
 
-  /** Checks that the alert fires if the service's metrics stay as they are during its fault. */
+  /** Asserts that a Prometheus alert would fire if the service's current metrics persisted. */
   public static void assertRaises(String alert, URI service) {
     var limit = Duration.ofMinutes(1);
     await()
@@ -68,7 +68,7 @@ public final class RecordedMetrics {
     expectAmong("alertname=~'" + names + "'", firing);
   }
 
-  /** Works like {@link #expect}, for the alerts that match PromQL label matchers. */
+  /** Expects that exactly the given alerts fire among those selected by PromQL label matchers. */
   public void expectAmong(String matchers, String... firing) {
     expectSamples(
         "group by (alertname, replica, chain, dependency) (ALERTS{alertstate='firing',%s})"
@@ -119,13 +119,18 @@ public final class RecordedMetrics {
         });
   }
 
-  /** Scrapes once, and repeats those values for longer than any alert rule's pending period. */
+  /**
+   * Scrapes the services' metrics once, and records them as unchanged for long enough that any
+   * Prometheus alert on them would fire.
+   */
   public void scrapeAndHold() {
     scrapeNow();
     scrapes.addAll(Collections.nCopies(SCRAPES_OF_A_LONG_FAULT - 1, scrapes.getLast()));
   }
 
-  /** Scrapes once without a pause, for a test that moves the services' clock itself. */
+  /**
+   * Scrapes the services' metrics once without waiting, for tests that advance the clock manually.
+   */
   public void scrapeNow() {
     var values = new HashMap<String, String>();
     for (var service : services) {

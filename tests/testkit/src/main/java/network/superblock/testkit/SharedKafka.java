@@ -37,7 +37,8 @@ public final class SharedKafka {
   static void clear() {
     try (var admin = Admin.create(Map.of("bootstrap.servers", servers()))) {
       admin.deleteTopics(admin.listTopics().names().get()).all().get();
-      // The broker learns of the deletion after the controller has confirmed it.
+      // Wait until the topics are really gone: Kafka confirms a deletion before the broker applies
+      // it.
       Awaitility.await("no topics and no committed offsets")
           .atMost(TestNetwork.TIMEOUT)
           .pollDelay(Duration.ZERO)

@@ -97,7 +97,8 @@ public final class TestNetwork implements AutoCloseable {
   /** The timeout for expected events in tests, generous enough for a busy machine. */
   public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-  // Referenced by name to avoid a dependency cycle: service-kafka's tests use this class.
+  // These Spring configurations are named as strings to avoid a module dependency cycle:
+  // service-kafka's tests use this class.
   private static final List<String> KAFKA_CONFIGURATIONS =
       List.of(
           "org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration",
@@ -150,8 +151,6 @@ public final class TestNetwork implements AutoCloseable {
     return new TestNetwork(broker.bootstrapServers(), broker);
   }
 
-  // Keys
-
   /** Returns the sender's key, which is the same in every JVM. */
   public static SigningKey keyOf(Sender sender) {
     return KEYS.computeIfAbsent(
@@ -159,7 +158,7 @@ public final class TestNetwork implements AutoCloseable {
         _ -> SigningKey.fromHex(Hash32.of(Keccak256.hash(sender.id().getBytes(UTF_8))).toString()));
   }
 
-  /** Returns the block with its sequencer's head signature, made with unknown mailbox roots. */
+  /** Signs a block with its sequencer's test key, using a placeholder for the mailbox roots. */
   public static L2Block signed(L2Block block) {
     return HEADS.sign(
         block, HeadSignature.UNKNOWN_ROOTS, keyOf(new Sender.Sequencer(block.chain())));
@@ -210,8 +209,6 @@ public final class TestNetwork implements AutoCloseable {
     return closing(TestL1.start(keys, rollups));
   }
 
-  // Time
-
   /**
    * Returns the clock of all services and senders. It stays at genesis until it is advanced.
    *
@@ -240,8 +237,6 @@ public final class TestNetwork implements AutoCloseable {
     clock = new WallClock();
     return withSchedule(other);
   }
-
-  // Services
 
   /** Adds a setting for all services that are configured afterwards. */
   public TestNetwork set(String name, Object value) {
@@ -276,8 +271,6 @@ public final class TestNetwork implements AutoCloseable {
     }
     return database;
   }
-
-  // Records
 
   public String bootstrapServers() {
     return bootstrapServers;
@@ -315,14 +308,15 @@ public final class TestNetwork implements AutoCloseable {
     return participants.computeIfAbsent(sender, _ -> closing(participant(sender))).getBean(type);
   }
 
-  // Fault injection
-
   /** Opens an initially disconnected TCP proxy to a local server, such as Postgres or L1. */
   public TcpProxy proxyTo(int port) {
     return closing(TcpProxy.cutOffFrom(port));
   }
 
-  /** Stops the broker of {@link #startWithOwnBroker}. Kafka clients would route around a proxy. */
+  /**
+   * Simulates a Kafka outage by stopping the broker; needs {@link #startWithOwnBroker}. Cutting a
+   * proxy would not work, because clients connect to the broker's advertised address.
+   */
   public void stopBroker() {
     ownBroker().stop();
   }
@@ -331,8 +325,6 @@ public final class TestNetwork implements AutoCloseable {
   public void startBroker() {
     ownBroker().start();
   }
-
-  // Life cycle
 
   /** Registers a resource to be closed with the network, in reverse order of registration. */
   public synchronized <T extends AutoCloseable> T closing(T resource) {

@@ -38,7 +38,7 @@ enum Suite {
     return EnumSet.range(BASELINE, STARVATION_OP_STACK).contains(this);
   }
 
-  /** Creates the benchmark. Only the two baseline benchmarks use {@code baseline}. */
+  /** Creates the benchmark. Those that compare two builds use the checkout in {@code baseline}. */
   Benchmark benchmark(WarmDevnet warm, Optional<Path> baseline, MarketOptions market) {
     var name = toString();
     return switch (this) {

@@ -30,7 +30,7 @@ import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.queue.StatusName;
 
-/** Makes whole answers of the services from the few fields that a test cares about. */
+/** Makes whole responses of the services from the few fields that a test cares about. */
 public final class Answers {
 
   public static final Hash32 HASH = Hash32.fromHex("b1".repeat(32));

@@ -24,7 +24,7 @@ public final class NodeProxy implements AutoCloseable {
 
   public final Map<String, URI> nodes = new ConcurrentHashMap<>();
 
-  /** These are the answers of other paths, with single quotes. */
+  /** These are the responses of other paths, with single quotes. */
   public final Map<String, String> canned = new ConcurrentHashMap<>();
 
   /** While this is set, the node takes each transaction and the caller gets an error. */

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against answers as the services give them. */
+/** Against responses as the services give them. */
 @Timeout(120)
 class ServicesTest {
 
@@ -224,7 +224,7 @@ class ServicesTest {
       responses.put("/api/v1/xts?status=" + status + "&limit=1", "{\"items\":[]}");
     }
     posted.clear();
-    // Its first answer, and none after it.
+    // Its first response, and none after it.
     answersOnce.put(
         "/api/v1/xts?status=SETTLED&limit=1", Answers.page(Answers.xt(ID, StatusName.SETTLED)));
     var drained = Terminal.run("drain", "--url", url());

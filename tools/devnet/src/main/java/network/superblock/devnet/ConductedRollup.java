@@ -32,7 +32,7 @@ public final class ConductedRollup {
   private final List<OpCluster.Sequencer> engines = new ArrayList<>();
   private Optional<OpCluster> cluster = Optional.empty();
 
-  /** Starts the members' execution clients and the rollup's load balancer. */
+  /** Starts an execution client for each op-conductor member, and the rollup's load balancer. */
   ConductedRollup(ServicePlan plan, Chains chains, ShutdownSequence shutdown) {
     var node = chains.rollups().getFirst();
     this.chain =
@@ -55,7 +55,8 @@ public final class ConductedRollup {
     var folder = chain.directory().resolve(name + "-sequencer");
     try {
       Files.copy(mode, Files.createDirectories(folder).resolve(mode.getFileName()));
-      // Only member 0, the first leader, gets the restart file that says no xT is outstanding.
+      // Only the cluster's first leader gets the state file that tells a starting sequencer that no
+      // xT is in progress.
       var note = mode.resolveSibling(Chains.NOTE_FILE);
       if (member == 0 && Files.exists(note)) {
         Files.move(note, folder.resolve(Chains.NOTE_FILE));
@@ -78,7 +79,7 @@ public final class ConductedRollup {
     engines.add(engine);
   }
 
-  /** Replaces the rollup's single sequencer in the list with the members' sequencers. */
+  /** Returns the services, with the rollup's sequencer replaced by one per op-conductor member. */
   List<ServiceSpec> withMembers(List<ServiceSpec> services) {
     return services.stream()
         .flatMap(it -> it.equals(single) ? sequencers.stream() : Stream.of(it))

@@ -81,7 +81,8 @@ public final class Devnet implements AutoCloseable {
       chains().opChain(rollup).ifPresent(chain -> chain.sequence(plan.proxy(rollup).http()));
     }
     conducted.ifPresent(ConductedRollup::sequence);
-    // Do not wait for op-conductor members, because followers never report being in sync.
+    // Do not wait for sequencers under op-conductor, because the standbys never report being in
+    // sync.
     var members = conducted.map(ConductedRollup::sequencers).orElse(List.of());
     services.awaitInSync(all.stream().filter(it -> !members.contains(it)).toList());
   }

@@ -33,7 +33,7 @@ public final class DevnetOptions {
   public enum Hosting {
     ONE_JVM,
     PROCESSES,
-    /** Separate processes that a test can halt or pause at a failpoint. */
+    /** Each service runs in its own process, which a test can halt or pause at a failpoint. */
     PROCESSES_WITH_FAILPOINTS
   }
 

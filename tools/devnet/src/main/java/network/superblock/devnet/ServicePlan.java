@@ -137,7 +137,8 @@ public final class ServicePlan {
           withEngine(
               store, "block-store.verifying-clients." + node.rollup().chain(), node.verifier());
       if (infrastructure.chains().opChain(node.rollup()).isPresent()) {
-        // Trust the sequencer's own node. A production network would run a separate replica.
+        // In the devnet, the block store asks the sequencer's own node which blocks are finalized.
+        // A production network would run an independent node for that.
         store = store.with("block-store.trusted-nodes." + node.rollup().chain(), node.node().rpc());
       }
     }

@@ -81,7 +81,7 @@ public record DataDirectory(Optional<Path> kept) {
       return root.resolve(name);
     }
 
-    /** Starts a server on the port, and closes this directory if that fails. */
+    /** Starts a server on the port, and releases its data directory if the start fails. */
     public <T> T startOn(Port port, Function<Port, T> start) {
       try {
         return port.startOn(start);

@@ -62,7 +62,7 @@ public final class TcpProxy implements AutoCloseable {
     return new TcpProxy(Port.FREE, List.of(server), Duration.ZERO);
   }
 
-  /** Opens a proxy that rejects all connections until {@link #heal}. */
+  /** Opens a TCP proxy that rejects all connections until {@link #heal} is called. */
   public static TcpProxy cutOffFrom(int server) {
     var proxy = to(Port.fixed(server));
     proxy.cut();
@@ -112,7 +112,10 @@ public final class TcpProxy implements AutoCloseable {
     lost = Optional.of(words);
   }
 
-  /** While {@code meanwhile} runs, stalls each connection at its first matching response. */
+  /**
+   * Pauses each proxied connection at the first server response that matches {@code stalls}, until
+   * {@code meanwhile} returns.
+   */
   public void holding(Predicate<byte[]> stalls, Runnable meanwhile) {
     var released = new CompletableFuture<Void>();
     hold = Optional.of(new Hold(stalls, released));

@@ -17,12 +17,12 @@ public record ArrivalRate(TraderRole role, double perSecond) {
     }
   }
 
-  /** Returns a rate of users who prepare and sign their swaps. */
+  /** Returns an arrival rate for simulated users who sign their own swap xTs. */
   public static ArrivalRate withKeys(double perSecond) {
     return new ArrivalRate(TraderRole.SWAPPER, perSecond);
   }
 
-  /** Returns a rate of users who post orders to the relayer. */
+  /** Returns an arrival rate for simulated users who post orders to the relayer. */
   public static ArrivalRate withOrders(double perSecond) {
     return new ArrivalRate(TraderRole.RELAYED_SWAPPER, perSecond);
   }

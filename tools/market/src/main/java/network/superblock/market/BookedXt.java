@@ -43,7 +43,10 @@ public record BookedXt(
    */
   public record Run(long height, Map<ChainId, BigInteger> paidOut) {}
 
-  /** Returns the legs' net payout of a rollup's token, which is zero if all legs executed. */
+  /**
+   * Returns how much of a rollup's token the bridges paid out in this xT, minus what they took in.
+   * The result is zero if all legs executed.
+   */
   public BigInteger paidOut(ChainId home) {
     return legs.stream()
         .flatMap(leg -> leg.runs().stream())

@@ -60,7 +60,10 @@ final class Bookkeeper {
     return requireNonNull(signed.get(signedXt));
   }
 
-  /** Registers a relayer user, since the relayer may sign xTs that it never reports to the user. */
+  /**
+   * Registers a user who posts orders, so that the accounting also finds xTs that the relayer
+   * signed for this user but never reported.
+   */
   void ordered(Address user) {
     orderers.add(user);
   }
@@ -115,7 +118,7 @@ final class Bookkeeper {
     return ids;
   }
 
-  /** Returns the queue's report of an xT. If there is none, any executed leg counts as a fault. */
+  /** Returns the queue's report of an xT, or empty if the queue does not know the xT. */
   private Optional<XtReport> reportOf(XtId id) {
     try {
       var report = Objects.requireNonNullElseGet(finalized.get(id), () -> queue.get(id));
@@ -131,7 +134,10 @@ final class Bookkeeper {
     }
   }
 
-  /** Matches an xT with its executed legs, and removes them from {@code unclaimed}. */
+  /**
+   * Finds an xT's legs among the executed bridge transactions in {@code unclaimed}, and removes
+   * them, so that only transactions without a known xT remain.
+   */
   private BookedXt book(XtReport report, Map<Hash32, Leg> unclaimed) {
     var commit =
         requireNonNull(report.timeline()).stream()

@@ -44,10 +44,11 @@ public record Books(
   }
 
   /**
-   * Describes each atomicity violation. An xT that is not yet in all its blocks also counts.
+   * Describes each atomicity violation, including committed xTs that some rollup has not yet put
+   * into a block.
    *
-   * <p>A {@link #broken} xT may lack legs, and a wrapped token's supply may be off by the effect of
-   * its other legs. The caller must decide whether the xT was allowed to break.
+   * <p>An xT that the network itself reports as partly executed ({@link #broken}) is not listed,
+   * nor is its effect on token supplies. The caller must decide whether such an xT is acceptable.
    */
   public List<String> faults() {
     var faults = new ArrayList<String>();

@@ -19,14 +19,14 @@ public record Crowd(Map<TraderRole, Integer> users, Duration pause) {
     users = Collections.unmodifiableMap(new TreeMap<>(users));
   }
 
-  /** Returns a crowd in which exactly this many users have the role. */
+  /** Returns a copy of this simulated population with {@code count} users of the given role. */
   public Crowd with(TraderRole role, int count) {
     var changed = new TreeMap<>(users);
     changed.put(role, count);
     return new Crowd(changed, pause);
   }
 
-  /** Returns a copy with one user of each adversarial role, which tries to break atomicity. */
+  /** Returns a copy of this simulated population with one of each attacker on xT atomicity. */
   public Crowd withGreedyUsers() {
     return with(TraderRole.NONCE_THIEF, 1).with(TraderRole.ONE_BLOCK, 1);
   }

@@ -99,7 +99,10 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     return side.equals(a) ? b : a;
   }
 
-  /** Adds transactions that fill the pool. The funder needs {@link #STOCK} of wrapped gold on B. */
+  /**
+   * Adds transactions to the batch that provide the Uniswap pool's liquidity on rollup B. Their
+   * sender must hold {@link #STOCK} of rollup A's wrapped test token.
+   */
   void fillPool(LocalBatch onB) {
     onB.call(goldOn(b), TokenContract.transfer(poolOpener, LIQUIDITY), CALL_GAS);
     onB.call(silverOn(b), TokenContract.transfer(poolOpener, LIQUIDITY), CALL_GAS);
@@ -154,7 +157,10 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     onB.call(swapRouter, sale(sellsGold, amount, trader), CALL_GAS);
   }
 
-  /** Adds a transfer of test tokens to a seller on rollup B. Returns a call that sells some. */
+  /**
+   * Adds a transaction to the batch that gives a seller test tokens on rollup B. Returns a call
+   * with which the seller can sell some of them to the Uniswap pool.
+   */
   Market.LocalSale fundLocalSales(LocalBatch onB, Address seller) {
     onB.call(silverOn(b), TokenContract.transfer(seller, BigInteger.valueOf(FUNDS)), CALL_GAS);
     return new Market.LocalSale(silverOn(b), swapRouter, sale(false, 100 * LARGEST_TRADE, seller));
@@ -166,8 +172,9 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
   }
 
   /**
-   * Returns the bridge's executor contract for a user's relayed orders. These call the bridge
-   * through a second executor on rollup A.
+   * Returns the per-account contract through which the bridge makes calls for a user's relayed
+   * orders. It belongs not to the user, but to the contract that runs the user's orders on rollup
+   * A.
    */
   Address executorOfOrders(Address orders, Address user) {
     return executorOf(a.nodes().best().read(orders, OrdersContract.executorOf(user)));

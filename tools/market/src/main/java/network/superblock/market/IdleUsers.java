@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 final class IdleUsers {
 
-  /** The delay before a user is reused, long enough for its last swap to be included. */
+  /** How long a simulated user rests between swaps, so that its last swap is in a block. */
   private static final Duration COOLDOWN = Duration.ofSeconds(4);
 
   private final Map<Trader, Instant> idleFrom = new LinkedHashMap<>();

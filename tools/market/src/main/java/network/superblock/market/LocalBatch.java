@@ -39,7 +39,10 @@ final class LocalBatch {
     this.firstNonce = firstNonce;
   }
 
-  /** Starts at the account's mined nonce, because the pending nonce lags after an xT's leg. */
+  /**
+   * Starts a batch of transactions at the account's nonce in the latest block. The mempool's
+   * pending nonce can be outdated right after the account has sent an xT.
+   */
   static LocalBatch afterBlocks(RollupNodes rollup, SigningKey key) {
     return new LocalBatch(rollup, key, rollup.best().minedNonce(key.address()));
   }

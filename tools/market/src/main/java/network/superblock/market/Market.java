@@ -68,8 +68,8 @@ public final class Market implements AutoCloseable {
   private static final int FAULTS_SHOWN = 20;
 
   /**
-   * A call of {@code router} on B that sells some of the caller's {@code token} to the pool. It
-   * needs an allowance.
+   * A call to Uniswap's router on rollup B that sells some {@code token}. The caller must have
+   * approved the router.
    */
   public record LocalSale(Address token, Address router, Bytes input) {}
 
@@ -132,8 +132,8 @@ public final class Market implements AutoCloseable {
     }
     var funder = network.funder().address();
     var input = BridgeContract.send(exchange.b().chain(), Address.ZERO, RoutedPool.STOCK, funder);
-    // Do not track this xT: accounting matches xTs by test token transfers, and it moves only
-    // ether.
+    // Leave this xT out of the market's accounting, which recognizes executed legs by their test
+    // token transfers. This xT moves only ether.
     sendAsFunder(
         exchange.a(),
         new UnsignedCall(
@@ -240,7 +240,8 @@ public final class Market implements AutoCloseable {
    */
   public void addArrivingUsers(TraderRole role, int count) {
     openRoutedPoolFor(role, count);
-    // Use the SWAPPER role, because a NEWCOMER would fund a new wallet during the measurement.
+    // Simulate first-time users as ordinary swappers that are funded now. The NEWCOMER role would
+    // fund its wallet during the measurement.
     var actsAs = role == TraderRole.NEWCOMER ? TraderRole.SWAPPER : role;
     for (var left = count; left > 0; left -= FUNDING_BATCH_SIZE) {
       var onA = fundersBatch(exchange.a());
@@ -294,7 +295,7 @@ public final class Market implements AutoCloseable {
     return idle.computeIfAbsent(role, _ -> new IdleUsers());
   }
 
-  /** Gives an account on B the tokens for 10,000 sales, each of which moves the pool's price. */
+  /** Gives an account on rollup B enough test tokens for 10,000 sales to the Uniswap pool. */
   public LocalSale fundLocalSales(Address seller) {
     var onB = fundersBatch(exchange.b());
     var sale = exchange.fundLocalSales(onB, seller);
@@ -308,8 +309,8 @@ public final class Market implements AutoCloseable {
   }
 
   /**
-   * Restricts trading to this subset of the users, with the subset's pause between trades. Trades
-   * in progress continue, and this call does not wait for them.
+   * Lets only the given subset of the simulated users trade, at that subset's rate. Trades in
+   * progress continue, and this call does not wait for them.
    */
   public void start(Crowd part) {
     stop.countDown();
@@ -351,7 +352,10 @@ public final class Market implements AutoCloseable {
     }
   }
 
-  /** Adds a callback that runs on the user's thread after each commit and any nonce attack. */
+  /**
+   * Adds a callback that runs on a simulated user's thread after its trade commits. A user who
+   * attacks its own xT by reusing the nonces does so before the callback.
+   */
   public void onCommit(Consumer<Trade> listener) {
     listeners.add(listener);
   }

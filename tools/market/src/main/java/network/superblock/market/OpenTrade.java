@@ -48,7 +48,10 @@ final class OpenTrade {
   private int attempts;
   private long gas;
 
-  /** Starts a trade. {@code isWanted} decides whether to retry until the network accepts it. */
+  /**
+   * Starts a simulated user's trade. Until the network accepts the trade, the user keeps retrying
+   * as long as {@code isWanted} returns true.
+   */
   OpenTrade(
       SuperblockClient network,
       TraderRole role,
@@ -132,7 +135,8 @@ final class OpenTrade {
           return end(Outcome.REFUSED);
         }
         if (receipt.isPresent()) {
-          // A receipt can appear before the queue sees the commit, so use the newest xT's events.
+          // The sponsored transaction can have a receipt before the queue knows of the commit. So
+          // wait for the outcome in the events of the newest xT that contains the transaction.
           var newest = network.xts().withHash(signed.hash(), null).items().stream().findFirst();
           return end(newest.isPresent() ? follow(newest.get().xtId()) : Outcome.FAILED);
         }

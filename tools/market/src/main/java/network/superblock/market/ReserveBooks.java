@@ -43,7 +43,8 @@ public record ReserveBooks(
   }
 
   /**
-   * Lists accounting errors. Allows for the bridge imbalance of an xT that ran on one rollup only.
+   * Lists mismatches in the reserve contracts' balances. Unbacked wrapped ether is tolerated if
+   * some xT is known to have run on only one rollup.
    */
   List<String> faults(boolean anXtIsBroken) {
     var faults = new ArrayList<String>();

@@ -25,7 +25,9 @@ public final class RollupNodes {
   private final ChainId chain;
   private final List<NodeClient> nodes;
 
-  /** Takes JSON-RPC URLs as described by {@link MarketNetwork#nodes}. */
+  /**
+   * Creates JSON-RPC clients for a rollup's nodes. {@link MarketNetwork#nodes} says which to list.
+   */
   public RollupNodes(ChainId chain, List<URI> addresses) {
     this.chain = chain;
     this.nodes =

@@ -41,10 +41,16 @@ final class RoutedPool {
   private final BigInteger unbackedAtOpening;
   private final Map<Address, Payees> users = new ConcurrentHashMap<>();
 
-  /** The executor contracts on rollup B that make a user's bridge calls and route calls. */
+  /**
+   * The two per-user contracts on rollup B through which a swap's tokens pass: one makes calls for
+   * the bridge, the other for the route contract.
+   */
   private record Payees(Address ofBridge, Address ofRoute) {}
 
-  /** Adds the deployments to the batch. The funder must have bridged {@link #STOCK} wei to B. */
+  /**
+   * Adds transactions to the batch that deploy a Uniswap pool and its reserves on rollup B. The
+   * funding account must have bridged {@link #STOCK} wei to that rollup.
+   */
   RoutedPool(Exchange exchange, Address funder, LocalBatch onB) {
     this.exchange = exchange;
     this.etherOfA =

@@ -46,7 +46,7 @@ final class TokenHistory {
   private final Exchange.Side peer;
   private final long firstBlock;
 
-  /** Starts the history at the rollup's current block. */
+  /** Tracks a rollup's token transfers from its current block onwards. */
   TokenHistory(Exchange exchange, Exchange.Side side) {
     this.nodes = side.nodes();
     this.bridge = exchange.bridge();
@@ -76,7 +76,7 @@ final class TokenHistory {
         node.read(side.wrapper(), TokenContract.totalSupply(), block));
   }
 
-  /** Lists the blocks in which one of these accounts has paid with a token. */
+  /** Returns the numbers of the blocks with a token transfer from any of the given accounts. */
   SortedSet<Long> blocksWithPaymentsOf(List<Address> accounts) {
     var senders = accounts.stream().map(AbiWord::of).toList();
     var node = nodes.best();

@@ -45,7 +45,7 @@ final class Trader {
 
   private static final Duration XT_LIFETIME = Duration.ofSeconds(30);
 
-  /** Orders live longer than xTs, because the relayer rejects an order close to its deadline. */
+  /** An order gets a later deadline than an xT, as the relayer rejects orders that expire soon. */
   private static final Duration ORDER_LIFETIME = XT_LIFETIME.plus(ApiLimits.MIN_ORDER_LIFETIME);
 
   private static final Duration BETWEEN_LOCAL_TRADES = Duration.ofMillis(500);
@@ -97,7 +97,8 @@ final class Trader {
     this.exchange = exchange;
     this.books = books;
     this.key = newKey();
-    // A devnet accepts any API key, so a key per user gives each user separate limits.
+    // Give each simulated user its own API key, and so its own rate limits. A devnet accepts any
+    // key.
     this.network = network.withApiKey(key.address().toString());
     this.signer = signerOf(key);
     this.executor =
@@ -299,7 +300,8 @@ final class Trader {
         batch.offer();
       }
     } catch (NodeException _) {
-      // The execution client is down. Market.shareOfBlocksWithLocalTrades shows the effect.
+      // Skip this trade, because the execution client is down. The market reports the effect as a
+      // lower share of blocks with local trades.
     }
   }
 
@@ -347,7 +349,10 @@ final class Trader {
     return new XtSigner(mailbox, List.of(wallet), InstantSource.system());
   }
 
-  /** Returns the minimum output at a price of about 1:1: 98 %, or 102 % to make the swap fail. */
+  /**
+   * Returns a swap's minimum output, given a price of about 1:1. It is 98 % of the input, or 102 %
+   * if the swap is meant to fail.
+   */
   private static long minimum(long amount, boolean mustFail) {
     return amount * (mustFail ? 102 : 98) / 100;
   }

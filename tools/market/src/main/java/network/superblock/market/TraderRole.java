@@ -14,10 +14,14 @@ public enum TraderRole {
   LOCAL_TRADER,
   /** Bridges tokens, and on commit sends the mempool a transaction that reuses each leg's nonce. */
   NONCE_THIEF,
-  /** Bridges tokens with legs that succeed only in the blocks that their rollups voted on. */
+  /**
+   * An attacker whose bridge transfers succeed only in the block in which each rollup tried them
+   * for its vote, and fail if included later.
+   */
   ONE_BLOCK,
   /**
-   * Orders a swap for ether on rollup A, via two reserve contracts and a pool of B's own tokens.
+   * A user who asks the relayer to sell tokens on rollup B and deliver ether on rollup A. The pool
+   * trades B's native tokens, so the swap passes through two reserve contracts.
    */
   ROUTED_SWAPPER,
   /** Swaps with a sponsored transaction via the relayer's JSON-RPC. Has ether only on rollup A. */
@@ -33,7 +37,10 @@ public enum TraderRole {
     return this == RELAYED_SWAPPER || this == ROUTED_SWAPPER;
   }
 
-  /** Returns whether this role's committed xT loses atomicity if a rollup's next block omits it. */
+  /**
+   * Returns whether this simulated user attacks atomicity, by making its legs fail unless each
+   * rollup includes them in the very next block.
+   */
   public boolean isGreedy() {
     return this == NONCE_THIEF || this == ONE_BLOCK;
   }

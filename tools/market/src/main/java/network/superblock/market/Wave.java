@@ -51,7 +51,7 @@ public final class Wave {
         return Optional.empty();
       }
     } catch (TimeoutException _) {
-      // The user's arrival time was reached before the wave was stopped.
+      // The timeout is the normal case: the load is still running when this simulated user is due.
     }
     var givesUpAt = arrival.plus(RETRY_PERIOD);
     return Optional.of(
@@ -66,13 +66,13 @@ public final class Wave {
     return end;
   }
 
-  /** Waits for the end of the period, and then stops the wave. */
+  /** Waits until the simulated users' arrival period is over, then stops their retries. */
   public void stopAtEnd() throws InterruptedException {
     Thread.sleep(Duration.between(Instant.now(), end));
     stop();
   }
 
-  /** Stops new arrivals and the retries of rejected users. Accepted swaps continue. */
+  /** Stops simulated users from arriving or retrying. Swaps that the network accepted continue. */
   public void stop() {
     stoppedAt.complete(Instant.now());
   }

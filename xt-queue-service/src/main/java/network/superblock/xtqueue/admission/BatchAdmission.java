@@ -128,7 +128,7 @@ public final class BatchAdmission {
         new AccountChecks(request.accounts())
             .objectionTo(xt.nonces())
             .or(() -> nonces.objectionTo(xt.nonces(), request.accounts(), isResent));
-    // A replacement needs no additional queue capacity.
+    // An xT that replaces a waiting xT does not grow the queue, so it skips the capacity check.
     if (objection.isPresent() || !nonces.replacedBy(xt.nonces()).isEmpty()) {
       return objection;
     }

@@ -24,14 +24,18 @@ public record Overload(Instant at, Set<ChainId> rollups, List<Backlog> backlogs)
     return backlogs.stream().anyMatch(it -> it.chains().equals(chains) && !it.admits(caller, work));
   }
 
-  /** Returns whether the caller's quote is rejected for every superset of these rollups. */
+  /**
+   * Returns whether overload would reject the caller's quote for an xT on these rollups, whichever
+   * other rollups the xT turns out to reach.
+   */
   public boolean refusesEveryQuoteWith(Set<ChainId> chains, CallerName caller) {
     var refusing =
         backlogs.stream()
             .filter(it -> it.chains().containsAll(chains) && rollups.containsAll(it.chains()))
             .filter(it -> !it.admits(caller, Backlog.Work.QUOTE))
             .count();
-    // Count the supersets of these rollups that have at least two members.
+    // Count the sets of rollups that the xT could end up using: all supersets of its known rollups
+    // with at least two members.
     var groups = Math.pow(2, rollups.size() - chains.size()) - (chains.size() == 1 ? 1 : 0);
     return refusing > 0 && refusing >= groups;
   }

@@ -88,7 +88,8 @@ public final class XtValidator {
   }
 
   private XtValidation checkBound(XtRequest xt, BindingCheck.Bound bound, Instant now) {
-    // Check registration first, or a rollup registered meanwhile could skip the mailbox check.
+    // Check that the rollups are registered before checking their mailbox addresses. The address
+    // check skips unknown rollups, so one that registered in between would escape it.
     var objection = objection(xt.chains()).or(() -> badDeadline(bound.binding(), now));
     var nonces = new ArrayList<NonceUse>();
     for (var leg : bound.legs()) {

@@ -18,7 +18,7 @@ import network.superblock.xtqueue.admission.XtValidator;
  */
 final class ProtobufSubmissionReader {
 
-  // 128 KiB of transactions and what the encoding adds to each of them.
+  // The request body limit allows for 128 KiB of transactions plus their protobuf overhead.
   private static final int MAX_BODY = 160 * 1024;
 
   private ProtobufSubmissionReader() {}

@@ -22,7 +22,7 @@ record AccountRow(Address account, Role role) {
     CALLED
   }
 
-  /** A leg adds at most this many rows for its logs, and as many for its transactions. */
+  /** The most accounts indexed from one leg's logs. The same limit applies to its transactions. */
   static final int MAX_PER_LEG = 32;
 
   /**

@@ -4,7 +4,10 @@ import java.time.Instant;
 import network.superblock.xtqueue.domain.mempool.Clearance;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link Clearance} as the table {@code xt} holds it. One of the first two columns is null. */
+/**
+ * The database columns that say whether a waiting xT is eligible for a bundle. An eligible xT has
+ * {@code covered} set, and a blocked xT has {@code checkAt}, the time of its next nonce check.
+ */
 record ClearanceColumns(@Nullable Boolean covered, @Nullable Instant checkAt, boolean behindGap) {
 
   static ClearanceColumns of(Clearance clearance) {

@@ -31,7 +31,8 @@ interface NonceRepository extends Repository<XtRow, Long> {
   Flux<NonceBook.HeldNonce> held(JsonRows nonces);
 
   /**
-   * Sums each account's held nonces from the given one on. Bounded, in case that nonce is false.
+   * Counts each account's nonces that xTs hold, from the given nonce on, and sums their gas costs.
+   * Reads a limited number of rows, in case a sequencer reported a false nonce.
    */
   @Query(
       """
@@ -64,8 +65,9 @@ interface NonceRepository extends Repository<XtRow, Long> {
   Mono<Void> holdBack(JsonRows seqs, Instant now);
 
   /**
-   * Schedules an immediate recheck of the blocked xTs that follow these xTs in nonce order. Takes
-   * two per xT, because a commit frees reputation for at most two more.
+   * Schedules an immediate eligibility check of the blocked xTs that follow these xTs in nonce
+   * order. Checks two per given xT, because one commit gives a signer enough reputation for at most
+   * two more.
    */
   @Query(
       """

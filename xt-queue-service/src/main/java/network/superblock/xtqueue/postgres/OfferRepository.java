@@ -13,7 +13,10 @@ import reactor.core.publisher.Flux;
 /** Finds and marks the xTs to offer. It does not take the queue's lock, so admission goes on. */
 public interface OfferRepository extends Repository<XtRow, Long> {
 
-  /** An xT's owners stake equal shares, so the lowest reputation among them limits the total. */
+  /**
+   * Selects xTs with the reputation available to each. An xT's owners contribute equal shares, so
+   * that amount is the lowest owner's reputation times the number of owners.
+   */
   String OFFERS =
       """
       SELECT request, signers, rank, expires_at, covered, status = 'QUEUED' AS queued, caller, owners,

@@ -21,7 +21,10 @@ interface QueueRepository extends Repository<XtRow, Long> {
   String XTS = "SELECT" + XtRow.COLUMNS + "FROM xt ";
   String WITH_IDS = "WHERE id = ANY (ARRAY(SELECT jsonb_array_elements_text(:ids)::bytea))";
 
-  /** Unlike EXISTS, the minimum keeps Postgres on the index when its statistics are old. */
+  /**
+   * Tests whether any queued xT is blocked until a nonce check. Uses min() because, with stale
+   * statistics, Postgres may not use the index for EXISTS.
+   */
   String HAS_HELD_BACK =
       "(SELECT min(check_at) IS NOT NULL FROM xt"
           + " WHERE covered IS NULL AND status = 'QUEUED' AND offered_slot IS NULL)";
@@ -284,7 +287,9 @@ interface QueueRepository extends Repository<XtRow, Long> {
       """)
   Mono<Integer> pruneXts(Instant before, Instant now, int limit);
 
-  /** Deletes the rows that no xT needs any more. */
+  /**
+   * Deletes expired reputations, and the signer, inclusion and superblock rows that no xT needs.
+   */
   @Query(
       """
       WITH reputations AS (DELETE FROM reputation WHERE updated_at < :reputationsBefore),

@@ -72,7 +72,8 @@ public final class QueueStore {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   // The timeout for applying a batch, which may settle the xTs of several full slots.
   private static final Duration APPLY_TIMEOUT = Duration.ofMinutes(1);
-  // A leg's results may take 50 KB, and a jsonb value holds at most 256 MiB.
+  // Results are written in chunks, because one leg's may take 50 KB and a statement's jsonb
+  // parameter holds at most 256 MiB.
   private static final int RESULTS_PER_STATEMENT = 512;
 
   private final QueueRepository rows;
@@ -412,9 +413,9 @@ public final class QueueStore {
   }
 
   /**
-   * The new values of an xT's row.
+   * The new values of an xT's database row.
    *
-   * @param at the time of its last transition; empty if only its offer ended
+   * @param at when its status last changed; empty if this update only clears its "offered" mark
    * @param waiting 1 if it returned to the queue, -1 if it left, else 0
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
@@ -429,7 +430,8 @@ public final class QueueStore {
     static XtUpdate of(XtEventApplier.XtChange change) {
       var xt = change.after();
       var columns = XtStatusColumns.of(xt.status());
-      // A start and its decision may come in one batch, and the row must still count that start.
+      // An xT may start and be decided within one batch of records. Its row must still record the
+      // slot, sequence number and attempt count of that start.
       for (var each : change.transitions()) {
         if (each.xt().status() instanceof XtStatus.Started start) {
           columns = XtStatusColumns.of(xt.status()).withInstanceOf(start);

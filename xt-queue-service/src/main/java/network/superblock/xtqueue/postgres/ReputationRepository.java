@@ -21,7 +21,10 @@ interface ReputationRepository extends Repository<XtRow, Long> {
   /** A signer's reputation for one set of rollups, and its total number of waiting xTs. */
   record SignerRow(ReputationBook.Key key, Reputation reputation, int waiting) {}
 
-  /** Loads xTs' reputation data, without a sponsored leg's gas, which the wallet mostly paid. */
+  /**
+   * Loads the xT fields needed to update reputation. A leg with a sponsored transaction earns the
+   * sponsor no reputation, because the user's wallet paid for most of its gas.
+   */
   @Query(
       """
       SELECT id, owners, chains, gas_limits, stake,

@@ -32,7 +32,10 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
       String result,
       List<AccountRow> accounts) {
 
-    /** Orders executions in accepted blocks after those for votes, whose numbers have 31 bits. */
+    /**
+     * A leg's executions are numbered, and the highest one's result is kept. Trial executions use
+     * their 31-bit vote number, so executions in accepted blocks start above that range.
+     */
     private static final long FIRST_RUN_IN_A_BLOCK = 1L << 31;
 
     static Stream<ResultRow> of(BlockVerdict verdict, ContractAddresses contracts) {
@@ -75,8 +78,8 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
   Mono<NewXtRow.ChainRow> lastLegOn(ChainId chain);
 
   /**
-   * Keeps the latest run of each leg and its accounts, so a repeated verdict changes nothing.
-   * Returns the xTs that have a new run although they were committed before.
+   * Stores each leg's execution result and the accounts in its logs, unless the same or a newer
+   * execution is stored. Returns the already committed xTs that got a new result.
    */
   @Query(
       """

@@ -10,7 +10,10 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The statements on the rewinds and the finality of OP rollups, and on suspended pairs. */
+/**
+ * Stores the rewinds and finalized blocks of OP rollups, and the pairs of rollups between which xTs
+ * are suspended.
+ */
 interface RollupRepository extends Repository<XtRow, Long> {
 
   @Query("SELECT * FROM rollup_finality")

@@ -79,7 +79,8 @@ final class SignerBooks {
     var reserved =
         JsonRows.of(firstNonces.entrySet(), each -> new NonceKey(each.getKey(), each.getValue()))
             .ifAny(nonces::reserved);
-    // Load the xTs' owners for their reputation, and the signers for their waiting counts.
+    // Load both the accounts whose reputation backs each xT, and its signers, whose number of
+    // waiting xTs is limited. They differ for a relayed order.
     var signed =
         requests.stream()
             .flatMap(each ->
@@ -119,8 +120,8 @@ final class SignerBooks {
   }
 
   /**
-   * Returns whether the xT has committed or entered a block. A commit earns reputation for the
-   * signers' later xTs, and a block allows their solo simulation.
+   * Returns whether the xT has just committed or entered a block. Either may unblock its signers'
+   * later xTs: a commit earns reputation, and a mined nonce lets the next xT be simulated alone.
    */
   private static boolean unblocksSuccessors(XtChange change) {
     return change.transitions().stream()

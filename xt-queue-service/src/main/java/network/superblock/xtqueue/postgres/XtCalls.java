@@ -50,7 +50,8 @@ public final class XtCalls {
     if (xt.columns().status() != StatusName.ABORTED || reason == null || blamed == null) {
       return Flux.empty();
     }
-    // The abort reason is untrusted: a rollup may reveal only a transaction of its own leg.
+    // Show the transaction that an abort reason blames only if it is in the reporting rollup's own
+    // leg, so that a dishonest rollup cannot expose the other legs' calls.
     return reports
         .transactions(xt.seq())
         .filter(row -> reason.chains().contains(row.chain()) && row.index() == blamed.index());

@@ -215,8 +215,8 @@ class XtRowMappers {
   }
 
   /**
-   * Returns whether reputation covers the xT. The column may be null, because an xT can await a
-   * nonce recheck while its offer is open.
+   * Returns whether the xT's owners have enough reputation for its gas limits. The column is null,
+   * read as false, while an already offered xT awaits a new check of its nonces.
    */
   private static boolean isCovered(Row row) {
     return Boolean.TRUE.equals(row.get("covered", Boolean.class));

@@ -170,8 +170,8 @@ public final class AccountReader {
     }
 
     /**
-     * Completes a call, and adapts the linger time to the load. Only latency above the fastest
-     * response counts as load; the remainder is the network round trip.
+     * Completes a call to a sequencer, and adapts how long account lookups are batched for the next
+     * call. That delay grows with the load, measured as latency above the fastest response so far.
      */
     private synchronized void called(long nanos, boolean hasResponse) {
       if (hasResponse) {

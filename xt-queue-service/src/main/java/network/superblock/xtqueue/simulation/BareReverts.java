@@ -24,7 +24,7 @@ final class BareReverts {
   /** OpenZeppelin reverts with {@code FailedCall()} when a call has reverted without data. */
   private static final Bytes FAILED_CALL = Bytes.fromHex("0xd6bda275");
 
-  /** The maximum number of calls that fit in the error detail. */
+  /** The most incoming calls that are listed in the error message of a reverted leg. */
   private static final int MAX_NAMED = 3;
 
   private final RollupMailboxes mailboxes;

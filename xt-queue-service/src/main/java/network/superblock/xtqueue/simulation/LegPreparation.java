@@ -150,8 +150,9 @@ final class LegPreparation {
   }
 
   /**
-   * Lists the calls that may have had too little gas, by comparing this run with the first. A
-   * contract may catch a call that ran out of gas, so success alone does not prove a limit.
+   * Lists the calls whose gas limits may be too low, by comparing a simulation under those limits
+   * with the leg's original one. Success alone proves nothing, because a contract may catch an
+   * inner call that ran out of gas.
    */
   private List<Integer> shortOfGas(SimulatedLeg response) {
     if (response.result() instanceof SimulationResult.Succeeded now
@@ -207,7 +208,8 @@ final class LegPreparation {
       throw SimulationException.at(
           leg.chainId(), Kind.SEQUENCER_DECLINED, ReasonText.of(policyViolation.get()));
     }
-    // The tip has one shared margin: prices may rise by half, or gas use may fall by a third.
+    // The tips must pay for the coordinator's transactions. Assume only two thirds of the simulated
+    // gas, so they still do if gas use falls by a third or prices rise by half.
     var leastGas = indexes().mapToLong(i -> used(first, i)).sum() * 2 / 3;
     var covering =
         CoordinatorCost.sufficientTip(

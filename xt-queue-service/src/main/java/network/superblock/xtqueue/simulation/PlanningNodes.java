@@ -179,7 +179,8 @@ final class PlanningNodes {
             .doOnNext(_ -> hasResponded.set(true))
             .filter(has -> has)
             .repeatWhenEmpty(tries -> tries.delayElements(POLL));
-    // Unlike cache(), this keeps no failure, and stops when nobody waits any more.
+    // Simulations that wait for the same parent block share one poll. Unlike Reactor's cache(),
+    // this operator caches no error, and stops polling when the last subscriber leaves.
     return new ParentWait(parent, hasResponded, polls.cacheInvalidateIf(_ -> false));
   }
 

@@ -3,17 +3,18 @@ package network.superblock.xtqueue.simulation;
 import network.superblock.service.simulation.SimulationPurpose;
 
 /**
- * The party on whose behalf the queue calls a rollup, which serves names round-robin.
+ * Identifies on whose behalf the queue calls a rollup's sequencer, so that the sequencer can serve
+ * different requesters round-robin.
  *
  * @param name a user's IP address or API key name, or the queue's own name
  */
 record Requester(SimulationPurpose purpose, String name) {
 
-  /** The requester for bundle planning. */
+  /** The identity under which the queue calls rollups to plan bundles. */
   static final Requester PLANNER =
       new Requester(SimulationPurpose.PLAN, SimulationPurpose.PLAN.callerName().value());
 
-  /** The requester for the queue's own solo simulations and admission checks. */
+  /** The identity under which the queue calls rollups to admit an xT or to simulate it alone. */
   static final Requester QUEUE =
       new Requester(SimulationPurpose.OFFER, SimulationPurpose.OFFER.callerName().value());
 

@@ -42,10 +42,10 @@ import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 
 /**
- * Adds a {@code serve} leg for each rollup that a user's calls reach through the router. The legs
- * grow during one simulation: a longer list of callers repeats the messages of the shorter one, so
- * nothing starts over. It does no I/O, and is confined to one thread. See docs/apps/submit.md,
- * "Calls between rollups".
+ * Completes a user's xT with a leg for each other rollup that it calls. Such a leg executes its
+ * incoming calls through the router contract's {@code serve}. Legs are extended as the simulation
+ * finds calls, which keeps earlier messages valid, so the simulation never restarts. Does no I/O,
+ * and is not thread-safe. See docs/apps/submit.md, "Calls between rollups".
  */
 final class ServeLegs implements Simulation.Legs {
 
@@ -66,10 +66,16 @@ final class ServeLegs implements Simulation.Legs {
   private final Predicate<ChainId> isActive;
   private final ViewCalls views;
 
-  /** For each automatically added rollup, the source chains of its incoming calls, in order. */
+  /**
+   * For each rollup that was added to the xT because other legs call it, the chain from which each
+   * call comes, in call order.
+   */
   private final SortedMap<ChainId, List<ChainId>> callers = new TreeMap<>();
 
-  /** Maps each added rollup that checks an order's minimum output to the order's source chain. */
+  /**
+   * Maps each rollup that must check that an order's user receives the minimum amount to the rollup
+   * on which the order began.
+   */
   private final Map<ChainId, ChainId> origins = new HashMap<>();
 
   /** The calls that reverted for lack of a remote view result, and so revert outside an xT too. */
@@ -96,7 +102,9 @@ final class ServeLegs implements Simulation.Legs {
     return SimulateLegRequest.unsigned(round, block, callsOn(round.chain()));
   }
 
-  /** Returns the calls that a rollup's leg has by now. */
+  /**
+   * Returns the calls to simulate for a rollup's leg, including those added automatically so far.
+   */
   List<SimulateLegRequest.Call> callsOn(ChainId chain) {
     return legOn(chain).calls().stream()
         .map(call -> LegPreparation.toSimulate(call, LegPreparation.ownGas(call)))
@@ -136,11 +144,13 @@ final class ServeLegs implements Simulation.Legs {
     if (askedMore) {
       planner.runAgain(round.chain());
     } else if (!partners.equals(round.partners()) && planner.hasSucceeded(round.chain())) {
-      // Simulate again for exact gas: begin() initializes mailbox roots only for listed peers.
+      // The xT has gained a rollup, so simulate this leg again for its exact gas use. The mailbox's
+      // begin() initializes storage only for the rollups that it is given.
       planner.runAgain(round.chain());
     }
     callers.forEach((chain, served) -> serveNextCall(planner, chain, served));
-    // Add an order's minimum-output check last, since only the final call may satisfy it.
+    // Add the check that an order's user receives the minimum amount only once all legs succeed,
+    // because the tokens may arrive with the very last call.
     if (all().stream().allMatch(leg -> planner.hasSucceeded(leg.chainId()))) {
       callers.keySet().forEach(chain -> checkMinimum(planner, chain));
     }
@@ -174,7 +184,10 @@ final class ServeLegs implements Simulation.Legs {
     return askedMore;
   }
 
-  /** Returns whether a transaction depends on a remote view, which mailbox events do not show. */
+  /**
+   * Returns whether a transaction needs the result of a view call to another rollup. The mailbox's
+   * events do not show that dependency.
+   */
   boolean needsAView(TransactionPosition position) {
     return callAt(position.chainId(), position.index()).filter(needingViews::contains).isPresent();
   }
@@ -191,8 +204,9 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   /**
-   * Extends a leg to serve its next unread incoming call, and simulates it again. A leg that awaits
-   * a result handles callbacks itself, so only a finished leg is extended.
+   * Extends a leg to execute its next unread call from another rollup, and simulates it again. A
+   * leg that still awaits the result of its own call is not extended, because it executes incoming
+   * calls while it waits.
    */
   private void serveNextCall(Planner planner, ChainId chain, List<ChainId> served) {
     var call = planner.unreadBy(chain).stream().filter(this::isCall).findFirst();

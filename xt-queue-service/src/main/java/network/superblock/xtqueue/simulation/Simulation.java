@@ -29,7 +29,10 @@ final class Simulation {
 
     SimulateLegRequest request(Round round, AnnouncedBlock block);
 
-    /** Passes a simulation result to the planner. Overrides may also extend the legs. */
+    /**
+     * Passes a leg's simulation result to the planner. An implementation may also add the calls or
+     * legs that the result shows to be needed.
+     */
     default void recordResult(Planner planner, Round round, SimulatedLeg response) {
       planner.recordResult(round, response);
     }

@@ -36,7 +36,10 @@ final class ViewCalls {
     return data.flatMap(it -> CallRouterContract.missingViewsIn(it).stream()).toList();
   }
 
-  /** Adds a view request if it is new and within the limit. Returns true if it was added. */
+  /**
+   * Records a view call that one rollup makes to another. Returns false if it is a duplicate,
+   * exceeds the limit per xT, or is not allowed from this rollup.
+   */
   boolean add(ChainId requester, ViewRequest request) {
     if (!home.orElse(requester).equals(requester)
         || request.chain().equals(requester)
@@ -49,8 +52,9 @@ final class ViewCalls {
   }
 
   /**
-   * Prepends the router call that receives or provides view results to a rollup's calls, replacing
-   * a leading {@code serve([])}.
+   * Prepends to a leg the router call for cross-rollup view calls: {@code runViews} on a queried
+   * rollup, or {@code readViewResults} on the querying one. It replaces a leading placeholder call,
+   * {@code serve([])}.
    */
   List<UnsignedCall> before(List<UnsignedCall> calls, ChainId chain, Address signer) {
     var own = requests.stream().filter(it -> it.chain().equals(chain)).toList();

@@ -115,8 +115,8 @@ public final class XtPreparer {
       CallerName caller, UnsignedXt xt, Format format, boolean checksFunds) {
     return Mono.defer(() -> {
       requireAdmissible(xt.legs(), deadlineOf(xt), /* mayGrow= */ xt.serveFrom() != null);
-      // Use the overload state at arrival, so that a later overload discards no work in
-      // progress.
+      // Decide on load shedding from the load at the request's arrival, so that an overload that
+      // begins later does not discard a simulation in progress.
       var atArrival = overload.current();
       Predicate<List<UnsignedLeg>> isRefused =
           legs -> atArrival.refuses(chainsOf(legs), caller, Backlog.Work.QUOTE);
@@ -297,7 +297,10 @@ public final class XtPreparer {
         : Instant.ofEpochSecond(xt.deadline());
   }
 
-  /** Returns a submission with the same chains and sizes, to check against the queue's limits. */
+  /**
+   * Builds a dummy submission with these legs' chains and estimated signed sizes, so that the
+   * queue's size limits can be checked before anything is signed.
+   */
   private static XtSubmission outline(List<UnsignedLeg> legs) {
     var sizes =
         legs.stream()

@@ -23,7 +23,7 @@ import network.superblock.xtqueue.domain.status.XtTransition;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Converts between the protocol's reasons, the API's, and their text in the tables. */
+/** Converts the reasons why xTs failed between protocol types, API types and stored JSON. */
 public final class XtReasons {
 
   private static final JsonMapper JSON = JsonMapper.builder().addModule(new ProtocolJson()).build();

@@ -110,7 +110,10 @@ public record XtStatusColumns(
     return fact;
   }
 
-  /** Copies the slot and sequence number from another status, and its attempts if unset here. */
+  /**
+   * Returns these xT status columns with the two-phase commit instance (slot and sequence number)
+   * of another status. Also copies the attempt count if these columns have none.
+   */
   public XtStatusColumns withInstanceOf(XtStatus other) {
     var columns = of(other);
     return new XtStatusColumns(

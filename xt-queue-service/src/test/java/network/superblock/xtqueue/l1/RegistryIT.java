@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 
-/** What the queue learns from a real registry: who takes part, and where sequencers answer. */
+/** What the queue learns from a real registry: who takes part, and where sequencers respond. */
 @Timeout(120)
 @Tag("acceptance")
 class RegistryIT {
@@ -125,7 +125,7 @@ class RegistryIT {
     l1.mine(1);
 
     try (var balancer = new LaggingBalancer(l1.url(), 1)) {
-      // The balancer counts only the lagging node's answers, and both nodes have this code.
+      // The balancer counts only the lagging node's responses, and both nodes have this code.
       balancer.lagFor(_ -> true);
       try (var watcher = new XtHaltSwitchWatcher(client(balancer.url()), properties())) {
         await().atMost(LONG).until(() -> balancer.staleResponses() > 4);

@@ -11,9 +11,9 @@ public interface BlockCheck {
   BlockValidity check(ExpectedBlock expected, L2Block block);
 
   /**
-   * Checks an OP block that violates an xT rule but cannot be replaced. A valid result lists the
-   * peer rollups that the block may have affected, and changes no mailbox root. Defaults to the
-   * regular check.
+   * Checks whether an OP Stack block that executed xTs incorrectly can be accepted without counting
+   * its xTs, since the rollup cannot replace the block. A valid result lists the peer rollups that
+   * may be affected, and changes no mailbox root. Defaults to the regular check.
    */
   default BlockValidity checkWithoutXts(ExpectedBlock expected, L2Block block) {
     return check(expected, block);

@@ -23,7 +23,7 @@ public record BlockTransaction(
     resets = List.copyOf(resets);
   }
 
-  /** Returns a transaction outside the top, for which only its bytes matter. */
+  /** Wraps an ordinary transaction that comes after the block's xTs, and so needs no receipt. */
   static BlockTransaction withoutReceipt(Bytes signed) {
     return new BlockTransaction(signed, false, List.of(), List.of());
   }

@@ -106,7 +106,10 @@ public final class BlockValidation implements BlockCheck {
     return new ChainHead(block.number(), block.hash(), timestamp, roots, block.head());
   }
 
-  /** Returns true if the receipts omitted from the evidence cannot contain mailbox events. */
+  /**
+   * Returns true if the receipts that the sequencer sent with the block provably contain all of the
+   * block's mailbox events. A sequencer may omit later receipts.
+   */
   private boolean showsAllEvents(L2Block block, EthereumBlock ethereum, List<MailboxEvent> events) {
     if (block.evidence().receipts().size() == ethereum.transactions().size()
         || !ethereum.header().mayHaveLog(mailbox, MailboxEvent.BEGUN)) {
@@ -123,7 +126,10 @@ public final class BlockValidation implements BlockCheck {
     }
   }
 
-  /** Returns the mailbox roots that the block must prove: only those for its xTs' peers. */
+  /**
+   * Returns the mailbox roots that need a storage proof: the roots for each rollup that shares one
+   * of the block's xTs.
+   */
   private static MailboxRoots toProve(ExpectedBlock expected, XtMessages messages) {
     var roots = new TreeMap<>(messages.roots().pairs());
     roots.keySet().retainAll(expected.peers());
@@ -180,8 +186,8 @@ public final class BlockValidation implements BlockCheck {
   }
 
   /**
-   * Returns true if a receipt omitted from the evidence may contain a {@code begin} call. Without
-   * such a call the mailbox stays closed, so no other transaction can use it.
+   * Returns true if a transaction whose receipt the sequencer did not send may have called the
+   * mailbox's {@code begin}. Without that call, no such transaction can have used the mailbox.
    */
   private boolean mayHideBegin(ExpectedBlock expected, L2Block block, EthereumBlock ethereum) {
     return block.evidence().receipts().size() < ethereum.transactions().size()

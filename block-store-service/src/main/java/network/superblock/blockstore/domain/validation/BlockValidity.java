@@ -13,10 +13,11 @@ import network.superblock.protocol.message.block.PairChanges;
 public sealed interface BlockValidity {
 
   /**
-   * The block breaks no rule that can be checked without executing it.
+   * The block passed all checks that need no execution.
    *
-   * @param head the block, with the mailbox roots towards all {@link ExpectedBlock#peers() peers}
-   * @param digests the messages of each of its bundles
+   * @param head the block, with its mailbox roots for {@link ExpectedBlock#peers() each rollup that
+   *     shares its xTs}
+   * @param digests the hashes of the mailbox messages of each bundle in the block
    */
   record Valid(ChainHead head, SortedMap<InstanceId, Digests> digests, PairChanges pairs)
       implements BlockValidity {

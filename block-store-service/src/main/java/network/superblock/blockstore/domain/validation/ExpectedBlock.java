@@ -61,7 +61,10 @@ public record ExpectedBlock(
     return bundles.values().stream().flatMap(bundle -> bundle.xts().stream()).toList();
   }
 
-  /** Lists the other rollups of the xTs. The evidence must prove the mailbox roots for each. */
+  /**
+   * Lists the other rollups that take part in the block's xTs. The block must come with storage
+   * proofs of its mailbox roots for each of them.
+   */
   public SortedSet<ChainId> peers() {
     return bundles.values().stream()
         .flatMap(bundle -> bundle.chains().stream())

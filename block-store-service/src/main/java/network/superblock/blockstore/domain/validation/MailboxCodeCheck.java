@@ -22,7 +22,9 @@ public record MailboxCodeCheck(BlockCheck first, Address mailbox, Hash32 codeHas
   @Override
   public BlockValidity check(ExpectedBlock expected, L2Block block) {
     var validity = first.check(expected, block);
-    // Skip blocks without xTs: any user can force a mailbox proof, even before it is deployed.
+    // Check the mailbox's code only in blocks with xTs. Other blocks may carry a mailbox proof
+    // before the contract is deployed, because any user can make the logs bloom match a mailbox
+    // event.
     if (!(validity instanceof BlockValidity.Valid)
         || expected.xts().isEmpty()
         || block.evidence().mailboxSlots().isEmpty()) {

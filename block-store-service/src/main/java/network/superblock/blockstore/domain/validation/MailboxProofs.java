@@ -31,10 +31,10 @@ final class MailboxProofs {
   private MailboxProofs() {}
 
   /**
-   * Requires that the proofs show exactly these roots of the mailbox {@code contract}.
+   * Checks that a block's storage proofs show exactly the expected roots in the mailbox contract.
    *
-   * @param begins how often the block must have called begin(); empty if its receipts or its bloom
-   *     filter have already shown that
+   * @param begins the number of begin() calls that the proofs must also show; empty if the block's
+   *     receipts or logs bloom already establish it
    */
   static void requireState(
       MailboxRoots roots,
@@ -52,7 +52,8 @@ final class MailboxProofs {
     if (slots.isEmpty()) {
       return;
     }
-    // The mailbox may not be deployed yet, and any user can force a proof via the logs bloom.
+    // In a block without xTs, accept a proof that the mailbox is not deployed yet. Such a block
+    // needs a proof whenever its logs bloom matches a mailbox event, which any user can cause.
     var mayBeMissing = expected.isEmpty() && begins.orElse(0) == 0;
     var storageRoot = storageRoot(contract, header.stateRoot(), evidence, mayBeMissing);
     var proven = new TreeMap<Hash32, Hash32>();
@@ -72,7 +73,10 @@ final class MailboxProofs {
     requireEqual(expected, proven, BlockFault.WRONG_MAILBOX);
   }
 
-  /** Returns the evidence without the proofs that {@link #requireState} does not ask for. */
+  /**
+   * Removes the mailbox storage proofs that are not needed for the given values, because {@link
+   * #requireState} rejects surplus proofs.
+   */
   static BlockEvidence reduced(BlockEvidence evidence, MailboxRoots roots, OptionalInt begins) {
     var slots = wordsOf(roots).keySet();
     var proofs =

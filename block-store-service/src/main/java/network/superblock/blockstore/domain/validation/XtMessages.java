@@ -17,7 +17,10 @@ import network.superblock.protocol.message.Bundle;
 /** Computes the mailbox roots and message digests that result from a block's xTs. */
 public final class XtMessages {
 
-  /** Caps how many chains a verdict lists that the rollup has never shared an xT with. */
+  /**
+   * Bounds a verdict's size by limiting how many peer chains it lists with which the rollup has
+   * never shared an xT.
+   */
   public static final int MAX_UNKNOWN_PEERS = 64;
 
   private final SortedMap<ChainId, PairRoots> roots = new TreeMap<>();
@@ -45,7 +48,8 @@ public final class XtMessages {
 
   /** Applies an admin's reset, which zeroes the mailbox roots for a peer. */
   void reset(ChainId peer) {
-    // An admin can reset any number of chain ids, so cap the listed peers that have no roots.
+    // A rollup's admin can reset the mailbox roots for arbitrary chain ids. To bound the verdict's
+    // size, list only a limited number of chains that never shared an xT with the rollup.
     var hasRoots = roots.containsKey(peer) || parent.pairs().containsKey(peer);
     if (hasRoots) {
       roots.put(peer, PairRoots.NONE);

@@ -32,7 +32,7 @@ import network.superblock.protocol.message.block.ChainHead;
 
 /**
  * A valid block of two xTs and local transactions: the first xT reads one message and writes
- * another, the second has two transactions and writes one. A test spoils a part of it.
+ * another, the second has two transactions and writes one. A test corrupts a part of it.
  */
 final class BlockScenario {
 

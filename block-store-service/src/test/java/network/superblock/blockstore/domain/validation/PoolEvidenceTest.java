@@ -19,7 +19,7 @@ import network.superblock.protocol.block.Receipts;
 import network.superblock.protocol.block.SyntheticBlock;
 import org.junit.jupiter.api.Test;
 
-/** Rule 4 holds although the block store sees no receipt of the pool part. */
+/** Rule 4 holds although the block store sees no receipt of the mempool section. */
 class PoolEvidenceTest {
 
   private static final int TOP = BlockScenario.LOCAL;

@@ -1,2 +1,2 @@
-/** The block store's records: blocks, and its copy of the slot topic. */
+/** The block store's REST API types, for blocks and for its copy of the Kafka slot topic. */
 package network.superblock.api.block;

@@ -7,7 +7,10 @@ import java.util.Locale;
 public enum Mode {
   /** The sequencer only forwards op-node's calls, and needs neither Kafka nor L1. */
   OFF,
-  /** The sequencer also dry-runs each block. op-node gets the execution client's own blocks. */
+  /**
+   * The sequencer builds a trial of each block for comparison, but op-node still gets the execution
+   * client's unchanged blocks.
+   */
   OBSERVE,
   /** The sequencer takes part in xTs. */
   ON;

@@ -5,8 +5,8 @@ import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;
 
 /**
- * Two rollups that run no xT with each other.
+ * Two rollups between which xTs are suspended, because their mailbox roots disagree.
  *
- * @param resetBy those of the two whose admin has resumed the pair already
+ * @param resetBy those of the two rollups whose admin has already reset the roots to resume xTs
  */
 public record SuspendedPair(List<ChainId> chainIds, SortedSet<ChainId> resetBy) {}

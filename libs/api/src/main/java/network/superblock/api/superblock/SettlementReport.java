@@ -22,7 +22,7 @@ public record SettlementReport(
     STARTING,
     /** Superblocks are being published normally. */
     WORKING,
-    /** A settlement rollback is not final yet, so nothing is published. */
+    /** Publishing is paused until a rollback of superblocks on L1 is finalized. */
     HELD,
     /** L1 holds superblocks that were not read from the slot topic yet. */
     BEHIND,

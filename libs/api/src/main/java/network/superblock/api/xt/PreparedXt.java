@@ -32,9 +32,9 @@ public record PreparedXt(
 
   /** Selects the gas limit's field name, on which signing libraries are incompatible. */
   public enum Format {
-    /** The gas limit is {@code gas}, as viem and web3.py want it. */
+    /** Names a transaction's gas limit field {@code gas}, as viem and web3.py expect. */
     STANDARD,
-    /** The gas limit is {@code gasLimit}. */
+    /** Names a transaction's gas limit field {@code gasLimit}, as ethers expects. */
     ETHERS
   }
 
@@ -81,8 +81,9 @@ public record PreparedXt(
    */
   public record AccessListItem(String address, List<Hash32> storageKeys) {}
 
-  // web3.py needs addresses with a checksum. viem would encode the text "0x0" wrongly and compare
-  // fees as text, so the fees are numbers and a value of zero is left out.
+  // This JSON format suits the signing libraries. Addresses have checksums, which web3.py needs.
+  // Fees are numbers, because viem would compare strings as text. A zero value is omitted, because
+  // viem would encode "0x0" wrongly.
   /**
    * An EIP-1559 transaction in the form that viem, ethers and web3.py sign. They find its type from
    * its fields.

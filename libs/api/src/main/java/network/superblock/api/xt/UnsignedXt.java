@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 public record UnsignedXt(
     List<UnsignedLeg> legs, @Nullable Long deadline, @Nullable Address serveFrom) {
 
-  /** Limits the calls to prepare, because each sender costs two requests to a sequencer. */
+  /**
+   * The maximum number of calls in an xT to prepare. Each call may have its own sender, and looking
+   * up a sender takes two requests to a sequencer.
+   */
   private static final int MAX_CALLS = 64;
 
   /** JavaScript's largest safe integer. */
@@ -83,7 +86,7 @@ public record UnsignedXt(
       return amount(value);
     }
 
-    /** Returns {@link #data}, which is empty if it is absent. */
+    /** Returns the calldata, or empty bytes if the call has none. */
     public Bytes input() {
       return requireNonNullElse(data, Bytes.EMPTY);
     }

@@ -80,9 +80,9 @@ public record XtReport(
     @Nullable List<EventReport> timeline) {
 
   /**
-   * An instance in which an xT ran in one bundle with others.
+   * One run of the two-phase commit in which an xT shared a bundle with other xTs.
    *
-   * @param sequence the instance's position in its slot, from 0
+   * @param sequence the run's position in its slot, from 0
    * @param ranWith the other xTs of the bundle
    */
   public record SharedInstance(Slot slot, SequenceNumber sequence, List<XtId> ranWith) {}

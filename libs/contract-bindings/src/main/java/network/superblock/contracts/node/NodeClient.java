@@ -158,7 +158,8 @@ public final class NodeClient {
     var balances = new ArrayList<Wei>();
     for (var some : accounts.stream().gather(Gatherers.windowFixed(BALANCES_PER_CALL)).toList()) {
       var code = new StringBuilder("0x");
-      // PUSH20 account, BALANCE, MSIZE, MSTORE; and at the end MSIZE, PUSH1 0, RETURN.
+      // Build EVM code that appends each balance to memory (PUSH20 account, BALANCE, MSIZE,
+      // MSTORE), and then returns them all (MSIZE, PUSH1 0, RETURN).
       some.forEach(it -> code.append("73").append(it.bytes().toHex()).append("315952"));
       var words =
           Bytes.fromHex(call("eth_call", Map.of("data", code + "596000f3"), "latest").asString());
@@ -262,7 +263,8 @@ public final class NodeClient {
    * @return the transaction's hash
    */
   public Hash32 transact(SigningKey key, Address contract, Bytes data) {
-    // Use the mined nonce, so that repeating a command cannot queue a duplicate transaction.
+    // Ignore pending transactions when choosing the nonce, so that a user who repeats a command
+    // cannot queue the same transaction twice.
     return transact(key, minedNonce(key.address()), Optional.of(contract), Wei.ZERO, data);
   }
 
@@ -275,7 +277,8 @@ public final class NodeClient {
       throw new NodeException.Refused(
           "%s needs %d more wei on %s".formatted(key.address(), missing, name));
     }
-    // Do not double the tip: on an idle chain it feeds the next suggestion, and would compound.
+    // Use the node's suggested tip without a margin. On an idle chain the node bases its next
+    // suggestion on our transaction, so any margin would compound.
     var tip = query(NodeClient::wei, "eth_maxPriorityFeePerGas");
     var body =
         new Transaction(

@@ -68,7 +68,7 @@ public final class ClientCheck {
    */
   private static final int PROOF_DEPTH = 32;
 
-  /** The retry limit for the test build, which can fail if a live chain's head moves meanwhile. */
+  /** How often to try building a test block, which fails if the chain's head moves meanwhile. */
   private static final int ATTEMPTS = 10;
 
   private static final String DEBUG =
@@ -129,7 +129,8 @@ public final class ClientCheck {
         check("report prices and accounts", VERSION, () -> reportsPrices(client, head)),
         check(
             "simulate the next block",
-            // Since Jovian op-geth needs the parent's first deposit, and a genesis block has none.
+            // Since the Jovian fork, op-geth cannot simulate on top of a genesis block: it needs
+            // the parent's L1 attributes deposit, which genesis lacks.
             "Use a version with eth_simulateV1. A new OP chain must first have made a block.",
             () -> simulates(client, head)),
         check("trace a call", DEBUG, () -> tracesCall(client, head)),
@@ -146,7 +147,8 @@ public final class ClientCheck {
             () ->
                 client.mempoolNonces(SENDER).isEmpty()
                     && rpc.call("txpool_contentFrom", SENDER.toString()).has("pending")));
-    // Only geth and op-geth expose their database. With the right flags, each state root is a key.
+    // Check that the head's state is on disk, by looking up its state root as a database key. Only
+    // geth and op-geth expose their database over RPC.
     if (supports("debug_dbAncients")) {
       results.add(
           check(
@@ -272,8 +274,8 @@ public final class ClientCheck {
   }
 
   /**
-   * Checks that the client traces two calls in a row. The second call gets the first one's changes
-   * as overrides.
+   * Checks that the execution client can trace two calls in a row, where the second receives the
+   * state changes of the first as state overrides.
    */
   private static boolean tracesCall(ExecutionClient client, BlockHeader head) {
     var block = simulation(client, head);

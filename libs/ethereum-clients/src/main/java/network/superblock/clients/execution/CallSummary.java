@@ -28,7 +28,7 @@ public record CallSummary(
     long inputBytes) {
 
   public CallSummary {
-    // The selectors are attacker-controlled, and a HashMap stays fast under hash collisions.
+    // Copy into a HashMap, which stays fast if an attacker picks selectors whose hashes collide.
     callsBySelector = Collections.unmodifiableMap(new HashMap<>(callsBySelector));
   }
 

@@ -12,19 +12,21 @@ import network.superblock.ethereum.Bytes;
  */
 public record CallWatch(Address contract, Bytes selector, long maxCalls, long maxBytes) {
 
-  /** The result of tracing a transaction for failed calls of the watched function. */
+  /** The result of tracing a transaction for failed calls of one given function. */
   public sealed interface Result {}
 
   public record NoFailure() implements Result {}
 
   /**
-   * A call of the watched function failed.
+   * The trace found a failed call of the function that it was looking for.
    *
    * @param reason the client's error message
    * @param output the revert data
    */
   public record Failure(String reason, Bytes output) implements Result {}
 
-  /** The transaction has too many calls or too many bytes of input. */
+  /**
+   * The tracer gave up, because the transaction makes too many calls or passes too much calldata.
+   */
   public record OverLimit() implements Result {}
 }

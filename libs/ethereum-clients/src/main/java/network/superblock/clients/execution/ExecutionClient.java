@@ -91,7 +91,10 @@ public interface ExecutionClient {
     return true;
   }
 
-  /** Predicts the next block's attributes, given those that a standalone rollup would use. */
+  /**
+   * Predicts the next block's attributes. {@code planned} holds our sequencer's own choice, which
+   * applies unchanged unless op-node drives the rollup.
+   */
   default BlockAttributes expectedAttributes(BlockHeader parent, BlockAttributes planned) {
     return planned;
   }

@@ -87,20 +87,20 @@ public record MempoolSection(List<PoolTransaction> transactions, Set<Address> ex
     return new MempoolSection(transactions.stream().sorted(order).toList(), excluded);
   }
 
-  /** Truncates the list at the sender's first transaction, and excludes that sender. */
+  /** Drops all mempool transactions from this sender's first one on, and bars it from the block. */
   public MempoolSection before(Address sender) {
     return new MempoolSection(
         transactions.stream().takeWhile(each -> !each.sender().equals(sender)).toList(),
         and(sender));
   }
 
-  /** Truncates the list at this index, and excludes the sender of the transaction there. */
+  /** Drops the mempool transaction at this index and all later ones, and bars its sender. */
   public MempoolSection before(int index) {
     return new MempoolSection(
         transactions.subList(0, index), and(transactions.get(index).sender()));
   }
 
-  /** Keeps the transactions that {@code admitted} accepts, and leaves the others' senders out. */
+  /** Keeps the mempool transactions that pass the filter, and bars the senders of the others. */
   public MempoolSection keeping(Predicate<PoolTransaction> admitted) {
     var kept = of(raw(), List.of(), admitted);
     var all = new HashSet<>(excluded);
@@ -108,7 +108,10 @@ public record MempoolSection(List<PoolTransaction> transactions, Set<Address> ex
     return new MempoolSection(kept.transactions, all);
   }
 
-  /** Drops the highest gas limits, which are free to declare, until the sum fits in {@code gas}. */
+  /**
+   * Drops mempool transactions until their gas limits fit in {@code gas}. Those with the highest
+   * limits go first, because declaring a high limit costs nothing.
+   */
   public MempoolSection within(long gas) {
     var limits = new LinkedHashMap<Bytes, Long>();
     raw().forEach(raw -> limits.put(raw, TransactionDecoder.gasLimitOf(raw)));

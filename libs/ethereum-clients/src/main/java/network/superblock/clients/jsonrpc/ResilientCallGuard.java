@@ -96,7 +96,8 @@ final class ResilientCallGuard implements CallGuard {
     } catch (UnauthorizedException e) {
       throw new UnavailableException(name + " refuses our credentials: " + e.getMessage(), e);
     } catch (CallNotPermittedException e) {
-      // The operator needs the failure that opened the breaker. Logs and health show the cause.
+      // Report the failure that opened the circuit breaker as the cause, so that the operator sees
+      // it in the logs and the health check.
       var cause = Objects.requireNonNullElse(lastFault, e);
       throw new UnavailableException(
           name + " does not respond, so calls to it are paused: " + Failures.describe(cause),

@@ -225,7 +225,7 @@ public final class L1Client {
 
   private static Function<JsonRpcClient, List<MinedLog>> query(
       Address contract, List<Consumer<EthFilter>> filters, long from, long to) {
-    // A lagging node may silently omit logs, so the same batch also asks for its head.
+    // A lagging L1 node silently omits logs. To detect that, ask for its head in the same batch.
     var batch = new ArrayList<>(List.of(Call.of("eth_blockNumber")));
     for (var topics : filters) {
       var filter = new EthFilter(height(from), height(to), contract.toString());

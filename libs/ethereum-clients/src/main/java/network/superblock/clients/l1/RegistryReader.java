@@ -32,7 +32,7 @@ public final class RegistryReader implements Dependency, KeyRing {
   // Limits the calls to L1 during a flood of records with unknown keys.
   private static final Duration MIN_REFRESH_INTERVAL = Duration.ofMillis(250);
 
-  // Ethereum makes this many blocks in a week, which is how long Kafka keeps the votes.
+  // One week of L1 blocks. Kafka keeps votes that long, so keys this old must still verify them.
   private static final long RECENT_BLOCKS = 50_400;
 
   // The number of registry changes read per call. A full page takes about 3 million gas.
@@ -175,7 +175,8 @@ public final class RegistryReader implements Dependency, KeyRing {
       return;
     }
     readUpTo(until.number());
-    // An earlier attempt may have read further, from a node that knew a later final block.
+    // Apply only the registry changes up to this finalized block. An earlier attempt may have
+    // fetched later ones, from an L1 node that was further ahead.
     var later = unapplied.stream().takeWhile(it -> it.block() <= until.number()).toList();
     history = (known == null ? RegistryHistory.before(until) : known).extended(later, until);
     unapplied.subList(0, later.size()).clear();

@@ -52,7 +52,7 @@ public final class BundleSimulator {
     this.transactions = new DecodedTransactions(chain);
   }
 
-  /** Sums up the gas limits of legs. A leg that exceeds its budget never runs, and adds nothing. */
+  /** Sums the gas limits of legs, except those above the per-leg gas cap, which never run. */
   public static long gasLimitOf(List<SignedLeg> legs) {
     return legs.stream()
         .mapToLong(leg -> LegBudget.gasLimitOf(leg.transactions()))
@@ -86,9 +86,10 @@ public final class BundleSimulator {
   }
 
   /**
-   * Prepares the new legs, and excludes each sponsored transaction with an invalid nonce. A vote
-   * would blame all xTs of its sender, who may not have asked for the sponsorship. For the same
-   * reason, the sender's other xTs take precedence.
+   * Prepares the bundle's legs for simulation, and excludes each leg whose sponsored transaction
+   * has an invalid nonce. Otherwise the abort vote would blame all xTs of that transaction's
+   * sender, who may never have asked for a sponsor. For the same reason, the sender's own xTs take
+   * precedence over a sponsored transaction.
    */
   private List<PreparedLeg> withValidSponsoredTxs(
       BlockSimulation block, BundleRound round, List<Call> draft) {
@@ -125,7 +126,10 @@ public final class BundleSimulator {
     return leg instanceof Included(var calls) ? calls : List.of();
   }
 
-  /** Prepares a new leg and applies the rollup's policy, from which committed legs are exempt. */
+  /**
+   * Prepares an uncommitted leg for simulation, or excludes it if it violates the rollup's policy
+   * on which legs to accept. Legs that have already committed skip that check.
+   */
   private PreparedLeg prepareNew(SignedLeg leg, AnnouncedBlock block) {
     var prepared = prepare(leg, block);
     return block

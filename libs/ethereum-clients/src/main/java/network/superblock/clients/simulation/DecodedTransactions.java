@@ -19,7 +19,10 @@ final class DecodedTransactions {
 
   private static final int BYTES_OF_AN_ENTRY = 512;
 
-  /** Expires idle entries, or the frequency-based cache would prefer finished xTs to new ones. */
+  /**
+   * How long an unused transaction stays cached. The cache evicts by access frequency, so without
+   * expiry it would keep the transactions of finished xTs instead of new ones.
+   */
   private static final Duration IDLE_EXPIRY = Duration.ofSeconds(5);
 
   private final LoadingCache<Bytes, TransactionDecoding> recent;

@@ -40,10 +40,10 @@ public final class LegResultReader {
   private int traces;
 
   /**
-   * Prepares to read one leg.
+   * Creates a reader that interprets one execution of a leg.
    *
-   * @param delivered how many messages its {@code begin} delivered
-   * @param withTransaction adds the leg's transaction with the given index to a refusal
+   * @param delivered how many messages the coordinator delivered to the mailbox for the leg
+   * @param withTransaction makes an abort reason name the leg's transaction with the given index
    */
   public LegResultReader(
       MailboxView mailbox,
@@ -88,7 +88,7 @@ public final class LegResultReader {
     return new Succeeded(accesses);
   }
 
-  /** Returns the leg's result if it ends with this transaction. */
+  /** Processes a leg's next transaction. Returns a result if the leg cannot continue after it. */
   private Optional<SimulationResult> next(TracedTransaction transaction) {
     var summary = transaction.summary();
     var reads = summary.callsOf(MailboxView.READ);
@@ -97,7 +97,8 @@ public final class LegResultReader {
     }
     var mayUseMailbox = reads > 0 || summary.callsOf(MailboxView.WRITE) > 0;
     var own = mayUseMailbox ? mailbox.accessesOf(transaction.logs()) : List.<MailboxAccess>of();
-    // Each successful, unreverted mailbox read emits one event. Trace only if the counts differ.
+    // Each successful, unreverted mailbox read emits one event. If read calls and events differ in
+    // number, a contract may have caught a failed read, so trace the transaction to find it.
     var end = reads == consumed(own) ? Optional.<SimulationResult>empty() : trace(transaction);
     accesses.addAll(own);
 
@@ -106,7 +107,8 @@ public final class LegResultReader {
 
   private SimulationResult afterFailure(TracedTransaction transaction, long reads) {
     var summary = transaction.summary();
-    // If reads exceed delivered messages by one, only one message was missing: no trace is needed.
+    // If the leg made exactly one more mailbox read than it had messages delivered, only one
+    // message was missing. The revert data can then identify it without a trace.
     var isOnlyMissingRead = consumed(accesses) + reads == delivered + 1;
     var missingRead =
         isOnlyMissingRead ? mailbox.missingReadIn(summary.output()) : Optional.<MissingRead>empty();
@@ -120,7 +122,9 @@ public final class LegResultReader {
     return failed(summary.refusal(EXECUTION_FAILED));
   }
 
-  /** Returns the leg's result if a {@code read} of this transaction failed. */
+  /**
+   * Traces a transaction for a failed mailbox read, and returns the leg's result if there is one.
+   */
   private Optional<SimulationResult> trace(TracedTransaction transaction) {
     var tooMany = LegBudget.checkTraces(++traces);
     if (tooMany.isPresent()) {

@@ -152,7 +152,8 @@ public final class LegSimulator {
       List<MailboxMessage> inbox) {
     var input = MailboxContract.begin(block.number(), xt, partners, inbox);
     var gas = CoordinatorCost.beginGasLimit(partners.size(), inbox);
-    // A client may simulate with a base fee of zero, so the tip alone must give the price.
+    // The mailbox rejects a coordinator transaction with a zero gas price. A client may simulate
+    // with a base fee of zero, so set the tip to the full gas price.
     var price = CoordinatorCost.gasPrice(block.baseFee());
     return new Call(block.coordinator(), Transaction.call(0, gas, price, price, mailbox, input));
   }
@@ -269,7 +270,8 @@ public final class LegSimulator {
   }
 
   /**
-   * Checks that a successful leg's tips cover the coordinator's cost. Unsigned calls are exempt.
+   * Checks that a successful leg's priority fees cover what the coordinator pays for its mailbox
+   * transactions. A simulation of unsigned calls skips this check.
    */
   static Optional<VoteRefusal> checkTips(
       AnnouncedBlock prices,
@@ -286,8 +288,7 @@ public final class LegSimulator {
   }
 
   /**
-   * Adds the transaction with this index to a refusal. An unsigned call has no hash yet, so it gets
-   * the hash zero.
+   * Makes an abort reason name the leg's failing transaction. An unsigned call gets a zero hash.
    */
   private VoteRefusal withTransaction(VoteRefusal refusal, int index) {
     return leg.calls().isEmpty()
@@ -299,7 +300,10 @@ public final class LegSimulator {
     return new Refused(new VoteRefusal(INVALID_TRANSACTION, reason));
   }
 
-  /** Returns the result for a rejected leg. It is marked as traced, as no trace could change it. */
+  /**
+   * Returns the simulation result for a rejected leg. The result is flagged as already traced,
+   * because running the leg again with a tracer could not change it.
+   */
   static SimulatedLeg refused(VoteRefusal refusal) {
     return new SimulatedLeg(new SimulationResult.Failed(refusal), List.of(), true);
   }

@@ -117,7 +117,7 @@ public record TestClient(ExecutionClient client, EthereumNode process, Runnable 
     return blocks;
   }
 
-  /** What the client itself answers. */
+  /** The client's own response. */
   public JsonNode ask(String method, Object... params) {
     return rpc().call(method, params);
   }

@@ -290,7 +290,7 @@ class JsonRpcClientTest {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  /** An answer that gives the method back. */
+  /** A response that gives the method back. */
   private static String numbered(JsonNode request) {
     return "{\"jsonrpc\":\"2.0\",\"id\":%d,\"result\":%s}"
         .formatted(request.get("id").asLong(), request.get("method"));

@@ -10,18 +10,18 @@ package network.superblock.ethereum.rlp;
 public record RlpLimits(int maxBytes, int maxDepth, int maxItems) {
 
   /**
-   * Enough for a block and a receipt of 160 million gas: a byte of a log costs 8 gas, and an empty
-   * log costs 375 gas and has four items. Body, transaction, access list and its keys are six lists
-   * deep.
+   * RLP decoding limits that fit a block or a receipt of 160 million gas. A byte of a log costs 8
+   * gas, and an empty log costs 375 gas and has four items. A block's deepest items, the storage
+   * keys of an access list, are nested in six lists.
    */
   public static final RlpLimits BLOCK =
       new RlpLimits(/* maxBytes= */ 20 << 20, /* maxDepth= */ 8, /* maxItems= */ 1 << 21);
 
-  /** Enough for any one transaction that a node would relay. */
+  /** RLP decoding limits that fit any transaction that a node would relay. */
   public static final RlpLimits TRANSACTION =
       new RlpLimits(/* maxBytes= */ 1 << 20, /* maxDepth= */ 6, /* maxItems= */ 1 << 16);
 
-  /** Enough for any trie node of an account or storage proof. */
+  /** RLP decoding limits that fit any trie node of an account or storage proof. */
   public static final RlpLimits TRIE_NODE =
       new RlpLimits(/* maxBytes= */ 1 << 10, /* maxDepth= */ 4, /* maxItems= */ 64);
 

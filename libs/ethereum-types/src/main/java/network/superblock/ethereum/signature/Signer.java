@@ -16,7 +16,7 @@ public interface Signer {
   /** Signs the digest. A remote signer signs its keccak256 instead. */
   Signature sign(Hash32 digest);
 
-  /** Signs the content's keccak256, for readers that accept only this form. */
+  /** Signs {@code keccak256(content)}. A local key and a remote signer both sign this same hash. */
   Signature signHashOf(Bytes content);
 
   /**

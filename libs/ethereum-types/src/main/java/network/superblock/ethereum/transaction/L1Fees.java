@@ -35,7 +35,7 @@ public record L1Fees(Wei perMillionBytes, Wei perMillionGas, Wei perTransaction)
     }
     var calldata = number(l1Attributes, 4, 8).multiply(number(l1Attributes, 36, 68));
     var blob = number(l1Attributes, 8, 12).multiply(number(l1Attributes, 68, 100));
-    // Jovian makes the attributes longer, and counts the operator's scalar in another unit.
+    // The Jovian fork changes the operator fee scalar's unit. Its longer L1 attributes identify it.
     var unit = l1Attributes.size() == ISTHMUS_SIZE ? 1 : 100 * MILLION;
     return new L1Fees(
         new Wei(calldata).times(16).plus(new Wei(blob)),

@@ -72,7 +72,8 @@ public final class TransactionDecoder {
       var isTyped = !raw.isEmpty() && raw.get(0) >= 0;
       var rlp = isTyped ? raw.slice(1, raw.size()) : raw;
       var fields = RlpDecoder.decode(rlp, RlpLimits.TRANSACTION).asList();
-      // Typed transactions begin with the chain id, and those after EIP-2930 have two fee fields.
+      // The gas limit's position depends on the transaction type: typed transactions begin with the
+      // chain id, and the types after EIP-2930 have two fee fields.
       var index = !isTyped ? 2 : raw.get(0) == TransactionFields.ACCESS_LIST ? 3 : 4;
       return index < fields.size() ? fields.string(index).toLong() : 0;
     } catch (MalformedRlpException _) {

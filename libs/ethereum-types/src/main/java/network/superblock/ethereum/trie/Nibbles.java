@@ -44,10 +44,7 @@ final class Nibbles {
     return end <= size() && Arrays.equals(values, index, end, part.values, 0, part.size());
   }
 
-  /**
-   * Returns the index of the first nibble in which the two differ, not looking before {@code
-   * index}.
-   */
+  /** Returns the first position, from {@code index} on, at which two trie keys differ. */
   int sharedWith(Nibbles other, int index) {
     var shared = Arrays.mismatch(values, index, size(), other.values, index, other.size());
     return shared < 0 ? size() : index + shared;

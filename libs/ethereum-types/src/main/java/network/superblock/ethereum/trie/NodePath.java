@@ -3,7 +3,7 @@ package network.superblock.ethereum.trie;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.rlp.MalformedRlpException;
 
-/** The part of a key that a leaf or an extension of a proof holds. */
+/** The key fragment in a leaf or extension node of a Merkle-Patricia trie. */
 record NodePath(boolean isLeaf, Nibbles nibbles) {
 
   /** Reads the hex-prefix form, whose unused bits must be zero. */

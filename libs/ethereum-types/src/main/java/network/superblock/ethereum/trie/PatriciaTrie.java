@@ -22,7 +22,9 @@ public final class PatriciaTrie {
 
   public static final Hash32 EMPTY_ROOT = RlpString.EMPTY.hash();
 
-  /** A parent embeds a child whose encoding is shorter than a hash. */
+  /**
+   * A trie node whose encoding is shorter than this is embedded in its parent instead of hashed.
+   */
   static final int HASH_SIZE = 32;
 
   private static final int RADIX = 16;
@@ -32,11 +34,11 @@ public final class PatriciaTrie {
   private final Function<Supplier<Hash32>, Hash32> hidden;
 
   /**
-   * Makes a trie of which a proof may show only some entries.
+   * Creates a trie for a Merkle proof that reveals only some entries.
    *
-   * @param isShown selects these entries by their keys
-   * @param hidden gives the hash of each largest subtree without such an entry, in the order of the
-   *     keys. It may compute that hash with its argument, if the values are known
+   * @param isShown selects the revealed entries by their keys
+   * @param hidden supplies the hash of each maximal subtree without a revealed entry, in key order.
+   *     If the values are known, it may call its argument to compute that hash
    */
   PatriciaTrie(Predicate<Bytes> isShown, Function<Supplier<Hash32>, Hash32> hidden) {
     this.isShown = isShown;
@@ -86,13 +88,13 @@ public final class PatriciaTrie {
     return sorted.isEmpty() ? EMPTY_ROOT : node(sorted, 0).hash();
   }
 
-  // The entries are sorted and agree in their first nibbles up to depth.
+  // Builds the trie node for sorted entries whose keys share their first `depth` nibbles.
   private RlpList node(List<Entry> entries, int depth) {
     var first = entries.getFirst().path();
     if (entries.size() == 1) {
       return leaf(entries.getFirst(), depth);
     }
-    // In a sorted list, the first and the last entry share the shortest prefix.
+    // The keys are sorted, so the common prefix of the first and the last is common to all.
     var shared = first.sharedWith(entries.getLast().path(), depth);
     return shared == depth ? branch(entries, depth) : extension(entries, depth, shared);
   }
@@ -122,7 +124,7 @@ public final class PatriciaTrie {
       children.add(below.isEmpty() ? RlpString.EMPTY : child(below, depth + 1));
       from = to;
     }
-    // A branch holds no value, because no key is a prefix of another.
+    // The value field of a trie branch node stays empty, because no key is a prefix of another.
     children.add(RlpString.EMPTY);
     return RlpList.of(children);
   }

@@ -8,7 +8,7 @@ import java.util.Random;
 import network.superblock.ethereum.Bytes;
 import org.junit.jupiter.api.Test;
 
-/** Whatever comes in, the decoder answers with the one item it encodes, or refuses. */
+/** Whatever comes in, the decoder responds with the one item it encodes, or refuses. */
 class RlpFuzzTest {
 
   private static final RlpLimits LIMITS = new RlpLimits(1 << 16, 6, 4096);

@@ -62,7 +62,11 @@ public final class Gossip implements AutoCloseable {
   /** A topic's validator and the executor that calls it in order. */
   private record TopicValidator(Validator validator, SerialExecutor lane) {}
 
-  /** Serves the gossip protocols of the swarm; validators run on {@code validation}. */
+  /**
+   * Starts gossipsub on the host's connections.
+   *
+   * @param validation runs the application's message validators
+   */
   public Gossip(Swarm swarm, GossipConfig config, InstantSource clock, Executor validation) {
     this.swarm = swarm;
     this.config = config;
@@ -134,7 +138,7 @@ public final class Gossip implements AutoCloseable {
     return callOnActor(router::stats);
   }
 
-  /** Stops at once; messages that are queued are lost. */
+  /** Stops the gossip router immediately, and discards its queued messages. */
   @Override
   public void close() {
     actor.shutdownNow();

@@ -9,7 +9,7 @@ import network.superblock.libp2p.proto.Rpc;
 /** A side effect that the gossip router asks its caller to perform. */
 sealed interface GossipEffect {
 
-  /** The constants are in descending order of priority. */
+  /** The send priority of an outbound gossip RPC, highest first. */
   enum Priority {
     CONTROL,
     OWN,

@@ -11,7 +11,7 @@ sealed interface GossipEvent {
   /** A peer has connected. Its gossip version is not known yet. */
   record PeerConnected(PeerId peer, boolean dialled) implements GossipEvent {}
 
-  /** Our stream to the peer is open. */
+  /** Our outbound gossip stream to a peer has opened. */
   record VersionAgreed(PeerId peer, boolean speaksIDontWant) implements GossipEvent {}
 
   /** The last connection to the peer has closed, or the peer does not support gossipsub. */

@@ -27,7 +27,7 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
   /** Window updates are sent in batches of this size, because each wakes the event loop. */
   private static final int WINDOW_UPDATE_BYTES = 16 * 1024;
 
-  /** Receives an RPC, and runs {@code done} once the router has processed it. */
+  /** Receives a peer's RPC, and runs {@code done} once the gossip router has processed it. */
   @FunctionalInterface
   interface RpcSink {
     void accept(Connection from, Rpc rpc, Runnable done);
@@ -69,7 +69,8 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
       connection.close();
       throw e;
     }
-    // Update the reassembly budget last, because exceeding it may reset this stream.
+    // Count the incomplete frame against the shared memory limit only after all other work, because
+    // exceeding that limit may reset this stream.
     if (frames.held() > 0) {
       reassembly.hold(this, frames.held());
     }

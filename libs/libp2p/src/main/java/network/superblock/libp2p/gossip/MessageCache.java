@@ -61,7 +61,7 @@ final class MessageCache {
     return Optional.of(entry.message());
   }
 
-  /** Returns the ids to advertise, the newest first. */
+  /** Returns the ids of a topic's recent messages to advertise with IHAVE, newest first. */
   List<ByteString> recent(String topic) {
     return entries.sequencedValues().reversed().stream()
         .takeWhile(entry -> beat - entry.beat() < advertised)

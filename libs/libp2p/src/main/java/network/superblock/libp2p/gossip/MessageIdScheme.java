@@ -19,7 +19,10 @@ final class MessageIdScheme {
 
   private MessageIdScheme() {}
 
-  /** Returns the first 20 bytes of SHA-256 over a domain and the decompressed data. */
+  /**
+   * Returns a gossip message's id: the first 20 bytes of the SHA-256 of a domain separator and the
+   * decompressed payload, or the raw payload if it is not valid snappy.
+   */
   static ByteString of(GossipMessage message) {
     var data = message.getData().toByteArray();
     var plain = decompress(data);

@@ -9,7 +9,7 @@ import network.superblock.libp2p.gossip.api.Verdict;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.GossipMessage;
 
-/** Receives, validates and forwards messages, and sends our own. */
+/** Receives, validates and forwards gossip messages, and publishes this host's own. */
 final class MessageRelay {
 
   private static final Duration SEEN_TTL = Duration.ofMinutes(2);
@@ -119,7 +119,10 @@ final class MessageRelay {
     }
   }
 
-  /** Returns the mesh, topped up with other subscribers if it is too small. */
+  /**
+   * Returns the peers to which we publish on a topic: its gossipsub mesh or fanout peers, plus
+   * other subscribers if those are too few.
+   */
   private SortedSet<PeerId> recipients(String topic) {
     var chosen = new TreeSet<>(state.meshOf(topic));
     if (!state.isJoined(topic)) {

@@ -20,6 +20,8 @@ final class MessageSigner {
   private long sequence;
 
   /**
+   * Creates a signer of gossip messages.
+   *
    * @param firstSequence derived from the clock, so that sequence numbers grow across restarts
    */
   MessageSigner(SignaturePolicy policy, Identity identity, long firstSequence) {

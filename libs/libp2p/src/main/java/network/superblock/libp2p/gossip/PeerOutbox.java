@@ -14,7 +14,10 @@ import network.superblock.libp2p.yamux.YamuxStream;
  */
 final class PeerOutbox {
 
-  /** Bytes buffered in the stream to keep it busy. Further RPCs stay in the priority queues. */
+  /**
+   * How many bytes are buffered in a peer's gossip stream to keep it busy. Further RPCs wait in
+   * priority queues.
+   */
   private static final int STREAM_FILL = 64 * 1024;
 
   private final long budget;

@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import network.superblock.libp2p.wire.LruMap;
 
-/** The router's knowledge of a connected peer. */
+/** The gossipsub router's state for one connected peer. */
 final class PeerState {
 
   private static final int MAX_UNWANTED = 2048;
@@ -17,7 +17,7 @@ final class PeerState {
   boolean speaksIDontWant;
   Usage usage = new Usage();
 
-  /** Counts the peer's control messages since the last heartbeat. */
+  /** Counts a peer's gossipsub control messages in the current heartbeat, for rate limiting. */
   static final class Usage {
     int iHaves;
     int iWantIdsSent;

@@ -16,7 +16,7 @@ final class ReassemblyBudget {
   }
 
   private final long budget;
-  // Holds the frames' sizes, in the order in which the frames began.
+  // The buffered size of each stream's incomplete gossip frame, oldest frame first.
   private final Map<FrameReceiver, Integer> frames = new LinkedHashMap<>();
   private long bytes;
 

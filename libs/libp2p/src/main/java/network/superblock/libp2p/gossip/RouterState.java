@@ -21,7 +21,10 @@ import network.superblock.libp2p.proto.GossipMessage;
 import network.superblock.libp2p.proto.Rpc;
 import network.superblock.libp2p.wire.LruMap;
 
-/** The router's data. It is confined to one thread, and sorted so that runs are repeatable. */
+/**
+ * The gossipsub router's mutable state, confined to one thread. Its collections are ordered, so
+ * that runs are deterministic.
+ */
 final class RouterState {
 
   private static final long MAX_CACHED_BYTES = 32L << 20;
@@ -75,7 +78,7 @@ final class RouterState {
     return state != null && state.dialled;
   }
 
-  /** Returns the topic's subscribers that pass the test. */
+  /** Returns the peers that subscribe to a gossip topic and match the predicate. */
   List<PeerId> subscribers(String topic, Predicate<PeerId> test) {
     return peers.entrySet().stream()
         .filter(entry -> entry.getValue().topics.contains(topic) && test.test(entry.getKey()))
@@ -90,7 +93,10 @@ final class RouterState {
     return shuffled.subList(0, Math.clamp(count, 0, shuffled.size()));
   }
 
-  /** Removes peers below the publish threshold, and adds subscribers up to the mesh degree. */
+  /**
+   * Updates the set of peers to which we publish on a topic: removes those whose score is too low,
+   * and adds other subscribers until it has the target size of a gossipsub mesh.
+   */
   void refill(String topic, SortedSet<PeerId> chosen) {
     chosen.removeIf(peer -> !scores.mayPublishTo(peer));
     var others = subscribers(topic, peer -> !chosen.contains(peer) && scores.mayPublishTo(peer));

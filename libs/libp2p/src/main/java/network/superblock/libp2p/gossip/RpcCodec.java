@@ -10,7 +10,7 @@ import network.superblock.libp2p.proto.Rpc;
 import network.superblock.libp2p.wire.Protobuf;
 import network.superblock.libp2p.wire.ProtocolViolation;
 
-/** Parses RPCs within limits. */
+/** Parses gossipsub RPCs, and rejects those with too many elements or oversized topics or ids. */
 final class RpcCodec {
 
   /** An honest RPC carries at most 5000 message ids. */

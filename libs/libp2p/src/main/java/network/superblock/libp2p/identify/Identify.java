@@ -80,7 +80,7 @@ public final class Identify implements SwarmListener {
     return (_, _) -> {};
   }
 
-  /** Collects messages until the peer closes the stream. */
+  /** Reads a peer's libp2p identify messages until the peer closes the stream. */
   private final class DescriptionReader implements StreamListener {
 
     private final Connection connection;

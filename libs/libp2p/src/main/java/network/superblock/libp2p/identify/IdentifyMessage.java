@@ -69,7 +69,7 @@ final class IdentifyMessage {
     try {
       return Optional.of(Multiaddr.fromBytes(encoded));
     } catch (ProtocolViolation _) {
-      // An address of an unknown kind is skipped without a penalty.
+      // Skip a multiaddr that we cannot parse, and do not penalize the peer that sent it.
       return Optional.empty();
     }
   }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Negotiates the next layer of a connection, then removes itself. Bytes that came with the
- * agreement go on to the handlers that {@code next} has added.
+ * A Netty handler that negotiates a connection's next protocol with multistream-select, then
+ * removes itself. Bytes that follow the negotiation go to the handlers that {@code next} adds.
  */
 public final class NegotiationHandler extends ByteToMessageDecoder {
 

@@ -50,7 +50,7 @@ final class NoiseEncrypter extends ChannelOutboundHandlerAdapter {
   }
 
   private CoalescingBufferQueue queue(ChannelHandlerContext context) {
-    // Queued bytes count towards the channel's writability.
+    // Tie the queue to the channel, so that bytes awaiting encryption cause backpressure too.
     if (written == null) {
       written = new CoalescingBufferQueue(context.channel());
     }

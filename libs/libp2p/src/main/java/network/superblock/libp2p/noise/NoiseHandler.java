@@ -10,12 +10,13 @@ import java.util.function.BiConsumer;
 import network.superblock.libp2p.peer.Identity;
 import network.superblock.libp2p.peer.PublicKey;
 
-/** Runs the handshake, then replaces itself with the encrypter and decrypter. */
+/** Runs the Noise handshake, then replaces itself with handlers that encrypt and decrypt. */
 public final class NoiseHandler extends ByteToMessageDecoder {
 
   public static final String PROTOCOL = "/noise";
 
-  // A handshake payload holds only a key, a signature and possibly small extensions.
+  // The size limit of a Noise handshake message, which holds only keys, a signature and possibly
+  // small extensions.
   private static final int MAX_HANDSHAKE_MESSAGE = 4096;
 
   private final Handshake handshake;
@@ -23,7 +24,11 @@ public final class NoiseHandler extends ByteToMessageDecoder {
   private final BiConsumer<ChannelHandlerContext, PublicKey> next;
   private boolean firstRead;
 
-  /** Needs an active channel. {@code next} adds the next layer, or throws to refuse the peer. */
+  /**
+   * Creates a Noise handshake handler, which must be added to a connected channel.
+   *
+   * @param next runs after the handshake; adds the next handlers, or throws to reject the peer
+   */
   public NoiseHandler(
       Identity identity,
       boolean initiator,

@@ -98,7 +98,10 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
     end(RequestResult.RequestFailure.DROPPED, "reset without a response");
   }
 
-  /** Grows the receive window, but only for large responses, since an update costs a frame. */
+  /**
+   * Grows the yamux receive window to fit a large response. Small responses skip this, because a
+   * window update costs an extra frame.
+   */
   private void growWindow(YamuxStream from) {
     if (hasGrownWindow || frames.expected() <= INITIAL_WINDOW) {
       return;

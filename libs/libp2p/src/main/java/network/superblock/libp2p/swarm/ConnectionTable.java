@@ -45,7 +45,7 @@ final class ConnectionTable {
     handshakes.remove(direction);
   }
 
-  /** Adds the connection, or returns the reason for refusing it. */
+  /** Registers a new peer connection, or returns the reason for rejecting it. */
   synchronized Optional<String> add(Connection connection) {
     var ofPeer = byPeer.getOrDefault(connection.peer(), List.of());
     if (bans.isBanned(connection.peer())) {

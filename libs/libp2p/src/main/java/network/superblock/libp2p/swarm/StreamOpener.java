@@ -9,7 +9,10 @@ import network.superblock.libp2p.yamux.YamuxStream;
  */
 public interface StreamOpener {
 
-  /** Called after a single protocol was proposed. Writing data now saves a round trip. */
+  /**
+   * Called when we have proposed exactly one protocol for a new stream, and the peer has not
+   * confirmed it yet. Sending data at this point saves a round trip.
+   */
   default void proposed(YamuxStream stream) {}
 
   /** Called when the peer has agreed to a protocol. Returns the listener for the stream. */

@@ -117,7 +117,10 @@ final class Upgrade extends ChannelInboundHandlerAdapter {
     return direction == Direction.OUTBOUND;
   }
 
-  /** Fails an unfinished upgrade. After the upgrade, the session closes the connection. */
+  /**
+   * Fails the connection's libp2p handshake and closes the socket. Does nothing once the handshake
+   * is complete, because the yamux session handles failures from then on.
+   */
   void fail(ChannelOutboundInvoker channel, Throwable cause) {
     if (!result.completeExceptionally(cause)) {
       return;

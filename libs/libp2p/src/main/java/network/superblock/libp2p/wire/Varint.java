@@ -9,7 +9,7 @@ import io.netty.buffer.ByteBuf;
  */
 public final class Varint {
 
-  /** {@link #read} returns this if the bytes end before the number does. */
+  /** The value that {@link #read} returns if the buffer ends in the middle of a varint. */
   public static final long INCOMPLETE = -1;
 
   private static final int MAX_BYTES = 9;

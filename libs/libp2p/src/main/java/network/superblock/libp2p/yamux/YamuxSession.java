@@ -96,7 +96,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
 
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-    // A listener may have closed the connection during this read.
+    // Discard the remaining input if the connection has failed, or a stream's callback closed it.
     if (broken || !channel.isActive()) {
       in.skipBytes(in.readableBytes());
     } else if (bodyLeft == 0) {
@@ -214,7 +214,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
   private void readBody(ByteBuf in) {
     var piece = in.readSlice((int) Math.min(in.readableBytes(), bodyLeft));
     bodyLeft -= piece.readableBytes();
-    // If the stream is unknown, we have reset it, and its remaining data is dropped.
+    // Drop data for an unknown yamux stream: it was still in flight when we reset the stream.
     var stream = streams.get(frame.stream());
     if (stream != null) {
       stream.received(piece);
@@ -349,7 +349,8 @@ public final class YamuxSession extends ByteToMessageDecoder {
     }
     pumping = true;
     try {
-      // The flush itself may make the connection writable again.
+      // Keep sending after a flush, which may have drained the buffer and made the channel
+      // writable.
       do {
         while (!ready.isEmpty() && channel.isWritable()) {
           sendFrom(ready.removeFirst());

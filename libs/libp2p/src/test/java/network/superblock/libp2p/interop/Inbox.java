@@ -10,7 +10,7 @@ import network.superblock.libp2p.gossip.api.ReceivedMessage;
 import network.superblock.libp2p.gossip.api.Validator;
 import network.superblock.libp2p.gossip.api.Verdict;
 
-/** Keeps what arrives, and judges it when told to. */
+/** Keeps what arrives, and validates it when told to. */
 final class Inbox implements Validator {
 
   private final CompletableFuture<Verdict> verdict;

@@ -67,7 +67,7 @@ public final class JsPeer implements AutoCloseable {
     return address;
   }
 
-  /** Runs a command and returns its answer. */
+  /** Runs a command and returns its response. */
   public JsonNode run(String command, Map<String, Object> arguments) {
     var number = send(command, arguments);
     var response = awaitAny(event -> event.path("n").asInt(-1) == number);

@@ -61,7 +61,7 @@ final class LazyDialer {
     result.complete(connection);
   }
 
-  /** Proposes without waiting, and takes the answer off what comes in. */
+  /** Proposes without waiting, and takes the response off what comes in. */
   private static final class Proposal extends ByteToMessageDecoder {
 
     private final Negotiation negotiation;

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Inputs that once led a decoder to each of its answers, a line each in {@code
+ * Inputs that once led a decoder to each of its responses, a line each in {@code
  * src/test/resources/corpus}: they are tried first, and damaged further. An input that ever breaks
- * a decoder belongs there too. {@code -Dcorpus=grow} adds those whose answer is not there yet.
+ * a decoder belongs there too. {@code -Dcorpus=grow} adds those whose response is not there yet.
  */
 final class Corpus {
 
@@ -51,7 +51,7 @@ final class Corpus {
     return inputs.values().stream().map(hex -> ByteString.fromHex(hex).toByteArray()).toList();
   }
 
-  /** An input got this answer. */
+  /** An input got this response. */
   void note(byte[] input, String response) {
     if (!GROWS || inputs.size() >= MOST) {
       return;

@@ -28,11 +28,13 @@ import network.superblock.protocol.message.block.PairChanges;
 final class BlockCodec {
 
   private static final int MAX_RECEIPTS = 1 << 16;
-  // A proof of a block's first receipts has two trie edges, each up to 8 levels of 15 siblings.
+  // Limits the hashes in a Merkle proof of a block's first receipts. The proof follows two paths
+  // through the trie, each with up to 8 levels of 15 siblings.
   private static final int MAX_LATER_RECEIPTS = 256;
   // A block has one entry per EIP-7685 request type. Ethereum has three types so far.
   private static final int MAX_REQUESTS = 256;
-  // Storage proofs cover two mailbox roots per peer rollup, plus the mailbox's count of openings.
+  // A block comes with storage proofs of two mailbox roots per peer rollup, and one more of the
+  // counter of how many xTs have opened the mailbox in the block.
   private static final int MAX_STORAGE_PROOFS = 2 * Scalars.MAX_CHAINS + 1;
   // The maximum path length in a Merkle Patricia trie with 32-byte keys.
   private static final int MAX_PROOF_NODES = 65;

@@ -38,7 +38,9 @@ final class BundleCodec {
 
   private static final int MAX_MESSAGES_OF_XT = RequestLimits.MAX_CHAINS * InboxLimits.MAX_MESSAGES;
 
-  /** The cap on mailbox messages per bundle. The queue's byte limit is reached much earlier. */
+  /**
+   * The most mailbox messages decoded per bundle. The queue's size limit keeps bundles far below.
+   */
   private static final int MAX_MESSAGES = 16 * MAX_MESSAGES_OF_XT;
 
   private BundleCodec() {}

@@ -106,7 +106,7 @@ final class InstanceCodec {
     return in.isEmpty() ? Hash32.ZERO : hash(in, "plan_hash");
   }
 
-  /** Checks only the signature's maximum size. Consumers that know the keys must verify it. */
+  /** Decodes a signature, checking only its size. A consumer that knows the keys must verify it. */
   static Bytes signature(ByteString in) {
     require(in.size() <= Signature.SIZE, "signature", "is too long");
     return bytes(in);

@@ -38,7 +38,10 @@ import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 /** Converts the ledger, which holds the settlement state, to and from protobuf. */
 final class LedgerCodec {
 
-  /** A rollup's ledger holds about one accepted block for each slot that is not closed. */
+  /**
+   * Caps the accepted but unsettled blocks that a decoded message may list for one rollup. The
+   * publisher tracks only about one such block for each slot that is still open.
+   */
   private static final int MAX_ACCEPTED = 64;
 
   private LedgerCodec() {}

@@ -78,8 +78,8 @@ final class SlotCodec {
   }
 
   /**
-   * Decodes a StartSlot. The superblock number and hash are read from its ledger field; the
-   * top-level copies exist only for other consumers.
+   * Decodes the record that starts a slot. It holds the superblock's number and hash twice: we read
+   * them from its {@code ledger} field, and the top-level copies are for other consumers.
    */
   static StartSlot fromWire(RollupV1.StartSlot in) {
     return new StartSlot(
@@ -121,7 +121,7 @@ final class SlotCodec {
         new TreeSet<>(Scalars.xtIds(in.getVoidXtsList(), "void_xts")));
   }
 
-  /** Converts each chain head to a request for the next block, as the specification requires. */
+  /** Encodes each rollup's head in the specification's format: as a request for the next block. */
   private static List<RollupV1.L2BlockRequest> requests(SortedMap<ChainId, BlockRef> heads) {
     return heads.entrySet().stream()
         .map(head ->

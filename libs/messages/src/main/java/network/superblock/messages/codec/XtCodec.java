@@ -15,7 +15,7 @@ import network.superblock.protocol.message.XtRequest;
 /** Converts xT requests and cancellations to and from protobuf. */
 final class XtCodec {
 
-  // Decoding limits only. The xT queue enforces tighter limits on admission.
+  // These limits on an xT's size only protect the decoder. The queue enforces tighter ones.
   private static final int MAX_LEGS = 256;
   private static final int MAX_TRANSACTIONS = 1024;
 

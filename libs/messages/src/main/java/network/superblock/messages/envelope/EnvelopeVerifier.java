@@ -109,7 +109,8 @@ public final class EnvelopeVerifier {
     if (!RecordKey.of(message).equals(received.key())) {
       return new Refused(Fault.WRONG_RECORD_KEY, received.key().toString());
     }
-    // The other rollups would reject a commit decision based on a wrongly signed vote.
+    // A commit vote has its own signature, which the decision passes on to the other rollups. Check
+    // it now, because they would reject a decision that contains a bad one.
     if (message instanceof Vote vote && !hasSignedBallot(vote, envelope.keyId())) {
       return new Refused(Fault.BAD_SIGNATURE, "the ballot is not signed by " + envelope.keyId());
     }

@@ -12,7 +12,8 @@ import network.superblock.messages.codec.Decoding.Malformed;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever the bytes, reading answers; and what it believes has a wire form that reads the same.
+ * Whatever the bytes, reading returns a result; and what it believes has a wire form that reads the
+ * same.
  */
 class FuzzTest {
 

@@ -100,7 +100,9 @@ class ImpersonationTest {
     assertRefused(signedByA(key, fromB), Fault.HEADER_MISMATCH);
   }
 
-  /** A sender that signs a wrong key itself puts a record into a partition it has no place in. */
+  /**
+   * A sender that signs a wrong key itself puts a record into a partition where it does not belong.
+   */
   @Test
   void refusesARecordKeyThatIsNotTheMessagesOwn() {
     assertRefused(

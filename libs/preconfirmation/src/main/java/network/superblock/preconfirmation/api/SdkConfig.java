@@ -149,12 +149,15 @@ public record SdkConfig(
   public static final class Builder {
 
     /**
-     * The descendants of a lost commitment stay pending until L1 confirms its block, which takes up
-     * to 20 minutes on Ethereum.
+     * How long a preconfirmation may wait for its parent. If the parent was lost, the wait ends
+     * only when L1 confirms the parent's block, which takes up to 20 minutes on Ethereum.
      */
     private static final Duration PENDING_TTL = Duration.ofMinutes(30);
 
-    /** Covers the pending TTL, since a chain produces at most one block per second. */
+    /**
+     * How many unvalidated preconfirmations are buffered per peer: enough for one block per second
+     * until they expire.
+     */
     private static final int PENDING_PER_PEER = (int) PENDING_TTL.toSeconds();
 
     public SigningDomain domain = SigningDomain.DEFAULT;

@@ -12,8 +12,8 @@ import network.superblock.preconfirmation.validation.ValidationReason;
 public sealed interface SdkEvent {
 
   /**
-   * A commitment is valid and stored. Parents come first. A reorg can repeat the event, and a
-   * storage failure can lose it.
+   * Signals that a preconfirmation was validated and stored. Parents are signalled before their
+   * children. A reorg can repeat the event, and a storage failure can lose it.
    */
   record CommitmentAccepted(KnownCommitment commitment, Origin origin) implements SdkEvent {}
 
@@ -36,7 +36,10 @@ public sealed interface SdkEvent {
   /** The status of catch-up has changed. */
   record SyncChanged(HeadSyncStatus status) implements SdkEvent {}
 
-  /** Peers claim blocks up to {@code remote}, but none serves the one after {@code local}. */
+  /**
+   * Signals that sync is stuck at block {@code local}: peers claim to have blocks up to {@code
+   * remote}, but none serves the next one.
+   */
   record GapFound(UInt256 local, UInt256 remote) implements SdkEvent {}
 
   /** After an L1 reorg, commitments from this block onwards were revalidated. */

@@ -63,7 +63,7 @@ public final class CatchUp {
   private final SortedSet<PeerId> peers = new TreeSet<>();
   private final List<CatchUpEffect> effects = new ArrayList<>();
 
-  /** The head that each peer reported in the last discovery. Peers are removed when they fail. */
+  /** The head block number that each peer last reported. A peer is removed if a request fails. */
   private final SortedMap<PeerId, UInt256> claims = new TreeMap<>();
 
   private CatchUpPhase phase = new Idle();
@@ -152,7 +152,8 @@ public final class CatchUp {
         claims.put(peer, head);
         stopAwaiting(peer);
       }
-      // Do not fetch from a peer that reports its head late, or liars could displace honest peers.
+      // A peer that reports its head after the download has started is not used as a source.
+      // Otherwise lying peers could keep displacing honest ones.
       case Fetching _, BackingOff _ -> highestClaim = highestClaim.max(head);
       case Live _ when head.isAfter(local) -> {
         claims.clear();
@@ -213,7 +214,10 @@ public final class CatchUp {
     }
   }
 
-  /** Requests a page of commitments. Starts further back after failures, in case of a fork. */
+  /**
+   * Requests the next page of preconfirmations from a peer. After failures the request starts at an
+   * earlier block, in case this node is on a different fork.
+   */
   private void requestPage(PeerId peer) {
     phase = new Fetching(peer);
     if (failures < MAX_FAILURES_BEFORE_LIVE) {
@@ -234,8 +238,8 @@ public final class CatchUp {
   }
 
   /**
-   * Drops a peer as a sync source, then backs off for a retry or goes live. An unresponsive peer
-   * may still have the missing blocks, so in that case the node keeps syncing.
+   * Stops syncing from a peer whose request failed, then schedules a retry or ends the sync. An
+   * unresponsive peer may still have the missing blocks, so in that case the node keeps syncing.
    */
   private void fail(PeerId peer, UInt256 reached, boolean hasResponded) {
     local = local.max(reached);
@@ -266,7 +270,10 @@ public final class CatchUp {
     effects.add(new StartTimer(++timer, wakeUp));
   }
 
-  /** Picks the peer with the lowest head above ours, because a lying peer claims a high one. */
+  /**
+   * Picks the peer to sync from: the one with the lowest head above ours, because a lying peer
+   * tends to claim a high head.
+   */
   private Optional<PeerId> nextSource() {
     return claims.entrySet().stream()
         .filter(claim -> claim.getValue().isAfter(local))

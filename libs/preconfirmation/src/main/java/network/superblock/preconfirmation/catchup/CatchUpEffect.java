@@ -13,11 +13,14 @@ public sealed interface CatchUpEffect {
   /** Requests the page of commitments that begins at block {@code start}. */
   record RequestPage(PeerId peer, UInt256 start) implements CatchUpEffect {}
 
-  /** Starts a timer. The driver may add jitter to the delay. */
+  /** Asks for a timer event after the delay, to which jitter may be added. */
   record StartTimer(long timer, Duration delay) implements CatchUpEffect {}
 
   record Announce(HeadSyncStatus status) implements CatchUpEffect {}
 
-  /** Peers claim blocks up to {@code remote}, but none serves the block after {@code local}. */
+  /**
+   * Reports that sync is stuck at block {@code local}: peers claim to have blocks up to {@code
+   * remote}, but none serves the next one.
+   */
   record ReportGap(UInt256 local, UInt256 remote) implements CatchUpEffect {}
 }

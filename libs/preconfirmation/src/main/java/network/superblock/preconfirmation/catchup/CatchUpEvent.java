@@ -6,9 +6,7 @@ import network.superblock.preconfirmation.ssz.UInt256;
 /** An input to the catch-up state machine. */
 public sealed interface CatchUpEvent {
 
-  /**
-   * The execution node is in sync with its chain, and this node knows blocks up to {@code local}.
-   */
+  /** The execution client has synced, so preconfirmations after {@code local} can be fetched. */
   record ExecutionSynced(UInt256 local) implements CatchUpEvent {}
 
   record PeerJoined(PeerId peer) implements CatchUpEvent {}
@@ -34,8 +32,8 @@ public sealed interface CatchUpEvent {
   record PageNotValidated(PeerId peer, UInt256 local) implements CatchUpEvent {}
 
   /**
-   * Gossip or a local publish moved the head to {@code local}. The number decreases if a later slot
-   * builds on a lower block.
+   * This node's latest preconfirmed block is now {@code local}, through gossip or its own
+   * publishing. The number can decrease if a later slot's signer builds on an earlier block.
    */
   record LocalAdvanced(UInt256 local) implements CatchUpEvent {}
 

@@ -1,4 +1,4 @@
-/** Decides, without I/O, how a node fetches what it missed. */
+/** Decides, without I/O, how a gossip node fetches missed preconfirmations from its peers. */
 @NullMarked
 package network.superblock.preconfirmation.catchup;
 

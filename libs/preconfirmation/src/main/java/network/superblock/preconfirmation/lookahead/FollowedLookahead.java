@@ -99,7 +99,8 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
         Thread.sleep(hasEvents ? source.firstPause() : source.longestPause());
       }
     } catch (Exception _) {
-      // Reached only after close(), because all other failures are retried forever.
+      // The thread that fetches the signer schedule ends only on close(); it retries other
+      // failures.
     }
   }
 
@@ -181,7 +182,8 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
           }
           throw new IOException("it responds with status " + response.statusCode());
         } catch (TimeoutException _) {
-          // Check the time left again, because new data may have extended it.
+          // Recompute the remaining timeout and keep waiting, because received data may have
+          // extended it.
         }
       }
       throw new IOException("it does not respond");

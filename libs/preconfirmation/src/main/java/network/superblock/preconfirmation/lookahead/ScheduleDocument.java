@@ -36,7 +36,7 @@ record ScheduleDocument(Optional<String> lastEventId, List<SlotEntry> turns) {
       try {
         entries.add(entry(turn));
       } catch (IllegalArgumentException e) {
-        // Report only the entry's index, because its text may be long.
+        // Identify the invalid schedule entry by its index, because its JSON may be long.
         throw new IllegalArgumentException("turn " + entries.size() + ": " + e.getMessage(), e);
       }
     }

@@ -12,7 +12,7 @@ public final class ScheduledLookahead implements Lookahead {
 
   private record ScheduledSlot(long end, SlotAssignment assignment) {}
 
-  /** Keeps the last {@code maxSlots} slots. */
+  /** Creates an empty signer schedule that retains only the latest {@code maxSlots} slots. */
   public ScheduledLookahead(int maxSlots) {
     if (maxSlots <= 0) {
       throw new IllegalArgumentException("keep at least one slot");

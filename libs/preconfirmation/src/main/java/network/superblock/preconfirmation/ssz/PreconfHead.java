@@ -10,7 +10,10 @@ public record PreconfHead(UInt256 blockNumber, UInt256 submissionWindowEnd) {
 
   public static final PreconfHead NONE = new PreconfHead(UInt256.ZERO, UInt256.ZERO);
 
-  /** Orders by slot first, because a later slot may rebuild a lower block. */
+  /**
+   * Orders chain heads by slot, then by block number, because a later slot's signer may replace
+   * earlier blocks and so produce a newer head with a lower number.
+   */
   public static final Comparator<PreconfHead> BY_SLOT =
       Comparator.comparing(PreconfHead::submissionWindowEnd)
           .thenComparing(PreconfHead::blockNumber);

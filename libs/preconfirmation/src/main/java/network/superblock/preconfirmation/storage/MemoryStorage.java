@@ -61,7 +61,8 @@ public final class MemoryStorage implements PreconfirmationStorage {
     if (first != null && !first.hash().equals(commitment.hash())) {
       return new CommitmentWrite.Contradicts(first.signed());
     }
-    // The timestamp is irrelevant here: only unreferenced transaction lists expire.
+    // Store the transaction list with a dummy timestamp: a list that a preconfirmation references
+    // does not expire.
     var stored =
         list.map(sent -> txLists.store(sent, Instant.EPOCH)).orElse(TxListWrite.ALREADY_STORED);
     if (stored == TxListWrite.STORAGE_FULL) {
@@ -104,7 +105,8 @@ public final class MemoryStorage implements PreconfirmationStorage {
     if (last.isEmpty()) {
       return page.stream().map(NavigableSet::last).toList();
     }
-    // Walk back from the head only on a fork, where a block number has several commitments.
+    // If a block number has several preconfirmations, the chain has forked. Only then follow the
+    // parent hashes from the head to find the canonical ones.
     if (page.stream().anyMatch(ofOneNumber -> ofOneNumber.size() > 1)) {
       return chainTo(last.get(), from).stream().limit(limit).toList();
     }
@@ -306,7 +308,10 @@ public final class MemoryStorage implements PreconfirmationStorage {
     txLists.release(known.preconfirmation().rawTxListHash(), listStaysFrom);
   }
 
-  /** The key of a pending commitment. Includes the signer, since anyone can re-sign a block. */
+  /**
+   * Identifies a preconfirmation that awaits validation. The key includes the signer, because
+   * anyone can sign a copy with the same hash.
+   */
   private record SignedHash(Hash32 hash, Address signer) {
     static SignedHash of(KnownCommitment known) {
       return new SignedHash(known.hash(), known.signer());

@@ -59,8 +59,8 @@ final class MemoryTxLists {
   }
 
   /**
-   * Drops one reference to a transaction list. Deletes the list after the last reference, unless
-   * {@code stays} gives a start time for its TTL.
+   * Decrements a transaction list's reference count. At zero the list is deleted: at once, or one
+   * TTL after the time in {@code stays} if that is present.
    */
   void release(Hash32 hash, Optional<Instant> stays) {
     var entry = entries.get(hash);

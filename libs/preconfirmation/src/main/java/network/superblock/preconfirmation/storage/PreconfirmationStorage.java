@@ -81,14 +81,20 @@ public interface PreconfirmationStorage {
   /** Returns a parent's pending children. Like all pending queries, it sorts by block number. */
   List<PendingCommitment> pendingChildren(Hash32 parent);
 
-  /** Returns the pending commitments whose parent is now stored or is the confirmed tip. */
+  /**
+   * Returns the buffered preconfirmations that can now be validated, because their parent is stored
+   * or is the last block confirmed on L1.
+   */
   List<PendingCommitment> pendingReady(int limit);
 
   List<PendingCommitment> pendingSchedule(int skipped, int limit);
 
   void removePending(KnownCommitment commitment);
 
-  /** Deletes pending commitments that are older than a time or not above a block. */
+  /**
+   * Deletes the preconfirmations awaiting validation that arrived before {@code since}, or whose
+   * block number is at most {@code upTo}.
+   */
   void prunePending(Optional<UInt256> upTo, Instant since);
 
   void addEvidence(Equivocation equivocation);

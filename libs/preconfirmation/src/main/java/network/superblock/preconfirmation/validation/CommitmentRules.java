@@ -78,7 +78,8 @@ public record CommitmentRules(
     if (drift.compareTo(grace) > 0) {
       return invalid(ValidationReason.SLOT_DRIFT);
     }
-    // The head is taken from the latest slot, so a far-future commitment would hide all others.
+    // Defer a preconfirmation with a future timestamp. The node's head is the block of the latest
+    // slot, so accepting it would keep all current blocks from becoming the head.
     if (isAhead(promised)) {
       return pending(ValidationReason.MISSING_SCHEDULE);
     }
@@ -98,7 +99,7 @@ public record CommitmentRules(
     if (parent.isPresent()) {
       return validateAgainstParent(parent.get().preconfirmation(), child);
     }
-    // L1 has confirmed the tip, so its child needs no parent commitment.
+    // The parent preconfirmation may be unknown only if its block is the last one confirmed on L1.
     var followsTip = tip.filter(t -> t.blockNumber().next().equals(child.blockNumber()));
     if (followsTip.isEmpty()) {
       return pending(ValidationReason.MISSING_PARENT);
@@ -123,8 +124,9 @@ public record CommitmentRules(
   }
 
   /**
-   * Handles a block number that is not its parent's plus one. An honest peer with a higher
-   * confirmed tip may forward a gap, so only a number that does not increase is penalized.
+   * Rejects a preconfirmation whose block number is not its parent's plus one. The peer is
+   * penalized only if the number does not increase: an honest peer that has seen more blocks
+   * confirmed on L1 may forward one that skips numbers.
    */
   private static ValidationOutcome validateNumber(Preconfirmation parent, Preconfirmation child) {
     return child.blockNumber().isAfter(parent.blockNumber())

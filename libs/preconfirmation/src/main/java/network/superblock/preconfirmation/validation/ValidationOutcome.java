@@ -26,7 +26,7 @@ public record ValidationOutcome(
     return new ValidationOutcome(Status.VALID, false, ValidationReason.NONE, Verdict.ACCEPT);
   }
 
-  /** Accepts a message without forwarding it, because other nodes may refuse it. */
+  /** Accepts a gossip message locally without forwarding it, because other nodes may reject it. */
   public static ValidationOutcome validLocally(ValidationReason reason) {
     return new ValidationOutcome(Status.VALID, false, reason, Verdict.IGNORE);
   }
@@ -39,7 +39,7 @@ public record ValidationOutcome(
     return new ValidationOutcome(Status.IGNORED, false, reason, Verdict.IGNORE);
   }
 
-  /** Forwards a message that this node has already. */
+  /** Forwards a gossip message to peers without storing it, because this node already has it. */
   public static ValidationOutcome forwardOnly(ValidationReason reason) {
     return new ValidationOutcome(Status.IGNORED, false, reason, Verdict.ACCEPT);
   }

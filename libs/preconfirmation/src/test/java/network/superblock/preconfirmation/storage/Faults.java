@@ -27,7 +27,7 @@ public final class Faults {
     WELL,
     /** It does nothing, and says that it failed. */
     NOT_DONE,
-    /** It is done, but its answer is lost: the caller hears of a failure. */
+    /** It is done, but its response is lost: the caller hears of a failure. */
     DONE_UNHEARD
   }
 

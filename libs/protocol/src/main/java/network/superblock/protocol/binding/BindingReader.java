@@ -91,7 +91,8 @@ final class BindingReader {
         }
       }
     }
-    // A second leg with a sponsored transaction fails the format check for remote legs.
+    // Only one leg may contain a sponsored transaction. Take the first such leg; the format check
+    // rejects the xT if there is a second.
     var home = legs.stream().filter(SponsoredTxForm::isHome).findFirst();
     return home.<BindingCheck>flatMap(it -> SponsoredTxForm.refusalOf(it, legs))
         .orElseGet(() ->

@@ -33,7 +33,10 @@ public record CancellationSignature(Bytes bytes) {
     return new CancellationSignature(Bytes.of(rs).concat(Bytes.of(v)));
   }
 
-  /** Recovers an address, which the caller must compare with the xT's signers. */
+  /**
+   * Recovers the address that signed the cancellation. The caller must check that this address also
+   * signed the xT.
+   */
   public Optional<Address> signerFor(Hash32 bindingHash) {
     if (bytes.size() != Signature.SIZE + 1 || bytes.get(S) < 0) {
       return Optional.empty();

@@ -16,10 +16,16 @@ import network.superblock.protocol.message.vote.VoteRefusal;
  */
 public sealed interface LegBinding {
 
-  /** Allowed clock skew: the queue checks the one-hour deadline limit on its own clock. */
+  /**
+   * The clock skew tolerated when checking that an xT's deadline is at most an hour away. The queue
+   * admitted the xT by its own clock, which may be ahead.
+   */
   Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
-  /** All transactions carry this binding, and this rollup's entries name its mailbox. */
+  /**
+   * The binding is valid: all of the xT's transactions carry it, and those for this rollup list it
+   * under the correct mailbox address.
+   */
   record Valid(XtBinding binding) implements LegBinding {}
 
   /** No block may include the xT. The message identifies the invalid transaction. */

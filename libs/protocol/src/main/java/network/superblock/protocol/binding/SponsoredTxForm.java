@@ -27,8 +27,8 @@ public final class SponsoredTxForm {
   public static final int INDEX = 1;
 
   private static final Bytes SERVE = selector("serve(uint256[])");
-  private static final Bytes TAKE = selector("take(bytes[])");
-  private static final Bytes ANSWER = selector("answer(uint256,bytes[])");
+  private static final Bytes READ_VIEW_RESULTS = selector("readViewResults(bytes[])");
+  private static final Bytes RUN_VIEWS = selector("runViews(uint256,bytes[])");
 
   private SponsoredTxForm() {}
 
@@ -51,22 +51,28 @@ public final class SponsoredTxForm {
   }
 
   /**
-   * Returns whether a leg is a {@code serve([])} or {@code take} call followed by a sponsored
-   * transaction.
+   * Returns whether this leg carries the user's sponsored transaction. Such a leg has one call to
+   * the router contract, {@code serve([])} or {@code readViewResults}, and then that transaction.
    */
   static boolean isHome(BoundLeg leg) {
     var first = leg.transactions().getFirst().body().data();
     return leg.transactions().size() == INDEX + 1
-        && (first.equals(serve(0, Bytes.EMPTY)) || calls(TAKE, first))
+        && (first.equals(serve(0, Bytes.EMPTY)) || calls(READ_VIEW_RESULTS, first))
         && mayBeSponsored(leg.transactions().getLast().body(), leg.mailbox());
   }
 
-  /** Returns the contract that the xT calls as its router. Each rollup compares it with its own. */
+  /**
+   * Returns the address that a sponsored xT uses as the cross-chain call router. Each rollup checks
+   * that this is the address of its real router contract.
+   */
   static Address routerOf(BoundLeg home) {
     return home.transactions().getFirst().body().recipient().orElse(Address.ZERO);
   }
 
-  /** Finds the first bound transaction that violates the format of a sponsored xT. */
+  /**
+   * Rejects the xT if a transaction that the sponsor added around the user's sponsored transaction
+   * does not have the required format.
+   */
   static Optional<Refused> refusalOf(BoundLeg home, List<BoundLeg> legs) {
     var gas = home.transactions().getLast().body().gasLimit();
     for (var leg : legs) {
@@ -80,9 +86,9 @@ public final class SponsoredTxForm {
               i,
               "call the router, with type 2, no value, and only the binding in its access list");
         }
-        var responses = i == 0 && calls(ANSWER, body.data());
-        if (!isHome && !responses && !(i == count - 1 && servesOneRollup(body.data()))) {
-          return refused(leg, i, "be a first answer, or a last serve that names only one rollup");
+        var runsViews = i == 0 && calls(RUN_VIEWS, body.data());
+        if (!isHome && !runsViews && !(i == count - 1 && servesOneRollup(body.data()))) {
+          return refused(leg, i, "be a first runViews, or a last serve that names only one rollup");
         }
         if (!isHome && body.gasLimit() != gas) {
           return refused(leg, i, "have the sponsored transaction's gas limit of " + gas);

@@ -64,7 +64,7 @@ public final class XtBuilder {
     return this;
   }
 
-  /** Computes the binding of the transactions so far. */
+  /** Computes the xT's binding over the transactions that have been added so far. */
   public XtBinding binding() {
     var parts = legs.values().stream().flatMap(List::stream).map(Call::part).toList();
     return XtBinding.of(network, deadline, parts);

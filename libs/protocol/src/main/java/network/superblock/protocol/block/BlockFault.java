@@ -22,7 +22,10 @@ public enum BlockFault {
   WRONG_SLOT,
   /** The header's transactions root is not that of the body. */
   WRONG_TRANSACTIONS_ROOT,
-  /** A receipt is undecodable or missing for the top, or the proof has the wrong length. */
+  /**
+   * A receipt sent with the block cannot be decoded, a transaction of the block's top has no
+   * receipt, or the receipts' Merkle proof has the wrong length.
+   */
   MALFORMED_RECEIPTS,
   /** The header's receipts root is not that of the receipts. */
   WRONG_RECEIPTS_ROOT,
@@ -38,7 +41,10 @@ public enum BlockFault {
   FAILED_XT_TRANSACTION,
   /** A transaction of an xT appears twice in the block. */
   STRAY_XT_TRANSACTION,
-  /** The coordinator opens or closes the mailbox outside the top, or more often than it must. */
+  /**
+   * The block has a coordinator call to the mailbox's {@code begin} or {@code end} outside its top,
+   * or more such calls than its xTs require.
+   */
   STRAY_COORDINATOR_CALL,
   /** A mailbox message is outside the xTs, or names a chain that takes no part in its xT. */
   STRAY_MESSAGE,
@@ -62,7 +68,10 @@ public enum BlockFault {
   /** A rewind is from a standalone rollup, or its common ancestor is not an accepted block. */
   INVALID_REWIND;
 
-  /** Returns true if the block violates an xT rule, rather than being malformed or unproven. */
+  /**
+   * Returns true if the block was invalid because of how it includes or executes xTs, rather than,
+   * for example, a malformed header or a bad proof.
+   */
   public boolean breaksAnXt() {
     return switch (this) {
       case HEIGHT_TAKEN,
@@ -98,7 +107,7 @@ public enum BlockFault {
     };
   }
 
-  /** Returns the stable name in messages and metrics. */
+  /** Returns the violated rule's stable name, as used in verdicts and metrics. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -9,7 +9,7 @@ import network.superblock.protocol.XtId;
 /** Hashes a message or an xT into a mailbox root. See docs/spec/mailbox.md, "The mailbox". */
 public final class MailboxHashChain {
 
-  /** In {@code abi.encode(root, key, data)} the data follows three words. */
+  /** The ABI offset of the dynamic {@code data} argument in {@code abi.encode(root, key, data)}. */
   private static final Hash32 DATA_OFFSET = AbiWord.of(3 * AbiWord.SIZE);
 
   private MailboxHashChain() {}

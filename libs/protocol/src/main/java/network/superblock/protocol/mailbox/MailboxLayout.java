@@ -38,8 +38,8 @@ public final class MailboxLayout {
   }
 
   /**
-   * Returns the storage slots that a block's evidence proves when its xTs involve these other
-   * chains.
+   * Returns the mailbox storage slots that need a proof in a block that shares xTs with these
+   * rollups: the inbox and outbox root for each.
    */
   public static SortedSet<Hash32> provenSlots(Collection<ChainId> peers) {
     var slots = new TreeSet<Hash32>();
@@ -50,18 +50,22 @@ public final class MailboxLayout {
     return slots;
   }
 
-  /** Reads how often a block has called {@code begin}, from its word at {@link #BEGINS}. */
+  /**
+   * Decodes how many times the mailbox's {@code begin} was called in a block, from the value of the
+   * {@link #BEGINS} storage slot after that block.
+   */
   public static int beginsIn(BlockNumber block, Hash32 word) {
     var count = new BigInteger(1, word.bytes().slice(5, 7).toArray()).intValue();
     return lastBegin(word).equals(block) ? count : 0;
   }
 
   /**
-   * Reads the last block that has called {@code begin} from the word at {@link #BEGINS}; 0 if none
-   * has.
+   * Decodes the number of the last block with a call to the mailbox's {@code begin}, from the value
+   * of the {@link #BEGINS} storage slot. Returns 0 if there was no call.
    */
   public static BlockNumber lastBegin(Hash32 word) {
-    // Solidity packs from the right: the coordinator has 20 bytes, the block 5, and the count 2.
+    // The storage slot packs, from the right: the coordinator's address (20 bytes), the block
+    // number (5) and the number of begin calls (2).
     return new BlockNumber(new BigInteger(1, word.bytes().slice(7, 12).toArray()).longValue());
   }
 

@@ -56,8 +56,9 @@ public record MailboxRoots(SortedMap<ChainId, PairRoots> pairs) {
   }
 
   /**
-   * Hashes the roots towards each peer, so that both rollups of a pair get the same hash if they
-   * agree: the Keccak-256 of the outbox root and the inbox root of the one with the lower chain id.
+   * Returns one hash per peer rollup, which the peer computes identically if their mailboxes agree.
+   * It is the Keccak-256 of the outbox and inbox roots as seen by the rollup with the lower chain
+   * id.
    *
    * @param own the rollup whose roots these are
    */

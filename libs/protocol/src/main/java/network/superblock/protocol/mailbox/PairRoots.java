@@ -8,12 +8,14 @@ public record PairRoots(Hash32 inbox, Hash32 outbox) {
 
   public static final PairRoots NONE = new PairRoots(Hash32.ZERO, Hash32.ZERO);
 
-  /** Returns the roots after the {@code begin} of an xT in which the other chain takes part. */
+  /**
+   * Hashes an xT's id into the inbox and outbox roots, as the mailbox's {@code begin} call does.
+   */
   public PairRoots begun(XtId xt) {
     return new PairRoots(MailboxHashChain.append(inbox, xt), MailboxHashChain.append(outbox, xt));
   }
 
-  /** Returns the roots after a message to or from the other chain. */
+  /** Hashes a sent message into the outbox root, or a received message into the inbox root. */
   public PairRoots after(MailboxAccess access) {
     return switch (access) {
       case MailboxAccess.Written(var message) ->
@@ -28,7 +30,9 @@ public record PairRoots(Hash32 inbox, Hash32 outbox) {
     return equals(peers.mirrored());
   }
 
-  /** Returns the roots that the other chain has if the two agree. */
+  /**
+   * Swaps the inbox and outbox roots, which gives the roots that the peer's mailbox should have.
+   */
   public PairRoots mirrored() {
     return new PairRoots(/* inbox= */ outbox, /* outbox= */ inbox);
   }

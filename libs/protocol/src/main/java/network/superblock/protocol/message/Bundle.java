@@ -62,12 +62,12 @@ public record Bundle(
     this(xts, messages, bases, new TreeMap<>());
   }
 
-  /** Creates a bundle without planned messages or base states. */
+  /** Creates a bundle of the xTs with an empty plan, which predicts no mailbox messages. */
   public static Bundle of(List<XtRequest> xts) {
     return new Bundle(xts, Collections.nCopies(xts.size(), List.of()), new TreeMap<>());
   }
 
-  /** Creates a bundle without planned messages or base states. */
+  /** Creates a bundle of the xTs with an empty plan, which predicts no mailbox messages. */
   public static Bundle of(XtRequest... xts) {
     return of(List.of(xts));
   }

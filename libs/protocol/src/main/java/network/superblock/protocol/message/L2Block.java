@@ -89,7 +89,10 @@ public record L2Block(
         slot, chain, number, hash, parentHash, includedXts, block, requests, evidence, xts, head);
   }
 
-  /** Returns this block with the sequencer's count of rewinds, and without a signature. */
+  /**
+   * Returns an unsigned copy of the block that states how many times its sequencer has abandoned
+   * already sent blocks in a reorg.
+   */
   public L2Block withRewinds(long rewinds) {
     return withHead(new HeadSignature(rewinds, Hash32.ZERO, Bytes.EMPTY));
   }

@@ -26,7 +26,7 @@ public record LogsDigest(long value) {
     return new LogsDigest(ByteBuffer.wrap(Hash32.of(hasher.digest()).toArray()).getLong());
   }
 
-  /** Returns true if both digests are known and differ. */
+  /** Returns true if both hashes of a leg's logs are known and differ. */
   public boolean contradicts(LogsDigest other) {
     return !equals(UNKNOWN) && !other.equals(UNKNOWN) && !equals(other);
   }

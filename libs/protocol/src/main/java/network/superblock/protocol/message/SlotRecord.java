@@ -44,11 +44,12 @@ public sealed interface SlotRecord extends ProtocolMessage {
   record StartSlot(SlotOpening opening) implements Opens {}
 
   /**
-   * Starts a slot after a settlement rollback. The contents of the void superblocks are unsettled
-   * again in the opening's ledger. No rollup's chain is reorged.
+   * Starts a slot after superblocks were rolled back on L1. Their blocks and xTs must settle again,
+   * but no rollup's chain is reorged.
    *
-   * @param lastVoid the last void superblock; the first is the one after the ledger's superblock
-   * @param xts the xTs of the void superblocks
+   * @param lastVoid the last superblock that was rolled back; {@code opening} names the last one
+   *     that remains valid
+   * @param xts the xTs of the superblocks that were rolled back
    */
   record RollBackAndStartSlot(SlotOpening opening, SuperblockNumber lastVoid, SortedSet<XtId> xts)
       implements Opens {
@@ -86,8 +87,8 @@ public sealed interface SlotRecord extends ProtocolMessage {
     }
 
     /**
-     * Returns true if the xTs are simply retried. An abort counts against an xT only if it ran
-     * alone, on the state for which it was planned, and its execution did not time out.
+     * Returns true if the bundle aborted but its xTs will be retried, because it held several xTs,
+     * was planned on an outdated state, or took too long to execute.
      */
     public boolean defersXts() {
       return decision instanceof Decision.Abort abort

@@ -15,7 +15,7 @@ import network.superblock.protocol.XtId;
  */
 final class XtIdentity {
 
-  // Field numbers 1 and 2, wire type LEN.
+  // The protobuf tags of the length-delimited fields 1 and 2.
   private static final int FIELD_1 = 0x0a;
   private static final int FIELD_2 = 0x12;
 

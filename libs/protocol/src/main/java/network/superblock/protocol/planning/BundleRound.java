@@ -20,10 +20,10 @@ public record BundleRound(
     ChainId chain, AnnouncedBlock block, List<SignedLeg> draft, List<SignedLeg> legs) {
 
   /**
-   * One xT's part of the round.
+   * One xT's leg in a request to simulate a bundle.
    *
    * @param partners the xT's other rollups
-   * @param inbox the messages that {@code begin} delivers
+   * @param inbox the incoming messages that the mailbox's {@code begin} call delivers to the leg
    */
   public record SignedLeg(
       XtId xt, SortedSet<ChainId> partners, List<MailboxMessage> inbox, List<Bytes> transactions) {

@@ -58,7 +58,7 @@ public record AccountStates(Map<ChainId, Prices> prices, Map<Account, State> sta
     return prices.getOrDefault(chain, new Prices(Wei.ZERO));
   }
 
-  /** Returns the same accounts, with a change to each rollup's prices. */
+  /** Returns a copy in which the function has been applied to each rollup's gas prices. */
   public AccountStates withPrices(UnaryOperator<Prices> change) {
     var changed = new HashMap<>(prices);
     changed.replaceAll((_, old) -> change.apply(old));

@@ -1,8 +1,8 @@
 package network.superblock.protocol.queue;
 
 /**
- * Identifies the sender of a request, which is never a wallet. See docs/policy/reputation.md,
- * "Penalties".
+ * Identifies an HTTP client by its IP address, API key or service name, regardless of which wallet
+ * signed its xT. See docs/policy/reputation.md, "Penalties".
  */
 public sealed interface CallerName {
 

@@ -34,7 +34,10 @@ public enum StatusName {
     };
   }
 
-  /** Returns whether this is {@code goal}, or comes after it on the way from the queue to L1. */
+  /**
+   * Returns whether this xT status is {@code goal}, or a later stage of the successful path from
+   * QUEUED to FINALIZED.
+   */
   public boolean hasReached(StatusName goal) {
     var way = List.of(QUEUED, STARTED, COMMITTED, INCLUDED, SETTLED, PUBLISHED, FINALIZED);
     return this == goal || (way.contains(goal) && way.indexOf(this) > way.indexOf(goal));

@@ -4,6 +4,6 @@ package network.superblock.protocol.queue;
 public enum XtTraffic {
   OPEN,
   HALTED,
-  /** The halt switch has not been read yet, so no xT may start. */
+  /** The publisher has not yet read from L1 whether xTs are halted, so no xT may start. */
   NOT_READ_YET
 }

@@ -29,7 +29,10 @@ public final class LegBudget {
   /** The maximum total bytes of a leg's call inputs and its transactions' return data. */
   public static final long BYTES = 1 << 20;
 
-  /** How many of a leg's transactions may need a separate trace in one trial execution. */
+  /**
+   * The maximum number of a leg's transactions that one simulation traces individually to find
+   * failed mailbox reads.
+   */
   public static final int TRACES = 2;
 
   /** Geth's time per gas for the slowest operations (ecrecover, modexp) on a small machine. */
@@ -74,7 +77,7 @@ public final class LegBudget {
         .or(() -> over(bytes, BYTES, "its calls pass at least %s bytes; a leg may pass %s"));
   }
 
-  /** Rejects a leg that needs more traces than the budget allows. */
+  /** Rejects a leg if too many of its transactions must be traced to find failed mailbox reads. */
   public static Optional<VoteRefusal> checkTraces(int count) {
     return over(count, TRACES, "%s of its transactions need a trace; a leg may have %s");
   }

@@ -98,7 +98,8 @@ public final class MessageChecks {
     if (!isUtf8(header.label())) {
       return missingMessageRefusal(LABEL_NOT_UTF8, header, "");
     }
-    // Reject a delivered message reported as missing, or a contract could force endless retries.
+    // Reject a leg that claims to wait for a message that it has already received. Otherwise a
+    // malicious contract could make the simulation repeat forever.
     return delivered.stream().anyMatch(message -> message.header().equals(header))
         ? missingMessageRefusal(EXECUTION_FAILED, header, " although that was delivered")
         : Optional.empty();

@@ -33,9 +33,9 @@ public final class BlocksTree {
   }
 
   /**
-   * Returns the tree of these blocks.
+   * Builds the Merkle tree over one block per rollup.
    *
-   * @throws IllegalArgumentException if there is none
+   * @throws IllegalArgumentException if there are no blocks
    */
   public static BlocksTree of(SortedMap<ChainId, BlockRef> blocks) {
     if (blocks.isEmpty()) {

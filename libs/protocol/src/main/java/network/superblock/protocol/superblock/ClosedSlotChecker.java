@@ -26,7 +26,7 @@ public final class ClosedSlotChecker {
     this.settled = settled;
   }
 
-  /** Creates a checker that reads the slot log from its beginning. */
+  /** Creates a superblock checker that reads the publisher's log from genesis. */
   public static ClosedSlotChecker atGenesis(SettledState genesis) {
     return new ClosedSlotChecker(Optional.of(genesis));
   }

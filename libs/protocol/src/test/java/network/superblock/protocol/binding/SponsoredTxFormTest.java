@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whoever wraps a guest can do nothing but carry its calls. */
+/** Whoever wraps a sponsored transaction can do nothing but carry its calls. */
 class SponsoredTxFormTest {
 
   private static final NetworkId NETWORK = new NetworkId("guests");
@@ -41,7 +41,7 @@ class SponsoredTxFormTest {
   private static final long GAS = 200_000;
   private static final Transaction OPEN = call(ROUTER, "serve(uint256[])", 32, 0);
   private static final Transaction SERVE = call(ROUTER, "serve(uint256[])", 32, 2, 1, 1);
-  private static final Transaction ANSWER = call(ROUTER, "answer(uint256,bytes[])");
+  private static final Transaction RUN_VIEWS = call(ROUTER, "runViews(uint256,bytes[])");
   private static final SignedTransaction SPONSORED = sponsoredTx(call(APP, "swap()"));
 
   @ParameterizedTest
@@ -58,14 +58,15 @@ class SponsoredTxFormTest {
 
   @Test
   void viewsComeBeforeTheCalls() {
-    var take = call(ROUTER, "take(bytes[])");
-    var both = wrap(take, SPONSORED, ANSWER, SERVE);
+    var readViewResults = call(ROUTER, "readViewResults(bytes[])");
+    var both = wrap(readViewResults, SPONSORED, RUN_VIEWS, SERVE);
 
-    assertThat(BindingCheck.of(NETWORK, wrap(take, SPONSORED, ANSWER))).isInstanceOf(Bound.class);
+    assertThat(BindingCheck.of(NETWORK, wrap(readViewResults, SPONSORED, RUN_VIEWS)))
+        .isInstanceOf(Bound.class);
     assertThat(BindingCheck.of(NETWORK, both)).isInstanceOf(Bound.class);
     assertThat(SponsoredTxForm.withoutSponsoredTx(both.transactionsOn(B))).hasSize(2);
-    assertRefused(wrap(take, SPONSORED, SERVE, ANSWER), "a first answer");
-    assertRefused(wrap(take, SPONSORED, ANSWER, ANSWER), "a first answer");
+    assertRefused(wrap(readViewResults, SPONSORED, SERVE, RUN_VIEWS), "a first runViews");
+    assertRefused(wrap(readViewResults, SPONSORED, RUN_VIEWS, RUN_VIEWS), "a first runViews");
   }
 
   @Test

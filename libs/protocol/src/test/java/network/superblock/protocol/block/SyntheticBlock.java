@@ -50,7 +50,7 @@ import network.superblock.protocol.message.block.BlockEvidence.StorageProof;
 import network.superblock.protocol.message.block.ChainHead;
 
 /**
- * A block and its evidence, consistent in itself whatever a test sets here. Unless a test spoils
+ * A block and its evidence, consistent in itself whatever a test sets here. Unless a test corrupts
  * it, it is what a truthful sequencer sends.
  */
 public final class SyntheticBlock {

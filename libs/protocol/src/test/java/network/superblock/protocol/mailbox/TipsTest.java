@@ -42,7 +42,7 @@ class TipsTest {
     assertThat(check(signed(Transaction.Type.DYNAMIC_FEE, 100 + tip, tip - 1))).isPresent();
   }
 
-  /** The gas limit is a million here, and the tip cap is more than the fee cap leaves room for. */
+  /** The gas limit is a million here, and the tip cap is more than the fee cap allows. */
   @Test
   void countsOnlyTheTipsThatAreReallyPaid() {
     var missing = new Wei(OWED.amount().subtract(BigInteger.valueOf(3 * 10 * GAS_USED)));

@@ -22,15 +22,18 @@ public final class BindingCache {
   private static final int CAPACITY = 16_384;
 
   private final NetworkId network;
-  // FIFO eviction: a full Caffeine cache would reject new xTs in favour of frequently used old
-  // ones.
+  // Evicts the oldest xT first. A Caffeine cache is unsuitable: when full, it would keep frequently
+  // used old xTs and reject new ones.
   private final SequencedMap<XtId, CachedCheck> checks = new LinkedHashMap<>();
 
   public BindingCache(NetworkId network) {
     this.network = network;
   }
 
-  /** Returns a cached binding lookup for the rollup with this mailbox and router. */
+  /**
+   * Returns a function that looks up an xT's binding in this cache, and checks it for the rollup
+   * with these mailbox and router contracts.
+   */
   public BindingSource forRollup(Address mailbox, Address router) {
     return (xt, chain) -> LegBinding.of(check(xt), chain, mailbox, router);
   }
@@ -60,7 +63,10 @@ public final class BindingCache {
     }
   }
 
-  /** Strips the transactions before caching: they may take 128 KiB, and no caller needs them. */
+  /**
+   * Removes the transactions from the result of a binding check before it is cached. They may take
+   * 128 KiB, and no user of the cache needs them.
+   */
   private static BindingCheck withoutTransactions(BindingCheck check) {
     if (!(check instanceof BindingCheck.Bound(var binding, var legs, var home))) {
       return check;

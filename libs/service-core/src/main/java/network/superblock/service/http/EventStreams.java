@@ -107,8 +107,8 @@ public final class EventStreams {
                     .filter(chunk -> !chunk.isEmpty())
                     .map(chunk ->
                         chunk.stream().collect(groupingBy(it -> subjectOf.apply(it.data()))))
-                    // Make all streams reread, to cover the gap before the shared reader's
-                    // offset.
+                    // An empty update makes every client's stream reread the stored events, so that
+                    // none misses an event from before this shared reader started.
                     .startWith(Mono.just(Map.of())))
             .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RECONNECT))
             .publish()
@@ -131,16 +131,19 @@ public final class EventStreams {
     return follow(id, history, withReads(ticks).onBackpressureLatest());
   }
 
-  /** Adds triggers for the initial and periodic history reads. Subscribes first, to avoid gaps. */
+  /**
+   * Makes an event stream also read the stored events, at its start and at each keep-alive.
+   * Subscribes to live updates before the first read, so that no event is missed.
+   */
   private <T> Flux<List<T>> withReads(Flux<List<T>> updates) {
     var reads = Flux.interval(keepAlive).onBackpressureDrop().startWith(0L);
     return updates.mergeWith(reads.map(_ -> List.of()));
   }
 
   /**
-   * Emits each event after {@code id} once, in chunks.
+   * Emits each stored or live event after {@code id} exactly once, in batches.
    *
-   * @param updates brings the next events, or an empty list if the history must be read for them
+   * @param updates batches of live events; an empty batch triggers a read of the stored events
    */
   private static <T> Flux<List<StreamEvent<T>>> follow(
       long id, EventHistory<T> history, Flux<List<StreamEvent<T>>> updates) {

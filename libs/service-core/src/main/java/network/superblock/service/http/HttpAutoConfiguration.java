@@ -33,7 +33,10 @@ import reactor.core.publisher.Mono;
 @EnableConfigurationProperties({HttpProperties.class, CorsProperties.class})
 public class HttpAutoConfiguration {
 
-  /** Paths to which any origin may POST without an API key. A queue that needs one returns 401. */
+  /**
+   * The paths to which CORS lets any web page POST without an API key. If the network requires a
+   * key, the queue still rejects the request with 401.
+   */
   private static final List<String> SUBMISSION_PATHS =
       List.of(
           "/api/v1/xts",
@@ -110,16 +113,17 @@ public class HttpAutoConfiguration {
         keyless.registerCorsConfiguration(path, allowing(List.of("*"), "GET", "HEAD", "POST"));
       }
       others.registerCorsConfiguration("/api/**", allowing(List.of("*"), "GET", "HEAD"));
-      // The console serves JSON-RPC here. A WebSocket begins with a GET.
+      // Allow any origin on the console's JSON-RPC paths. GET is for the WebSocket handshake.
       others.registerCorsConfiguration("/rpc/*", allowing(List.of("*"), "GET", "POST"));
       others.registerCorsConfiguration("/wallet/*", allowing(List.of("*"), "POST"));
-      // A sequencer serves JSON-RPC at the root. No other service takes a POST there.
+      // Allow any origin on "/", where a sequencer serves JSON-RPC. No other service accepts a POST
+      // on that path.
       others.registerCorsConfiguration("/", allowing(List.of("*"), "GET", "POST"));
     }
     CorsConfigurationSource source =
         exchange -> {
-          // Behind a TLS-terminating proxy, only the browser can tell that a request is
-          // same-origin.
+          // Skip CORS if the browser marks the request as same-origin. Behind a TLS-terminating
+          // proxy, the server cannot tell that from the request's URL.
           if ("same-origin".equals(exchange.getRequest().getHeaders().getFirst("Sec-Fetch-Site"))) {
             return null;
           }

@@ -28,8 +28,8 @@ final class KeepAliveReads extends ChannelDuplexHandler implements NettyServerCu
   }
 
   /**
-   * Resumes reading once a response's last part is written. The future of a write is the promise
-   * itself, so it can be ignored.
+   * Resumes reading from the connection once the last part of an HTTP response is written. The
+   * future that Netty's write returns is the promise passed to it, so ignoring it is safe.
    */
   @Override
   @SuppressWarnings("FutureReturnValueIgnored")

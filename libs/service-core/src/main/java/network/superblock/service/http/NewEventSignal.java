@@ -9,11 +9,12 @@ public final class NewEventSignal {
   private final Sinks.Many<Boolean> sink = Sinks.many().multicast().directBestEffort();
 
   /**
-   * Wakes the streams, and never blocks. Call it once {@link EventHistory#after} can find the
-   * event.
+   * Wakes the event streams to send a new event, without blocking. Call it only once the event is
+   * stored and visible to {@link EventHistory#after}.
    */
   public void signal() {
-    // Retry on contention: a concurrent signal may be handled before this event is visible.
+    // Retry if another thread is signalling at the same time. Relying on its signal could wake the
+    // event streams before this thread's event is visible.
     while (sink.tryEmitNext(true) == Sinks.EmitResult.FAIL_NON_SERIALIZED) {
       Thread.onSpinWait();
     }

@@ -48,7 +48,7 @@ public final class RecentEvents<T> implements EventHistory<T> {
   }
 
   private synchronized List<StreamEvent<T>> read(long id, int limit) {
-    // The id 0 asks for the oldest events that remain.
+    // A client that resumes from event id 0 is never rejected: it gets the oldest retained events.
     if (id != 0 && id < forgotten) {
       throw ProblemType.EVENTS_GONE.exception(
           "Events up to " + forgotten + " are not kept; connect without Last-Event-ID");

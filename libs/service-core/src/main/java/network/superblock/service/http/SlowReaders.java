@@ -44,7 +44,7 @@ public final class SlowReaders implements NettyServerCustomizer {
 
   @Override
   public HttpServer apply(HttpServer server) {
-    // The pipeline's first handler sees outbound bytes last, after encoding and compression.
+    // Count unsent bytes at the head of the Netty pipeline, after encoding and compression.
     return server.doOnChannelInit((_, channel, _) -> channel.pipeline().addFirst(new Backlog()));
   }
 
@@ -76,7 +76,7 @@ public final class SlowReaders implements NettyServerCustomizer {
         .execute(() -> {
           if (channel.isOpen()) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
-            // This skips the handlers that would first send a WebSocket's close frame.
+            // Close at the pipeline's head, so that no handler first sends a WebSocket close frame.
             var _ = channel.pipeline().firstContext().close();
           }
         });
@@ -119,7 +119,8 @@ public final class SlowReaders implements NettyServerCustomizer {
       }
       deadline.cancel(false);
       deadline = null;
-      // Count a closed connection as empty, so that its failing writes evict no other connection.
+      // Count no unsent bytes for a closed connection. They could otherwise exceed the server's
+      // buffer limit, and get another client disconnected.
       record(channel, channel.isOpen() ? bytes : 0);
       if (bytes > 0 && channel.isOpen()) {
         startDeadline(channel);

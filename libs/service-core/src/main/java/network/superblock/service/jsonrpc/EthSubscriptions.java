@@ -108,7 +108,8 @@ final class EthSubscriptions {
   private Flux<JsonNode> notifications(JsonNode id, String kind) {
     return Flux.interval(POLL)
         .takeWhile(_ -> ids.contains(id))
-        // Poll blocks and logs only on a new head, and the mempool twice a second.
+        // Poll block and log filters only when the chain head changes, and pending-transaction
+        // filters twice a second.
         .distinctUntilChanged(tick -> kind.equals(PENDING) ? tick / 5 : head.get())
         .onBackpressureLatest()
         .concatMap(_ -> request("eth_getFilterChanges", id).flatMapIterable(JsonNode::values), 0)

@@ -24,7 +24,7 @@ public final class FairCalls {
 
   private static final int WAITING = 2_048;
 
-  /** A rate-limited queue spends at most one in this many parts of its time on slow calls. */
+  /** Where slow calls are throttled, they may take at most 1/PARTS of the total time. */
   private static final int PARTS = 3;
 
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
@@ -112,7 +112,8 @@ public final class FairCalls {
    * keep working after the caller disconnects.
    */
   public <T> Mono<T> run(String caller, Callable<T> call) {
-    // Wrap the outcome in a value, since Reactor would log an error that follows a cancellation.
+    // Pass the call's failure on as an ordinary value. Reactor would log an error signal that
+    // arrives after the caller has cancelled.
     return Mono.<Mono<T>>create(
             sink -> {
               var task = new Call(() -> sink.success(outcomeOf(call)), System.nanoTime());
@@ -148,7 +149,8 @@ public final class FairCalls {
   }
 
   /**
-   * Checks for an overdue call queued ahead: the caller's own, or one of a caller with no permit.
+   * Returns whether a new call would queue behind one that has already waited too long. Only this
+   * caller's calls count, and those of callers that have no call running.
    */
   private boolean isBehindLateCall(String caller) {
     var limit = System.nanoTime() - limits.target().toNanos();

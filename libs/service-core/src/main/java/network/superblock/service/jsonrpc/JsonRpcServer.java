@@ -51,7 +51,10 @@ public final class JsonRpcServer {
 
   private static final Duration TIME_TO_SEND = Duration.ofSeconds(30);
 
-  /** Methods that use shared resources: execution client memory, or our xT submission quota. */
+  /**
+   * The JSON-RPC methods that count extra against a caller's rate limit, because they use the
+   * execution client's memory or this service's quota for submitting xTs.
+   */
   private static final Pattern COSTLY =
       Pattern.compile("eth_(new\\w*Filter|subscribe|sendXTransaction)");
 
@@ -73,7 +76,7 @@ public final class JsonRpcServer {
     return methods;
   }
 
-  /** Returns a server for other methods that shares this server's memory budget. */
+  /** Returns a JSON-RPC server for the given methods that shares this server's memory limit. */
   public JsonRpcServer with(JsonRpcMethods others) {
     return new JsonRpcServer(others, memory);
   }
@@ -115,7 +118,7 @@ public final class JsonRpcServer {
   }
 
   private static void charge(Lease lease, DataBuffer part) {
-    // Charge double: once for the raw bytes, and once for the parsed strings.
+    // Reserve memory for twice the request's size: for its raw bytes and its parsed strings.
     if (!lease.grow(2L * part.readableByteCount())) {
       throw noMemory();
     }
@@ -268,7 +271,7 @@ public final class JsonRpcServer {
     var reply = responseTo(request);
     var error =
         reply.putObject("error").put("code", failure.code()).put("message", failure.nodeMessage());
-    // Wallets decode a contract's custom error from the data.
+    // Include the error's revert data, from which wallets decode a contract's custom error.
     if (failure.data() != null) {
       error.put("data", failure.data());
     }

@@ -80,8 +80,8 @@ public final class JsonRpcSockets {
   }
 
   /**
-   * Returns the connection's own event loop. An upgrade on any other thread races with the caller's
-   * first frame, and may lose it.
+   * Returns the Netty event loop of a request's connection. A WebSocket upgrade must run there: on
+   * another thread it races with the client's first frame, and may lose that frame.
    */
   public static Scheduler eventLoopOf(ServerWebExchange exchange) {
     return Schedulers.fromExecutor(channelOf(exchange).eventLoop());
@@ -134,9 +134,9 @@ public final class JsonRpcSockets {
   }
 
   /**
-   * Hands a message to the connection at once, so that {@code SlowReaders} counts it. Small frames
-   * let a proxy pass it on without holding all of it. One task writes them all, because no other
-   * message may come between them.
+   * Writes a WebSocket message without waiting for the client, so that it counts against the
+   * server's limit on unsent bytes. Splits it into small frames, so that a proxy need not buffer
+   * all of it. One task writes all frames, so that messages never interleave.
    */
   private static void write(Channel channel, byte[] message) {
     Runnable task =

@@ -40,7 +40,8 @@ public class LifecycleAutoConfiguration {
             .maxConnections(500)
             .maxIdleTime(Duration.ofSeconds(5))
             .build());
-    // The HTTP server has already shut down gracefully, so there is nothing to wait for.
+    // Stop Netty's event loops without a quiet period, because the HTTP server has already finished
+    // its graceful shutdown by then.
     resources.setShutdownQuietPeriod(Duration.ZERO);
     return resources;
   }

@@ -33,7 +33,7 @@ public final class OutageLog {
     }
   }
 
-  /** Ends the outage, if there is one. */
+  /** Records a success, and logs a recovery message if an outage was in progress. */
   public synchronized void worked() {
     if (!reasons.isEmpty()) {
       log.info("{}", allClear);

@@ -66,7 +66,7 @@ public final class ServiceApplication {
     return new SpringApplicationBuilder(main)
         .main(main)
         .web(WebApplicationType.REACTIVE)
-        // In a shared JVM, one hook stops all services in order.
+        // Services that share a JVM get no shutdown hook each: one common hook stops them in order.
         .registerShutdownHook(alone)
         .properties("spring.config.name=" + name, "spring.application.name=" + name)
         .properties("superblock.own-process=" + alone);

@@ -9,6 +9,6 @@ public interface ServiceTask {
    */
   void start() throws Exception;
 
-  /** Stops the work. It is also called if {@link #start} failed or never ran. */
+  /** Stops this background task. Also called if {@link #start} failed or never ran. */
   void stop();
 }

@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
  * Starts a service's tasks in order once all its dependencies are open, and stops them in reverse
  * order. The service is ready when all have started.
  */
-// Operators know this health check under the name "activities".
+// The bean name makes this health check appear as "activities" in the health endpoint.
 @Component("activitiesHealthIndicator")
 public final class ServiceTasks implements SmartLifecycle, HealthIndicator {
 

@@ -44,7 +44,7 @@ import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
  * <p>A property is required unless it is {@code @Nullable} or an {@code Optional}. Such a property
  * may also be null, unless {@code @JsonInclude} leaves it out.
  */
-@Order(Ordered.HIGHEST_PRECEDENCE) // Swagger calls this converter last, after Mono is unwrapped.
+@Order(Ordered.HIGHEST_PRECEDENCE) // Makes Swagger call this converter last, after unwrapping Mono.
 final class JsonSchemas implements ModelConverter {
 
   private static final ProtocolJson PROTOCOL = new ProtocolJson();

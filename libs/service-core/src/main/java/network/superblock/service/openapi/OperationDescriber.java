@@ -66,7 +66,8 @@ final class OperationDescriber implements GlobalOperationComponentsCustomizer {
             components.addResponses(name, response);
             response = new ApiResponse().$ref("#/components/responses/" + name);
           }
-          // Keep a controller's own @ApiResponse for this status.
+          // Add the generated error response unless the controller documents this HTTP status
+          // itself.
           operation.getResponses().putIfAbsent(code, response);
         });
     return operation;
@@ -101,7 +102,10 @@ final class OperationDescriber implements GlobalOperationComponentsCustomizer {
     };
   }
 
-  /** Lists the problems that come from the filters, from Spring and from the console. */
+  /**
+   * Lists the generic errors that an API operation can return: those from HTTP filters, Spring and
+   * the console's proxy rather than from its controller.
+   */
   private static List<ProblemType> commonProblems(Operation operation, HttpMethod method) {
     var problems =
         new ArrayList<>(

@@ -88,7 +88,10 @@ record ApiKeys(List<Key> keys) {
         .reduce((_, last) -> last);
   }
 
-  /** Makes a key without roles. It is named after its hash, because logs show the name. */
+  /**
+   * Creates an API key without roles, for a devnet that accepts any key. Its name is a prefix of
+   * its hash, so that logs never show the secret.
+   */
   static Key unlisted(String bearer) {
     var hash = Bytes.of(sha256(bearer));
     return new Key(hash.slice(0, 8).toHex(), List.of(), hash);

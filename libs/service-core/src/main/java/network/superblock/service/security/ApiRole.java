@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum ApiRole {
   /** Submits and simulates xTs. */
   SUBMIT,
-  /** May identify the caller and the user on whose behalf it relays an order. */
+  /** Lets a relayer name the original caller and user of each order that it submits. */
   RELAY,
   /** Publishes preconfirmations. */
   PUBLISH,

@@ -33,7 +33,7 @@ public record Caller(
             .callerOf(exchange.getRequest());
   }
 
-  /** Leaves out the headers, which may hold a key. */
+  /** Returns only the caller's name, so that an API key in its headers is never logged. */
   @Override
   public String toString() {
     return name.value();

@@ -35,7 +35,10 @@ final class RateLimits implements WebFilter {
   /** Some load balancers append the client's port, which differs for each connection. */
   private static final Pattern WITH_PORT = Pattern.compile("^([\\d.]+|\\[.+]):\\d+$");
 
-  /** A relayer may act on behalf of an IP address or an API key, but not of a service. */
+  /**
+   * The caller names on whose behalf a relayer may send requests: an IP address or an API key's
+   * name, but never one of the network's services.
+   */
   private static final Pattern RELAYED = Pattern.compile("(key )?\\S{1,80}");
 
   private record Allowance(CallerName name, int requests) {}
@@ -139,7 +142,8 @@ final class RateLimits implements WebFilter {
     try {
       return network(InetAddress.ofLiteral(hop));
     } catch (IllegalArgumentException _) {
-      // Replace spaces, so that no address can impersonate a key or service, whose names have one.
+      // Replace spaces, so that a forged X-Forwarded-For value cannot pose as an API key or a
+      // service. Their caller names always contain a space.
       return StringUtils.truncate(hop, 64).replace(' ', '_');
     }
   }

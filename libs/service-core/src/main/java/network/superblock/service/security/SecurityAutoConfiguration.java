@@ -40,7 +40,7 @@ public class SecurityAutoConfiguration {
 
   private static final String KEYS_FILE = "superblock.security.keys-file";
 
-  /** This policy allows the Swagger page's inline scripts and styles. */
+  /** The Content-Security-Policy header. It allows inline scripts and styles for Swagger UI. */
   private static final String CONTENT =
       "frame-ancestors 'none'; object-src 'none'; base-uri 'self'; form-action 'self'";
 
@@ -78,7 +78,8 @@ public class SecurityAutoConfiguration {
       log.warn("This is a devnet: anybody who reaches the service may do everything");
       return http.authorizeExchange(exchanges -> exchanges.anyExchange().permitAll()).build();
     }
-    // The converter validates the API key, so the authentication manager is a no-op.
+    // Spring Security's authentication manager is a no-op here, because the API key is already
+    // validated when it is extracted from the request.
     var filter = new AuthenticationWebFilter((ReactiveAuthenticationManager) Mono::just);
     filter.setServerAuthenticationConverter(exchange -> authenticate(exchange, keys.get()));
     return http.addFilterAt(filter, SecurityWebFiltersOrder.AUTHENTICATION)
@@ -111,7 +112,7 @@ public class SecurityAutoConfiguration {
   private static Mono<Authentication> authenticate(ServerWebExchange exchange, ApiKeys keys) {
     var request = exchange.getRequest();
     var bearer = ApiKeys.bearerOf(request);
-    // A wrong key must not keep anybody from reading.
+    // Ignore the API key of a read request: reads are public, so an invalid key must not fail them.
     if (bearer.isEmpty() || RateLimits.READING.contains(request.getMethod())) {
       return Mono.empty();
     }

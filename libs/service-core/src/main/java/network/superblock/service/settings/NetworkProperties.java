@@ -56,7 +56,7 @@ public record NetworkProperties(
     return new SlotSchedule(genesis, slotDuration, sealCutover, scpTimer);
   }
 
-  /** Returns the ledger before the first superblock. */
+  /** Returns the publisher's initial settlement state, before the first superblock. */
   public Ledger genesisLedger() {
     return Ledger.genesis(Hash32.fromHex(genesisHash));
   }

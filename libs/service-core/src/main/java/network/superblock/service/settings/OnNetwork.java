@@ -4,7 +4,10 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Matches if a service configures its network or identity. Validation reports what is missing. */
+/**
+ * A Spring condition that matches if a service has a network id or a sender identity configured.
+ * Either suffices, so that settings validation can report the other as missing.
+ */
 public final class OnNetwork implements Condition {
 
   @Override

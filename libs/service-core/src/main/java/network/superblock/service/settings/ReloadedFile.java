@@ -33,7 +33,7 @@ public final class ReloadedFile<T> implements Supplier<T>, AutoCloseable {
   private String text;
   private volatile T content;
 
-  /** Reads the file for the first time, which must succeed. */
+  /** Loads a file and starts polling it for changes. Throws if this first load fails. */
   public ReloadedFile(String name, Path file, Duration interval, Function<String, T> parser)
       throws IOException {
     this.name = name;
@@ -52,7 +52,7 @@ public final class ReloadedFile<T> implements Supplier<T>, AutoCloseable {
     return content;
   }
 
-  /** Keeps the previous content if the file is missing or wrong. */
+  /** Reads the file again, and keeps the previous content if the file is missing or invalid. */
   public synchronized void reload() {
     try {
       var current = read();

@@ -33,7 +33,10 @@ public final class UnknownSettings
   private static final Logger log = LoggerFactory.getLogger(UnknownSettings.class);
   private static final String OURS = "network.superblock.";
 
-  /** These settings are read without {@code @ConfigurationProperties}. */
+  /**
+   * Valid settings that no {@code @ConfigurationProperties} class declares, listed here so that
+   * they are not reported as unknown.
+   */
   private static final List<String> OTHERS =
       List.of(
           "superblock.logs",

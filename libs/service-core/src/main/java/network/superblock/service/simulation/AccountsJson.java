@@ -26,11 +26,12 @@ public final class AccountsJson {
 
   /**
    * The JSON-RPC method that returns {@code {"nonce": "0x0", "balance": "0x0"}} for one address.
-   * That nonce counts the mempool but no waiting xT, so the sequencer need not ask the queue.
+   * The nonce includes mempool transactions but ignores queued xTs, so the sequencer can respond
+   * without calling the queue.
    */
   public static final String SENDER_METHOD = "superblock_getSender";
 
-  /** One call names at most this many addresses. */
+  /** The maximum number of addresses in one {@code superblock_getAccounts} request. */
   public static final int MAX_ACCOUNTS = 128;
 
   private static final Pattern QUANTITY = Pattern.compile("0x\\p{XDigit}{1,64}");

@@ -30,7 +30,10 @@ public record QueueToken(
 
   public static final String HEADER = "Superblock-Queue-Token";
 
-  /** Accompanies a {@code USER} token, and identifies the user on whose behalf the queue calls. */
+  /**
+   * The HTTP header that tells a sequencer for which user the queue requests a simulation. It
+   * accompanies a token with the purpose {@code USER}.
+   */
   public static final String USER_HEADER = "Superblock-User";
 
   /** The interval at which the queue renews its authentication token. */
@@ -54,7 +57,7 @@ public record QueueToken(
     return new QueueToken(purpose, queue.name(), now.getEpochSecond(), signer.signHashOf(content));
   }
 
-  /** Reads the header's value; empty if it is no token. */
+  /** Parses the queue's authentication token from an HTTP header; empty if it is malformed. */
   public static Optional<QueueToken> parse(String header) {
     var parts = FORM.matcher(header);
     return parts.matches()
@@ -71,7 +74,10 @@ public record QueueToken(
     return purpose + " " + replica + " " + issuedAt + " " + signature.bytes();
   }
 
-  /** Returns the sender whose registered keys must hold the {@link #signer}. */
+  /**
+   * Returns the queue replica that this token claims to come from. The token is authentic only if
+   * its {@link #signer} is one of that sender's registered keys.
+   */
   public Sender sender() {
     return new Sender.Publisher(Role.XT_QUEUE_SERVICE, replica);
   }
@@ -86,8 +92,8 @@ public record QueueToken(
   }
 
   /**
-   * Returns the text to sign. Only the last field can hold a space, so no two tokens have the same
-   * text.
+   * Returns the text that an authentication token's signature covers. Its space-separated fields
+   * are unambiguous, because only the last one can contain a space.
    */
   private static Bytes content(
       NetworkId network, ChainId chain, SimulationPurpose purpose, String replica, long issuedAt) {
@@ -97,7 +103,7 @@ public record QueueToken(
     return Bytes.of(text.getBytes(UTF_8));
   }
 
-  /** Omits the signature, which would let anybody impersonate the queue. */
+  /** Describes the token without its signature, with which anybody could impersonate the queue. */
   @Override
   public String toString() {
     return "QueueToken[" + purpose + " " + replica + "]";

@@ -65,7 +65,10 @@ public record SimulateLegRequest(
     return new SimulateLegRequest(round, block, leg, List.of());
   }
 
-  /** Creates a request to trace one leg of a bundle alone, without the draft and the other legs. */
+  /**
+   * Creates a request to simulate and trace one leg in isolation, without the effects of the
+   * rollup's draft block or of the bundle's other legs.
+   */
   public static SimulateLegRequest alone(BundleRound bundle, BundleRound.SignedLeg leg) {
     var round = new Round(bundle.chain(), leg.partners(), leg.inbox(), true);
     return signed(round, bundle.block(), leg.transactions());
@@ -76,7 +79,7 @@ public record SimulateLegRequest(
     return new SimulateLegRequest(round, block, List.of(), leg);
   }
 
-  /** Counts the leg's transactions or calls. */
+  /** Returns the number of signed transactions or unsigned calls in the leg to simulate. */
   public int size() {
     return transactions.size() + calls.size();
   }

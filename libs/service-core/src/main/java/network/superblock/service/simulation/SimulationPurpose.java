@@ -2,16 +2,19 @@ package network.superblock.service.simulation;
 
 import network.superblock.protocol.queue.CallerName;
 
-/** Why the queue simulates. Each purpose has its own capacity, so users cannot starve the queue. */
+/**
+ * The reason why the queue requests a simulation. Each reason has its own capacity, so simulations
+ * for users cannot starve the queue's own planning.
+ */
 public enum SimulationPurpose {
-  /** The queue plans a bundle, which must be ready in time for the next block. */
+  /** The queue simulates to plan a bundle, which must be ready in time for the next block. */
   PLAN,
-  /** The queue simulates one xT alone, or reads accounts, before it offers the xT. */
+  /** The queue simulates one xT, or reads accounts, before offering the xT to the publisher. */
   OFFER,
   /** A user has asked the queue to simulate or to prepare an xT. */
   USER;
 
-  /** Returns the name under which a sequencer counts the queue's calls for this purpose. */
+  /** Returns the caller name under which a sequencer limits this kind of simulation request. */
   public CallerName callerName() {
     return new CallerName.Service("xt-queue-service " + name());
   }

@@ -39,10 +39,12 @@ import network.superblock.protocol.message.settlement.CommittedBundle;
  */
 final class MessageXts {
 
-  // Cache size: one slot's blocks of a hundred rollups, plus many pending superblocks.
+  // How many blocks and superblocks have their xT ids cached: enough for one slot's blocks of a
+  // hundred rollups, plus many pending superblocks.
   private static final int REMEMBERED = 1024;
 
-  // FIFO eviction: a full Caffeine cache would drop new blocks before their verdicts arrive.
+  // Evicts the oldest block first. A Caffeine cache is unsuitable: when full, it would drop new
+  // blocks before their verdicts arrive.
   private final Map<Hash32, List<XtId>> xtsByHash =
       new LinkedHashMap<>() {
         @Override
@@ -67,7 +69,7 @@ final class MessageXts {
       case SlotClosed(_, Outcome.Built built, _) ->
           remembered(built.hash(), CommittedBundle.idsOf(built.xts()));
       case SuperblockStatus status -> recall(status.hash());
-      // These messages contain no xT ids.
+      // The remaining message types name no xT, so they belong to no xT's trace.
       case VoteWithdrawn _,
           VoteReleased _,
           XtsOverdue _,

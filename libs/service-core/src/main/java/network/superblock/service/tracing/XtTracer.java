@@ -34,9 +34,10 @@ import org.springframework.util.ConcurrentLruCache;
  */
 public final class XtTracer {
 
-  // A block with thousands of xTs must not flood the collector.
+  // Trace at most this many xTs per Kafka record, or a large block would flood the trace collector.
   private static final int XTS_PER_RECORD = 32;
-  // Older records are not traced: a restarted service replays records that were traced already.
+  // Kafka records older than this are not traced, because a restarted service replays records that
+  // were traced already.
   private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
   private static final TextMapPropagator W3C = W3CTraceContextPropagator.getInstance();
@@ -61,10 +62,10 @@ public final class XtTracer {
   private final ConcurrentLruCache<XtId, AtomicReference<SpanContext>> latest =
       new ConcurrentLruCache<>(4096, xt -> new AtomicReference<>(RootIds.root(xt)));
 
-  /** The open spans of a record that Kafka has not acknowledged yet. */
+  /** The open tracing spans of a record that Kafka has not acknowledged yet. */
   public record SendSpans(List<Span> spans) {
 
-    /** Returns the W3C header for the record, if it belongs to exactly one xT. */
+    /** Returns the Kafka record's W3C traceparent header, if it belongs to exactly one xT. */
     public Optional<String> traceParent() {
       if (spans.size() != 1) {
         return Optional.empty();
@@ -101,7 +102,7 @@ public final class XtTracer {
     return RootIds.root(xt).getTraceId();
   }
 
-  /** Writes the root span, from the request's arrival until now. */
+  /** Records the root span of an xT's trace, from the arrival of its submission until now. */
   public void admitted(XtId xt, Instant since) {
     if (tracer == null) {
       return;
@@ -112,7 +113,7 @@ public final class XtTracer {
     latest.get(xt).set(span.getSpanContext());
   }
 
-  /** Starts the spans of a record that is about to be appended. */
+  /** Starts a tracing span for each xT in a record that is about to be sent to Kafka. */
   public SendSpans sending(Topic topic, ProtocolMessage message) {
     return new SendSpans(
         xtsOf(message)
@@ -120,7 +121,7 @@ public final class XtTracer {
             .toList());
   }
 
-  /** Writes the spans of a verified record. */
+  /** Records a tracing span for each xT in a Kafka record that was received and verified. */
   public void received(
       Topic topic, ProtocolMessage message, Instant written, Optional<String> traceParent) {
     var xts = xtsOf(message);

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** A connection that is kept is read again after each answer, whatever came in which order. */
+/** A connection that is kept is read again after each response, whatever came in which order. */
 @Timeout(60)
 class KeepAliveTest {
 
@@ -56,7 +56,7 @@ class KeepAliveTest {
         var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII))) {
       // A read of a socket is not interrupted by the test's time limit.
       socket.setSoTimeout(20_000);
-      // At once: the second waits for the first, and is then answered on the spot.
+      // At once: the second waits for the first, and then gets its response immediately.
       ask(socket, "/later", "/now");
       assertThat(in.lines().filter("later"::equals).findFirst()).isPresent();
       assertThat(in.lines().filter("now"::equals).findFirst()).isPresent();

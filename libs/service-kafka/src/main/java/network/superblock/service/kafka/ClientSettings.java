@@ -28,7 +28,10 @@ final class ClientSettings {
    */
   private static final int CONNECTION_TIMEOUT_MILLIS = 3_000;
 
-  /** A longer request timeout, so that a rollup far from Kafka can send its largest block. */
+  /**
+   * The Kafka request timeout of sequencers and gateways. It is long enough to send the largest
+   * block from a distant data centre.
+   */
   private static final int FAR_REQUEST_MILLIS = 10_000;
 
   /** A broker responds to a fetch after this time even without records, which proves liveness. */
@@ -67,7 +70,7 @@ final class ClientSettings {
     settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
     settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, inFlight);
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "none");
-    // Kafka 4's own default would hold every record back for 5 ms.
+    // Send each record immediately. By default, a Kafka 4 producer waits 5 ms to fill a batch.
     settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
     settings.put(
         ProducerConfig.MAX_REQUEST_SIZE_CONFIG, LARGEST_RECORD + TopicLayout.DEAD_LETTER_OVERHEAD);
@@ -88,7 +91,8 @@ final class ClientSettings {
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
     settings.putIfAbsent(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, FETCH_WAIT_MILLIS);
-    // An idle timeout, unlike a request timeout, tolerates a large record on a slow link.
+    // Detect dead broker connections with an idle timeout. A short request timeout would also abort
+    // the fetch of a large record over a slow link.
     settings.putIfAbsent(ConsumerConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG, CONNECTION_TIMEOUT_MILLIS);
     settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, 2 * LARGEST_RECORD);
     settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, LARGEST_RECORD);

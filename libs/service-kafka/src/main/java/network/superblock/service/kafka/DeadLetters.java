@@ -65,7 +65,7 @@ final class DeadLetters implements AutoCloseable {
       return;
     }
     log.warn("refused {}: {}, {}", origin, why.reason(), why.detail());
-    // Avoid a null value, which compaction would treat as a tombstone.
+    // Never write a dead letter with a null value: Kafka's compaction treats it as a tombstone.
     var value = Objects.requireNonNullElse(record.value(), new byte[0]);
     var content = Arrays.copyOf(value, Math.min(value.length, topic.maxMessageBytes()));
     var refusal = StringUtils.truncate(why.reason() + ": " + why.detail(), LONGEST_DETAIL);

@@ -80,7 +80,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
     admin().describeCluster().clusterId().get(PROBE_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Notes that Kafka has just delivered a record, which saves the next probe. */
+  /** Notes that Kafka has just delivered a record, so the next health probe can be skipped. */
   void noteRecordRead() {
     recordReadAt = System.nanoTime();
   }
@@ -108,7 +108,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
   TopicReader.OffsetRange range(List<TopicPartition> partitions, ReadFrom from) {
     var ends = offsets(partitions, OffsetSpec.latest());
     var starts = offsets(partitions, from.start());
-    // Kafka returns -1 for a timestamp after the last record.
+    // Start at a partition's end if it has no record since the start time (Kafka returns -1).
     starts.replaceAll((name, offset) -> offset < 0 ? ends.getOrDefault(name, 0L) : offset);
     starts.replaceAll(
         (name, offset) -> Math.max(offset, from.next().next().getOrDefault(name, 0L)));
@@ -163,8 +163,8 @@ final class KafkaBroker implements Dependency, AutoCloseable {
         }
       }
     }
-    // A partition without a leader may refuse a producer's first request for good, and accept
-    // later ones. Asking for the offsets waits for the leaders.
+    // Wait until all partitions have leaders, by requesting their offsets. Otherwise a new
+    // partition may permanently reject a producer's first batch, yet accept later ones.
     var _ = offsets(partitionsOf(List.of(Topic.values())), OffsetSpec.latest());
     log.info("created {} topics", missing.size());
   }

@@ -4,12 +4,15 @@ import java.time.Instant;
 import network.superblock.protocol.message.slot.InputOffsets;
 import org.apache.kafka.clients.admin.OffsetSpec;
 
-/** A reader starts each partition at {@code start}, or at its offset in {@code next} if later. */
+/**
+ * Where a Kafka reader starts in each partition: at {@code start}, or at the partition's offset in
+ * {@code next} if that is later.
+ */
 public record ReadFrom(OffsetSpec start, InputOffsets next) {
 
   /** Starts at the first record that was written at this time or later. */
   public static ReadFrom since(Instant time) {
-    // Kafka gives negative times a special meaning.
+    // Clamp the timestamp to zero, because Kafka uses negative ones for "earliest" and "latest".
     var millis = Math.max(0, time.toEpochMilli());
     return new ReadFrom(OffsetSpec.forTimestamp(millis), InputOffsets.NONE);
   }

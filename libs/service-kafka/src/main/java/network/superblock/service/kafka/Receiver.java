@@ -3,7 +3,7 @@ package network.superblock.service.kafka;
 import java.util.List;
 import network.superblock.messages.log.ReceivedRecord;
 
-/** Receives a reader's records, on one thread. */
+/** A callback that receives verified Kafka records, always on the same thread. */
 public interface Receiver {
 
   /**
@@ -12,6 +12,6 @@ public interface Receiver {
    */
   void receive(List<ReceivedRecord> records) throws Exception;
 
-  /** Runs once, after all records that existed when the reader was opened. */
+  /** Called once, after delivery of all records that the Kafka topics held when reading began. */
   default void caughtUp() throws Exception {}
 }

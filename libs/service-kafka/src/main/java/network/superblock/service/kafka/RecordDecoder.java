@@ -46,7 +46,7 @@ final class RecordDecoder {
   }
 
   /**
-   * Returns the record unless it is refused.
+   * Verifies and decodes a Kafka record. Returns empty if the record is invalid.
    *
    * @throws UnavailableException if a record of the slot topic cannot be verified without L1
    */
@@ -92,8 +92,9 @@ final class RecordDecoder {
     try {
       ring.refresh();
     } catch (UnavailableException e) {
-      // Wait for L1 only on the slot topic, on which all readers must agree. On other topics, one
-      // sender with an unknown key must not block the others.
+      // L1 is unreachable, so the record's unknown signing key cannot be looked up. On the slot
+      // topic, throw to retry, because all readers must accept the same records. On other topics,
+      // go on, so that one sender cannot block the others.
       if (topic == Topic.SLOT) {
         throw e;
       }

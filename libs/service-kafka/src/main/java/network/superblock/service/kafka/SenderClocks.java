@@ -18,7 +18,7 @@ final class SenderClocks {
 
   private static final Logger log = LoggerFactory.getLogger(SenderClocks.class);
 
-  /** The tolerated clock skew, far above that of synchronised clocks. */
+  /** How far a sender's clock may be ahead of ours before we log a warning. */
   private static final Duration TOLERATED = Duration.ofMillis(250);
 
   private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(10);
@@ -32,7 +32,7 @@ final class SenderClocks {
     this.meters = meters;
   }
 
-  /** Compares the time of a record with our clock. */
+  /** Reports clock skew if a Kafka record's timestamp is too far ahead of the local clock. */
   void read(Sender sender, Instant written) {
     var now = clock.instant();
     var ahead = Duration.between(now, written);

@@ -58,7 +58,8 @@ public final class SharedSlotLogPosition {
       Thread.currentThread().interrupt();
       throw new UnavailableException("interrupted while Kafka was asked", e);
     } catch (ExecutionException e) {
-      // Throw to retry: a broker failover must not make startup replay the whole topic.
+      // Throw on a transient Kafka error, so that the caller retries. Reporting no stored offset
+      // would make the service replay the whole topic after a mere broker failover.
       if (e.getCause() instanceof RetriableException) {
         throw new UnavailableException(
             "Kafka does not return the offsets of the group " + group, e);
@@ -69,9 +70,11 @@ public final class SharedSlotLogPosition {
   }
 
   /**
-   * Asynchronously stores a slot topic position, which must follow an accepted record.
+   * Asynchronously stores where this service resumes reading the slot topic after a restart.
    *
-   * @param read the offset after the last record that was read, which reveals lost records
+   * @param position must be just after an accepted record
+   * @param read the offset after the last record read; a topic that later ends before it has lost
+   *     data
    */
   public void store(SlotLogPosition position, long read) {
     var leader = position.leader().orElseThrow();

@@ -17,8 +17,9 @@ import network.superblock.protocol.message.SlotRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Passes on the slot records of the current leader. It verifies each record with the keys of the
- * slot that was opened before it. Only the reader's thread uses it.
+ * Filters the slot topic, dropping records that the current leader did not write. Verifies each
+ * record's signature against the keys in force in the most recently opened slot. Confined to the
+ * Kafka reader's thread.
  */
 final class SlotFilter implements Receiver {
 
@@ -59,7 +60,8 @@ final class SlotFilter implements Receiver {
     if (received.isEmpty()) {
       refusedSlotStart |= type.equals(MessageType.START_SLOT.wireName());
     }
-    // Skip duplicates: a batch is decoded again if one of its records had to wait for L1.
+    // Skip records that were already processed. The whole batch is decoded again if an L1 outage
+    // interrupted the verification of one record.
     else if (record.offset() >= next) {
       add(received.get());
     }

@@ -12,6 +12,6 @@ public interface SlotReceiver {
    */
   void receive(List<SlotEntry> entries) throws Exception;
 
-  /** Runs once, after all records that existed when the reader was opened. */
+  /** Called once, after delivery of all records that the slot topic held when reading began. */
   default void caughtUp() throws Exception {}
 }

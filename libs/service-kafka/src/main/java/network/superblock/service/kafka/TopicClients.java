@@ -56,7 +56,8 @@ public final class TopicClients {
   private final MeterRegistry meters;
   private final InstantSource clock;
   private final ServiceStop serviceStop;
-  // The senders' keys as of the newest slot, or of the finalized L1 block until a slot is read.
+  // The registered keys against which Kafka records are verified: those in force in the newest
+  // slot, or at the finalized L1 block if no slot has been read yet.
   private volatile SenderKeys keys;
 
   TopicClients(
@@ -93,7 +94,7 @@ public final class TopicClients {
     return new TopicWriter(signer, clock, tracer, meters, producer, false);
   }
 
-  /** Opens a writer that leaves no gap: after one record fails, all later ones fail too. */
+  /** Opens a Kafka writer that leaves no gaps: after one record fails, all later ones fail too. */
   public TopicWriter logWriter(String purpose, Duration deliveryTimeout) {
     var producer = settings.producer(purpose, deliveryTimeout, 1);
     return new TopicWriter(signer, clock, tracer, meters, producer, true);
@@ -105,9 +106,12 @@ public final class TopicClients {
     return read(purpose, broker.range(broker.partitionsOf(topics), from), receiver);
   }
 
-  /** Reads the heartbeats from now on. It does not wait for Kafka, so it works in an outage too. */
+  /**
+   * Starts reading the leader's new heartbeat records. Does not block, so it can be called while
+   * Kafka is down.
+   */
   public TopicReader readHeartbeats(Receiver receiver) {
-    // Start beyond the end, which Kafka resets to the latest offset.
+    // Seek past the topic's end, so that the Kafka consumer resets to the latest offset.
     var beyond = new TreeMap<>(Map.of(Topic.HEARTBEAT.topicName() + "-0", Long.MAX_VALUE));
     var range = new OffsetRange(beyond, new TreeMap<>());
     return start(
@@ -128,7 +132,7 @@ public final class TopicClients {
     var partitions = new ArrayList<TopicPartition>();
     for (var topic : topics) {
       var count = broker.partitionsOf(Set.of(topic)).size();
-      // Kafka's producers choose the partition of a key in the same way.
+      // Compute the chain's partition with the same key hash as Kafka's default partitioner.
       var partition = Utils.toPositive(Utils.murmur2(RecordKey.of(chain).toArray())) % count;
       partitions.add(new TopicPartition(topic.topicName(), partition));
     }
@@ -147,8 +151,8 @@ public final class TopicClients {
   }
 
   /**
-   * Works like {@link #readSlots}, but stops the service if the topic holds slots and none of them
-   * can be verified. A publisher would mistake such a log for an empty or lost one.
+   * Reads the slot topic like {@link #readSlots}, but stops the service if every record that starts
+   * a slot fails verification. The publisher would otherwise treat its log as empty or lost.
    */
   public TopicReader readOwnSlots(String purpose, SlotLogPosition from, SlotReceiver receiver) {
     var filter = new SlotFilter(from, decoder, ring, receiver, changed -> keys = changed, true);
@@ -157,7 +161,7 @@ public final class TopicClients {
 
   /**
    * Returns the position {@code count} records before the slot topic's end. A reader that starts
-   * there skips records until the next leader claim.
+   * there does not know the leader, so it skips records until a replica next claims leadership.
    */
   public SlotLogPosition beforeLastSlotRecords(long count) {
     var all = broker.slotRange(SlotLogPosition.BEGINNING);
@@ -181,7 +185,7 @@ public final class TopicClients {
     broker.requireSlotsUpTo(next);
   }
 
-  /** Returns the store of the slot topic position at which this service's replicas resume. */
+  /** Returns the checkpoint store from which this service's replicas resume the slot topic. */
   public SharedSlotLogPosition sharedSlotPosition(String purpose) {
     var owner =
         switch (signer.sender()) {

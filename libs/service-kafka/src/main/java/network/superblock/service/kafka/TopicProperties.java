@@ -36,7 +36,7 @@ public record TopicProperties(
     @DefaultValue("30d") Duration deadLetterRetention) {
 
   public TopicProperties {
-    // TopicLayout's constructor validates the settings.
+    // Build a TopicLayout now, so that invalid topic settings fail at startup.
     partitions =
         new TopicLayout(
                 replicationFactor,

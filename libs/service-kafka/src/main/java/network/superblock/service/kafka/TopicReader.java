@@ -103,7 +103,7 @@ public final class TopicReader implements AutoCloseable {
   }
 
   TopicReader start() {
-    // With nothing to read, the reader has caught up already.
+    // Process an empty batch, so that a reader with no backlog reports at once that it caught up.
     read(List.of());
     container.start();
     return this;
@@ -114,19 +114,19 @@ public final class TopicReader implements AutoCloseable {
     return new InputOffsets(next);
   }
 
-  /** Waits until the receiver has all records before these offsets. */
+  /** Blocks until all Kafka records before these offsets have been processed. */
   public synchronized void awaitRead(InputOffsets offsets) throws InterruptedException {
     while (!hasReached(offsets.next())) {
       wait();
     }
   }
 
-  /** Completes when the receiver has all records that existed when the reader was opened. */
+  /** Completes when all records that the topics held when reading began have been processed. */
   public CompletionStage<Void> caughtUp() {
     return caughtUp.minimalCompletionStage();
   }
 
-  /** Stops reading and waits for the receiver. A receiver that takes too long is interrupted. */
+  /** Stops reading from Kafka, waits for the record handler, and interrupts it after a timeout. */
   @Override
   public void close() {
     closed = true;
@@ -152,8 +152,8 @@ public final class TopicReader implements AutoCloseable {
     setReceiving(Thread.currentThread());
     try {
       outage.worked();
-      // Signal caughtUp() before delivering newer records, because a receiver may act only after
-      // it.
+      // Deliver the startup backlog, then call caughtUp(), and only then deliver newer records. A
+      // handler may treat everything before that call as a replay, and not act on it.
       deliver(records.stream().filter(this::existedAtOpening).toList());
       if (!closed && !caughtUp.isDone() && hasReached(ends)) {
         retry(() -> {
@@ -197,8 +197,9 @@ public final class TopicReader implements AutoCloseable {
   }
 
   /**
-   * Repeats a call until an outage ends or the reader closes. Spring Kafka would repeat the whole
-   * poll, and so write its dead letters at each attempt.
+   * Retries a call until a dependency's outage ends or this reader closes. Spring Kafka's own retry
+   * would process the whole batch again, and copy its invalid records to the dead-letter topic each
+   * time.
    */
   private <T> T retry(Callable<T> call) throws InterruptedException {
     return BackOff.DEFAULT.retry(name, failure -> Outage.is(failure) && !closed, call);
@@ -206,7 +207,8 @@ public final class TopicReader implements AutoCloseable {
 
   private synchronized void setReceiving(@Nullable Thread thread) {
     receiving = thread;
-    // The interrupt from close() must not reach Kafka's client.
+    // Clear the interrupt with which close() stopped the record handler, so that it does not also
+    // abort a call of the Kafka consumer.
     if (hasInterrupted) {
       var _ = Thread.interrupted();
     }
@@ -241,7 +243,8 @@ public final class TopicReader implements AutoCloseable {
         case OffsetOutOfRangeException e when isBeyondEnd(e, consumer) -> {
           outage.failed(
               name + " waits, because a topic has lost its last records: " + e.getMessage());
-          // Seeking drops the leader epoch, which would make the client refuse the offset for ever.
+          // Seek to the same offset to clear the Kafka consumer's cached leader epoch. With the
+          // stale epoch, the consumer would reject that offset forever.
           e.offsetOutOfRangePartitions().forEach(consumer::seek);
           LockSupport.parkNanos(PAUSE.toNanos());
         }

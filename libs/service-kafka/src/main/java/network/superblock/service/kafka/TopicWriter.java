@@ -96,7 +96,7 @@ public final class TopicWriter implements AutoCloseable {
       for (var i = 0; i < signed.size(); i++) {
         var one = send(signed.get(i), traced.get(i), at);
         sent.add(one);
-        // Later records must not follow one that may be missing.
+        // Stop sending after a failed record, or later records could leave a gap in the topic.
         if (stopsAtFailure && one.isCompletedExceptionally()) {
           break;
         }
@@ -150,7 +150,8 @@ public final class TopicWriter implements AutoCloseable {
       failure = cause;
     }
     var open = producer;
-    // Closing on the producer's own thread drops the queued records before they are sent.
+    // Close the Kafka producer at once, on its own callback thread, so that it discards the records
+    // queued after the failed one instead of sending them.
     if (open != null) {
       open.close(Duration.ZERO);
     }

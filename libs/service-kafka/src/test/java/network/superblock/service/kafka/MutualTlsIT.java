@@ -68,7 +68,7 @@ class MutualTlsIT {
     return EmbeddedKafka.start(KafkaOptions.temporary().on(port).with(settings));
   }
 
-  /** A busy broker may take longer to answer than a service waits at a time. */
+  /** A busy broker may take longer to respond than a service waits at a time. */
   private static void awaitReason(Port port, Map<String, String> login, String reason) {
     await()
         .atMost(Duration.ofSeconds(60))

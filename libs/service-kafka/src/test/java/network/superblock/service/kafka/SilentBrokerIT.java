@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
 
-/** A load balancer without a way to the broker takes connections, and they stay silent for good. */
+/**
+ * A load balancer without a way to the broker takes connections, and they stay unresponsive for
+ * good.
+ */
 @Timeout(180)
 @Tag("nightly")
 class SilentBrokerIT {

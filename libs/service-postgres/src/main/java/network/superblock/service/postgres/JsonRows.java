@@ -41,7 +41,7 @@ public record JsonRows(Collection<?> rows) {
     return new JsonRows(items.stream().map(toRow).toList());
   }
 
-  /** Runs a statement with these rows, or saves the round trip if there are none. */
+  /** Runs an SQL statement with these rows as its parameter, or skips it if there are no rows. */
   public <T> Flux<T> ifAny(Function<JsonRows, ? extends Publisher<T>> statement) {
     return rows.isEmpty() ? Flux.empty() : Flux.from(statement.apply(this));
   }

@@ -39,7 +39,8 @@ public final class LeaderElection implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(LeaderElection.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
-  // No xT is decided until a replica leads, so a follower tries often.
+  // How often a follower tries to take the leader lock. The interval is short, because no xT is
+  // decided while the service has no leader.
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(500);
   private static final Duration BETWEEN_PINGS = Duration.ofSeconds(3);
 
@@ -194,7 +195,7 @@ public final class LeaderElection implements ServiceTask {
           .getNotifications()
           .subscribe(it -> notified(it.getParameter()), failure -> failures.add(lost(failure)));
       query(LISTEN);
-      // Events may have been stored while this replica did not listen.
+      // Check the database for new events, whose notifications were missed before this LISTEN.
       storeChanged();
     }
 

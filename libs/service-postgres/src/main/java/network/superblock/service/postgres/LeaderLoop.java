@@ -41,7 +41,7 @@ public abstract class LeaderLoop<E> {
     return CompletableFuture.completedStage(null);
   }
 
-  /** Tells the loop that some replica has stored an event. It must not block. */
+  /** Called when any replica of this service has stored an event in Postgres. Must not block. */
   protected void storeChanged() {}
 
   /** Handles a Postgres notification that has a payload. Must not block. */
@@ -62,7 +62,7 @@ public abstract class LeaderLoop<E> {
 
   final void start(InstantSource clock, Inboxes inboxes) {
     var measured = inboxes.measured(options, this::step);
-    // Closing skips the waiting inputs, because the next leader reads them again.
+    // Discard queued inputs once the leadership has ended: the next leader reads them again.
     inbox =
         Inbox.start(
             options,

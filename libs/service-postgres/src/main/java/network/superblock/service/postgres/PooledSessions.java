@@ -27,7 +27,10 @@ final class PooledSessions {
 
   private static final Logger log = LoggerFactory.getLogger(PooledSessions.class);
 
-  /** A busy connection is checked only this often, which saves a round trip for most statements. */
+  /**
+   * A pooled Postgres connection is validated on checkout at most this often, which saves a round
+   * trip for most statements.
+   */
   private static final Duration VALIDATION_INTERVAL = Duration.ofSeconds(1);
 
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);

@@ -92,7 +92,7 @@ final class Postgres implements Dependency {
         .sql("SELECT pg_terminate_backend(:id)")
         .bind("id", session.id())
         .then()
-        // Ignore errors: this statement may run on the very session that it terminates.
+        // Ignore errors, because pg_terminate_backend may kill the very session that runs it.
         .onErrorComplete()
         .block(PROBE_TIMEOUT);
   }

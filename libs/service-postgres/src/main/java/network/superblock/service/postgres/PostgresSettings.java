@@ -42,7 +42,7 @@ public final class PostgresSettings implements EnvironmentPostProcessor, Ordered
     environment.getPropertySources().addLast(new MapPropertySource("postgres", derived));
   }
 
-  /** Makes this run last, after the configuration files have been read. */
+  /** Makes Spring derive the Postgres settings last, after it has read the configuration files. */
   @Override
   public int getOrder() {
     return Ordered.LOWEST_PRECEDENCE;

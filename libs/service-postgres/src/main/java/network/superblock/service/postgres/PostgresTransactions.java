@@ -18,7 +18,10 @@ final class PostgresTransactions extends R2dbcTransactionManager {
     super(connections);
   }
 
-  /** Passes only the isolation level, and no access mode. Postgres' default is read committed. */
+  /**
+   * Begins a writing transaction with only an isolation level, by default read committed. Omitting
+   * READ WRITE lets a read-only database reject the writes.
+   */
   @Override
   protected io.r2dbc.spi.TransactionDefinition createTransactionDefinition(
       TransactionDefinition wanted) {

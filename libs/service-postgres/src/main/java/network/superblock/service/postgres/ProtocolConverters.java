@@ -30,12 +30,13 @@ import org.springframework.data.r2dbc.dialect.PostgresDialect;
  */
 public final class ProtocolConverters {
 
-  // The wire format needs a sender, but no reader of a stored message looks at it.
+  // A placeholder sender for messages stored in Postgres. Their encoding requires a sender, but
+  // nothing reads it.
   private static final Sender STORE = new Sender.Publisher(Role.BLOCK_STORE_SERVICE, "store");
 
   private ProtocolConverters() {}
 
-  /** Returns these converters together with a service's own. */
+  /** Returns the R2DBC converters for the protocol's types, plus a service's own converters. */
   public static R2dbcCustomConversions conversions(ConverterBuilder... own) {
     var shared =
         Stream.of(

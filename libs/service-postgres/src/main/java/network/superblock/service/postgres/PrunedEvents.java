@@ -10,13 +10,13 @@ public final class PrunedEvents {
   private PrunedEvents() {}
 
   /**
-   * Refuses a client that would miss deleted events. The id 0 asks for the oldest events that
-   * remain.
+   * Wraps an event history so that a client gets an error instead of silently missing pruned
+   * events. A client that resumes from id 0 gets the oldest remaining events.
    *
    * @param lastPruned reads the highest id that was deleted
    */
   public static <T> EventHistory<T> guard(Mono<Long> lastPruned, EventHistory<T> table) {
-    // Check after the read, to detect events that were pruned during it.
+    // Check for pruned events after reading the table, to also detect pruning during the read.
     return (id, limit) ->
         table
             .after(id, limit)

@@ -26,19 +26,26 @@ public final class TopicPositions {
   }
 
   /**
-   * The right to write, which lasts until another process takes over.
+   * A process's exclusive right to store a Kafka reader's offsets, until another process takes
+   * over.
    *
-   * @param position the reader's position at the takeover
+   * @param position the stored offsets at the time when the lease was acquired
    */
   public record Lease(String reader, long epoch, LogPosition position) {}
 
-  /** The JSON in the {@code position} column. The leader is empty before the first leader claim. */
+  /**
+   * A Kafka reader's progress, as stored in the JSON column {@code position}. {@code leader} is
+   * empty until a replica has claimed leadership in the slot topic.
+   */
   private record PositionJson(
       long next, Term term, String leader, long l1Block, SortedMap<String, Long> offsets) {}
 
   private record Row(long epoch, String position) {}
 
-  /** Begins a new epoch, which ends the previous lease. A new reader starts at the beginning. */
+  /**
+   * Acquires the exclusive right to store a Kafka reader's offsets, and fences off the previous
+   * process. A reader without stored offsets starts at the beginning of its topics.
+   */
   public Mono<Lease> takeOver(String reader) {
     return database
         .sql(
@@ -52,7 +59,7 @@ public final class TopicPositions {
         .map(row -> new Lease(reader, row.epoch(), read(row.position())));
   }
 
-  /** Reads a reader's position without taking over its lease. */
+  /** Returns a Kafka reader's stored offsets, without fencing off the process that writes them. */
   public Mono<LogPosition> peek(String reader) {
     return database
         .sql("SELECT position::text FROM topic_position WHERE reader = $1")
@@ -63,7 +70,10 @@ public final class TopicPositions {
         .defaultIfEmpty(LogPosition.START);
   }
 
-  /** Stores the position. Fails with a {@link DeposedException} if the lease has ended. */
+  /**
+   * Stores a Kafka reader's offsets. Fails with a {@link DeposedException} if another process has
+   * taken over.
+   */
   public Mono<Void> save(Lease lease, LogPosition position) {
     var update =
         "UPDATE topic_position SET position = $3::jsonb WHERE reader = $1 AND epoch = $2 RETURNING ''";
@@ -71,8 +81,8 @@ public final class TopicPositions {
   }
 
   /**
-   * Reads the position, and holds off other writers until the transaction ends. Fails with a {@link
-   * DeposedException} if the lease has ended.
+   * Reads a Kafka reader's stored offsets, and locks their row until the transaction ends. Fails
+   * with a {@link DeposedException} if another process has taken over.
    */
   public Mono<LogPosition> lock(Lease lease) {
     var select =

@@ -17,7 +17,10 @@ import network.superblock.ethereum.Hash32;
  */
 public record RestartNote(boolean isOpen, List<Hash32> own) {
 
-  /** The conservative value, used if the file is marked open, corrupt or missing. */
+  /**
+   * The note that makes a restarted sequencer assume that a vote is pending. It is also used if the
+   * note's file is corrupt or missing.
+   */
   public static final RestartNote OPEN = new RestartNote(true, List.of());
 
   public RestartNote {
@@ -38,7 +41,10 @@ public record RestartNote(boolean isOpen, List<Hash32> own) {
     return new RestartNote(isOpen, own.contains(parent) ? List.of(parent, block) : List.of(block));
   }
 
-  /** Records op-node's head. A rewind or another sequencer's block marks the note open. */
+  /**
+   * Records op-node's head. After a reorg or another sequencer's block, the note tells a restarted
+   * process that a vote may be pending.
+   */
   public RestartNote withHead(Hash32 head) {
     return own.contains(head)
         ? new RestartNote(isOpen, own.subList(own.indexOf(head), own.size()))

@@ -22,7 +22,10 @@ public sealed interface SequencerEffect {
    */
   record Send(Term term, ProtocolMessage message) implements SequencerEffect {}
 
-  /** Write the claim to this topic, with the same guarantees as Send. */
+  /**
+   * Write this process's claim to the sequencer role to the Kafka topic. The write keeps its order
+   * and is retried until it succeeds.
+   */
   record Claim(OwnTopic topic, SequencerClaim claim) implements SequencerEffect {}
 
   /**

@@ -37,8 +37,8 @@ public final class BlockOutbox {
     record Streaming() implements Flow {}
 
     /**
-     * Sending is paused, so a rejected block is retried only once per slot. Invariant: {@code sent}
-     * equals {@code accepted}, and no block awaits a verdict.
+     * The block store rejected a block, so no block is sent until the retry in the next slot.
+     * Invariant: {@code sent} equals {@code accepted}, and no block awaits a verdict.
      */
     record Withheld(Rejected verdict) implements Flow {}
 
@@ -49,17 +49,23 @@ public final class BlockOutbox {
   /** Detects a block that gets no verdict for a whole slot. Reset by each slot or rejection. */
   private sealed interface Probe {
 
-    /** No block is being timed, so none is resent when the next slot begins. */
+    /** No sent block is being watched for an overdue verdict, so the next slot resends none. */
     record Idle() implements Probe {}
 
-    /** This block was the first without a verdict when the slot began. It may have one by now. */
+    /**
+     * The oldest sent block that had no verdict when the slot began. It is resent if it still has
+     * none when the next slot begins.
+     */
     record Watching(L2Block block) implements Probe {}
   }
 
   private enum Gap {
     /** The block store has reported no missing parent since it last accepted a sent block. */
     CLOSED,
-    /** The block store lacked a parent. All blocks after the next accepted one are resent. */
+    /**
+     * The block store rejected a block because it lacked the parent. Once it accepts a block again,
+     * all later blocks that await a verdict are resent.
+     */
     OPEN
   }
 
@@ -79,8 +85,9 @@ public final class BlockOutbox {
   private Gap gap = Gap.CLOSED;
 
   /**
-   * Blocks with xTs that were taken back after a rejection, kept because the execution client does
-   * not know their xT ids. Each is resent only if it is still in the client's chain.
+   * Blocks with xTs that must be resent because the block store rejected them or an ancestor. They
+   * are cached because the execution client does not know their xT ids, and are resent only if
+   * still canonical.
    */
   private final TreeMap<BlockNumber, L2Block> retained = new TreeMap<>();
 
@@ -146,7 +153,7 @@ public final class BlockOutbox {
     rejectedEarlier.add(block);
   }
 
-  /** Records an accepted block, which any process may have sent. */
+  /** Records that the block store accepted this block, whichever sequencer process sent it. */
   public void start(BlockRef block) {
     if (block.number().compareTo(accepted.number()) >= 0) {
       accepted = block;
@@ -154,7 +161,10 @@ public final class BlockOutbox {
     }
   }
 
-  /** Resumes after the accepted block and its descendants that were sent already. */
+  /**
+   * Chooses where sending resumes at startup: after the block store's last accepted block, and
+   * after any unrejected descendants that an earlier process has sent.
+   */
   public void join(BlockRef named) {
     start(named);
     sent = accepted;
@@ -205,7 +215,10 @@ public final class BlockOutbox {
     unsent.clear();
   }
 
-  /** Returns the next number to send; empty if all are sent or the window is full. */
+  /**
+   * Returns the number of the next block to send to the block store. Empty if all blocks are sent,
+   * too many await a verdict, or sending is paused after a rejection.
+   */
   public Optional<BlockNumber> next(BlockRef head) {
     return countUnsent(head) > 0 && !isFull()
         ? Optional.of(sent.number().next())
@@ -264,7 +277,10 @@ public final class BlockOutbox {
     gap = Gap.OPEN;
   }
 
-  /** Records an accepted block. Returns the later blocks to resend if a parent was missing. */
+  /**
+   * Records that the block store accepted a block. If the store had reported a missing parent,
+   * returns the later blocks, which must be resent.
+   */
   public List<L2Block> accept(BlockRef block) {
     if (!awaitsVerdict(block)) {
       return List.of();
@@ -277,7 +293,10 @@ public final class BlockOutbox {
     return again;
   }
 
-  /** Skips ahead to an accepted block that was sent, marked unsent again, and not yet resent. */
+  /**
+   * Cancels the resending of blocks up to this one, because the block store has accepted the copy
+   * that was sent earlier.
+   */
   public void skipTo(BlockRef block) {
     if (block.number().compareTo(sent.number()) <= 0 || !history.holds(block)) {
       return;
@@ -318,7 +337,7 @@ public final class BlockOutbox {
     }
   }
 
-  /** Continues from {@code block}, and forgets the blocks that were sent after it. */
+  /** Resumes sending to the block store after {@code block}, and forgets all later blocks. */
   public void restartAfter(BlockRef block) {
     if (!holds(block) || block.number().compareTo(accepted.number()) < 0) {
       accepted = block;

@@ -22,7 +22,8 @@ record CommitCheck(ChainId chain, SequencerSignatures signatures) {
     if (!votes.containsKey(chain)) {
       return Optional.of("it lacks this rollup's vote");
     }
-    // The bundle hash covers the voters, so our own signature proves that none is missing.
+    // Each vote signs a hash that includes the set of voting rollups. So if our own vote verifies,
+    // the publisher has omitted no rollup's vote.
     var bundle = Bundle.hashOf(votes.keySet(), xts);
     for (var each : votes.entrySet()) {
       var voter = each.getKey();

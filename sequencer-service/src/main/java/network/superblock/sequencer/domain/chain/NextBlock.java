@@ -38,7 +38,9 @@ public final class NextBlock {
   /** The xTs that the next block must hold, as far as their legs are known. */
   private final List<TopXt> draft = new ArrayList<>();
 
-  /** Each block is due {@code lead} before its timestamp. */
+  /**
+   * Starts at {@code head}. Each later block is due the duration {@code lead} before its timestamp.
+   */
   public NextBlock(BlockRef head, Instant timestamp, Duration lead) {
     this.head = head;
     this.timestamp = timestamp;
@@ -168,7 +170,7 @@ public final class NextBlock {
     try {
       return Deposit.decode(deposit).gasLimit();
     } catch (MalformedRlpException _) {
-      // A malformed deposit takes no time: the client rejects the block immediately.
+      // Count no gas for a malformed deposit: the client rejects the block without executing it.
       return 0;
     }
   }

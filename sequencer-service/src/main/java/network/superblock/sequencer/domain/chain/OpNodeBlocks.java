@@ -51,7 +51,9 @@ public interface OpNodeBlocks {
   /** Returns the pending update to the restart note, if any. Each update is returned once. */
   Optional<WriteNote> noteToWrite(SequencerState state);
 
-  /** Prepares for a shutdown. */
+  /**
+   * Prepares for shutdown: getPayload now waits for a pending vote's decision without a timeout.
+   */
   void stop();
 
   /** Returns true if the next process could continue the chain without reading the log. */

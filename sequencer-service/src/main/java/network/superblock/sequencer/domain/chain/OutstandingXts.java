@@ -66,8 +66,9 @@ public final class OutstandingXts {
   private final TreeMap<InstanceId, Outstanding> xts = new TreeMap<>();
 
   /**
-   * The block store's latest verdict per recent instance; empty means no longer outstanding. The
-   * log and the verdicts are consumed in parallel, so an older log record must not override these.
+   * The block store's latest verdict on each recent bundle: present if the rollup must include the
+   * bundle again, empty if not. It overrides the publisher's records, which are read in parallel
+   * and may be older.
    */
   private final SequencedMap<InstanceId, Optional<Outstanding>> verdicts = new LinkedHashMap<>();
 
@@ -149,7 +150,9 @@ public final class OutstandingXts {
     accepted.forEach(instance -> recordVerdict(instance, Optional.empty()));
   }
 
-  /** Makes the bundles that a rewind has lost outstanding again. */
+  /**
+   * Records that a reorg removed these committed bundles, so the rollup must include them again.
+   */
   void lose(SortedMap<InstanceId, LostBundle> bundles) {
     plausible(bundles)
         .forEach((instance, lost) -> recordVerdict(instance, Optional.of(new Outstanding(lost))));
@@ -205,8 +208,8 @@ public final class OutstandingXts {
   }
 
   /**
-   * Returns the last outstanding bundle above height {@code sent}. Its candidate block contains all
-   * xTs that the rollup must still include.
+   * Returns the last committed bundle, if it was voted on for a height above {@code sent}. The
+   * block of that vote contains all xTs that the rollup must still include.
    */
   public Optional<Outstanding> owedAfter(BlockNumber sent) {
     return Optional.ofNullable(xts.lastEntry())

@@ -35,7 +35,10 @@ public interface RollupBlocks {
     return next().head();
   }
 
-  /** Returns true if a slot has ever listed the rollup. Until then, no blocks are sent. */
+  /**
+   * Returns whether the publisher has listed the rollup as a member in any slot so far. Until then,
+   * no blocks are sent to the block store.
+   */
   boolean isJoined();
 
   /** Returns why the chain cannot include xTs, if that will last longer than a block or two. */
@@ -64,9 +67,10 @@ public interface RollupBlocks {
   void join(BlockRef accepted);
 
   /**
-   * Catches up with the accepted block of a slot's opening, or resends lost blocks (Q1, Q10).
+   * Catches up with the rollup's last accepted block, as the publisher reports it when a slot
+   * starts, or resends blocks that the block store may have missed (Q1, Q10).
    *
-   * @param rewinds how many of the block store's rewinds the opening reflects
+   * @param rewinds how many of the block store's rewinds the publisher's report reflects
    */
   void reconcile(BlockRef accepted, long rewinds);
 

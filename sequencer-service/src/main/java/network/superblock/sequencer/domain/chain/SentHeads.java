@@ -28,12 +28,18 @@ public final class SentHeads {
   /** The sent blocks loaded from disk at startup. */
   private RecentHeads persisted = RecentHeads.NONE;
 
-  /** The rewind count in the block topic for each block that is both there and on disk. */
+  /**
+   * The rewind count that each sent block was signed with, for the blocks that both Kafka and the
+   * local disk confirm.
+   */
   private final Map<BlockNumber, Long> confirmed = new HashMap<>();
 
   private long rewinds;
 
-  /** The last of the consecutive blocks sent since this process raised the rewind count. */
+  /**
+   * The newest block sent on the branch for which this process last raised the rewind count in its
+   * signed heads. Sending this block's child is not another reorg, so the counter stays.
+   */
   private Optional<Hash32> recounted = Optional.empty();
 
   public long rewinds() {
@@ -46,15 +52,18 @@ public final class SentHeads {
   }
 
   /**
-   * Returns whether the rollup has sent no block at this candidate's height. A process that read
-   * the candidate in the block topic has also read all later blocks. If the brokers hide those
-   * blocks, the {@link RecentHeads} still list them.
+   * Returns whether a block that was voted on can still be adopted, because the rollup has sent no
+   * block at its height. A restarted process knows the later blocks from Kafka or, if the brokers
+   * hide them, from the {@link RecentHeads} on disk.
    */
   public boolean isOpen(BlockRef candidate) {
     return candidates.containsKey(candidate.hash());
   }
 
-  /** Records a candidate block, ignoring old ones, which any topic writer can replay. */
+  /**
+   * Records a block that was voted on, unless the sent chain has already reached its height. Anyone
+   * who can write to the Kafka topic could replay such an old block.
+   */
   public void votedWith(L2Block candidate) {
     if (hashes.ceilingKey(candidate.number()) == null) {
       candidates.put(candidate.hash(), candidate.number());
@@ -74,8 +83,8 @@ public final class SentHeads {
   }
 
   /**
-   * Returns whether both the persisted heads and the block topic have a different block with the
-   * same height and rewind count. Replacing a block raises the count, so we never sent this block.
+   * Returns whether we cannot have sent this block, because disk and Kafka agree that we signed
+   * another with the same height and rewind count. Replacing a block always raises that counter.
    */
   boolean isForged(L2Block block) {
     var count = confirmed.get(block.number());
@@ -101,20 +110,24 @@ public final class SentHeads {
     }
   }
 
-  /** Adopts the rewind count of a head that we signed, as our Kafka records may be gone. */
+  /**
+   * Raises our rewind count to the value in a head that we signed earlier, since the Kafka records
+   * that held the counter may be gone.
+   */
   public void countFrom(HeadSignature signed) {
     rewinds = Math.max(rewinds, signed.rewinds());
   }
 
   /**
-   * Records a block being sent, and returns it with its rewind count. A block at an evicted height
-   * may replace another, so the count is raised. No tracked head is erased in that case, because
-   * the publisher can request old blocks again.
+   * Records a block being sent, and returns it with the rewind count to sign. The counter rises if
+   * the block may replace a sent one, which includes any block too old to be tracked. Such an old
+   * block erases no newer entry, because the publisher can request old blocks again.
    */
   L2Block send(L2Block block) {
     var isRecounted = recounted.equals(Optional.of(block.parentHash()));
     var mayReplace = hashes.ceilingKey(block.number()) != null && !holds(block.ref());
-    // Avoid overflow: an attacker with a stolen old key may have maxed out the rewind count.
+    // Avoid overflow: an attacker with a stolen old key may have signed a head whose rewind count
+    // is at the maximum.
     var raises = mayReplace && !isRecounted && rewinds < Long.MAX_VALUE;
     var counted = block.withRewinds(raises ? rewinds + 1 : rewinds);
     recounted = Optional.of(block.hash()).filter(_ -> raises || isRecounted);

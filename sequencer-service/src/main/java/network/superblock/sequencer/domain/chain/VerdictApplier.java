@@ -39,7 +39,7 @@ public final class VerdictApplier {
       // Q10: an earlier block was lost or rejected, so this block itself may be valid.
       case Rejected v when v.reason().equals(BlockFault.WRONG_PARENT.label()) ->
           blocks.outbox().noteGap();
-      // Q9: the block itself is rejected.
+      // Q9: the block store found a fault in this block itself, not just a missing parent.
       case Rejected v -> {
         alerts.accept(new SequencerAlert.BlockRejected(v));
         blocks.reject(v);

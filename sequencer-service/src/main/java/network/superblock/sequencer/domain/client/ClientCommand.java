@@ -88,17 +88,23 @@ public sealed interface ClientCommand {
     }
   }
 
-  /** The transactions around the top of a {@link Repeat}. */
+  /** The other transactions of a block in which {@link Repeat} re-executes xTs. */
   sealed interface Around {
 
-    /** The top is followed by the mempool sections of the original block and of {@code later}. */
+    /**
+     * The re-executed xTs are followed by the mempool transactions of their original block, and
+     * then by those of the reorged-out blocks in {@code later}.
+     */
     record OldPools(List<L2Block> later) implements Around {
       public OldPools {
         later = List.copyOf(later);
       }
     }
 
-    /** All transactions of this block, which has the same attributes, come before the top. */
+    /**
+     * The xTs are re-executed after all transactions of {@code block}, with the same block
+     * attributes, to test whether those transactions change their results.
+     */
     record After(L2Block block) implements Around {}
   }
 

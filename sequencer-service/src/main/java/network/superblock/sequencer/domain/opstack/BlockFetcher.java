@@ -76,7 +76,9 @@ final class BlockFetcher {
     return state instanceof Fetching open ? Stream.of(open.retryAt()) : Stream.empty();
   }
 
-  /** Sends a request if one is due, and returns the time of the next. */
+  /**
+   * Requests the block from the block store unless it was just requested. Returns when to retry.
+   */
   private Instant request(BlockRef block, Instant now) {
     if (state instanceof Fetching open
         && open.block().equals(block)

@@ -9,7 +9,9 @@ import network.superblock.sequencer.domain.client.TopXt;
 /** The current plan for building an OP rollup's next block. */
 sealed interface BlockPlan {
 
-  /** A block that no user can make fail, and that can therefore replace any other plan. */
+  /**
+   * A block that no user can make fail. op-node gets it if the preferred block fails or is slow.
+   */
   sealed interface Fallback extends BlockPlan {}
 
   /** Use the block that the execution client built by itself, which needs no command. */

@@ -62,7 +62,7 @@ final class FollowedChain {
     return tip.equals(head);
   }
 
-  /** Returns whether the tip is known to be the head or one of its ancestors. */
+  /** Returns whether the last processed block is known to be in op-node's canonical chain. */
   boolean isTipInChain() {
     return position == Position.IN_CHAIN;
   }
@@ -76,13 +76,13 @@ final class FollowedChain {
     return ended.contains(xt);
   }
 
-  /** Returns whether the chain up to the tip has another block at this one's height. */
+  /** Returns whether a different block was processed at this block's height. */
   boolean contradicts(BlockRef block) {
     var link = links.get(block.number());
     return link != null && !link.block().equals(block);
   }
 
-  /** Discards all tracked blocks, and continues after the given block. */
+  /** Forgets all processed blocks, and follows op-node's chain from the given block onwards. */
   void startAt(BlockRef block) {
     links.clear();
     ended.clear();
@@ -111,7 +111,10 @@ final class FollowedChain {
     return isAtHead() || isTipDropped() ? Optional.empty() : Optional.of(tip.number().next());
   }
 
-  /** Checks whether the next canonical block is the tip's child, and records the result. */
+  /**
+   * Checks for a reorg: returns and records whether the next canonical block is a child of the last
+   * processed block.
+   */
   boolean leadsTo(Hash32 parentHash) {
     position = parentHash.equals(tip.hash()) ? Position.IN_CHAIN : Position.DROPPED;
     return isTipInChain();

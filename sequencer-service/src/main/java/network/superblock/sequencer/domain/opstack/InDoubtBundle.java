@@ -50,7 +50,10 @@ final class InDoubtBundle {
 
   private record Speculating(L2Block block) implements Step {}
 
-  /** The bundle fails after {@code full}, so the client builds without a mempool section. */
+  /**
+   * The bundle in doubt fails when run after the block {@code full}, so that block is being rebuilt
+   * without mempool transactions.
+   */
   private record Emptying(L2Block full) implements Step {}
 
   private record Comparing(L2Block full, L2Block empty) implements Step {}
@@ -65,22 +68,33 @@ final class InDoubtBundle {
   private long waitingBytes;
   private Step step = new Filling();
 
-  /** The block in which the bundle's result changed even without mempool transactions. */
+  /**
+   * The block in which the bundle in doubt stopped giving the result that was voted on, even
+   * without mempool transactions.
+   */
   private Optional<BlockNumber> changedIn = Optional.empty();
 
-  /** Protects the bundle {@code xts}, which are the last xTs of the candidate block. */
+  /**
+   * Starts keeping the in-doubt {@code xts} executable. They are the last xTs of {@code candidate},
+   * the block that was voted on.
+   */
   InDoubtBundle(SequencerRules rules, L2Block candidate, List<XtId> xts) {
     this.rules = rules;
     this.candidate = candidate;
     this.xts = List.copyOf(xts);
   }
 
-  /** Returns whether the bundle's result changed anyway, so that protecting it is pointless. */
+  /**
+   * Returns whether the bundle in doubt no longer gives the result that was voted on. Deferring
+   * conflicting transactions is then pointless.
+   */
   boolean hasChanged() {
     return changedIn.isPresent();
   }
 
-  /** Returns whether this block must still exclude transactions that conflict with the bundle. */
+  /**
+   * Returns whether this block must exclude transactions that conflict with the bundle in doubt.
+   */
   boolean protects(BlockNumber block) {
     return changedIn.map(block::equals).orElse(true);
   }
@@ -97,12 +111,15 @@ final class InDoubtBundle {
     step = new Filling();
   }
 
-  /** Returns the finished block. */
+  /** Returns the next block once it is built and tested against the bundle in doubt. */
   Optional<L2Block> block() {
     return step instanceof Done(var block, _) ? Optional.of(block) : Optional.empty();
   }
 
-  /** Returns whether the finished block omits its mempool section to protect the bundle. */
+  /**
+   * Returns whether the finished block omits all mempool transactions, because they would break the
+   * bundle in doubt.
+   */
   boolean hasEmptied() {
     return step instanceof Done done && !done.hasPool();
   }
@@ -181,7 +198,8 @@ final class InDoubtBundle {
           case Speculating(var built) when response instanceof Unrepeatable -> new Emptying(built);
           case Emptying(var full) when response instanceof Built a ->
               new Comparing(full, rules.block(a.block(), block.top()));
-          // The bundle succeeds without the mempool section, so that section makes it fail.
+          // The bundle in doubt succeeds without the block's mempool transactions, so they broke
+          // it.
           case Comparing(var full, var empty) when response instanceof Built ->
               needsMempool ? new Done(full, true) : new Done(empty, false);
           case Comparing(var full, _) when response instanceof Unrepeatable -> giveUp(full);

@@ -93,7 +93,10 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   /** The blocks returned by getPayload since the head last moved. */
   private final Map<BlockRef, ReturnedPayload> returnedPayloads = new HashMap<>();
 
-  /** Whether op-node has its payload. The head is about to move, so another build would fail. */
+  /**
+   * Whether getPayload has returned the next block to op-node. The head is then about to move, so
+   * another build on the old head would fail.
+   */
   private boolean isPayloadReturned;
 
   private boolean hasVotedOnHead;
@@ -104,7 +107,10 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   private OpRecoveryState recovery = OpRecoveryState.atStart();
 
-  /** The last restart note write for this head. A head change can also open the note. */
+  /**
+   * The last requested update of the restart note, kept to avoid duplicate writes. Cleared when the
+   * head moves, because that can change the note too.
+   */
   private Optional<WriteNote> written = Optional.empty();
 
   /** When op-node first requested a build on this head. Used to detect a late block. */
@@ -128,7 +134,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     this.hold = new PayloadHold(limits);
   }
 
-  // op-node's calls
+  // The following methods handle op-node's Engine API calls.
 
   @Override
   public void onForkChoice(HeadChosen choice) {
@@ -196,8 +202,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Returns when the block's L1 origin becomes old enough for xTs. While op-node catches up, block
-   * timestamps are close to their L1 origins, but that time has already passed.
+   * Returns when the block's L1 origin reaches the minimum age for voting on xTs. While op-node
+   * catches up on old blocks, that time is already past.
    */
   private Instant shallowUntil(BlockAttributes block) {
     var depth = L1Depth.of(block.op().orElseThrow().deposits(), block.timestamp());
@@ -245,7 +251,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
         .ifPresent(table);
   }
 
-  // Restarts
+  // The following methods handle shutdown, restart and takeover by another sequencer process.
 
   @Override
   public boolean isMadeByAnother(HeadChosen choice) {
@@ -281,7 +287,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
         && !(state instanceof BuildingLocked(Inherited _))
         && !chain.lacksCandidateOn(head())) {
       recovery = new OpRecoveryState.Complete(0);
-      // Restart the getPayload timeout, so that recovery does not use up the build time.
+      // Restart the timeout of op-node's waiting getPayload, so that the time spent replaying Kafka
+      // does not count against building the block.
       request = request.map(open -> new Request(open.call(), now));
     }
   }
@@ -305,8 +312,9 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Returns the required update of the restart note, if any. Even a released vote keeps the note
-   * open until the next block, in which the candidate's signed {@code begin} would still be valid.
+   * Returns the update, if any, to the file that tells a restarted process whether a vote may be
+   * pending. Even a vote that the publisher has released counts until the next block, because the
+   * mailbox call that was signed for it is still valid in that block.
    */
   @Override
   public Optional<WriteNote> noteToWrite(SequencerState state) {
@@ -334,7 +342,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     return planner.waiting();
   }
 
-  // The next block
+  // The following methods plan and build the next block.
 
   @Override
   public void advance(SequencerState state, Instant now) {
@@ -441,7 +449,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
         .flatMap(alarms -> alarms);
   }
 
-  // Methods for the state machine
+  // The following methods are called by the sequencer's state machine.
 
   @Override
   public NextBlock next() {
@@ -502,7 +510,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   public void votedWith(CandidateBlock candidate) {
     chain.votedWith(candidate.block());
     planner.votedWith(candidate);
-    // Until this process has joined, candidate blocks belong to other processes' votes.
+    // A candidate block that is replayed at startup is another process's vote, so it does not
+    // count.
     hasVotedOnHead = isJoined();
   }
 

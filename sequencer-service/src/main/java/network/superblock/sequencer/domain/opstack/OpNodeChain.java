@@ -40,9 +40,9 @@ final class OpNodeChain {
   private sealed interface Phase {
 
     /**
-     * No slot has listed the rollup yet. Invariant: this process has read, fetched and sent no
-     * block, and verdicts concern blocks of earlier processes. {@link #join} ends this phase
-     * permanently.
+     * The publisher has not yet listed the rollup as a member in any slot. Invariant: this process
+     * has read, fetched and sent no block, and verdicts concern blocks of earlier processes. {@link
+     * #join} ends this phase permanently.
      */
     record Unjoined() implements Phase {}
 
@@ -60,13 +60,16 @@ final class OpNodeChain {
 
   private sealed interface StoreRewind {
 
-    /** No verdict has revoked an accepted block since joining or since the last anchor block. */
+    /**
+     * The block store has revoked no accepted block since this process began sending, or since the
+     * rollup's start block last changed.
+     */
     record None() implements StoreRewind {}
 
     /**
-     * A verdict has revoked sent blocks. It may predate their sending, so the block store may still
-     * accept all blocks up to {@code last}. Invariant: after each completed op-node rewind, {@code
-     * last} is at or below the common ancestor.
+     * The block store has rewound, so blocks up to {@code last} count as unsent again. It may have
+     * received them only after that rewind, and so may still accept them. Invariant: after each
+     * completed op-node reorg, {@code last} is at or below the common ancestor.
      */
     record Revoked(BlockRef last) implements StoreRewind {}
   }
@@ -93,7 +96,10 @@ final class OpNodeChain {
   private Phase phase = new Phase.Unjoined();
   private StoreRewind storeRewind = new StoreRewind.None();
 
-  /** The rewind count of the last verdict that dropped blocks. The slot log may lag behind it. */
+  /**
+   * How often the block store has rewound this chain, according to its verdicts. A head that the
+   * publisher reports with a lower count is stale.
+   */
   private long storeRewinds;
 
   private BlockNumber highestSent = new BlockNumber(0);
@@ -102,8 +108,8 @@ final class OpNodeChain {
   private final SequencedSet<BlockRef> abandoned = new LinkedHashSet<>();
 
   /**
-   * The last block that restored xTs and still lacks storage proofs, with its build command. No
-   * further such block is built until it has been read back from the client.
+   * The last block that re-executed lost xTs, with its build command, while it lacks storage
+   * proofs. No more xTs are restored until the block is read back from the execution client.
    */
   private Map<BlockRef, Repeat> unread = Map.of();
 
@@ -136,7 +142,7 @@ final class OpNodeChain {
     return !(phase instanceof Phase.Unjoined);
   }
 
-  /** Returns whether all blocks up to the head are read. */
+  /** Returns whether all blocks up to op-node's head have been processed. */
   boolean isRead() {
     return followed.isAtHead();
   }
@@ -194,10 +200,11 @@ final class OpNodeChain {
   }
 
   /**
-   * Handles the accepted head that a slot names. If it is above all sent blocks, it may be a new
-   * anchor from which to continue.
+   * Handles the rollup's last accepted block, as the publisher reports it when a slot starts. A
+   * block above all sent blocks may be a newly registered start block, and is checked against the
+   * execution client's chain.
    *
-   * @param rewinds the block store's rewind count according to the slot's opening record
+   * @param rewinds how many of the block store's rewinds the publisher's report reflects
    */
   void reconcile(BlockRef accepted, long rewinds, BlockRef head) {
     if (rewinds >= storeRewinds) {
@@ -208,7 +215,8 @@ final class OpNodeChain {
             ? new Phase.CheckingAnchor(accepted)
             : new Phase.Following();
     refuseAnchorAbove(head);
-    // Resend the rewind reports, or the block store rejects new blocks at occupied heights.
+    // The block store may have missed our reports of reorgs. Resend them, or it keeps rejecting new
+    // blocks at heights where it still has the old ones.
     if (outbox.rejection().isPresent()) {
       reports.forEach(topics);
       reportIfDropped(accepted);
@@ -225,9 +233,9 @@ final class OpNodeChain {
   }
 
   /**
-   * Reports a rewind if the block store has accepted a block that op-node has reorged out. The
-   * store ignores a report whose block it has already dropped, so it may still be on another branch
-   * or keep the lower reported blocks.
+   * Tells the block store to rewind if its accepted head is a block that op-node has reorged out.
+   * An earlier report may have had no effect, because the store ignores a report that names a block
+   * it has already dropped.
    */
   private void reportIfDropped(BlockRef accepted) {
     if (followed.isTipInChain()
@@ -249,7 +257,10 @@ final class OpNodeChain {
     phase = new Phase.Following();
   }
 
-  /** Continues after the new anchor block if the client has the same block at that height. */
+  /**
+   * Resumes sending after the rollup's newly registered start block, if the execution client has
+   * the same block at that height. Otherwise raises an alert.
+   */
   private void checkAnchor(BlockRef anchor, BlockRef own) {
     if (!anchor.equals(own)) {
       refuseAnchor(anchor, "the rollup has another block of that height");
@@ -372,8 +383,8 @@ final class OpNodeChain {
   }
 
   /**
-   * Completes any rewind in progress, with the tip as the common ancestor. Notifies the block store
-   * if sent blocks were dropped.
+   * Finishes handling a reorg, if any, once the common ancestor is found. Notifies the block store
+   * if blocks that were sent to it were reorged out.
    */
   private void endRewind() {
     if (abandoned.isEmpty()) {
@@ -381,7 +392,8 @@ final class OpNodeChain {
     }
     var common = followed.tip();
     alerts.accept(new SequencerAlert.BlocksReplaced(abandoned.getFirst(), common));
-    // Prefer the last sent block: the block store ignores a report of a block it already dropped.
+    // Name the last sent block as the reorged-out head if possible. The block store may have
+    // dropped higher blocks already, and would ignore a report that names one.
     var last = isAbove(outbox.sent(), common) ? outbox.sent() : furthestSent();
     if (isAbove(last, common)) {
       var report = new RewindReport(rules.chain(), common, last.hash());

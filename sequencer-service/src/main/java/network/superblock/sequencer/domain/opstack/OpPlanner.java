@@ -43,7 +43,8 @@ final class OpPlanner {
     if (chain.isJoined()) {
       joinedAt = joinedAt.or(() -> Optional.of(now));
     }
-    // By now, verdicts on an earlier process's rewinds have arrived or are too late to help.
+    // A new process relies on the publisher to learn which xTs were reorged out before it started.
+    // Stop that after max-restore: any later report would be too late to help.
     if (!isRestoring() && isMaxRestoreOver(joinedAt, now)) {
       chain.owed().stopTrustingPublisher();
     }
@@ -74,8 +75,8 @@ final class OpPlanner {
   }
 
   /**
-   * Starts protecting the bundle of a withdrawn vote, if this process has its candidate block. That
-   * block ends with the bundle in doubt; its earlier xTs have committed.
+   * Starts keeping a bundle in doubt executable, if this process has the block that it voted with.
+   * That block ends with the bundle; its earlier xTs have committed.
    */
   private Optional<InDoubtBundle> doubtAbout(Withdrawn vote) {
     return lastVote
@@ -155,7 +156,8 @@ final class OpPlanner {
           .<BlockPlan.Fallback>map(BlockPlan.Candidate::new)
           .orElseGet(() -> new BlockPlan.Empty(job));
     }
-    // Unless a vote is pending, a leg included from the mempool harms only its own xT.
+    // The execution client's own block may contain a leg that reached the mempool. That is
+    // acceptable unless a vote is pending, because it harms only that leg's xT.
     return !(state instanceof BuildingLocked(Withdrawn _)) && isClientsBlockFreeOf(Set.of(), call)
         ? new BlockPlan.ClientsOwn()
         : new BlockPlan.Empty(job);

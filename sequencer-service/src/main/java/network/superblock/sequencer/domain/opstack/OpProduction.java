@@ -31,7 +31,10 @@ final class OpProduction {
   /** How long getPayload waits for the mempool section. */
   static final Duration POOL_TIMEOUT = Duration.ofMillis(500);
 
-  /** The getPayload timeout if the block restores xTs or its parent had no mempool section. */
+  /**
+   * How long getPayload waits for a block that restores lost xTs, or whose parent had no mempool
+   * transactions.
+   */
   private static final Duration LONG_TIMEOUT = Duration.ofSeconds(2);
 
   private final SequencerRules rules;
@@ -41,7 +44,10 @@ final class OpProduction {
   private BlockPlan.Fallback fallback = new BlockPlan.ClientsOwn();
   private Instant plannedAt = Instant.MIN;
 
-  /** Legs excluded from the mempool section. Fixed per plan, so that builds are not restarted. */
+  /**
+   * Transactions of undecided legs, which the block must not take from the mempool. The set changes
+   * only with the block's plan, so that a running build is not restarted.
+   */
   private SortedSet<Bytes> withheld = new TreeSet<>();
 
   private Optional<L2Block> built = Optional.empty();
@@ -50,7 +56,9 @@ final class OpProduction {
   /** The client's last response to building the deposits-only fallback block. */
   private Optional<CommandResponse> deposits = Optional.empty();
 
-  /** The number of the last block whose parent had no mempool section. */
+  /**
+   * The latest block that accepts no new xTs, because its parent had to omit mempool transactions.
+   */
   private BlockNumber reservedForMempool = new BlockNumber(0);
 
   OpProduction(SequencerRules rules, OwedXts owed) {
@@ -63,7 +71,9 @@ final class OpProduction {
     follow(new BlockPlan.ClientsOwn(), new BlockPlan.ClientsOwn(), withheld, plannedAt);
   }
 
-  /** Sets the plan and its fallback, and restarts building if they changed. */
+  /**
+   * Sets which block to build next, and which to use if that fails. A change restarts the build.
+   */
   void follow(BlockPlan wanted, BlockPlan.Fallback otherwise, SortedSet<Bytes> legs, Instant now) {
     var safe = wanted instanceof BlockPlan.Fallback itself ? itself : otherwise;
     if (!safe.equals(fallback)) {
@@ -83,7 +93,10 @@ final class OpProduction {
     }
   }
 
-  /** Returns whether this block excludes xTs, so that the mempool is not skipped twice in a row. */
+  /**
+   * Returns whether this block accepts no new xTs because its parent had to omit mempool
+   * transactions. This keeps xTs from starving the mempool.
+   */
   boolean isReservedForMempool(BlockNumber block) {
     return block.equals(reservedForMempool);
   }
@@ -118,7 +131,10 @@ final class OpProduction {
     return new Build(block.attributes(), block.draft(), new Pool.Mempool(withheld, isLastChance()));
   }
 
-  /** Returns whether the fallback would be the second block in a row without the mempool. */
+  /**
+   * Returns whether falling back to a deposits-only block would make two blocks in a row without
+   * mempool transactions.
+   */
   private boolean isLastChance() {
     return fallback instanceof BlockPlan.Empty(var attributes)
         && isReservedForMempool(attributes.number());
@@ -152,7 +168,8 @@ final class OpProduction {
         owed.fail(a);
         return true;
       }
-      // Retry the command, because the next height may be too late to restore a leg.
+      // Retry a failed build that restores lost xTs, because the next block may be too late for one
+      // of their legs.
       case BlockPlan.Restore _, BlockPlan.Unknown _, BlockPlan.Fallback _ -> {}
     }
     return built.isPresent();
@@ -160,7 +177,8 @@ final class OpProduction {
 
   /**
    * Returns the response to a getPayload received at {@code requestedAt}; empty if it must wait.
-   * op-node gets an error only if the client cannot even build a deposits-only block.
+   * This method returns an error only if the execution client cannot even build a deposits-only
+   * block. op-node can also get errors from {@code OpNodeSequencer}, e.g. on timeout or shutdown.
    */
   Optional<PayloadResponse> response(Instant requestedAt, Instant now) {
     var isLate = !now.isBefore(deadline(requestedAt));

@@ -6,27 +6,31 @@ import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
  * Tracks whether this process knows which committed xTs the next block must include. See
  * docs/spec/op-stack.md, "Restarts".
  *
- * <p>{@code ownBlocks} counts the consecutive latest blocks that this sequencer has produced since
- * it read another process's claim. A closed restart note accounts for the initial count.
+ * <p>{@code ownBlocks} counts the latest blocks that this sequencer has produced in a row since
+ * another process last claimed the sequencer role. It starts high enough to vote if the restart
+ * note shows that no vote was pending.
  */
 sealed interface OpRecoveryState {
 
   /**
-   * Consecutive own blocks required before voting or closing the restart note. One is too few: the
-   * previous leader may have produced an identical block as it lost leadership, and count it as its
-   * own too.
+   * How many blocks in a row this sequencer must produce to be sure that no other has voted on the
+   * head. One is too few: op-conductor's previous leader may have produced an identical block as it
+   * lost leadership, and count it as its own too.
    */
   int OWN_BLOCKS_NEEDED = 2;
 
   /** op-node has not called yet. The restart note is evaluated at its first fork choice. */
   record NoForkChoice(long ownBlocks) implements OpRecoveryState {}
 
-  /** Another process may have voted. The restart note is open, and op-node gets no block. */
+  /**
+   * Another sequencer process may have voted, so op-node gets no block until this process has
+   * learned from Kafka which xTs it must include.
+   */
   record Missing() implements OpRecoveryState {}
 
   /**
-   * The outstanding xTs are known from the restart note or the slot log, and no other process has
-   * produced a block since.
+   * This process knows which committed xTs it must include, from its disk or from Kafka, and no
+   * other process has produced a block since.
    */
   record Complete(long ownBlocks) implements OpRecoveryState {}
 
@@ -36,7 +40,7 @@ sealed interface OpRecoveryState {
     OWN,
     /** This process is tracking the chain, and sees directly which xTs a rewind removes. */
     FOLLOWED,
-    /** Another process may have voted on the new head. */
+    /** The new head may come from another sequencer process, which may have voted on top of it. */
     FOREIGN
   }
 
@@ -59,7 +63,10 @@ sealed interface OpRecoveryState {
     };
   }
 
-  /** Resets the count of own blocks, since the claiming process may produce the next block. */
+  /**
+   * Handles another process's claim to the sequencer role. That process may produce the next block,
+   * so the count of blocks that we produced in a row restarts at zero.
+   */
   default OpRecoveryState afterClaimOfAnother() {
     return switch (this) {
       case NoForkChoice _ -> new NoForkChoice(0);

@@ -33,7 +33,7 @@ final class OwedXts {
   /** Size limit for merging the mempool sections of reorged-out blocks into one new block. */
   private static final long MERGED_BYTES = 128 << 10;
 
-  /** How many upcoming source blocks are prefetched from the block store if missing. */
+  /** How many of the blocks that await re-execution are prefetched from the block store. */
   private static final int LOOKAHEAD = 64;
 
   /**
@@ -51,13 +51,19 @@ final class OwedXts {
   /** The reorged-out blocks, oldest first. */
   private final Deque<Source> dropped = new ArrayDeque<>();
 
-  /** xTs whose re-execution differed. The block that would restore them declares them broken. */
+  /**
+   * Lost xTs that gave a different result when re-executed. The block that should have restored
+   * them reports them as broken instead.
+   */
   private final SequencedMap<XtId, BrokenXt> failed = new LinkedHashMap<>();
 
   /** Whether restoring timed out, so that the next block declares all remaining xTs broken. */
   private boolean hasExpired;
 
-  /** Whether to trust the publisher about lost xTs, as a newly started process must. */
+  /**
+   * Whether to believe the publisher's reports that the chain lacks a committed xT. A new process
+   * must, because it did not see earlier reorgs.
+   */
   private boolean trustsPublisher = true;
 
   OwedXts(
@@ -76,14 +82,18 @@ final class OwedXts {
     }
   }
 
-  /** Lists the blocks to restore from, in order. The last always contains an xT. */
+  /**
+   * Lists, in order, the blocks to re-execute so that the chain gets the committed xTs that it
+   * lacks. The last block always contains an xT.
+   */
   List<Source> all() {
     var known = new HashSet<XtId>();
     dropped.forEach(source -> known.addAll(source.xts()));
     var later = new ArrayList<Source>();
     for (var bundle : outstanding.bundles()) {
       if (bundle.xts().stream().anyMatch(chain::hasEnded)) {
-        // The chain is past this bundle, so earlier bundles can no longer be included in order.
+        // A block already includes an xT of this bundle or declares it broken. Skip all earlier
+        // bundles, because they can no longer be included in commit order.
         later.clear();
       } else if (bundle.xts().stream().noneMatch(known::contains) && isTrusted(bundle)) {
         add(later, new Source(bundle.candidate(), bundle.xts()));
@@ -98,8 +108,9 @@ final class OwedXts {
   }
 
   /**
-   * Stops trusting the publisher about lost xTs. From now on, only losses that this process has
-   * observed itself can exclude mempool transactions from a block.
+   * Stops believing the publisher's reports that the chain lacks a committed xT. Restoring an xT
+   * keeps mempool transactions out of blocks, so from now on this process does it only for losses
+   * that it has observed itself.
    */
   void stopTrustingPublisher() {
     trustsPublisher = false;
@@ -111,8 +122,8 @@ final class OwedXts {
   }
 
   /**
-   * Appends a source block, or merges it with the previous source if it contains that source's xTs
-   * too. A candidate block includes the bundles that committed earlier on the same parent.
+   * Appends a block to the list of blocks whose xTs must be re-executed. It absorbs the previous
+   * entry if it contains that entry's xTs too, as when two bundles committed on the same parent.
    */
   private void add(List<Source> sources, Source source) {
     var held = blocks.apply(source.block()).map(L2Block::includedXts).orElse(List.of());
@@ -125,8 +136,8 @@ final class OwedXts {
   }
 
   /**
-   * Returns whether a rewind dropped the source's block. We never reuse a dropped block unchanged,
-   * because its L1 origin may have been reorged out.
+   * Returns whether the block in which these xTs first ran was reorged out. Such a block is never
+   * reused unchanged, because its L1 origin may have been reorged out too.
    */
   boolean isDropped(Source source) {
     return dropped.contains(source) || outstanding.wasDropped(source.block());
@@ -142,8 +153,9 @@ final class OwedXts {
   }
 
   /**
-   * Returns the command that restores the first source block's xTs. Empty if that block is not
-   * cached, or if the chain has not reached its height, on which a leg may depend.
+   * Returns the command that re-executes the oldest committed xTs that the chain lacks. Empty if
+   * their original block is not cached, or if the chain has not reached its height, since a leg may
+   * depend on the block number.
    */
   Optional<Repeat> repeat(BlockAttributes attributes) {
     var sources = all();
@@ -163,8 +175,9 @@ final class OwedXts {
   }
 
   /**
-   * Returns the leading blocks without xTs, up to height {@code upTo}, that fit into one new block.
-   * Blocks whose heights have passed are merged, so that the mempool is not excluded for long.
+   * Returns the next reorged-out blocks without xTs, up to height {@code upTo}, whose transactions
+   * fit into one new block. Merging them shortens the replay, during which new mempool transactions
+   * must wait.
    */
   private List<L2Block> withoutXts(List<Source> sources, BlockNumber upTo) {
     var merged = new ArrayList<L2Block>();
@@ -203,7 +216,8 @@ final class OwedXts {
   }
 
   /**
-   * Processes the chain's next block, and returns it with the xTs that it declares broken.
+   * Updates the xTs that await restoring for a new canonical block. Returns the block, annotated
+   * with the xTs that are given up as broken.
    *
    * @param repeat the command that built the block, if it restores xTs
    */
@@ -243,8 +257,8 @@ final class OwedXts {
   }
 
   /**
-   * Removes the dropped blocks and xTs that a block not built by us includes or skips. op-node may
-   * reinstate a dropped block by itself, or derive another block with its xTs.
+   * Stops restoring the lost blocks and xTs that a block not built by us includes or skips. op-node
+   * may reinstate a reorged-out block by itself, or derive another block with its xTs.
    */
   private void applyForeignBlock(L2Block block, Set<XtId> held) {
     while (dropped.stream()
@@ -257,7 +271,8 @@ final class OwedXts {
         dropped.addFirst(new Source(source.block(), rest));
       }
     }
-    // Skip unavailable blocks without xTs, so that no leg waits for them.
+    // Do not replay reorged-out blocks that have no xTs and are not cached: waiting for them would
+    // delay the restoring of later xTs.
     dropped.removeIf(it ->
         it.xts().isEmpty()
             && it.block().number().compareTo(block.number()) <= 0

@@ -56,7 +56,10 @@ final class PayloadHold {
     lastSeen = now;
   }
 
-  /** Releases getPayload once the publisher responds. Each long hold doubles the voting pause. */
+  /**
+   * Stops delaying op-node's getPayload once the publisher has responded to the vote. After a long
+   * delay, voting pauses, each time for twice as long up to a limit.
+   */
   void end(Instant now) {
     if (isLong(now)) {
       wasBlockHeldLong = true;
@@ -66,7 +69,10 @@ final class PayloadHold {
     since = Optional.empty();
   }
 
-  /** Resets the voting pause to its minimum if the new block had a vote but no long delay. */
+  /**
+   * Resets the backoff that pauses voting after slow decisions, if the sequencer voted for the new
+   * block and the publisher did not delay it for long.
+   */
   void blockMade(boolean hadVote) {
     if (hadVote && since.isEmpty() && !wasBlockHeldLong) {
       nextPause = FIRST_PAUSE;
@@ -84,8 +90,9 @@ final class PayloadHold {
   }
 
   /**
-   * Returns whether the undecided vote counts as in doubt. This starts shortly before getPayload is
-   * released, so that the first block that protects the bundle is ready in time.
+   * Returns whether the undecided vote counts as in doubt. This starts shortly before getPayload
+   * stops waiting for the decision, to leave time to build a block without transactions that
+   * conflict with the bundle.
    */
   boolean isInDoubt(Instant now) {
     return endsAt()

@@ -12,9 +12,10 @@ import network.superblock.protocol.message.RewindReport;
 final class PendingReports {
 
   /**
-   * A rewind report that may not have reached the block store.
+   * A report of a reorg that may not have reached the block store.
    *
-   * @param earlier blocks whose acceptance may predate the report, and so does not acknowledge it
+   * @param earlier the reorged-out blocks. The store may have accepted them before the report, so
+   *     their acceptance does not show that it arrived
    */
   private record Pending(RewindReport report, Set<BlockRef> earlier) {}
 
@@ -25,7 +26,10 @@ final class PendingReports {
     reports.add(new Pending(report, new HashSet<>(dropped)));
   }
 
-  /** Handles a {@code Rewound} verdict. Verdicts are ordered, so later ones postdate the report. */
+  /**
+   * Records that the block store has applied a reported reorg. Verdicts arrive in order, so all
+   * further verdicts were issued after that reorg.
+   */
   void rewound(BlockRef head) {
     reports.stream()
         .filter(it -> it.report().common().equals(head) && !it.earlier().isEmpty())
@@ -33,7 +37,10 @@ final class PendingReports {
         .ifPresent(it -> it.earlier().clear());
   }
 
-  /** Removes the rewind reports that this block's acceptance acknowledges or makes obsolete. */
+  /**
+   * Stops resending reports of reorgs below this block, which the block store has accepted, unless
+   * the acceptance may be older than a report.
+   */
   void accept(BlockRef block) {
     if (reports.stream().noneMatch(it -> it.earlier().contains(block))) {
       reports.removeIf(it -> it.report().common().number().compareTo(block.number()) < 0);
@@ -41,8 +48,8 @@ final class PendingReports {
   }
 
   /**
-   * Returns whether a report names this block as the dropped tip. A block store that has the block
-   * will apply that report.
+   * Returns whether an unacknowledged reorg report names this block as the old head. A block store
+   * that has the block will apply that report.
    */
   boolean endWith(BlockRef block) {
     return reports.stream().anyMatch(it -> it.report().dropped().equals(block.hash()));
@@ -52,7 +59,7 @@ final class PendingReports {
     reports.clear();
   }
 
-  /** Visits the reports, oldest first. */
+  /** Visits the reorg reports that the block store has not acknowledged, oldest first. */
   void forEach(Consumer<? super RewindReport> action) {
     reports.forEach(it -> action.accept(it.report()));
   }

@@ -27,7 +27,7 @@ final class BlockRestorer {
   /** The client is being asked whether its chain holds this block. */
   private Optional<BlockRef> unchecked = Optional.empty();
 
-  /** The client must adopt these blocks. The newest comes first. */
+  /** The blocks that the execution client must still import, newest first. */
   private final Deque<BlockRef> path = new ArrayDeque<>();
 
   private Instant nextRequestAt = Instant.MIN;
@@ -58,7 +58,10 @@ final class BlockRestorer {
     path.clear();
   }
 
-  /** Returns the client's next command; empty while a block is missing. */
+  /**
+   * Returns the execution client's next command for checking or importing a lost block. Empty if
+   * there is nothing to do, or the block must be fetched first.
+   */
   Optional<ClientCommand> command() {
     return unchecked
         .<ClientCommand>map(block -> new ReadBlock(block.number()))
@@ -85,7 +88,7 @@ final class BlockRestorer {
     nextRequestAt = Instant.MIN;
   }
 
-  /** Returns whether this block is the final target of the restoration. */
+  /** Returns whether this block will be the client's head once all missing blocks are imported. */
   boolean leadsTo(BlockRef block) {
     return block.equals(path.peekFirst());
   }
@@ -94,7 +97,7 @@ final class BlockRestorer {
     return block.equals(path.peekLast());
   }
 
-  /** Adds the block's parent to the path, because the client lacks it. */
+  /** Queues the block's parent to be imported first, because the execution client lacks it too. */
   void parentMissing(L2Block block) {
     if (!isAdopting(block.ref())) {
       return;

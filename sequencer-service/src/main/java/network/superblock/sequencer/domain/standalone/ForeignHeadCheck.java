@@ -70,10 +70,12 @@ final class ForeignHeadCheck {
   }
 
   /**
-   * Returns the block once it is proven to be ours. Until then, requests it or raises an alert.
+   * Returns the unknown head that the publisher reported, once it is proven to be this rollup's
+   * block. Until then, requests it from the block store or raises an alert.
    *
    * @param floor the highest block that may have been sent
-   * @param rewinds the current rewind count; a block with a lower count may be on an abandoned fork
+   * @param rewinds how often the rollup has replaced sent blocks; a block signed with a lower count
+   *     may be on an abandoned fork
    */
   Optional<BlockRef> proven(KnownBlocks known, BlockNumber floor, long rewinds, Instant now) {
     if (named.isEmpty()) {

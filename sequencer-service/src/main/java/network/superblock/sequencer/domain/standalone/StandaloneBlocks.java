@@ -57,15 +57,16 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 public final class StandaloneBlocks implements RollupBlocks {
 
   /**
-   * Limits how many blocks of an earlier process may be replaced. If the {@link RecentHeads} are
-   * lost, only the untrusted brokers show that those blocks were never sent.
+   * The most blocks of an earlier sequencer process that may be reorged out as never sent. If the
+   * {@link RecentHeads} file is lost, only the untrusted Kafka brokers vouch for that.
    */
   private static final int MAX_INHERITED_REPLACED = 256;
 
   private enum Phase {
     /**
-     * No slot has listed the rollup yet. Invariant: this process has sent and restored no block,
-     * and verdicts concern blocks of earlier processes. {@link #join} ends this phase permanently.
+     * The publisher has not yet listed the rollup as a member in any slot. Invariant: this process
+     * has sent and restored no block, and verdicts concern blocks of earlier processes. {@link
+     * #join} ends this phase permanently.
      */
     UNJOINED,
 
@@ -76,10 +77,10 @@ public final class StandaloneBlocks implements RollupBlocks {
     JOINED,
 
     /**
-     * The outbox continues from a head that is not ours, so no block can be sent. Invariant: {@code
-     * foreign} is checking a block, so the rollup refuses xTs and adopts no candidate block. The
-     * phase ends once a head that the publisher reports is found in the client's chain or proven to
-     * be ours.
+     * The publisher reports an accepted head that is not known to be ours, so no block can be sent.
+     * Invariant: {@code foreign} is verifying a block, so the rollup refuses xTs and adopts no
+     * candidate block. The phase ends once a reported head is found in the execution client's chain
+     * or proven to be ours.
      */
     DIVERGED
   }
@@ -142,8 +143,8 @@ public final class StandaloneBlocks implements RollupBlocks {
   }
 
   /**
-   * Returns false: a late commit never joins the draft. The block is due and must not wait, so the
-   * voted candidate block replaces it.
+   * Returns false: a bundle that commits after its vote was withdrawn is never added to the draft.
+   * The next block is already due, so the rollup adopts the block that it voted with instead.
    */
   @Override
   public boolean acceptsLateCommit(Decided commit) {
@@ -210,8 +211,8 @@ public final class StandaloneBlocks implements RollupBlocks {
         .parentOfRejected(verdict.block())
         .ifPresent(parent -> {
           outbox.withhold(verdict);
-          // Do not restore rejected blocks to a client that lacks them: they may be
-          // invalid.
+          // Do not import blocks into the execution client that the block store has rejected: they
+          // may be invalid.
           if (!restoration.isIdle()) {
             restoration.verify(parent);
           }
@@ -248,8 +249,8 @@ public final class StandaloneBlocks implements RollupBlocks {
   }
 
   /**
-   * Stops restoring a chain that would replace a sent block. An attacker with a stolen, still valid
-   * key can sign a longer chain, and a slot's opening record can name its head.
+   * Stops importing a chain that would replace a block that the rollup has sent. An attacker with a
+   * stolen, still valid key can sign a longer fork, which the publisher may report as accepted.
    */
   private void refuseFork() {
     var history = outbox.history();
@@ -425,8 +426,8 @@ public final class StandaloneBlocks implements RollupBlocks {
   }
 
   /**
-   * Lowers the highest possibly sent height below {@code own} if the rollup sent a different block
-   * at that height. The client's chain then contains no later sent block either.
+   * Allows the execution client's blocks from {@code own} onwards to be replaced, if the rollup
+   * sent a different block at that height. None of them can have been sent then.
    */
   private void lowerFloorIfLost(BlockRef own) {
     var above = floor.value() - own.number().value();

@@ -33,7 +33,9 @@ public sealed interface BundleParticipation {
   /** The publisher has not confirmed a vote withdrawal, so the xT may still commit. */
   sealed interface PendingCancellation extends BundleParticipation {
 
-    /** Returns the withdrawal's number. */
+    /**
+     * Returns the sequence number up to which the sequencer has withdrawn its votes on the bundle.
+     */
     VoteNumber number();
   }
 
@@ -43,7 +45,10 @@ public sealed interface BundleParticipation {
   /** The sequencer has voted to commit and awaits the decision. */
   record Voted(BundleLegs legs, VoteNumber number) implements Taken {}
 
-  /** The vote was withdrawn for a due block, which awaits the response until {@code until}. */
+  /**
+   * The sequencer has withdrawn its vote because a block is due. That block waits for the
+   * publisher's response until {@code until}.
+   */
   record Withdrawn(BundleLegs legs, VoteNumber number, Instant until)
       implements Taken, PendingCancellation {}
 

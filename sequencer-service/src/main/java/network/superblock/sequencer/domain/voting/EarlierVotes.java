@@ -34,8 +34,9 @@ public final class EarlierVotes {
   }
 
   /**
-   * Returns the undecided instance of {@code slot}, the latest slot, with a withdrawal number that
-   * covers all earlier votes in it. Instances of earlier slots are always decided.
+   * Returns the undecided bundle on which an earlier process may have voted, with a vote number
+   * high enough to withdraw all such votes. Bundles from before {@code slot}, the latest slot, are
+   * always decided.
    */
   public Optional<Inherited> running(Slot slot) {
     return started.entrySet().stream()

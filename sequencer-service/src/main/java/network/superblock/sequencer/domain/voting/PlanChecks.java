@@ -35,7 +35,8 @@ final class PlanChecks {
     var headers = new HashSet<MailboxHeader>();
     for (var message : plan) {
       var header = message.header();
-      // Only a message between two of the xT's rollups has a sender that can vote against it.
+      // Each message must go from one of the xT's rollups to another. Otherwise the publisher could
+      // forge it, and no sending rollup would notice and vote to abort.
       if (header.source().equals(header.destination())
           || !chains.contains(header.source())
           || !chains.contains(header.destination())) {

@@ -32,8 +32,9 @@ final class StalePlans {
   }
 
   /**
-   * Returns whether a refusal is independent of state, and so cannot be due to a stale plan. A leg
-   * over its gas limits is rejected before any leg runs, so the refusal concerns that leg.
+   * Returns whether the reason for an abort vote holds on any chain state, so that planning on
+   * outdated state cannot excuse the xT. Gas limits are checked before any leg runs, so if a leg's
+   * limits are too high, an over-budget vote concerns that leg.
    */
   private static boolean holdsOnAnyState(VoteRefusal why, BundleLegs legs) {
     return why.cause() == Cause.BAD_BINDING

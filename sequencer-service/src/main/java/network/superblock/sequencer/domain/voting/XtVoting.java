@@ -35,7 +35,10 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 /** Sends a sequencer's votes and vote withdrawals for one bundle. */
 public final class XtVoting {
 
-  /** The abort reason for a griefer. It contains no details of the victim's failure. */
+  /**
+   * The abort reason for an xT that deviated from its plan and is blamed for a later xT's failure.
+   * It reveals no details of that failure.
+   */
   private static final VoteRefusal BLAMED =
       new VoteRefusal(
           VoteRefusal.Cause.EXECUTION_FAILED,
@@ -86,7 +89,8 @@ public final class XtVoting {
   }
 
   /**
-   * Finds the first xT before the failed one whose logs differ from the plan, unless it is stale.
+   * Finds an earlier xT to blame for a failed one: the first whose logs differ from the plan.
+   * Blames none if the bundle was planned on a different chain state.
    */
   private Optional<XtId> grieferBefore(
       int failed, BundleLegs legs, Build trial, List<LogsDigest> logs) {
@@ -102,9 +106,9 @@ public final class XtVoting {
   }
 
   /**
-   * Votes to abort a bundle whose trial build timed out. If the build had most of the voting time,
-   * the vote blames a leg that ran alone, or the leg with the most gas if it could use up that
-   * time.
+   * Votes to abort a bundle whose trial build timed out. If the build started early enough, the
+   * vote blames the leg with the highest gas limit, provided that it was the only leg or has enough
+   * gas to explain the timeout.
    */
   public Refused timedOut(Unvoted participation, Build trial, Instant begunAt, VotingTime time) {
     var heaviest =
@@ -159,7 +163,7 @@ public final class XtVoting {
         new Ballot.Abort(refusal, blamed));
   }
 
-  /** Votes against the bundle, after a vote or withdrawal with the number {@code last}. */
+  /** Votes to abort the bundle. {@code last} numbers the previous vote or withdrawal on it. */
   public Refused refuse(InstanceId instance, XtId xt, VoteNumber last, Ballot.Abort ballot) {
     topics.accept(new Vote(instance, xt, chain, last.next(), ballot));
     return new Refused(instance, xt);

@@ -22,7 +22,7 @@ public final class EngineCall {
     FORK_CHOICE("engine_forkchoiceUpdated"),
     GET_PAYLOAD("engine_getPayload"),
     NEW_PAYLOAD("engine_newPayload"),
-    /** Any other method, a batch, or no JSON at all. */
+    /** A request that needs no special handling: another method, a batch, or invalid JSON. */
     OTHER("other");
 
     private final String label;

@@ -33,7 +33,10 @@ public final class EngineForwarder implements AutoCloseable {
   private static final MediaType JSON = MediaType.get(EngineResponse.JSON);
   public static final int BAD_GATEWAY = 502;
 
-  /** Twice op-node's timeout. A fork choice on a dead connection blocks all others this long. */
+  /**
+   * The timeout of a forwarded Engine API call, twice op-node's own. Fork choice calls run one at a
+   * time, so one on a dead connection blocks the others this long.
+   */
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final HttpUrl engine;

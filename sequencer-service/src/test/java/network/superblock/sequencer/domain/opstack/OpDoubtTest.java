@@ -17,7 +17,7 @@ import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerInput;
 import org.junit.jupiter.api.Test;
 
-/** An OP rollup with a max-block-delay goes on while its vote on the xT "a" has no answer. */
+/** An OP rollup with a max-block-delay goes on while its vote on the xT "a" has no response. */
 class OpDoubtTest {
 
   private final TestOpNode node = TestOpNode.withLimit();

@@ -12,7 +12,7 @@ import network.superblock.protocol.message.RewindReport;
 import network.superblock.sequencer.domain.TestRollup;
 import org.junit.jupiter.api.Test;
 
-/** op-node rewinds more than once before the block store has answered. */
+/** op-node rewinds more than once before the block store has responded. */
 class PendingReportsTest {
 
   private static final BlockRef OLD_4 = block(4, 0);

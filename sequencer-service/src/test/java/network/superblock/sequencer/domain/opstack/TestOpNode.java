@@ -114,7 +114,7 @@ final class TestOpNode {
     rollup.advance(left.isNegative() ? Duration.ZERO : left);
   }
 
-  /** Calls getPayload at op-node's usual time, and returns the answer if it comes at once. */
+  /** Calls getPayload at op-node's usual time, and returns the response if it comes at once. */
   Optional<PayloadResponse> ask() {
     waitUntilBefore(50);
     var clients = Optional.of(clientsBlock()).filter(_ -> rollup.needsClientsBlock());
@@ -126,7 +126,7 @@ final class TestOpNode {
     return Optional.ofNullable(rollup.payloads.get(request));
   }
 
-  /** Makes the answer the head, starts the next job, and returns the block's content. */
+  /** Makes the response the head, starts the next job, and returns the block's content. */
   String adopt() {
     var attributes = job.orElseThrow();
     var block =

@@ -44,7 +44,8 @@ public final class Leadership {
       case When(FollowerState s, LeaderRecordRead _) -> Step.to(new FollowerState(s.term(), now));
       case When(FollowerState s, HeartbeatRead e) when e.term().compareTo(s.term()) >= 0 ->
           Step.to(new FollowerState(s.term(), now));
-      // Keep following even if this is our own abandoned claim: its term will then time out.
+      // A follower stays a follower even if it reads its own earlier leadership claim, which it had
+      // given up on. That term then times out, and a new election follows.
       case When(FollowerState _, ClaimRead e) -> Step.to(new FollowerState(e.claim().term(), now));
       case When(FollowerState s, Ticked _)
           when hasElapsed(s.leaderSeenAt(), rules.leaderTimeout(), now) ->

@@ -79,7 +79,9 @@ public record LedgerState(
         new Superblocks.Valid());
   }
 
-  /** Returns the ledger in the form that a StartSlot carries. */
+  /**
+   * Returns the snapshot of the settlement state that the publisher writes at each slot's start.
+   */
   public Ledger toLedger() {
     var owed = new HashSet<InstanceId>();
     rollups.values().forEach(rollup -> owed.addAll(rollup.outstanding().keySet()));

@@ -26,7 +26,10 @@ public final class LedgerVerdicts {
 
   private LedgerVerdicts() {}
 
-  /** Applies an accepted block. Ignores a deactivated rollup with no outstanding xTs. */
+  /**
+   * Records an accepted block in the settlement state, unless its rollup is deactivated and has no
+   * committed xTs left to include.
+   */
   public static LedgerState accepted(LedgerState ledger, BlockVerdict.Accepted block) {
     var chain = block.chain();
     var rollup = ledger.rollups().get(chain);
@@ -36,7 +39,8 @@ public final class LedgerVerdicts {
       return ledger;
     }
     var next = ledger.with(chain, RollupLedgers.accepting(rollup, block, ledger.closed()));
-    // A settled block's verdict may still be new: a new leader replays the slot log first.
+    // Do not skip a verdict as a duplicate just because its block has settled. A new leader reads
+    // the settlement records first, and the verdicts only afterwards.
     var number = block.head().number();
     if (block.pairs().equals(PairChanges.NONE)
         || (!rollup.accepted().isEmpty() && number.compareTo(rollup.head().number()) <= 0)) {
@@ -44,7 +48,8 @@ public final class LedgerVerdicts {
     }
     var suspensions = ledger.suspensions().with(pairsOf(ledger, chain, block.pairs().disturbed()));
     for (var peer : peersOf(ledger, chain, block.pairs().reset())) {
-      // Ignore a repeated reset of zero roots, or it would suspend a pair that has just resumed.
+      // Ignore an admin's reset of mailbox roots that are already zero. Otherwise a repeated reset
+      // would suspend xTs again between two rollups that have just resumed them.
       if (suspensions.contains(chain, peer)
           || !block.xts().isEmpty()
           || !RollupLedgers.rootsTowards(rollup, peer).equals(PairRoots.NONE)) {
@@ -70,8 +75,9 @@ public final class LedgerVerdicts {
     var lost = verdict.lost();
     var listed =
         ledger.rollups().values().stream().mapToInt(each -> countXts(each.rewinds().lost())).sum();
-    // Over the limit, list only the last lost bundle. Bundles are restored in order, so it alone
-    // blocks the rollup's settlement until all are restored.
+    // If reorgs dropped too many xTs to track, record only the last dropped bundle. The rollup
+    // includes bundles again in order, so waiting for the last one still delays its settlement
+    // until all are back.
     if (!lost.isEmpty() && listed + countXts(lost) > MAX_LOST_XTS) {
       lost = lost.tailMap(lost.lastKey());
     }
@@ -102,13 +108,19 @@ public final class LedgerVerdicts {
         .with(ledger.suspensions().with(ChainPair.among(verdict.participants())));
   }
 
-  /** Prepares the ledger for the next slot: prunes broken xTs, and suspends or resumes pairs. */
+  /**
+   * Prepares the settlement state for the next slot: prunes xTs that can never complete, and
+   * updates the pairs of rollups between which xTs are suspended.
+   */
   public static LedgerState prepareNextSlot(LedgerState ledger, int maxMissedSeals) {
     var next = withoutEndlessRewinds(withoutBroken(ledger), maxMissedSeals);
     return next.with(next.suspensions().resumed(next.rollups(), next.unsettled().values()));
   }
 
-  /** Removes the broken xTs that no participant still has to include. */
+  /**
+   * Stops tracking committed xTs that one rollup will never execute, once no other rollup still has
+   * to include them.
+   */
   private static LedgerState withoutBroken(LedgerState ledger) {
     var unsettled = ledger.unsettled();
     for (var each : ledger.unsettled().entrySet()) {
@@ -129,8 +141,9 @@ public final class LedgerVerdicts {
   }
 
   /**
-   * Suspends an overdue rollup that keeps rewinding from the partners of its unsettled xTs.
-   * Otherwise it could block their settlement forever, even while restoring every xT.
+   * Suspends xTs between a rollup that keeps missing settlement because of reorgs and the rollups
+   * with which it shares unsettled xTs. Otherwise it could block their settlement forever, even if
+   * it includes every xT again.
    */
   private static LedgerState withoutEndlessRewinds(LedgerState ledger, int maxMissedSeals) {
     var pairs = new TreeSet<ChainPair>();

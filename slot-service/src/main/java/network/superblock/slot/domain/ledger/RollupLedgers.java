@@ -25,7 +25,10 @@ import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 /** Updates one rollup's part of the ledger. */
 public final class RollupLedgers {
 
-  /** The map key for accepted blocks whose xTs all belong to closed slots. */
+  /**
+   * A placeholder slot number for accepted blocks that may enter any future superblock, because all
+   * their xTs belong to slots that are already closed.
+   */
   private static final Slot CLOSED = new Slot(0);
 
   private RollupLedgers() {}
@@ -107,7 +110,8 @@ public final class RollupLedgers {
     lost.forEach((instance, bundle) -> outstanding.put(instance, bundle.block().hash()));
     var allLost = new TreeMap<>(r.rewinds().lost());
     allLost.putAll(lost);
-    // One block may restore xTs of several slots, so the rollup cannot settle an earlier slot.
+    // After a reorg, the rollup may settle no earlier than with the current slot, because one new
+    // block may include the dropped xTs of several slots.
     accepted.put(open, head);
     return new RollupLedger(
         r.anchor(),
@@ -132,7 +136,10 @@ public final class RollupLedgers {
         .towards(peer);
   }
 
-  /** Returns true if outstanding xTs or a later rewind keep the rollup from settling the slot. */
+  /**
+   * Returns true if the rollup cannot settle in this slot's superblock: it has yet to include xTs
+   * committed up to the slot, or it had a reorg in a later slot.
+   */
   public static boolean blocksSettlement(RollupLedger r, Slot slot) {
     return owes(r, slot) || r.rewinds().last().isAfter(slot);
   }
@@ -152,8 +159,8 @@ public final class RollupLedgers {
   }
 
   /**
-   * Increments the rollup's missed seals if it still cannot settle slot {@code last}, the
-   * previously sealed slot. Otherwise resets the count.
+   * Counts for how many consecutive slots the rollup has been late. Increments the count if the
+   * rollup still cannot settle the previous slot, {@code last}, and resets it otherwise.
    */
   static RollupLedger sealed(RollupLedger r, Slot last) {
     var missed = blocksSettlement(r, last) ? r.missedSeals() + 1 : 0;
@@ -170,9 +177,9 @@ public final class RollupLedgers {
   }
 
   /**
-   * Returns the newest block that may settle with the slot, with all its mailbox roots. Returns
-   * empty if a rewind or rollback left an unsigned head, such as the anchor block, because L1 would
-   * reject the whole superblock.
+   * Returns the rollup's newest block that may enter the slot's superblock, with all its mailbox
+   * roots. Returns empty if that block lacks the sequencer's signature, as can happen after a
+   * rewind or rollback, because L1 would reject the whole superblock.
    */
   static Optional<ChainHead> settlementPoint(RollupLedger r, Slot slot) {
     return r.accepted().headMap(slot.next()).values().stream()
@@ -181,11 +188,15 @@ public final class RollupLedgers {
         .map(point -> followedBy(r.settled(), point));
   }
 
-  /** Sets the rollup's settled head. A follower may not have seen that block's verdict. */
+  /**
+   * Records that a superblock has settled the rollup up to {@code head}. Also works on a follower
+   * replica, which may not have seen that block being accepted.
+   */
   static RollupLedger settling(RollupLedger r, ChainHead head, Slot slot) {
     var accepted = new TreeMap<>(r.accepted());
     accepted.values().removeIf(block -> block.number().compareTo(head.number()) <= 0);
-    // The settled head includes all xTs up to the slot, even restored xTs that settled before.
+    // Stop waiting for xTs committed up to this slot. The settled chain contains them all,
+    // including those that had settled before and were included again after a reorg.
     var owed = new TreeMap<>(r.outstanding());
     owed.keySet().removeIf(xt -> !xt.slot().isAfter(slot));
     return new RollupLedger(
@@ -198,7 +209,10 @@ public final class RollupLedgers {
         lostAmong(r, owed.keySet()));
   }
 
-  /** Lets the blocks that were accepted for a closed slot settle with any later slot. */
+  /**
+   * Keeps the rollup's accepted blocks that did not settle with the closed slot eligible for any
+   * later superblock.
+   */
   static RollupLedger closed(RollupLedger r, Slot slot) {
     var old = r.accepted().headMap(slot.next());
     if (old.isEmpty() || old.lastKey().equals(CLOSED)) {
@@ -211,7 +225,10 @@ public final class RollupLedgers {
     return with(r, accepted, r.outstanding());
   }
 
-  /** Marks the blocks after {@code valid} as unsettled, and drops the {@code forgotten} xTs. */
+  /**
+   * Applies a superblock rollback to one rollup: its blocks after {@code valid} must settle again,
+   * and it no longer has to include the bundles in {@code forgotten}.
+   */
   static RollupLedger rolledBack(
       RollupLedger r, ChainHead valid, Collection<InstanceId> forgotten) {
     var accepted = new TreeMap<>(r.accepted());

@@ -49,9 +49,9 @@ public final class SettlementCut {
   }
 
   /**
-   * Lists the rollup pairs treated as suspended for this superblock, because one member has not
-   * included their shared xTs in time. See docs/spec/publisher.md, "A rollup that stays away with
-   * outstanding xTs".
+   * Lists the rollup pairs whose mailbox roots need not match in this superblock, because one of
+   * the two has not included their shared xTs in time. See docs/spec/publisher.md, "A rollup that
+   * stays away with outstanding xTs".
    */
   private static SortedSet<ChainPair> pairsOfAbsent(
       LedgerState ledger, SortedMap<InstanceId, CommittedBundle> due, int maxMissedSeals) {
@@ -68,9 +68,9 @@ public final class SettlementCut {
   }
 
   /**
-   * Returns the rollups excluded from this superblock: those with a missing block and,
-   * transitively, all that share an unsettled xT with them. Exclusion does not spread across a
-   * suspended pair.
+   * Returns the rollups excluded from this superblock: those that have not delivered a required
+   * block and, transitively, all that share an unsettled xT with them. Two rollups between which
+   * xTs are suspended do not exclude each other.
    *
    * @param due the xTs to settle; this method removes those that cannot settle
    */
@@ -148,8 +148,9 @@ public final class SettlementCut {
   }
 
   /**
-   * Lists the suspended rollup pairs, plus those whose mailbox roots differ after a rewind or
-   * rollback. Either can undo one side's reset, which must not block settlement for other rollups.
+   * Lists the rollup pairs whose mailbox roots need not match in this superblock: those with
+   * suspended xTs, and those whose roots differ after a reorg or rollback. Such an event can undo
+   * an admin's mailbox reset on one rollup, which must not stop other rollups from settling.
    */
   private static SortedSet<ChainPair> suspended(
       LedgerState ledger, SortedMap<ChainId, ChainHead> moved) {

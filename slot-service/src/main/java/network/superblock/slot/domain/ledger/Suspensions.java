@@ -31,7 +31,8 @@ public record Suspensions(TreePMap<ChainPair, SortedSet<ChainId>> pairs) {
   }
 
   /**
-   * Suspends the rollup pairs. Discards earlier mailbox resets, as the roots have changed since.
+   * Suspends xTs between each given pair of rollups. To resume, both must reset their mailbox
+   * roots; earlier resets no longer count, because the roots have changed since.
    */
   Suspensions with(Collection<ChainPair> suspended) {
     var next = pairs;
@@ -46,7 +47,10 @@ public record Suspensions(TreePMap<ChainPair, SortedSet<ChainId>> pairs) {
     return with(suspended.stream().filter(pair -> !pairs.containsKey(pair)).toList());
   }
 
-  /** Records a mailbox reset, which suspends the pair until the peer resets its roots too. */
+  /**
+   * Records that a rollup has reset its mailbox roots for a peer. xTs between the two are suspended
+   * until the peer resets its roots too.
+   */
   Suspensions reset(ChainId chain, ChainId peer) {
     var pair = ChainPair.of(chain, peer);
     var reset = new TreeSet<>(pairs.getOrDefault(pair, Collections.emptySortedSet()));
@@ -54,14 +58,18 @@ public record Suspensions(TreePMap<ChainPair, SortedSet<ChainId>> pairs) {
     return new Suspensions(pairs.plus(pair, Collections.unmodifiableSortedSet(reset)));
   }
 
-  /** Returns true if both rollups of a suspended pair have reset, but a reset has yet to settle. */
+  /**
+   * Returns true if two rollups need a superblock before xTs between them can resume: both have
+   * reset their mailbox roots, but at least one reset has not settled.
+   */
   boolean needsSuperblock(Map<ChainId, RollupLedger> rollups) {
     return resetOnBothSides().anyMatch(pair -> !areRootsSettled(pair, rollups));
   }
 
   /**
-   * Resumes each suspended pair whose two mailbox resets have settled with matching roots. Accepted
-   * blocks are not enough, because either rollup may be left out of the next superblock.
+   * Allows xTs again between two suspended rollups once both have reset their mailbox roots and
+   * settled with matching roots. An unsettled reset is not enough, because either rollup may be
+   * left out of the next superblock.
    */
   Suspensions resumed(Map<ChainId, RollupLedger> rollups, Collection<CommittedBundle> unsettled) {
     var resumed =
@@ -88,8 +96,8 @@ public record Suspensions(TreePMap<ChainPair, SortedSet<ChainId>> pairs) {
   }
 
   /**
-   * Returns true if the pair's settled mailbox roots match and neither rollup has xTs to restore
-   * after a rewind. Restoring an xT changes the roots even if it has already settled.
+   * Returns true if two rollups' settled mailbox roots match, and neither must include xTs again
+   * after a reorg. Including an xT again would change the roots, even if it has already settled.
    */
   private static boolean mayResume(ChainPair pair, RollupLedger first, RollupLedger second) {
     return first.rewinds().lost().isEmpty()

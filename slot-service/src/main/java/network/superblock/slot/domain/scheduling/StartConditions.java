@@ -54,7 +54,10 @@ public final class StartConditions {
     return unsettled + running.stream().mapToInt(Bundle::size).sum() < LEDGER_CAPACITY;
   }
 
-  /** Estimates a bundle's size in the ledger, in xT ids, including its own fields and chain ids. */
+  /**
+   * Estimates how much space an unsettled bundle takes in the record that starts a slot, in units
+   * of one xT id (32 bytes).
+   */
   private static int weightOf(CommittedBundle bundle) {
     return bundle.ids().size() + 1 + bundle.participants().size() / 4;
   }

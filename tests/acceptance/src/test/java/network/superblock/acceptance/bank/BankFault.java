@@ -17,7 +17,7 @@ record BankFault(Moment moment, List<Injection> injections) {
   enum Moment {
     /** A greedy user has just read its commit. */
     COMMIT,
-    /** The struck rollup has just made its block after such a commit. */
+    /** The faulted rollup has just made its block after such a commit. */
     BLOCK,
     /** The publisher has decided a bundle and not yet written that, so the votes are open. */
     VOTE,
@@ -100,7 +100,7 @@ record BankFault(Moment moment, List<Injection> injections) {
         Moment.valueOf(parts[0]), Stream.of(parts[1].split("\\+")).map(Injection::parse).toList());
   }
 
-  /** Returns the promised end of the pause in xTs, if the fault is nothing but silence. */
+  /** Returns the promised end of the pause in xTs, if the fault is only unresponsiveness. */
   Optional<Duration> longestPause() {
 
     var seconds = injections.stream().anyMatch(Injection::silencesPublisher) ? 60 : 30;

@@ -331,8 +331,8 @@ final class BankNetwork extends TestDevnet {
   }
 
   /**
-   * Names the links to Kafka that a partition can strike. {@code slot-service} and {@code
-   * sequencer-A} are those of the leaders, and {@code sequencers-A} are those of all members.
+   * Names the links to Kafka that a partition can cut. {@code slot-service} and {@code sequencer-A}
+   * are those of the leaders, and {@code sequencers-A} are those of all members.
    */
   List<String> links() {
     return List.copyOf(links.keySet());
@@ -357,7 +357,7 @@ final class BankNetwork extends TestDevnet {
         && fault.injections().equals(List.of(Injection.parse("TERM sequencer-A")));
   }
 
-  /** Lists the strikes that this network offers beside signals. */
+  /** Lists the faults that this network offers beside signals. */
   List<Injection> operations() {
     return List.copyOf(operations.keySet());
   }
@@ -428,7 +428,7 @@ final class BankNetwork extends TestDevnet {
     return Stream.concat(Stream.of(main), main.children()).map(ServerProcess::new).toList();
   }
 
-  /** Begins a strike, and returns the part of it that takes time. */
+  /** Begins a fault, and returns the part of it that takes time. */
   private Runnable begin(Injection injection, Map<Injection, List<ServerProcess>> families) {
     if (injection.signal() == Signal.PARTITION) {
       var link = Objects.requireNonNull(links.get(injection.process()), injection.process()).get();

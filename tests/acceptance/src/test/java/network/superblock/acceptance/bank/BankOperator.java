@@ -19,7 +19,7 @@ record BankOperator(BankNetwork network) {
     return run(exit, "doctor", "--url=" + network.console().url());
   }
 
-  /** Call it only when no rollup owes an xT, because it has no patience. */
+  /** Call it only when no rollup owes an xT, because it does not wait. */
   String audit(int exit) {
     return run(
         exit,

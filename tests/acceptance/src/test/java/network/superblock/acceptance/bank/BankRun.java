@@ -30,7 +30,7 @@ import network.superblock.protocol.queue.StatusName;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
- * Runs the market through faults. It judges the network by the rollups' own JSON-RPC, the public
+ * Runs the market through faults. It checks the network by the rollups' own JSON-RPC, the public
  * API and the command line.
  */
 final class BankRun implements AutoCloseable {
@@ -117,7 +117,7 @@ final class BankRun implements AutoCloseable {
     System.out.println("|---|---|---|---|---|---|---|");
   }
 
-  /** Strikes, waits until the network has healed, and prints the fault's row. */
+  /** Injects the fault, waits until the network has healed, and prints the fault's row. */
   void survive(BankFault fault) {
     step("the fault '" + fault + "'", () -> inject(fault));
   }

@@ -14,12 +14,12 @@ import network.superblock.acceptance.bank.BankFault.Moment;
 import network.superblock.acceptance.bank.BankFault.Signal;
 
 /**
- * Draws faults from a seed. In each round every process and operation has one turn, and every link
- * to Kafka has two. Half of the faults also strike a second process or link, one that votes and
+ * Draws faults from a seed. In each round every process and operation gets one fault, and every
+ * link to Kafka has two. Half of the faults also hit a second process or link, one that votes and
  * blocks depend on.
  */
 final class BankSchedule {
-  /** It outlasts two slots, op-node's patience with a call, and op-conductor's with a leader. */
+  /** It outlasts two slots, op-node's timeout for a call, and op-conductor's for a leader. */
   private static final int LONGEST_PAUSE_SECONDS = 15;
 
   /** It also outlasts an xT, and the time for which the publisher's services repeat a write. */

@@ -167,7 +167,7 @@ public final class FirstApp implements AutoCloseable {
     assertThat(browser.complaints()).isEmpty();
   }
 
-  /** Buys GOLD with one plain transaction, and finds its xT by the transaction's hash. */
+  /** Buys GOLD with one sponsored transaction, and finds its xT by the transaction's hash. */
   public void assertTheSponsoredPageSwapsIn(Browser browser) throws Exception {
     assertThat(folder.resolve("sponsored/main.tsx")).content().doesNotContain("@superblock", "../");
     run(command("node sponsored/deploy.mjs"));

@@ -53,7 +53,7 @@ final class Audit {
     this.network = network;
   }
 
-  /** Reads the slot topic, whose fold must not contradict itself, and checks all invariants. */
+  /** Reads the slot topic, whose records must apply consistently, and checks all invariants. */
   static Audit of(ProcessDevnet network) {
     var audit = new Audit(network);
     var broker = new Broker(network.devnet().endpoints().kafka(), Map.of());

@@ -20,7 +20,7 @@ record Payment(ProcessDevnet network, Hash32 transaction) {
 
   private static final long GAS = 120_000;
 
-  /** Sends one; the sequencer must be up and has answered when this returns. */
+  /** Sends one; the sequencer must be up and has responded when this returns. */
   static Payment send(ProcessDevnet network) {
     var sequencer = network.demos().rollup(A);
     var token = RollupDeployment.by(Accounts.owner().address()).token();

@@ -155,7 +155,7 @@ public final class ProcessDevnet extends TestDevnet {
     return sign(Demo.PINGPONG, nextUser());
   }
 
-  /** Takes turns among the demo users but the last, who is {@link Payment#PAYER}. */
+  /** Rotates through the demo users but the last, who is {@link Payment#PAYER}. */
   DevKey nextUser() {
     return Accounts.user(users++ % (Accounts.USERS - 1));
   }

@@ -98,7 +98,9 @@ final class Fuzzer {
     node.send(BlobTransaction.sign(call, keys.next(), chain));
   }
 
-  /** Returns accounts with one commit and much credit, so that their next xT joins a batch. */
+  /**
+   * Returns accounts with one commit and a high reputation, so that their next xT joins a batch.
+   */
   List<SigningKey> trustedKeys(int count) throws SQLException {
     var trusted = Stream.generate(keys::next).limit(count).toList();
     var xts = new ArrayList<XtId>();

@@ -43,7 +43,7 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.testkit.RawTopics;
 
-/** Runs a network in which A and B are OP rollups, and C is an anvil on our own clock. */
+/** Runs a network in which A and B are OP rollups, and C is a standalone anvil. */
 final class OpDevnet extends TestDevnet {
   static final ChainId C = Rollup.number(2).chain();
 
@@ -69,7 +69,7 @@ final class OpDevnet extends TestDevnet {
     return new OpDevnet(data);
   }
 
-  /** Takes turns among the demo users, so that tests do not wait for each other's nonces. */
+  /** Rotates through the demo users, so that tests do not wait for each other's nonces. */
   DevKey nextUser() {
     return Accounts.user(users++ % Accounts.USERS);
   }

@@ -126,13 +126,13 @@ class OpFaultsIT extends OnOpDevnet {
                 network.sequencer(C));
     assertThat(OpDevnet.command(1, audit))
         .contains(xt.id().toString())
-        .contains("hole: Token %s of rollup %s has a hole of 10 ".formatted(TOKEN, A));
+        .contains("deficit: Token %s of rollup %s has a deficit of 10 ".formatted(TOKEN, A));
     var onA =
         " --token %s --node %s --url %s --key-file "
             .formatted(TOKEN, network.sequencer(A), at.console());
     var payer = network.keyFile(network.nextUser());
     rollupCommand(0, "fill --amount 10 --partner-node " + network.sequencer(B) + onA + payer);
-    assertThat(OpDevnet.command(1, audit)).doesNotContain("hole", "surplus");
+    assertThat(OpDevnet.command(1, audit)).doesNotContain("deficit", "surplus");
 
     for (var pair : List.of(List.of(A, B), List.of(B, A))) {
       rollupCommand(
@@ -154,7 +154,7 @@ class OpFaultsIT extends OnOpDevnet {
     rollupCommand(0, limit + network.keyFile(Accounts.owner()));
     assertThat(OpDevnet.command(0, doctor + " --wait 1m")).doesNotContain("WARN the bridge");
     assertThat(bringHome(user)).isEqualTo(10);
-    assertThat(OpDevnet.command(0, audit)).doesNotContain("hole", "surplus");
+    assertThat(OpDevnet.command(0, audit)).doesNotContain("deficit", "surplus");
   }
 
   /** Signs an xT that takes ten tokens from A to B, and fails on A after {@code lastBlock}. */

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 @WholeNetwork
 class SoakIT {
-  /** The tables must be full after the first third of the run, which is not judged. */
+  /** The tables must be full after the first third of the run, which is not evaluated. */
   private static final Duration KEPT = Duration.ofMinutes(3);
 
   private static final List<String> RETENTIONS =

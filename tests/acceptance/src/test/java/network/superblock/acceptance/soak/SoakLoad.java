@@ -34,7 +34,7 @@ final class SoakLoad implements AutoCloseable {
 
   private static final Duration LONGEST = Duration.ofMinutes(5);
 
-  /** Without a fixed pace, the size of the tables would follow the speed of the machine. */
+  /** Without a fixed rate, the size of the tables would follow the speed of the machine. */
   private static final Duration SEND_INTERVAL = Duration.ofSeconds(8);
 
   private static final Duration PAUSE = Duration.ofMillis(500);
@@ -113,7 +113,7 @@ final class SoakLoad implements AutoCloseable {
     }
   }
 
-  /** A user who is behind the pace would otherwise call a failing network without a break. */
+  /** A user who is behind schedule would otherwise call a failing network without a break. */
   private void pauseAfter(RuntimeException failure) {
     failed(failure);
     try {

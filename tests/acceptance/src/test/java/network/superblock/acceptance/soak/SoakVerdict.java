@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Judges the samples of a soak test.
+ * Evaluates the samples of a soak test.
  *
  * @param samples one a minute; in the first third caches and tables fill
  * @param wrong what became of xTs that should not

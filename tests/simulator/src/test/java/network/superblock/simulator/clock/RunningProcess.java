@@ -26,7 +26,7 @@ public final class RunningProcess {
     this.exited = exited;
   }
 
-  /** What the process's own clock shows. */
+  /** What the process's local clock shows. */
   public Instant now() {
     return clock.now();
   }
@@ -47,7 +47,7 @@ public final class RunningProcess {
     clock.after(millis, () -> run(action));
   }
 
-  /** Does something when the process's own clock shows {@code instant}, at once if it is past. */
+  /** Does something when the process's local clock shows {@code instant}, at once if it is past. */
   public void at(Instant instant, Runnable action) {
     clock.at(instant, () -> run(action));
   }

@@ -20,7 +20,7 @@ import network.superblock.simulator.clock.VirtualClock;
  */
 public final class ClientConnection {
 
-  /** How long a sequencer waits for an answer, in milliseconds. */
+  /** How long a sequencer waits for a response, in milliseconds. */
   private static final int TIMEOUT = 2_000;
 
   private static final int RETRY = 100;
@@ -67,7 +67,7 @@ public final class ClientConnection {
     clock.after(duration, () -> slowness = 0);
   }
 
-  /** From now on the client builds blocks at this pace. */
+  /** From now on the client builds blocks at this rate. */
   public void workAt(ExecutionTime slower) {
     executionTime = slower;
   }
@@ -79,7 +79,7 @@ public final class ClientConnection {
     slowness = 0;
   }
 
-  /** Asks for the head until there is an answer. */
+  /** Asks for the head until there is a response. */
   public void findHead(RunningProcess caller, Consumer<ExecutedBlock> response) {
     if (isAway()) {
       caller.after(RETRY, () -> findHead(caller, response));
@@ -89,7 +89,7 @@ public final class ClientConnection {
   }
 
   /**
-   * Hands a command over; the answer comes later, if the caller still runs. A command that the
+   * Hands a command over; the response comes later, if the caller still runs. A command that the
    * client has not begun gives way to the next one.
    */
   public void give(
@@ -154,7 +154,7 @@ public final class ClientConnection {
         isAway() ? new CommandResponse.Failed("connection lost") : client.answer(call.command));
   }
 
-  /** A request that gets one answer, if only that there is none. */
+  /** A request that gets one response, if only that there is none. */
   private static final class Call {
     private final RunningProcess caller;
     private final ClientCommand command;

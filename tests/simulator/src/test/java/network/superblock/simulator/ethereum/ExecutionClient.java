@@ -116,7 +116,7 @@ public final class ExecutionClient {
     return xt.leg().transactions().stream().map(transactions::read).anyMatch(Transaction::stalls);
   }
 
-  /** A light pool part has no room for a slow transaction's gas limit. */
+  /** A low-gas mempool section has no capacity for a slow transaction's gas limit. */
   boolean isTooSlow(ClientCommand command) {
     return command instanceof ClientCommand.Build(_, _, Pool.Mempool pool)
         && !pool.isLowGas()
@@ -163,7 +163,7 @@ public final class ExecutionClient {
     return lost;
   }
 
-  /** What a healthy client answers at once. */
+  /** The immediate response of a healthy client. */
   public CommandResponse answer(ClientCommand command) {
     return switch (command) {
       case ClientCommand.Build _ when isTooSlow(command) -> new CommandResponse.TooSlow();

@@ -10,7 +10,7 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.protocol.message.L2Block;
 
-/** Blocks that no honest sequencer sends in another one's place. */
+/** Blocks that no honest sequencer sends instead of another block. */
 public final class Forgery {
 
   private final Blocks blocks;
@@ -28,7 +28,7 @@ public final class Forgery {
     return forged(block, honest, transactions, honest.top(), honest.after(), false);
   }
 
-  /** A sound block without any transaction in the same place. */
+  /** A sound block without any transaction at the same position. */
   public L2Block emptySibling(L2Block block) {
     var honest = blocks.of(block.hash());
     var parent = blocks.parentOf(honest);

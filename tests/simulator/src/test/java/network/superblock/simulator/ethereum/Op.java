@@ -50,7 +50,7 @@ public sealed interface Op {
   /** Reads how many tokens were burned on the other chain, and gives them to the sender. */
   record Mint(ChainId from, Bytes label) implements Op {}
 
-  /** Does {@code op} with the tokens of a contract, in place of the sender's. */
+  /** Does {@code op} with the tokens of a contract, instead of the sender's. */
   record As(Address contract, Op op) implements Op {}
 
   /**

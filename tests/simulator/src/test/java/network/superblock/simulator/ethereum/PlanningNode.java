@@ -32,7 +32,7 @@ import network.superblock.simulator.clock.VirtualClock;
 
 /**
  * The client on which the queue simulates a rollup's next block. It takes its time, and may be away
- * or lie. It answers each call once, with nothing if it has no answer in time.
+ * or lie. It responds to each call once, with nothing if it has no response in time.
  */
 public final class PlanningNode {
 
@@ -48,7 +48,7 @@ public final class PlanningNode {
     FAILURE
   }
 
-  /** An answer to a {@link BundleRound}. */
+  /** A response to a {@link BundleRound}. */
   public sealed interface RoundAnswer {
 
     record Ran(List<SimulatedLeg> legs) implements RoundAnswer {}
@@ -60,7 +60,7 @@ public final class PlanningNode {
   /** No contract writes this number. */
   public static final Bytes INVENTION = AbiWord.of(900).bytes();
 
-  /** The queue waits so many milliseconds for an answer. */
+  /** The queue waits so many milliseconds for a response. */
   private static final int TIMEOUT = 1_000;
 
   /** A leg's run. It is not {@code isValid} if no block can hold one of its transactions. */
@@ -124,7 +124,7 @@ public final class PlanningNode {
     slowness = 0;
   }
 
-  /** An announcement, with the caller's time at which the sequencer's answer came. */
+  /** An announcement, with the caller's time at which the sequencer's response came. */
   public record Announcement(AnnouncedBlock block, Instant answeredAt) {}
 
   /** Asks the sequencer for its next block, and waits until this node has the parent. */
@@ -272,7 +272,7 @@ public final class PlanningNode {
     return new SimulationResult.Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, reason));
   }
 
-  /** A call that gets one answer, if only that there is none. */
+  /** A call that gets one response, if only that there is none. */
   private final class Reply<T> {
 
     private final RunningProcess caller;

@@ -15,7 +15,8 @@ import network.superblock.simulator.ethereum.ExecutedBlock;
 import network.superblock.simulator.kafka.Signed;
 
 /**
- * Each new head of a client on our own clock descends from the last block that its rollup has sent.
+ * Each new head of a standalone rollup's client descends from the last block that its rollup has
+ * sent.
  */
 final class KeptChain extends Invariant {
 

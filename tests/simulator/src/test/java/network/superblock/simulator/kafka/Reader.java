@@ -3,7 +3,7 @@ package network.superblock.simulator.kafka;
 import network.superblock.simulator.clock.RunningProcess;
 
 /**
- * A process's place in a partition. It gets each record once, in order, some time after it came.
+ * A process's offset in a partition. It gets each record once, in order, some time after it came.
  */
 public final class Reader<T> {
 

@@ -13,7 +13,7 @@ import network.superblock.protocol.message.SlotRecord;
  * @param votes also their withdrawals and the sequencers' claims
  * @param blocks also candidate blocks, requests for blocks and the sequencers' claims
  * @param verdicts also the blocks that were asked for
- * @param xts offers and withdrawals
+ * @param xts offers and cancellations
  */
 public record Topics(
     Partition<Published> slot,

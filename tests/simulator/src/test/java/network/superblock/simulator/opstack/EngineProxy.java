@@ -25,7 +25,7 @@ import network.superblock.simulator.invariant.Violation;
 
 /**
  * The port of one sequencer process, as sequencer-service's package {@code proxy} has it. It keeps
- * the note, answers by itself until a sequencer runs, and then turns calls into inputs.
+ * the note, responds by itself until a sequencer runs, and then turns calls into inputs.
  */
 public final class EngineProxy {
 
@@ -104,7 +104,7 @@ public final class EngineProxy {
     keep(note.withOpen(isOpen));
   }
 
-  /** Passes the sequencer's answer on to op-node. */
+  /** Passes the sequencer's response on to op-node. */
   public void answer(SequencerEffect.ReturnPayload effect) {
     var request = open.remove(effect.request());
     if (request == null) {
@@ -140,7 +140,7 @@ public final class EngineProxy {
   /**
    * Returns whether it has started without a closed note or with a call of the coordinator in the
    * mempool, or has taken the lead, and has made no block yet. Without a limit it may also wait for
-   * the answer to a vote.
+   * the response to a vote.
    */
   boolean mayWait() {
     return mayWait

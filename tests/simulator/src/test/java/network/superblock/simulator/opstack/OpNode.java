@@ -110,7 +110,7 @@ public final class OpNode {
     return members.getLast();
   }
 
-  /** From now on this process answers at the member's port. */
+  /** From now on this process responds at the member's port. */
   public EngineProxy connect(OpMember member, RunningProcess process) {
     var port = new EngineProxy(process, member, blocks, rules.maxBlockDelay(), exposed::add);
     member.listen(port);
@@ -121,7 +121,7 @@ public final class OpNode {
     return members.get(leader);
   }
 
-  /** Returns the leader's place in the order in which the members were added. */
+  /** Returns the leader's position in the order in which the members were added. */
   public int leaderIndex() {
     return leader;
   }

@@ -51,8 +51,8 @@ import network.superblock.xtqueue.domain.status.XtLifecycle;
 import network.superblock.xtqueue.domain.status.XtStatus;
 
 /**
- * Stands in for the queue's tables in Postgres. Like the service, it hands the fold only the rows
- * that a batch names, so a key that a batch forgets shows here too.
+ * Stands in for the queue's tables in Postgres. Like the service, it hands the applier only the
+ * rows that a batch names, so a key that a batch forgets shows here too.
  */
 final class MemoryQueueStore implements OfferScheduler.Store {
 
@@ -113,12 +113,12 @@ final class MemoryQueueStore implements OfferScheduler.Store {
   private Set<ChainPair> suspended = Set.of();
   private OpenSlot openSlot = new OpenSlot(new Slot(0), new TreeSet<>());
 
-  /** Makes this signer's xTs enter as if it had just enough credit. */
+  /** Makes this signer's xTs enter as if it had just enough reputation. */
   void trust(Address signer) {
     trusted.add(signer);
   }
 
-  /** Makes every xT enter as if its signers had credit without end. */
+  /** Makes every xT enter as if its signers had unlimited reputation. */
   void trustAllSigners() {
     trustsAll = true;
   }
@@ -235,7 +235,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
         .toList();
   }
 
-  /** Answers as {@code OfferRepository.candidates} does. */
+  /** Responds as {@code OfferRepository.candidates} does. */
   @Override
   public List<WaitingXt> candidates(List<OfferScheduler.CandidateQuery> rooms, Instant now) {
     var ready =

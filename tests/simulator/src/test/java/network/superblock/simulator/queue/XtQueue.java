@@ -42,8 +42,8 @@ import network.superblock.xtqueue.domain.status.RecordBatch;
 import network.superblock.xtqueue.domain.status.XtStatus;
 
 /**
- * Connects the shipped fold and {@link OfferScheduler} to the simulated topics and planning nodes,
- * and to a store in memory. The store and the positions in the topics outlive the queue's
+ * Connects the shipped applier and {@link OfferScheduler} to the simulated topics and planning
+ * nodes, and to a store in memory. The store and the positions in the topics outlive the queue's
  * processes.
  */
 public final class XtQueue {
@@ -78,12 +78,12 @@ public final class XtQueue {
     next.start();
   }
 
-  /** Makes this signer's xTs enter as if it had just enough credit. */
+  /** Makes this signer's xTs enter as if it had just enough reputation. */
   public void trust(Address signer) {
     store.trust(signer);
   }
 
-  /** Makes every xT enter as if its signers had credit without end. */
+  /** Makes every xT enter as if its signers had unlimited reputation. */
   public void trustAllSigners() {
     store.trustAllSigners();
   }

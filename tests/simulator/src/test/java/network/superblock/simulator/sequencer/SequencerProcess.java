@@ -67,7 +67,7 @@ public final class SequencerProcess {
    *
    * @param brain passes the inputs to {@code sequencer}
    * @param replaced runs when another process has claimed the rollup
-   * @param proxy takes the place of {@code blockClock} on an OP rollup
+   * @param proxy replaces {@code blockClock} on an OP rollup
    * @param file outlives the process
    * @param head the client's
    */

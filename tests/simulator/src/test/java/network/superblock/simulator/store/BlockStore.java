@@ -41,8 +41,8 @@ import network.superblock.simulator.kafka.Signed;
 import network.superblock.simulator.kafka.Topics;
 
 /**
- * Judges blocks, keeps them, and hands them out again. Its database outlives its processes and
- * holds its place in each topic.
+ * Validates blocks, keeps them, and hands them out again. Its database outlives its processes and
+ * holds its offset in each topic.
  */
 public final class BlockStore {
 
@@ -110,7 +110,7 @@ public final class BlockStore {
     }
   }
 
-  /** From now on the verifying clients execute blocks at this pace. */
+  /** From now on the verifying clients execute blocks at this rate. */
   public void workAt(ExecutionTime slower) {
     verifyingClient.workAt(slower);
   }
@@ -231,7 +231,7 @@ public final class BlockStore {
 
   private void tell(Rollup rollup, L2Block block, BlockVerdict verdict) {
     var message = rollup.received.remove(block);
-    // What was rejected is judged anew when it comes again: its parent may be accepted by then.
+    // What was rejected is validated again when it comes again: its parent may be accepted by then.
     if (!(verdict instanceof BlockVerdict.Rejected)) {
       if (message != null) {
         rollup.verdicts.put(message, verdict);
@@ -243,7 +243,7 @@ public final class BlockStore {
 
   private void announce(Rollup rollup, BlockVerdict verdict) {
     rollup.rewinds.note(verdict);
-    // A dropped block may come back, and is then judged anew.
+    // A dropped block may come back, and is then validated again.
     if (verdict instanceof BlockVerdict.Rewound) {
       rollup
           .verdicts

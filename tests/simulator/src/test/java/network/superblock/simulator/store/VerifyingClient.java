@@ -30,7 +30,7 @@ final class VerifyingClient {
     executionTime = slower;
   }
 
-  /** Executes a block; the answer comes a little later. */
+  /** Executes a block; the response comes a little later. */
   void execute(RunningProcess caller, L2Block block, Consumer<ChainInput> response) {
     var result =
         blocks.of(block.hash()).isSound() && !misjudged.contains(block.chain())

@@ -1,2 +1,2 @@
-/** Runs the real block judge on a simulated database, topics and verifying clients. */
+/** Runs the real block validator on a simulated database, topics and verifying clients. */
 package network.superblock.simulator.store;

@@ -9,7 +9,7 @@ import network.superblock.simulator.opstack.OpNode;
 /** Crashes, pauses, outages and wrong clocks. With the calm slots everything is back. */
 final class Accidents {
 
-  /** Less than the leader's silence, more than the SCP timer, more than a slot, in milliseconds. */
+  /** Less than the leader timeout, more than the SCP timer, more than a slot, in milliseconds. */
   private static final List<Integer> DURATIONS = List.of(60, 250, 900, 2_000, 4_000);
 
   private final World world;

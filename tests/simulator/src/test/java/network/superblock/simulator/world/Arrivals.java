@@ -132,7 +132,7 @@ final class Arrivals {
     return new Wallet("attacker-" + attacker);
   }
 
-  /** Returns an attacker's wallet whose credit just covers each xT. */
+  /** Returns an attacker's wallet whose reputation just covers each xT. */
   Wallet walletWithReputation(int attacker) {
     var wallet = walletOf(attacker);
     world.xts().trust(wallet.address);

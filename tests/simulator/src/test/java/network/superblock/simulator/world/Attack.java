@@ -5,11 +5,11 @@ import java.util.stream.IntStream;
 
 /** The ways in which four callers try to starve the others for a minute. */
 enum Attack {
-  /** Eight wallets with credit each send one xT that is slow only in its trial. */
+  /** Eight wallets with reputation each send one xT that is slow only in its trial. */
   SLOW_TRIALS,
   /** The same, with messages that never settle. */
   RESTLESS_PLANS,
-  /** Thirty wallets with credit, one after the other, send an xT that fails only in a block. */
+  /** Thirty wallets with reputation, one after the other, send an xT that fails only in a block. */
   SPENT_REPUTATION,
   /** Two wallets keep sending xTs of 32 messages. */
   LONG_CONVERSATIONS,

@@ -42,7 +42,7 @@ class GreedyUsersTest {
   private static final String LATE = "no block is more than 250 ms late";
   private static final int OUTAGE = 12_000;
 
-  /** The longer downtime exceeds op-node's timeout and the publisher's patience. */
+  /** The longer downtime exceeds op-node's timeout and the publisher's timeout. */
   @ParameterizedTest
   @EnumSource
   void noRestartBreaksAnXt(Fault fault) {
@@ -57,7 +57,7 @@ class GreedyUsersTest {
     }
   }
 
-  /** A rollup that is cut off waits alone: its partner gets an answer, and goes on. */
+  /** A rollup that is cut off waits alone: its partner gets a response, and goes on. */
   @ParameterizedTest
   @ValueSource(classes = {Vote.class, SlotRecord.Decided.class})
   void noCutLinkBreaksAnXtOrHoldsThePartnersBlock(Class<?> last) {

@@ -147,7 +147,7 @@ class HostileSignersIT {
       return xt.id();
     }
 
-    /** The key sends a failing xT at a moment of its own, so that each could spoil a bundle. */
+    /** The key sends a failing xT at a moment of its own, so that each could make a bundle fail. */
     void failLater(Address wallet) {
       var delay = ++failing * 240;
       world.stage().clock().after(delay, () -> send(XtKind.FAILING_IN_BLOCK, wallet, 1, () -> {}));

@@ -54,7 +54,7 @@ class HotContractTest {
     assertThat(world.xts().statuses().values()).allMatch(FinalChecks::isSettled);
   }
 
-  /** The spoilers get strikes, so some of them expire. */
+  /** The griefers get penalties, so some of them expire. */
   @Test
   void aNeighbourThatMovesTheCounterOnlyInABlockAbortsNobody() {
     var load =

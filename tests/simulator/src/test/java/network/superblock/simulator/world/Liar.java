@@ -86,7 +86,7 @@ final class Liar implements Speech {
     };
   }
 
-  /** Returns what the liar's protocol is told in place of an input. */
+  /** Returns what the liar's protocol is told instead of an input. */
   SequencerInput instead(SequencerInput honest) {
     // A process that built on its predecessor's second block would fork the rollup for good.
     if (lie == Lie.SECOND_BLOCK

@@ -78,7 +78,7 @@ final class Liars {
     }
   }
 
-  /** Returns whether a plan or a screening of a good xT may have been false. */
+  /** Returns whether a plan or a solo simulation of a good xT may have been false. */
   boolean hasLiedAboutPlans() {
     return hasLiedAboutPlans;
   }
@@ -102,7 +102,7 @@ final class Liars {
     }
   }
 
-  /** Returns the bundle that the queue offers in place of the one that it has planned. */
+  /** Returns the bundle that the queue offers instead of the one that it has planned. */
   Bundle instead(Bundle planned) {
     var signed = world.stage().transactions();
     var bundle = PlanForgery.SCRIPTED.applyTo(planned, scripted::contains, signed);
@@ -139,7 +139,7 @@ final class Liars {
     return liar == null ? honest : liar.instead(honest);
   }
 
-  /** What the rollup's sequencer says in place of an honest message. */
+  /** What the rollup's sequencer says instead of an honest message. */
   List<ProtocolMessage> instead(ChainId chain, ProtocolMessage honest) {
     return Optional.<Speech>ofNullable(lying.get(chain)).orElse(Speech.HONEST).instead(honest);
   }

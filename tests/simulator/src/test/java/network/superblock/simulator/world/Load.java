@@ -66,7 +66,7 @@ final class Load {
         });
   }
 
-  /** Lets the streams come from signers with credit, although each xT has a new key. */
+  /** Lets the streams come from signers with reputation, although each xT has a new key. */
   Load ofSignersWithReputation() {
     world.xts().trustAllSigners();
     return this;

@@ -45,7 +45,7 @@ class OpNodeFaultsIT {
         s -> assertThat(s.status()).isInstanceOf(XtStatus.Finalized.class));
   }
 
-  /** The shortest silence ends within the hold, and the longest leads to a doubt. */
+  /** The shortest outage ends within the hold, and the longest leads to a doubt. */
   @ParameterizedTest
   @ValueSource(ints = {1_200, 2_500, 7_000})
   void withALimitALateDecisionPutsAnHonestXtOff(int silence) {

@@ -7,10 +7,13 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.sequencer.domain.api.RestartNote;
 import network.superblock.simulator.Dice;
 
-/** Strikes an OP rollup's programs soon after its votes. None of these faults may break an xT. */
+/**
+ * Injects faults into an OP rollup's programs soon after its votes. None of these faults may break
+ * an xT.
+ */
 final class OpRestarts {
 
-  /** The last two exceed op-node's timeout, and the publisher's patience. */
+  /** The last two exceed op-node's timeout, and the publisher's timeout. */
   private static final List<Integer> DURATIONS =
       List.of(60, 250, 900, 2_000, 4_000, 11_000, 20_000);
 
@@ -102,7 +105,8 @@ final class OpRestarts {
   }
 
   /**
-   * Strikes the member that leads. Without a second member, a move of the lead only ends the job.
+   * Injects faults into the member that leads. Without a second member, a move of the lead only
+   * ends the job.
    */
   static void inject(World world, Rollup rollup, Fault fault, int millis) {
     world.tell("chain " + rollup.chain() + ": " + fault + " for " + millis + " ms");

@@ -11,7 +11,7 @@ import network.superblock.protocol.message.Vote;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Each service of the publisher is struck at each step of an xT, in each way. */
+/** Each service of the publisher gets a fault at each step of an xT, in each way. */
 @Tag("acceptance")
 class PublisherFaultsIT {
 

@@ -28,7 +28,7 @@ final class Scene {
   static final ChainId B = new ChainId(2);
   static final ChainId C = new ChainId(3);
 
-  /** Less than the leader's silence, more than it, more than a slot. */
+  /** Less than the leader timeout, more than it, more than a slot. */
   private static final List<Integer> DOWNTIMES = List.of(60, 1_200, 4_000);
 
   private static final int SEEDS = 2;
@@ -129,7 +129,7 @@ final class Scene {
     outcome.accept(this);
   }
 
-  /** Strikes a service in each way: it crashes, it is paused, it reaches nothing. */
+  /** Injects faults into a service in each way: it crashes, it is paused, it reaches nothing. */
   static void playInEachWay(BiConsumer<Scene, Consumer<Service>> fault) {
     play(s -> fault.accept(s, service -> service.crashFor(s.downtime)));
     play(s -> fault.accept(s, service -> service.pauseFor(s.downtime)));
@@ -140,7 +140,7 @@ final class Scene {
     return world;
   }
 
-  /** How long whatever is struck stays down, in milliseconds. */
+  /** How long a faulted process stays down, in milliseconds. */
   int downtime() {
     return downtime;
   }

@@ -14,7 +14,7 @@ import network.superblock.protocol.message.Vote;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A rollup's sequencer is struck at each step of an xT. */
+/** A rollup's sequencer gets a fault at each step of an xT. */
 @Tag("acceptance")
 class SequencerFaultsIT {
 

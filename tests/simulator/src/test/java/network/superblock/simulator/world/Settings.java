@@ -45,6 +45,6 @@ record Settings(
 
         /* maxUnsettled= */ 1_000,
         /* settleAfter= */ Duration.ofSeconds(12),
-        /* patience= */ 4);
+        /* maxMissedSeals= */ 4);
   }
 }

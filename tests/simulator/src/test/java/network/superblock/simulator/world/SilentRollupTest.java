@@ -23,7 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** See docs/policy/reputation.md, "Waste". Every run also checks all invariants. */
 class SilentRollupTest {
 
-  /** The last two slots in which the rollup is silent. The queue needs the time before to learn. */
+  /**
+   * The last two slots in which the rollup is unresponsive. The queue needs the time before to
+   * learn.
+   */
   private static final Duration MEASURED = Duration.ofSeconds(24);
 
   private static final Duration SILENCE = Duration.ofSeconds(42);

@@ -20,7 +20,7 @@ class StarvationIT {
     assertWithstands(attack, Machine.SLOW_CLIENTS, 1);
   }
 
-  /** With this seed, the spoilers stand ahead of one new wallet after the other. */
+  /** With this seed, the griefers stand ahead of one new wallet after the other. */
   @Test
   void quietGriefersFallBehindTheirVictims() {
     assertWithstands(Attack.QUIET_GRIEFERS, Machine.SLOW_KAFKA, 4);
@@ -31,7 +31,7 @@ class StarvationIT {
     assertWithstandsARush(Machine.SLOW_CLIENTS, 1);
   }
 
-  /** With this seed, a pace that grows too fast makes every second or third turn late. */
+  /** With this seed, a gas rate that grows too fast makes every second or third attempt late. */
   @Test
   void aRushKeepsTheRateOfLongBlocks() {
     assertWithstandsARush(Machine.LONG_BLOCKS, 5);

@@ -41,7 +41,7 @@ final class Theft {
   private static final Bytes HEIGHT = Bytes.of("H".getBytes(UTF_8));
   private static final int START_MILLIS = 5_050;
 
-  /** Which later xTs a rollup gives up together with one that it cannot put back. */
+  /** Which later xTs a rollup gives up together with one that it cannot restore. */
   enum Rule {
     /** This one ships. The others are planted. */
     NONE,
@@ -127,7 +127,9 @@ final class Theft {
     return new TransactionRequest(chain, List.of(world.stage().transactions().sign(leg)));
   }
 
-  /** Submits the xTs from this place on, each as soon as it can't overtake another, and rewinds. */
+  /**
+   * Submits the xTs from this position on, each as soon as it can't overtake another, and rewinds.
+   */
   private void submitFrom(int place) {
     var xt = requests.get(place);
     var next = place + 1;

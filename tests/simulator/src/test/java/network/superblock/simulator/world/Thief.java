@@ -23,7 +23,7 @@ enum Thief {
   SEVERAL_ACCOUNTS,
   /** As before, but they come home through C, and as another token. */
   THIRD_ROLLUP,
-  /** B rewinds in place of A: it loses the burns of the wrapper, and puts back the mints. */
+  /** B rewinds instead of A: it loses the burns of the wrapper, and restores the mints. */
   MIRROR,
   /** A and B rewind, as one reorg of L1 can make them. */
   BOTH_REWIND,

@@ -86,7 +86,7 @@ final class Users {
     return mustSettle;
   }
 
-  /** The local transactions that {@code chain} was given; each has its turn. */
+  /** The local transactions that {@code chain} was given; each gets executed. */
   List<Bytes> localsOf(ChainId chain) {
     return locals.getOrDefault(chain, List.of());
   }

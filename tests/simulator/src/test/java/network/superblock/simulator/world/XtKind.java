@@ -35,11 +35,13 @@ public enum XtKind {
   LONG,
   /** One burns tokens, the other mints as many. */
   BRIDGE,
-  /** Sends a shared counter and waits for an answer, so its message changes in a bundle. */
+  /** Sends a shared counter and waits for a response, so its message changes in a bundle. */
   HOT,
   /** Sends a shared counter round a ring, so each message changes with the one before. */
   HOT_RING,
-  /** Each request depends on the answer to the xT before, so each one costs a plan more rounds. */
+  /**
+   * Each request depends on the response to the xT before, so each one costs a plan more rounds.
+   */
   CHAINED,
   /** Raises the shared counter only in a block, so the hot xTs behind it leave their plan. */
   GRIEFING,
@@ -68,7 +70,7 @@ public enum XtKind {
   /** Reads from a chain that takes no part. */
   STRAY_READ,
   BINARY_LABEL,
-  /** Pretends to miss a message that it was given. */
+  /** Reports a delivered message as missing. */
   PRETENDING,
   /** One leg's gas limit is over its budget. */
   OVER_BUDGET,

@@ -30,13 +30,13 @@ import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.scp.LegBudget;
 
-/** Signs the xTs and orders of each {@link Attack}. They call contracts/bench/Spoiler.sol. */
+/** Signs the xTs and orders of each {@link Attack}. They call contracts/bench/Griefer.sol. */
 final class Griefer {
 
   static final ChainId A = Rollup.number(0).chain();
   static final ChainId B = Rollup.number(1).chain();
 
-  /** The maximum reputation, in gas, that one xT can earn within the per-leg limits. */
+  /** The most gas that one xT can pay for to build up its signer's reputation in the queue. */
   static final long MAX_EARNED = 5_000_000;
 
   private static final long MAX_GAS = 4_500_000;
@@ -44,7 +44,9 @@ final class Griefer {
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final Wei TIP = FreshKeys.GWEI.times(10);
 
-  /** The xTs expire this long after their attack, so they do not affect the next attack. */
+  /**
+   * An attacker's xTs expire this long after the attack ends, so they do not affect the next one.
+   */
   private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(4);
 
   private record Legs(Bytes input, long gasOnA, long gasOnB) {}

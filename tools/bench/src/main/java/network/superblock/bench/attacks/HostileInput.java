@@ -101,7 +101,7 @@ public enum HostileInput {
     }
   }
 
-  /** Attacks through xTs, simulations and calls, and returns after {@code time}. */
+  /** Sends this attack's xTs, simulation requests or RPC calls, and returns after {@code time}. */
   public void attack(Network network, Duration time) throws IOException, InterruptedException {
     var end = System.nanoTime() + time.toNanos();
     var sockets = new ArrayList<Socket>();
@@ -158,7 +158,8 @@ public enum HostileInput {
     try {
       call.accept(xt);
     } catch (ApiException.Refused _) {
-      // Rejecting the xT is a valid defence; the attack continues.
+      // The queue may reject the attacker's xT. That is a valid defence, so the benchmark
+      // continues.
     }
   }
 
@@ -169,7 +170,10 @@ public enum HostileInput {
     }
   }
 
-  /** Queues transfers after an underpriced one, then replaces it to release them all at once. */
+  /**
+   * Parks thousands of transfers in the mempool behind an underpriced nonce, then replaces that
+   * transaction, so that all become executable at once.
+   */
   private static void transfers(RollupEndpoints rollup) {
     var key = rollup.keys().next();
     BiConsumer<Integer, Wei> transfer =

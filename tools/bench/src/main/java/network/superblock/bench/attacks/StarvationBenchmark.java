@@ -76,7 +76,10 @@ public record StarvationBenchmark(
 
   private record Attacked(MarketRun honest, List<Trade> newcomers) {}
 
-  /** Runs the attack. New users arrive in its second quarter, so they cannot just outwait it. */
+  /**
+   * Runs an attack alongside honest traffic. First-time users arrive in the attack's second
+   * quarter, early enough that they cannot succeed just by waiting for its end.
+   */
   private Attacked attack(Attacker attacker, DevnetMarket market, Duration length)
       throws InterruptedException, ExecutionException {
     var quarter = length.dividedBy(4);

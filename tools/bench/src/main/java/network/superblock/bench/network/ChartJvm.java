@@ -16,11 +16,12 @@ public final class ChartJvm {
           + " -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.25"
           + " -XX:ReservedCodeCacheSize=240m -XX:+UseTransparentHugePages";
 
-  // A pod's memory limit, with 70 % for the heap. The free ratios match the container image.
+  // Imitates a Kubernetes pod's memory limit, of which the heap gets 70 %. The JVM's free-heap
+  // ratios are those of the container image.
   private static final String POD =
       "-XX:MaxRAM=1536m -Xmx1076m -XX:MinHeapFreeRatio=70 -XX:MaxHeapFreeRatio=80";
 
-  // These flags override the devnet's fast-startup flags.
+  // Restores the garbage collector's defaults, which the devnet's JVM flags change.
   private static final String DEFAULTS =
       "-XX:G1HeapRegionSize=1m -XX:G1ConcRefinementThreads="
           + Math.min(8, Runtime.getRuntime().availableProcessors());

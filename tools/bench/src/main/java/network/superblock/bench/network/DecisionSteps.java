@@ -32,7 +32,10 @@ public final class DecisionSteps implements AutoCloseable {
   /** The client-side timestamps of one xT. No other xT may have run concurrently. */
   public record Timeline(Instant sentAt, Instant admittedAt, Instant decisionReadAt) {}
 
-  /** A phase of an xT. It ends with the last Kafka record of its type before the decision. */
+  /**
+   * A phase in an xT's latency breakdown. Each phase ends when the last Kafka record of that phase,
+   * such as the last vote, is written.
+   */
   private enum Step {
     PLAN,
     START,
@@ -49,7 +52,10 @@ public final class DecisionSteps implements AutoCloseable {
     this.consumer = Clients.consumerFromEnd(kafka, "steps", topics.map(Topic::topicName).toList());
   }
 
-  /** Lists each step's median in ms. It leaves out a step whose records this build cannot read. */
+  /**
+   * Formats the median duration of each phase of the xTs, in ms. A phase is omitted if this version
+   * cannot decode its Kafka records.
+   */
   public String describe(List<Timeline> xts) {
     var ends = readEnds();
     var admission = new Latencies();

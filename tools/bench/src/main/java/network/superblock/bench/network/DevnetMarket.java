@@ -29,7 +29,7 @@ public final class DevnetMarket implements AutoCloseable {
   public static final Crowd BUSY_POOL = Crowd.NOBODY.with(TraderRole.LOCAL_TRADER, 1);
   public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** Enough users are funded for this much time of arrivals; after that, users are reused. */
+  /** The benchmark funds as many simulated users as arrive in this time, and then reuses them. */
   private static final Duration LONGEST_VISIT = Duration.ofSeconds(40);
 
   private static final int SPARE_USERS = 10;
@@ -117,8 +117,8 @@ public final class DevnetMarket implements AutoCloseable {
   }
 
   /**
-   * Sends single swaps until one commits within three blocks. Returns its send time, or the
-   * deadline on timeout.
+   * Detects the network's recovery from load by sending swaps until one commits within three
+   * blocks. Returns when that swap was sent, or the deadline on timeout.
    */
   private Instant awaitTimelySwap(TraderRole role) throws InterruptedException {
     var end = Instant.now().plus(TIMEOUT);

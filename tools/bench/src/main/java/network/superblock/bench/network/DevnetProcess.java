@@ -23,7 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs a devnet in a JVM of its own. */
 public final class DevnetProcess implements AutoCloseable {
 
-  // The same flags as the superblock script. ChartJvm overrides the fast-startup ones.
+  // The JVM flags of the ./superblock script. Benchmarks override those that only speed up startup
+  // with the Helm chart's values; see ChartJvm.
   private static final List<String> FLAGS =
       List.of(
           "-XX:+UseG1GC",

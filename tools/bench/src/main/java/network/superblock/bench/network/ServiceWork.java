@@ -28,7 +28,7 @@ public record ServiceWork(
   private static final Pattern NAMING_LABEL =
       Pattern.compile("\\b(?:method|node|repository)=\"([^\"]*)\"");
 
-  /** Reads the totals since the devnet's start. */
+  /** Reads the services' call counts and CPU time since the devnet started. */
   public static ServiceWork of(DevnetProcess devnet) throws IOException {
     var work = new ServiceWork(new TreeMap<>(), devnet.processorMillis());
     work.processorMillis.put("users", (long) CpuTime.millis());

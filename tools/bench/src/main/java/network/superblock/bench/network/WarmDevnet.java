@@ -25,7 +25,10 @@ public final class WarmDevnet implements AutoCloseable {
     return running.devnet();
   }
 
-  /** Returns the devnet's market, with a background trader. It is reused to keep reputations. */
+  /**
+   * Returns the devnet's simulated market, which has a background trader. Benchmarks share it, so
+   * that its users keep the reputation that they have earned in the queue.
+   */
   public DevnetMarket marketOn(RollupClient client, Consumer<String> progress) throws IOException {
     var devnet = on(client, progress);
     if (market == null) {

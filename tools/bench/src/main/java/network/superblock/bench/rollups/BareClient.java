@@ -70,7 +70,7 @@ public final class BareClient implements AutoCloseable {
         makeBlock(due);
       }
     } catch (InterruptedException | UnavailableException _) {
-      // This object or its geth was closed, so block production stops.
+      // Stop producing blocks, because this thread was interrupted or geth has shut down.
     }
   }
 

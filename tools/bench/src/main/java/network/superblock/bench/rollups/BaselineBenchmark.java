@@ -49,7 +49,9 @@ public record BaselineBenchmark(
 
     private final String what;
 
-    @SuppressWarnings("ImmutableEnumChecker") // Target instances are immutable.
+    @SuppressWarnings(
+        "ImmutableEnumChecker") // The warning about a mutable enum field is a false positive: the
+                                // type is immutable.
     private final Target target;
 
     Compared(String what, Target target) {

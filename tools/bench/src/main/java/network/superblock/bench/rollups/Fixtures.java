@@ -21,7 +21,10 @@ public final class Fixtures {
   private static final Hash32 MAILBOX = AbiWord.of(ChainSetup.ON_ROLLUPS.mailbox());
   private static final long TOKENS = 1_000_000_000_000L;
 
-  /** The test bridge. Constructor words: mailbox, array offset, amount, array length, holder. */
+  /**
+   * The benchmarks' bridge contract. Its ABI-encoded constructor arguments are the mailbox, an
+   * array with one token holder, and the amount of tokens.
+   */
   static final SharedContract BRIDGE =
       new SharedContract(
           "bridge",

@@ -61,7 +61,10 @@ public final class HeadMonitor implements AutoCloseable {
     });
   }
 
-  /** Records block delays since {@code from}, plus the next block's in case the chain stalled. */
+  /**
+   * Records how late each block since {@code from} appeared. Also records how overdue the next
+   * block is, so that a stalled chain shows up in the results.
+   */
   public void delaysUntilNow(Instant from, Latencies delays) {
     var now = Instant.now();
     var head = node.height();

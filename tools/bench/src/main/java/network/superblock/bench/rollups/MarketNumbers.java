@@ -85,7 +85,7 @@ public record MarketNumbers(String name, MarketRun run, Results results) {
     results.add(measurement(id, what, value, unit));
   }
 
-  /** Creates a measurement with this run's prefix, without adding it to the results. */
+  /** Creates a measurement named after this benchmark run, without adding it to the results. */
   public Measurement measurement(String id, String what, double value, String unit) {
     return Measurement.of(name + "." + id, name + ": " + what, value, unit);
   }

@@ -27,7 +27,10 @@ public final class ScaleBenchmark implements Benchmark {
   private static final Duration SLOT = Duration.ofSeconds(12);
   private static final int COLD_SLOTS = 4;
 
-  /** Warm-up after rollups join, chosen to end on neither a slot nor a block boundary. */
+  /**
+   * How long the benchmark waits after adding rollups. The odd value keeps the measurement from
+   * starting on a slot or block boundary.
+   */
   private static final Duration WARM_UP = Duration.ofMillis(9_700);
 
   private static final int MEASURED_SLOTS = 4;
@@ -91,12 +94,12 @@ public final class ScaleBenchmark implements Benchmark {
           of("blocks", "accepted blocks", blocks, "/s").against(Target.atLeast(0.9 * rollups)));
       add("xts", "committed xTs", seen.committedXts.get() / seconds, "/s");
       add("lag.p50", "from a block to its verdict, p50", seen.verdicts.median(), "ms");
-      // The block store keeps up if it validates each block before the next one arrives.
+      // Each verdict should take under one block time, or the block store would fall behind.
       results.add(
           of("lag.p99", "from a block to its verdict, p99", seen.verdicts.percentile(99), "ms")
               .against(Target.atMost(1000)));
       add("seal", "from the cutover to the seal, worst", seen.seals.percentile(100), "ms");
-      // The target is 4 s, the time from the slot's seal deadline to its end.
+      // Closing a slot should fit into the 4 s between the cutoff for new xTs and the slot's end.
       results.add(
           of(
                   "close",

@@ -63,7 +63,9 @@ import org.apache.kafka.clients.producer.KafkaProducer;
  */
 final class ScriptedLoad implements AutoCloseable {
 
-  /** Slightly under a second, so that the xTs drift across the whole block interval. */
+  /**
+   * The interval between xTs: just under the block time, so they arrive at all phases of a block.
+   */
   private static final Duration BETWEEN_XTS = Duration.ofMillis(970);
 
   private static final Duration JOINING = Duration.ofMinutes(2);
@@ -100,7 +102,7 @@ final class ScriptedLoad implements AutoCloseable {
             Clients.consumerFromEnd(publisher.kafka(), "sequencers", topics),
             "sequencers",
             record -> noteFailure(() -> read(record)));
-    // Real sequencers all make their blocks on the whole second too.
+    // The simulated sequencers all send their blocks at each whole second, as real ones do.
     repeat(
         Duration.ofMillis(1010 - System.currentTimeMillis() % 1000),
         Duration.ofSeconds(1),
@@ -167,7 +169,7 @@ final class ScriptedLoad implements AutoCloseable {
           timeliness.closings.add(nanos(schedule.cutoverOf(closed.slot()), now));
       case BlockVerdict.Accepted accepted -> {
         var sent = sentAt.remove(accepted.hash());
-        // The block store may repeat a verdict.
+        // Measure only a block's first verdict, because the block store may send it again.
         if (sent != null) {
           timeliness.verdicts.add(nanos(sent, now));
           timeliness.acceptedBlocks.incrementAndGet();
@@ -208,7 +210,10 @@ final class ScriptedLoad implements AutoCloseable {
             TopicWriter.toKafka(signed, now), (_, error) -> failure.compareAndSet(null, error));
   }
 
-  /** Sends an xT to the next rollup pair. A new signer each time forces a solo simulation. */
+  /**
+   * Sends an xT to the next pair of rollups. Each xT has a new signer without reputation, so the
+   * queue must simulate it alone before putting it into a bundle.
+   */
   private void sendXt() {
     var pairs = sequencers.size() / 2;
     if (pairs == 0) {
@@ -226,7 +231,7 @@ final class ScriptedLoad implements AutoCloseable {
     try {
       var _ = Submissions.tryToSubmit(queue, xt.sign());
     } catch (ApiException.Unreachable _) {
-      // Ignore the failure: a slow or rejecting queue shows up in the commit rate.
+      // Ignore a failed submission: the benchmark reports it as a lower commit rate.
     }
   }
 

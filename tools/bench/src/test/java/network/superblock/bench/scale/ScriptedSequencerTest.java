@@ -33,7 +33,7 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.vote.Decision;
 import org.junit.jupiter.api.Test;
 
-/** The block store's own check judges what a scripted sequencer sends. */
+/** The block store's own check validates what a scripted sequencer sends. */
 class ScriptedSequencerTest {
 
   private static final ChainId CHAIN = new ChainId(1);

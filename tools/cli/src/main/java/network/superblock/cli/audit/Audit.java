@@ -34,7 +34,7 @@ final class Audit {
   private static final Duration ROUND = Duration.ofSeconds(10);
   private static final Duration TIME_SLICE = Duration.ofSeconds(1);
 
-  /** Reading L1 pauses while a rollup has this many settled heads left to compare. */
+  /** The audit pauses reading L1 while this many of a rollup's recorded blocks are unchecked. */
   private static final int BACKLOG = 1_000;
 
   /**
@@ -60,7 +60,7 @@ final class Audit {
   private final SortedMap<ChainId, UntrustedNode> nodes = new TreeMap<>();
   private final SortedMap<ChainId, RollupReader> readers = new TreeMap<>();
 
-  /** The read failures of the current round. */
+  /** The failures to read from L1 or a rollup's node during the current audit pass. */
   private final List<Observation> unread = new ArrayList<>();
 
   private Auditor auditor;
@@ -102,10 +102,14 @@ final class Audit {
     readers.clear();
   }
 
-  /** Reads for up to about 20 s, longer if a node is slow. Reports failures without throwing. */
+  /**
+   * Runs one audit pass, which reads L1 and the rollups for up to about 20 s, or longer if a node
+   * is slow. Read failures are reported in the result, not thrown.
+   */
   Report round() {
     unread.clear();
-    // Restart when a node first responds, because the auditor kept no heads for its rollup.
+    // Restart the audit when a rollup's node responds for the first time, because the blocks that
+    // L1 records for that rollup were discarded while they could not be checked.
     if (unidentified.removeIf(node -> attempt(() -> name(node)))) {
       start();
     }
@@ -201,7 +205,10 @@ final class Audit {
     return auditor.waitingHeads(chain) >= BACKLOG;
   }
 
-  /** Repeats {@code step} for one time slice. Returns false if a read failed. */
+  /**
+   * Reads from one node until its share of the audit's time is used up or nothing is left to read.
+   * Returns false if a read failed.
+   */
   private boolean runTimeSlice(Runnable step, BooleanSupplier isDue) {
     var end = ThisMachine.now().plus(TIME_SLICE);
     return attempt(() -> {

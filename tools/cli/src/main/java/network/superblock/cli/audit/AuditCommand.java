@@ -108,8 +108,8 @@ public final class AuditCommand implements Callable<Integer> {
   }
 
   /**
-   * Runs the audit until it has read everything. It prints each finding at once, because a node can
-   * make the reading endless.
+   * Runs the audit until it has read all chains to their end. Violations are printed at once,
+   * because a hostile node could keep the audit reading forever.
    */
   private Audit.Report readToTheEnd(Audit audit) {
     var printed = new HashSet<Observation>();
@@ -134,7 +134,8 @@ public final class AuditCommand implements Callable<Integer> {
       while (true) {
         var report = audit.round();
         metrics.show(report);
-        // Hide lagging xTs, because a busy network always has some in flight.
+        // Do not print xTs that one rollup has executed and the other has not yet, because a busy
+        // network always has some.
         var now = report.observations().stream().filter(it -> it.kind() != Kind.BEHIND).toList();
         for (var old : before) {
           if (!now.contains(old) && old.kind().level() != Level.NOTE) {

@@ -26,7 +26,9 @@ import network.superblock.protocol.message.settlement.ChainPair;
 /** Compares each bridge's locked tokens with the wrapped supply on its peer. Not thread-safe. */
 final class BookChecks {
 
-  /** The minimum interval between checks of a pair, because reading all balances is expensive. */
+  /**
+   * The minimum interval between two checks of a rollup pair's bridge balances, which are costly.
+   */
   private static final Duration PAUSE = Duration.ofSeconds(30);
 
   /** The maximum number of reported tokens per rollup, peer and kind of finding. */
@@ -55,16 +57,17 @@ final class BookChecks {
   private final List<Address> only;
   private final SortedMap<ChainPair, Result> results = new TreeMap<>();
 
-  /** Creates checks for the given original token addresses, or for all tokens if empty. */
+  /** Creates bridge balance checks for the given unwrapped tokens, or for all tokens if empty. */
   BookChecks(Auditor auditor, List<Address> only) {
     this.auditor = auditor;
     this.only = only;
   }
 
   /**
-   * Checks the rollup pairs that are due, most overdue first, until {@code end}.
+   * Compares the bridge balances of each rollup pair whose check is due, most overdue first, until
+   * the time {@code end}.
    *
-   * @param readers the rollups that were verified in this round
+   * @param readers the rollups whose mailbox logs were just read completely and verified
    * @return true if some pair has never been checked
    */
   boolean round(SortedMap<ChainId, RollupReader> readers, Auditor.BlockTimes times, Instant end) {
@@ -79,7 +82,7 @@ final class BookChecks {
         try {
           results.put(pair, new Result(now.plus(PAUSE), check(pair, readers, times)));
         } catch (NodeReadException e) {
-          var found = knownHoles(pair);
+          var found = knownDeficits(pair);
           found.add(new Observation(Kind.UNREAD, String.valueOf(e.getMessage())));
           results.put(pair, new Result(now, found));
         }
@@ -88,7 +91,10 @@ final class BookChecks {
     return !results.keySet().containsAll(pairs);
   }
 
-  /** Returns each pair's latest result. A deficit stays listed while the pair is unreadable. */
+  /**
+   * Returns the latest bridge balance findings for all rollup pairs. A collateral deficit stays
+   * listed while the balances cannot be read.
+   */
   List<Observation> observations() {
     return results.values().stream().flatMap(it -> it.observations().stream()).distinct().toList();
   }
@@ -97,10 +103,10 @@ final class BookChecks {
     return results.getOrDefault(pair, NEVER);
   }
 
-  private List<Observation> knownHoles(ChainPair pair) {
-    var holes = new ArrayList<>(last(pair).observations());
-    holes.removeIf(each -> each.kind() != Kind.HOLE);
-    return holes;
+  private List<Observation> knownDeficits(ChainPair pair) {
+    var deficits = new ArrayList<>(last(pair).observations());
+    deficits.removeIf(each -> each.kind() != Kind.DEFICIT);
+    return deficits;
   }
 
   private List<Observation> check(
@@ -115,7 +121,7 @@ final class BookChecks {
     if (comparable.isEmpty()) {
       found.replaceAll(it ->
           new Observation(Kind.BEHIND, it.text() + " An xT that is under way may change that."));
-      found.addAll(knownHoles(pair));
+      found.addAll(knownDeficits(pair));
     }
     if (!one.read().isComplete() || !other.read().isComplete()) {
       found.add(
@@ -143,25 +149,28 @@ final class BookChecks {
     return new Side(chain, read);
   }
 
-  /** Lists a rollup's token deficits and surpluses. The texts do not change with transfers. */
+  /**
+   * Reports each token whose locked amount on its home rollup differs from its wrapped supply on
+   * the other rollup. The messages omit the totals, so ordinary transfers do not change them.
+   */
   private static List<Observation> compare(Side home, Side away) {
     var locked = home.amounts(false);
     var wrapped = away.amounts(true);
-    // If a token's first transfer ran on one side only, only one list has the token. But absence
-    // from a truncated list proves nothing.
+    // Check tokens that only one bridge lists, since a first transfer may have run on only one
+    // rollup. Skip them if the other bridge's list is truncated, because it may have them too.
     var tokens = new LinkedHashSet<>(locked.keySet());
     tokens.addAll(wrapped.keySet());
     tokens.removeIf(token -> !home.read().isComplete() && !locked.containsKey(token));
     tokens.removeIf(token -> !away.read().isComplete() && !wrapped.containsKey(token));
     var found = new ArrayList<Observation>();
-    for (var kind : List.of(Kind.HOLE, Kind.SURPLUS)) {
+    for (var kind : List.of(Kind.DEFICIT, Kind.SURPLUS)) {
       var count = 0;
       for (var token : tokens) {
-        var hole =
+        var deficit =
             wrapped
                 .getOrDefault(token, BigInteger.ZERO)
                 .subtract(locked.getOrDefault(token, BigInteger.ZERO));
-        var size = kind == Kind.HOLE ? hole : hole.negate();
+        var size = kind == Kind.DEFICIT ? deficit : deficit.negate();
         if (size.signum() > 0 && ++count <= MAX_LINES) {
           found.add(
               new Observation(

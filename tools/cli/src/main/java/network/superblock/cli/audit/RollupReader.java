@@ -22,9 +22,9 @@ import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.PairRoots;
 
 /**
- * Feeds the auditor one rollup's mailbox logs, and its block hashes at the settled heights. Reads
- * up to the latest block and so must handle reorgs, because an xT that ran on only one rollup may
- * never settle.
+ * Reads one rollup's mailbox logs for the audit, and its block hashes at the heights recorded on
+ * L1. An xT that ran on only one rollup may never reach L1, so this class reads up to the latest
+ * block and must handle reorgs.
  */
 final class RollupReader {
 
@@ -35,10 +35,10 @@ final class RollupReader {
   private final Address mailbox;
   private final Auditor auditor;
 
-  /** The last block of each range read so far, used to find the common ancestor after a reorg. */
+  /** The last block of each log query so far, used to find the common ancestor after a reorg. */
   private final Deque<Block> ends = new ArrayDeque<>();
 
-  /** The roots in the mailbox's storage at this round's target block. */
+  /** The mailbox contract's stored roots at the block up to which the audit is now reading. */
   private final TreeMap<ChainId, PairRoots> stored = new TreeMap<>();
 
   private long start;
@@ -54,8 +54,8 @@ final class RollupReader {
   }
 
   /**
-   * Selects this round's target block. Reads its mailbox roots immediately, because nodes prune old
-   * state.
+   * Picks the rollup's latest block as the end of this audit pass, and reads the mailbox roots at
+   * that block immediately, because nodes prune old state.
    *
    * @param registered the network's rollups
    * @param given the rollups for which the user gave a node URL
@@ -98,10 +98,13 @@ final class RollupReader {
     }
   }
 
-  /** Compares the next settled head, or else fetches the next range of logs. */
+  /**
+   * Checks one block recorded on L1 against the rollup's node, or else fetches more mailbox logs.
+   */
   void step() {
     if (start > 1 && auditor.nextHead(chain).filter(number -> number < start).isPresent()) {
-      // A head before the start block means that the rollup left and rejoined: read from block 1.
+      // L1 records a block from before the rollup's current registration, so the rollup has left
+      // and rejoined. Read its logs again from block 1.
       start = 1;
       startAgain();
     }
@@ -159,7 +162,8 @@ final class RollupReader {
       wasVerified = true;
       return tip.time();
     }
-    // If never verified, restart from block 1: a rollup that rejoined has earlier xTs.
+    // The logs do not reproduce the mailbox's roots, so read them again. If they never have, start
+    // at block 1, because a rollup that left and rejoined has xTs from before its registration.
     start = wasVerified ? start : 1;
     startAgain();
     throw node.unread(

@@ -38,7 +38,7 @@ final class SettlementReader {
   private Instant fetchedTime = Instant.MIN;
   private Optional<Long> lastSuperblock;
 
-  /** Starts at the L1 block {@code from}. */
+  /** Creates a reader of the settlement contract's logs, starting at the L1 block {@code from}. */
   SettlementReader(UntrustedNode node, Address settlement, long from, Auditor auditor) {
     this.node = node;
     this.settlement = settlement;
@@ -47,7 +47,7 @@ final class SettlementReader {
     this.lastSuperblock = from == 0 ? Optional.of(0L) : Optional.empty();
   }
 
-  /** Selects the finalized block as this round's target, and reads the registry there. */
+  /** Picks L1's finalized block as the end of this audit pass, and reads the registry at it. */
   void selectTarget() {
     target = Optional.empty();
     var finalized = node.block("finalized");
@@ -73,7 +73,7 @@ final class SettlementReader {
     }
   }
 
-  /** Processes the next fetched block, or else fetches the next range of logs. */
+  /** Passes one L1 block's settlement logs to the auditor, or fetches more if none are buffered. */
   void step() {
     if (fetched.isEmpty()) {
       node.logs(settlement, next, target.orElseThrow().number())
@@ -103,7 +103,7 @@ final class SettlementReader {
         time);
   }
 
-  /** Applies all of a block's logs or none, because a failed round retries the block. */
+  /** Applies an L1 block's logs atomically, because the whole block is retried after a failure. */
   private void applyLogs(List<ContractLog> logs) {
     var updates = new ArrayList<Runnable>();
     var last = lastSuperblock;
@@ -137,7 +137,10 @@ final class SettlementReader {
     lastSuperblock = last;
   }
 
-  /** Once caught up, checks that the logs end at the contract's latest superblock. */
+  /**
+   * Detects an L1 node that omits logs: once all logs are read, they must end with the settlement
+   * contract's latest superblock.
+   */
   void verify() {
     var isAtTarget =
         fetched.isEmpty() && target.filter(block -> next == block.number() + 1).isPresent();

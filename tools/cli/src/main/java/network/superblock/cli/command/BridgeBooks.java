@@ -19,7 +19,10 @@ import network.superblock.ethereum.ChainId;
  */
 public record BridgeBooks(List<Book> books, boolean isComplete) {
 
-  /** Tokens per eth_call. A page costs under 6 million gas; sequencers allow 16 million. */
+  /**
+   * How many tokens' bridge balances one eth_call reads. That costs under 6 million gas, and
+   * sequencers allow 16 million.
+   */
   private static final int PAGE = 250;
 
   private static final int MAX_BOOKS = 5_000;

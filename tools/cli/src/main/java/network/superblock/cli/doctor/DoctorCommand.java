@@ -101,7 +101,7 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(names = "--key", paramLabel = "<file>", description = "a signing key; may be repeated")
   private List<Path> keys = new ArrayList<>();
 
-  /** These are the statuses of a committed xT on its way to L1. */
+  /** The statuses that the command can wait for its test xT to reach. */
   enum Goal {
     COMMITTED,
     INCLUDED,
@@ -110,7 +110,7 @@ public final class DoctorCommand implements Callable<Integer> {
     FINALIZED
   }
 
-  /** One round of checks, and the xT that it has submitted. */
+  /** The results of one pass over the network's health checks, and the test xT if one was sent. */
   private record Round(List<Finding> findings, Optional<XtId> xt) {
 
     List<Finding> bad() {
@@ -123,7 +123,8 @@ public final class DoctorCommand implements Callable<Integer> {
     var test = testXt();
     var round = awaitGoodRound(test);
     round.findings().forEach(output::finding);
-    // The bridge limit checks only warn, so they run once and --wait does not repeat them.
+    // The checks of the bridges' hourly limits only produce warnings, so --wait does not retry
+    // them.
     LimitChecks.of(network.service("the network").url(), tokens.only()).forEach(output::finding);
     if (round.xt().isEmpty()) {
       return round.bad().isEmpty() ? Exit.OK : Exit.NO;

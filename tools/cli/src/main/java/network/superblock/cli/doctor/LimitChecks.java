@@ -59,7 +59,8 @@ final class LimitChecks implements BridgeBooks.Bridge {
           Finding.warning(
               "the hourly limits", "cannot be checked", String.valueOf(e.getMessage())));
     }
-    // Include inactive peers: a forged message can also drain tokens locked for them.
+    // Check the bridge's limits towards deactivated rollups too, because a forged message could
+    // still drain the tokens locked for them.
     var peers = rollups.stream().map(RollupReport::chainId).toList();
     var checks =
         rollups.stream()

@@ -98,7 +98,8 @@ final class NetworkChecks {
   private void registration(NamedService service) {
     var subject = "the key of " + service.name();
     try {
-      // A P2P gateway without Kafka signs nothing, so it has no key registration check.
+      // The health check for a registered key may be absent: a P2P gateway that runs without Kafka
+      // signs nothing.
       findHealth(service, "registration")
           .map(health ->
               health.isUp()
@@ -304,7 +305,7 @@ final class NetworkChecks {
 
   private void settledHeads(String subject, NamedService sequencer) {
     try {
-      // A sequencer driven by op-node has no settlement health check.
+      // Only standalone sequencers have the health check that compares their blocks with L1.
       findHealth(sequencer, "settlement")
           .ifPresent(_ -> findings.add(Finding.good(subject, "follows its settlement on L1")));
     } catch (RefusedException | UnreachableException e) {
@@ -312,7 +313,7 @@ final class NetworkChecks {
     }
   }
 
-  /** Adds a finding for the service's "progress" health group, and returns the report if up. */
+  /** Reports whether a service's "progress" health checks pass, and returns their details if so. */
   private Optional<HealthReport> progress(
       NamedService service, String subject, String up, String down) {
     try {

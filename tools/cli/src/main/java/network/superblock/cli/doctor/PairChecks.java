@@ -25,19 +25,24 @@ final class PairChecks {
 
   private PairChecks() {}
 
-  /** Checks the network at {@code url}. The checks pass again once every pair is resumed. */
+  /**
+   * Checks whether the network has suspended xTs between any two rollups, or has executed an xT
+   * only partly. The checks pass again once all suspensions are lifted.
+   */
   static List<Finding> of(URI url) {
     var slots = new NamedService("slot-service", url);
     var queue = new NamedService("xt-queue-service", url);
     var findings = new ArrayList<Finding>();
     try {
-      // Read the slot first, so that the list of suspended pairs is no older than its start.
+      // Read the current slot before the suspended rollup pairs, so that the list of pairs is at
+      // least as recent as the slot's start.
       var slot =
           slots
               .call(client -> client.slots().current())
               .slot()
               .orElseThrow(() -> new RefusedException("wait for the first slot"));
-      // Ignore suspended pairs with a rollup that has left: they can never be resumed.
+      // Ignore a suspension of xTs between two rollups if one has left the network, because it can
+      // never be lifted.
       var pairs =
           slots.call(client -> client.slots().suspendedPairs()).stream()
               .filter(pair -> slot.rollups().containsAll(pair.chainIds()))
@@ -75,8 +80,9 @@ final class PairChecks {
   }
 
   /**
-   * Reports a BROKEN xT. It is a failure if its rollups are still suspended, or if it broke in this
-   * slot, because a suspension is listed only from the next slot on.
+   * Reports a committed xT that one rollup will never execute. The check fails while xTs between
+   * its rollups are suspended. It also fails if the xT broke in the current slot, because the
+   * suspension becomes visible only in the next one.
    */
   private static Finding broken(XtReport xt, List<SuspendedPair> pairs, Instant slotStart) {
     var subject = "xT " + xt.xtId();

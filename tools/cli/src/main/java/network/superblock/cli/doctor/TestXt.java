@@ -59,7 +59,8 @@ final class TestXt {
           "an xT needs two active rollups on which %s has ether, but it has ether on %s. Fund it"
               .formatted(key.address(), chains.isEmpty() ? "none" : "only " + chains.getFirst()));
     }
-    // The calls move no funds, so a leg may safely run alone. A fake mailbox only wastes gas.
+    // The test xT moves no funds, so it does no harm if one leg runs without the others. The
+    // mailbox address that the network reports can be trusted too: a fake one would only waste gas.
     var signer =
         new XtSigner(rollups.getFirst().mailbox(), List.of(key), ThisMachine::now)
             .withMaxFee(maxFee)

@@ -38,9 +38,10 @@ public record LostRecords(long from, long next) {
 
   private static final int PAGE = 500;
 
-  /** Finds the lost records, if there are any. */
+  /** Finds the records that Kafka's slot topic has lost but the block store's backup still has. */
   static Optional<LostRecords> of(Broker broker, NamedService blockStore) {
-    // Read the backup's end offset first, or records that arrive in between would look lost.
+    // Read the backup's end offset before Kafka's. In the other order, records written between the
+    // two reads would look as if Kafka had lost them.
     var next = blockStore.call(client -> client.blocks().slotLog()).next();
     var end = SlotTopic.end(broker);
     return end < next ? Optional.of(new LostRecords(end, next)) : Optional.empty();
@@ -51,7 +52,9 @@ public record LostRecords(long from, long next) {
     return finding(() -> of(broker, blockStore).map(lost -> lost.next() - lost.from()).orElse(0L));
   }
 
-  /** Checks for lost records by reading block-store-service's own metric. */
+  /**
+   * Checks whether Kafka has lost records of the slot topic, using block-store-service's metric.
+   */
   public static Finding reportedBy(NamedService blockStore) {
     var gauge = "superblock.slot.records.lost";
     return finding(() -> (long) blockStore.callActuator(it -> it.metric(gauge)).value());
@@ -108,12 +111,14 @@ public record LostRecords(long from, long next) {
     if (all.next() == 0) {
       throw new RefusedException("block-store-service has copied nothing");
     }
-    // Read one record now, so that a missing API key fails before the topic is deleted.
+    // Test access to the backup first, so that a missing API key is noticed before the Kafka topic
+    // is deleted.
     var _ = copied(blockStore, all.from(), 1);
     try (var topic = TopicRenewal.of(broker, SlotTopic.PARTITION);
         var producer = producer(broker)) {
       topic.recreate();
-      // Kafka offsets start at 0, so pad the topic up to the backup's first offset.
+      // Restored records must keep their offsets, so fill the new topic with empty records up to
+      // the backup's first offset.
       for (var i = 0L; i < all.from(); i++) {
         var _ = producer.send(new ProducerRecord<>(Topic.SLOT.topicName(), 0, null, null));
       }
@@ -141,7 +146,8 @@ public record LostRecords(long from, long next) {
 
   private static KafkaProducer<byte[], byte[]> producer(Broker broker) {
     var settings = broker.settings(Map.of(ProducerConfig.ACKS_CONFIG, "all"));
-    // One request in flight, because a new partition may reject the first and accept later ones.
+    // Allow only one produce request in flight. A newly created partition may reject the first
+    // request and accept later ones, which would reorder the records.
     settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "zstd");
     settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, 2 * Topic.SLOT.maxMessageBytes());

@@ -16,7 +16,7 @@ public final class Replay {
 
   private LeaderFilter filter = LeaderFilter.atStart();
 
-  /** The replayed state, empty until the first record that starts a slot. */
+  /** The publisher's state as rebuilt from its log; empty until a record starts a slot. */
   private Optional<SlotState> state = Optional.empty();
 
   private final MessageNarrator narration = new MessageNarrator();
@@ -56,7 +56,7 @@ public final class Replay {
     try {
       return Optional.of(new Leader(new Term(line.term()), Sender.parse(line.sender()).name()));
     } catch (IllegalArgumentException e) {
-      // The line's sender or term is invalid, so no leader wrote it.
+      // The record's sender or leadership term is malformed, so no slot-service leader wrote it.
       return Optional.empty();
     }
   }

@@ -20,8 +20,8 @@ public record ReplayedRecord(
   }
 
   /**
-   * Marks a record as skipped because no leader claim precedes it, which can happen after Kafka's
-   * retention has deleted the claim.
+   * Describes a slot topic record that the replay skips because no earlier record names a leader.
+   * This can happen after Kafka's retention has deleted the start of the topic.
    */
   static ReplayedRecord beforeAnyClaim(LogLine line) {
     return new ReplayedRecord(

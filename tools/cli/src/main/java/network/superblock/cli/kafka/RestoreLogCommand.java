@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Restores the slot topic's {@link LostRecords} from the block store's backup. */
+/** Restores records that Kafka has lost from the slot topic, using the block store's backup. */
 @Command(
     name = "restore-log",
     description = {

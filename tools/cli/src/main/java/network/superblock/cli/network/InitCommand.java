@@ -100,7 +100,8 @@ public final class InitCommand implements Callable<Integer> {
     var kafka = new KafkaAccess(folder, settings);
     var missing = new ArrayList<>(kafka.createLogins());
     if (!settings.has(Setting.REGISTRY)) {
-      // Require the Postgres login only at first; keys.from may later point at another Secret.
+      // Require the Postgres credentials only for a new network. Later the operator may supply them
+      // from another Kubernetes Secret, with the Helm value keys.from.
       Stream.of("postgres-username", "postgres-password")
           .filter(entry -> !Files.exists(folder.secret(entry)))
           .forEach(missing::add);

@@ -169,7 +169,9 @@ public final class L1Setup {
         && l1.read(registry, RegistryContract.publisherKeys(), FINALIZED).containsAll(keys);
   }
 
-  /** Returns an L1 slot start that is not in the future; a test chain's clock may be ahead. */
+  /**
+   * Returns the start time of an L1 slot that has begun, even if a test chain's clock runs ahead.
+   */
   private Instant slotStart() {
     return L1Slots.of(l1).orElse(new L1Slots(headTime, SLOT_DURATION)).startBy(ThisMachine.now());
   }
@@ -208,7 +210,8 @@ public final class L1Setup {
   }
 
   /**
-   * Plans the L1 publisher's initial funding, unless it has the funds or has sent a transaction.
+   * Plans the initial funding of the account that publishes superblocks on L1, unless it already
+   * has enough ether or has sent a transaction.
    */
   private void planFunds(Address publisher) {
     var funds = new BigDecimal(settings.get(Setting.PUBLISHER_FUNDS)).movePointRight(18);

@@ -19,7 +19,10 @@ public record L1Slots(Instant start, Duration length) {
 
   public static final String SUBJECT = "the slots";
 
-  /** Blocks to sample: enough that two are in adjacent slots even if some slots are empty. */
+  /**
+   * How many recent L1 blocks are read to infer the slot length. Two of them must be in adjacent
+   * slots, even if some slots were missed.
+   */
   private static final int BLOCKS = 16;
 
   /**
@@ -55,7 +58,10 @@ public record L1Slots(Instant start, Duration length) {
         .orElseGet(() -> Finding.good(SUBJECT, "need no alignment, because L1 has no fixed slots"));
   }
 
-  /** Checks slot alignment with L1: each longer slot must start on a shorter slot's boundary. */
+  /**
+   * Checks that the network's slots align with L1's: one slot length must be a multiple of the
+   * other, and their boundaries must coincide.
+   */
   public Finding check(Instant genesis, Duration duration) {
     var shorter = Math.min(duration.toMillis(), length.toMillis());
     if (Math.max(duration.toMillis(), length.toMillis()) % shorter != 0) {

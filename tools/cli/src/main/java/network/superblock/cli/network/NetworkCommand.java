@@ -120,7 +120,8 @@ public final class NetworkCommand {
     var printed = "";
     while (true) {
       var inside = pendingStatuses(queue);
-      // Check again, because one pass can overlook an xT that changes status between requests.
+      // Confirm that the queue is empty with a second pass. Each status is queried separately, so
+      // one pass can overlook an xT that changes status in between.
       if (inside.isEmpty()) {
         inside = pendingStatuses(queue);
       }

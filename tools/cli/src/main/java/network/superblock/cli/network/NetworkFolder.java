@@ -27,7 +27,10 @@ public record NetworkFolder(Path root) {
   /** The maximum size of a Kubernetes Secret. */
   private static final long LARGEST_SECRET = 1 << 20;
 
-  /** Matches secrets that become environment variables, so a trailing newline is stripped. */
+  /**
+   * Matches the names of secret files that become environment variables, and whose trailing newline
+   * must therefore be stripped.
+   */
   private static final String VARIABLE = ".*(url|-username|-password|\\.jaas|api-key)";
 
   private static final Pattern KEY_ENTRY = Pattern.compile("(?m)^  \"([^\"]+\\.key)\":");
@@ -48,7 +51,8 @@ public record NetworkFolder(Path root) {
   Closeable lock() throws IOException {
     var owner = PosixFilePermissions.fromString("rwx------");
     Files.createDirectories(file("secret"), PosixFilePermissions.asFileAttribute(owner));
-    // Restrict an existing folder too: the operator may have created it to store a password.
+    // Make the secrets folder private even if it already existed, because the operator may have
+    // created it by hand to store a password.
     Files.setPosixFilePermissions(file("secret"), owner);
     var channel = FileChannel.open(file(".lock"), CREATE, WRITE);
     if (channel.tryLock() == null) {

@@ -43,7 +43,10 @@ public final class NetworkSettings {
     SETTLEMENT,
     /** Set once both contracts were seen on L1, so that they are never deployed again. */
     DEPLOYED,
-    /** Set once the L1 setup is final, so that a later run cannot re-register a removed key. */
+    /**
+     * Marks the network's setup on L1 as finalized, so that rerunning 'network init' does not
+     * register a key again that was removed since.
+     */
     COMPLETE
   }
 

@@ -62,7 +62,9 @@ public final class RollbackCommand implements Callable<Integer> {
 
   private void rollBack(Address contract) throws IOException {
     var head = l1.node().read(contract, SettlementContract.head()).number().value();
-    // Allow the head as last valid once it is too old to roll back, so a long halt can end.
+    // A rollback to L1's latest superblock is allowed only once that superblock is too old to be
+    // voided. It voids nothing on L1, but makes a halted publisher drop its unpublished
+    // superblocks.
     if (lastValid < 0 || lastValid > head || (lastValid == head && isInWindow(contract, head))) {
       throw new RefusedException("the last superblock on L1 is " + head + ". Name an earlier one");
     }

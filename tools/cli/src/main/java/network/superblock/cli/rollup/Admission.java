@@ -77,7 +77,8 @@ record Admission(
     }
     var wasWaived =
         registry.l1().read(registry.address(), RegistryContract.verificationWaived(chain));
-    // Keep an active rollup's verification waiver, so rerunning the command cannot stall it.
+    // An active rollup stays exempt from block re-execution if it was before. Otherwise rerunning
+    // the command could stall a rollup that has no verifying client.
     var isWaived = unverified || (wasWaived && known.isPresent());
     var calls = new ArrayList<Registry.Call>();
     if (isWaived != wasWaived) {

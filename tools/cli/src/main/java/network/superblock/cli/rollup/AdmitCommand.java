@@ -94,7 +94,8 @@ final class AdmitCommand implements Callable<Integer> {
     var batch = keyFile.resolveSibling("admit-" + chain + ".safe.json");
     var owner = registry.owner();
     if (!plan.calls().isEmpty() && !owner.equals(key.address())) {
-      // A multisig may own the registry by now, while the mailbox always keeps the original owner.
+      // This key no longer owns the registry, so write the calls to a file for the new owner, such
+      // as a multisig. The mailbox contract always keeps its original owner.
       output.print(facts.put("next", SafeBatch.write(batch, registry, plan.calls())));
       return Exit.NO;
     }

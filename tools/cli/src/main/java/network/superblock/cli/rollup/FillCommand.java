@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "fill",
     description = {
-      "Donates tokens to the bridge on their home rollup, to fill a hole (deficit) that 'audit' shows.",
-      "Nobody pays them back. It refuses more than the hole, because a surplus stays frozen."
+      "Donates tokens to the bridge on their home rollup, to fill a deficit that 'audit' shows.",
+      "Nobody pays them back. It refuses more than the deficit, because a surplus stays frozen."
     })
 final class FillCommand implements Callable<Integer> {
 
@@ -57,30 +57,31 @@ final class FillCommand implements Callable<Integer> {
     var bridge = BridgeContract.address(options.mailboxAt(home));
     var isEther = options.token().equals(Address.ZERO);
     if (!isEther) {
-      requireHole(home, partner, bridge);
+      requireDeficit(home, partner, bridge);
       approve(home, key, bridge);
     }
-    // Read the nonce before the deficit, so a pending fill either counts or shares this nonce.
+    // Read the nonce before the bridge's deficit, to avoid donating twice. An earlier donation is
+    // then either reflected in the deficit, or has the same nonce, so that only one is mined.
     var nonce = home.minedNonce(key.address());
-    requireHole(home, partner, bridge);
+    requireDeficit(home, partner, bridge);
     var fill = BridgeContract.fill(partner.chain(), options.token(), amount);
     var sent =
         home.transact(key, nonce, Optional.of(bridge), isEther ? new Wei(amount) : Wei.ZERO, fill);
     output.say("transaction", sent.toString());
-    output.say("hole", hole(home, partner, bridge).toString());
+    output.say("deficit", deficit(home, partner, bridge).toString());
     return Exit.OK;
   }
 
-  private void requireHole(NodeClient home, NodeClient partner, Address bridge) {
-    var hole = hole(home, partner, bridge);
-    if (amount.compareTo(hole) > 0) {
+  private void requireDeficit(NodeClient home, NodeClient partner, Address bridge) {
+    var deficit = deficit(home, partner, bridge);
+    if (amount.compareTo(deficit) > 0) {
       throw new RefusedException(
-          "token %s of rollup %s has a hole of %d towards rollup %s, and more would be frozen. Check --amount, and that --node is the token's home"
-              .formatted(options.token(), home.chain(), hole, partner.chain()));
+          "token %s of rollup %s has a deficit of %d towards rollup %s, and more would be frozen. Check --amount, and that --node is the token's home"
+              .formatted(options.token(), home.chain(), deficit, partner.chain()));
     }
   }
 
-  private BigInteger hole(NodeClient home, NodeClient partner, Address bridge) {
+  private BigInteger deficit(NodeClient home, NodeClient partner, Address bridge) {
     var wrapper = home.read(bridge, BridgeContract.wrapperOf(home.chain(), options.token()));
     var wrapped = partner.read(bridge, BridgeContract.bookOf(home.chain(), wrapper)).amount();
     var locked = home.read(bridge, BridgeContract.locked(partner.chain(), options.token()));

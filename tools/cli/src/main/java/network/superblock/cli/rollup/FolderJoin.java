@@ -137,7 +137,7 @@ final class FolderJoin {
     return List.of(chain);
   }
 
-  /** Returns the folder's rollups except deactivated ones, which only --chain reactivates. */
+  /** Returns the configured rollups, except deactivated ones, which rejoin only with --chain. */
   private List<ChainId> notDeactivated() {
     var chains = new ArrayList<>(settings.rollups());
     for (var entry : registry.rollups()) {
@@ -153,7 +153,10 @@ final class FolderJoin {
     return chains;
   }
 
-  /** Returns the rollup admin's plan, and adds the network owner's calls to {@code calls}. */
+  /**
+   * Plans the transactions with which a rollup joins the network. Returns those of the rollup's
+   * admin, and adds those of the registry's owner to {@code calls}.
+   */
   private RollupSetup plan(NewRollup rollup, List<Registry.Call> calls) throws IOException {
     var node = node(rollup.chain());
     var admin = KeyFiles.read(rollup.adminKey());

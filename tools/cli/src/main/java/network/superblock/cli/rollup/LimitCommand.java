@@ -75,7 +75,8 @@ final class LimitCommand implements Callable<Integer> {
     }
     var query = BridgeContract.bookOf(partner, token);
     var facts = JsonMapper.shared().createObjectNode();
-    // Skip an increase that is already pending: resending it would restart its two-day delay.
+    // Raising a bridge limit takes effect after two days. Do not resend a pending increase, because
+    // that would restart the delay.
     if (node.read(bridge, query).raise().filter(it -> it.limit().equals(limit)).isEmpty()) {
       var sent = node.transact(key, bridge, BridgeContract.setHourlyLimit(partner, token, limit));
       facts.put("transaction", sent.toString());

@@ -142,8 +142,9 @@ final class RollupChecks {
   }
 
   /**
-   * Checks that max-block-delay expires before op-conductor fails over, because a new leader waits
-   * without limit. The head's age can reach the block time plus that delay.
+   * Checks that the block time plus max-block-delay, the longest that a block waits for an xT's
+   * decision, is below op-conductor's failover threshold. Otherwise a new leader would take over
+   * first, and wait for the decision without a limit.
    */
   private static Finding conductor(
       long blockTime, Duration limit, Optional<Integer> unsafeInterval) {

@@ -93,7 +93,8 @@ public final class RollupCommand {
       var sent = l1.transact(key, registry.address(), RegistryContract.deactivate(chain));
       output.note("Deactivated the rollup in the L1 transaction " + sent);
     }
-    // A deactivated rollup stays in the slots until its blocks include all its committed xTs.
+    // A deactivated rollup has not left yet while the publisher still lists it in the current slot,
+    // which it does until the rollup's blocks include all its committed xTs.
     if (findRollup(chain, network).filter(it -> it.active() || it.inCurrentSlot()).isPresent()) {
       return stays("L1 has finalized the change", output);
     }
@@ -104,7 +105,10 @@ public final class RollupCommand {
     return switchCoordinatorOff(entry, new NodeClient("the rollup", "--node", url), key, output);
   }
 
-  /** Disables the coordinator, the last step of leaving. A reorged xT is then unrecoverable. */
+  /**
+   * Removes the coordinator account from a rollup's mailbox, as the last step of leaving the
+   * network. After that, an xT that a reorg drops cannot be included again.
+   */
   private static int switchCoordinatorOff(
       RegisteredRollup entry, NodeClient node, SigningKey key, Output output) {
     if (!node.chain().equals(entry.chain())) {
@@ -161,7 +165,8 @@ public final class RollupCommand {
     var key = KeyFiles.read(keyFile);
     var node = new NodeClient("the rollup", "--node", url);
     var chain = node.chain();
-    // Require a suspended pair, because resetting the roots would suspend a healthy one.
+    // Reset the mailbox roots only if xTs between the two rollups are already suspended. Otherwise
+    // the reset would make their roots differ, and so cause a suspension.
     var pair =
         network.service("slot-service").call(client -> client.slots().suspendedPairs()).stream()
             .filter(it -> it.chainIds().contains(chain) && it.chainIds().contains(partner))

@@ -32,7 +32,10 @@ final class RollupSetup {
   /** Gas for {@code setKeys}, which stores a copy of the whole registry entry. */
   private static final long SET_KEYS_GAS = 550_000;
 
-  /** Exceeds the gas of any {@code begin} call. See docs/spec/mailbox.md, "The mailbox". */
+  /**
+   * The gas that the coordinator's balance must cover: more than any call to the mailbox's {@code
+   * begin} needs. See docs/spec/mailbox.md, "The mailbox".
+   */
   private static final long COORDINATOR_GAS = 7_000_000;
 
   private final NodeClient client;
@@ -74,7 +77,7 @@ final class RollupSetup {
     return kind;
   }
 
-  /** Plans the transactions that make L1 and the rollup match the keys and the registry entry. */
+  /** Plans the transactions that register a joining rollup's keys and set up its contracts. */
   void plan(RegisteredRollup entry, Optional<Signature> permit) {
     planRegistry(entry);
     planMailbox(entry.mailbox(), permit);
@@ -92,11 +95,15 @@ final class RollupSetup {
     return changesKeys;
   }
 
-  /** Returns the results of all checks. Call it after planning, because it counts the gas. */
+  /**
+   * Returns the results of the checks for joining a network. Call it after planning the
+   * transactions, because it checks that the admin can pay for their gas.
+   */
   List<Finding> findings() {
     findings.addAll(0, List.of(RollupChecks.gasLimit(client), RollupChecks.gasToken(client)));
     checkFunds("coordinator", coordinator, client, COORDINATOR_GAS);
-    // The admin needs its own key: the sequencer skips the coordinator's mempool transactions.
+    // The rollup's admin must not share the coordinator's key, because the sequencer never includes
+    // mempool transactions from the coordinator's account.
     findings.add(
         Finding.of(
             !admin.equals(coordinator),
@@ -173,7 +180,8 @@ final class RollupSetup {
       }
       return;
     }
-    // The mailbox's address derives from its owner, which verifies the permit's signer.
+    // The permit to activate the mailbox must be signed by the mailbox's owner. The mailbox's
+    // address derives from its owner, so derive it from the signer and compare.
     var owner =
         permit
             .flatMap(it -> it.signerOf(MailboxContract.permitHash(chain, admin)))

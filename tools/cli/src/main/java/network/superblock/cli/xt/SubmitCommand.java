@@ -56,7 +56,8 @@ final class SubmitCommand implements Callable<Integer> {
       description = "a sender's key; repeat it for each sender")
   private List<Path> keyFiles = new ArrayList<>();
 
-  // No built-in default: a hostile network could simply claim the devnet's mailbox address.
+  // The user must name the mailbox contract to trust. The devnet's address is no safe default,
+  // because a hostile network could claim that address for its own contract.
   @Option(
       names = "--mailbox",
       paramLabel = "<address>",

@@ -27,7 +27,8 @@ final class WaitOption {
     try {
       return queue.callWithLongTimeout(client -> wait.apply(client, limit));
     } catch (XtException.TimedOut e) {
-      // Probe the queue, so that an outage gives a different exit code than a slow xT.
+      // After a timeout, check that the queue responds, so that the command's exit code
+      // distinguishes an outage from a slow xT.
       var _ = queue.call(client -> client.xts().get(xt));
       throw e;
     }

@@ -40,7 +40,8 @@ public final class XtCommand {
       @Mixin NetworkOption network,
       @Mixin Output output) {
     var queue = network.queue();
-    // Fetch the report first: unlike the event stream, it includes earlier submissions.
+    // Print the xT's stored history first, because its event stream omits earlier submissions of
+    // the same xT.
     var report = queue.call(client -> client.xts().get(xt));
     var past = requireNonNullElse(report.timeline(), List.<EventReport>of());
     past.forEach(output::item);

@@ -410,7 +410,7 @@ class AuditCommandIT {
   }
 
   @Test
-  void showsHolesUntilTheyAreFilledAndTakesNoXtUnderWayForOne() throws IOException {
+  void showsDeficitsUntilTheyAreFilledAndTakesNoXtUnderWayForOne() throws IOException {
     a.deployBridge();
     op.deployBridge();
     var gold = a.lockNewToken(3);
@@ -419,25 +419,26 @@ class AuditCommandIT {
     op.mint(ETHER, 4);
     assertThat(audit(Exit.NO))
         .contains(
-            "finding   hole: Token %s of rollup 7 has a hole of 7 towards rollup 8".formatted(gold),
-            "finding   hole: Token %s of rollup 7 has a hole of 4".formatted(ETHER),
+            "finding   deficit: Token %s of rollup 7 has a deficit of 7 towards rollup 8"
+                .formatted(gold),
+            "finding   deficit: Token %s of rollup 7 has a deficit of 4".formatted(ETHER),
             "note      surplus: Token %s of rollup 8 has a surplus of 5".formatted(silver));
     var wrapper = op.rpc.read(BRIDGE, BridgeContract.wrapperOf(A, gold));
     assertThat(audit(Exit.UNREACHABLE, "--token=" + wrapper)).contains("Give --token " + gold);
 
     var fill = "fill --partner-node " + op.node.rpc() + " --amount ";
-    assertThat(onA(Exit.NO, fill + 8, gold)).contains("has a hole of 7");
-    assertThat(onA(Exit.OK, fill + 7, gold)).contains("hole 0");
+    assertThat(onA(Exit.NO, fill + 8, gold)).contains("has a deficit of 7");
+    assertThat(onA(Exit.OK, fill + 7, gold)).contains("deficit 0");
     onA(Exit.OK, fill + 4, ETHER);
     onA(Exit.NO, fill + 4, ETHER);
-    assertThat(audit(Exit.OK)).contains("surplus of 5").doesNotContain("hole");
+    assertThat(audit(Exit.OK)).contains("surplus of 5").doesNotContain("deficit");
 
     var _ = op.rpc.call("anvil_setBlockTimestampInterval", 1);
     op.run(Y);
     op.mint(gold, 2);
-    assertThat(audit(Exit.OK)).doesNotContain("hole");
+    assertThat(audit(Exit.OK)).doesNotContain("deficit");
     op.mine(20);
-    assertThat(audit(Exit.OK)).contains("hole of 2 towards rollup 8. An xT that is under way");
+    assertThat(audit(Exit.OK)).contains("deficit of 2 towards rollup 8. An xT that is under way");
   }
 
   @Test
@@ -450,8 +451,10 @@ class AuditCommandIT {
       a.mint(last, i > 235 ? i : 0);
     }
 
-    assertThat(audit(Exit.NO)).contains("5 more tokens of rollup 8 have a hole").hasLineCount(22);
-    assertThat(audit(Exit.NO, "--token=" + last)).contains("hole of 260").hasLineCount(2);
+    assertThat(audit(Exit.NO))
+        .contains("5 more tokens of rollup 8 have a deficit")
+        .hasLineCount(22);
+    assertThat(audit(Exit.NO, "--token=" + last)).contains("deficit of 260").hasLineCount(2);
 
     // A's list never ends, so it may hold the wrapper of this token.
     op.lockNewToken(5);
@@ -574,7 +577,7 @@ class AuditCommandIT {
         Exit.UNREACHABLE);
   }
 
-  /** Audits with a proxy before rollup A that changes its answers. */
+  /** Audits with a proxy before rollup A that changes its responses. */
   private String through(NodeProxy.Change change, int exit) throws IOException {
     try (var proxy = new NodeProxy()) {
       proxy.nodes.put("/a", a.node.rpc());

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The doctor reads the answers of a broken network. The acceptance tests show it a real one. */
+/** The doctor reads the responses of a broken network. The acceptance tests show it a real one. */
 @Timeout(120)
 class DoctorCommandTest {
 

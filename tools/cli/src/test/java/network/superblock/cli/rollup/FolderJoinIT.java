@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs 'rollup join --network' on two anvils. Only the services' answers are canned. */
+/** Runs 'rollup join --network' on two anvils. Only the services' responses are canned. */
 @Tag("acceptance")
 class FolderJoinIT {
 

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs the commands on two anvils. Only the services' and op-node's answers are canned. */
+/** Runs the commands on two anvils. Only the services' and op-node's responses are canned. */
 @Tag("acceptance")
 class RollupCommandsIT {
 
@@ -66,7 +66,7 @@ class RollupCommandsIT {
   private final NodeClient l1 = new NodeClient(l1Node.rpc());
   private final NodeClient l2 = new NodeClient(l2Node.rpc());
 
-  /** These are the answers by path, or by method for JSON-RPC. */
+  /** These are the responses by path, or by method for JSON-RPC. */
   private final Map<String, String> canned = new ConcurrentHashMap<>();
 
   private HttpServer server;
@@ -219,7 +219,7 @@ class RollupCommandsIT {
     canned.put("optimism_syncStatus", syncStatus(1_000_000, 48));
     assertThat(join(ADMIN, programs).out()).contains("BAD  op-node has the L1 origin 1000000");
 
-    // This code answers each call with true.
+    // This code responds to each call with true.
     var _ = l2.call("anvil_setCode", Deposit.L1_BLOCK.toString(), "0x60015f5260205ff3");
     assertThat(join(ADMIN, programs).out()).contains("BAD  chain has a custom gas token");
   }

@@ -133,7 +133,7 @@ class SubmitCommandTest {
     assertThat(said.err()).contains(words);
   }
 
-  /** Has the network answer with one call on each rollup, and returns that xT with signatures. */
+  /** Has the network respond with one call on each rollup, and returns that xT with signatures. */
   private XtRequest prepare(Address mailbox, Address to, TransactionPosition... unsafeAlone) {
     var call = Transaction.call(0, 100_000, Wei.of(2), Wei.of(1), to, Bytes.fromHex("0x01"));
     var xt = new XtBuilder(new NetworkId("devnet"), mailbox, deadline);

@@ -24,7 +24,8 @@ public record DevKey(String name, String privateKey) {
   // Caches parsed keys, so that the address is not derived again for each signature.
   private static final Map<String, SigningKey> KEYS = new ConcurrentHashMap<>();
 
-  // With this tip, even a plain transfer covers a leg's coordinator gas at a 1 gwei base fee.
+  // A leg's priority fees must pay for the coordinator's gas. At a base fee of 1 gwei, this tip is
+  // enough even for a plain transfer.
   private static final Wei TIP = Wei.of(3_000_000_000L);
   private static final Wei MAX_FEE = Wei.of(20_000_000_000L);
 

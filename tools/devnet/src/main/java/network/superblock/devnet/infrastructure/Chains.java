@@ -160,9 +160,9 @@ public final class Chains {
   }
 
   /**
-   * Initializes a new sequencer with mode {@code on} and a restart file that says no xT is
-   * outstanding. Without that file it would assume disk loss, and delay the next block until it has
-   * read the slot topic. Does nothing if the sequencer has run before.
+   * Writes a new OP Stack sequencer's state files, which enable xTs and say that none is in
+   * progress. Without them it would assume that its disk was lost, and delay the next block until
+   * it has read the publisher's decisions. Does nothing if the sequencer has run before.
    */
   static void initSequencerFiles(Path modeFile, BlockRef head) {
     try {

@@ -104,9 +104,9 @@ public final class EmbeddedStores {
   }
 
   /**
-   * Stalls the sequencers' reads of the slot topic at the next final decision, until {@code
-   * meanwhile} returns. They still see retryable aborts, and their votes still arrive. Requires a
-   * non-zero simulated latency, which sets up the proxy.
+   * Keeps the publisher's next final decision on an xT, and all later records, from reaching the
+   * sequencers until {@code meanwhile} returns. Earlier aborts that lead to a retry, and the
+   * sequencers' votes, are still delivered. Needs the Kafka proxy that a simulated latency sets up.
    */
   public void withoutDecisions(Runnable meanwhile) {
     link.orElseThrow().holding(FetchedDecisions::containsFinalDecision, meanwhile);

@@ -15,10 +15,16 @@ import network.superblock.protocol.message.vote.Decision;
 /** Scans raw Kafka fetch responses for the publisher's commit and abort decisions. */
 final class FetchedDecisions {
 
-  /** A record's value begins with a protobuf tag, a length and this sender prefix. */
+  /**
+   * The sender prefix that marks the start of a slot-service record in raw Kafka bytes. Only a
+   * protobuf tag and a length precede it in the record's value.
+   */
   private static final String SENDER = "slot-service/";
 
-  /** Matches the bytes after a decision's value: the header count and the message type header. */
+  /**
+   * Finds the end of a decision record's value in raw Kafka bytes, by matching the header count and
+   * the message type header that follow it.
+   */
   private static final Pattern AFTER_VALUE =
       Pattern.compile(
           ".." + EnvelopeHeader.MESSAGE_TYPE.key() + "." + MessageType.DECIDED.wireName(),

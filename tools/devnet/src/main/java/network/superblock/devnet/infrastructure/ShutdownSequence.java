@@ -43,7 +43,10 @@ public final class ShutdownSequence implements AutoCloseable {
     }
   }
 
-  /** Replaces a restarted server at the same position, so it still closes after its clients. */
+  /**
+   * Gives a restarted server its predecessor's position in the shutdown order, so that it still
+   * closes after its clients.
+   */
   synchronized <T extends AutoCloseable> T replace(T old, T restarted) {
     if (closed) {
       return add("a server", restarted);

@@ -40,13 +40,13 @@ public final class Ports {
     }
   }
 
-  // Sequencer ports skip this one, the default of a p2p-gateway run outside the devnet.
+  // The default port of a p2p-gateway that runs outside the devnet. No sequencer gets this port.
   private static final int DEFAULT_GATEWAY = 8090;
 
   private final Map<Integer, Port> given = new ConcurrentHashMap<>();
   private final boolean free;
 
-  /** With {@code free}, components get free ports instead of their default ones. */
+  /** Assigns each devnet component its default port, or any unused port if {@code free} is set. */
   public Ports(Port console, boolean free) {
     this.free = free;
     given.put(Use.CONSOLE.usual, console.equals(Port.FREE) ? Port.findFree() : console);

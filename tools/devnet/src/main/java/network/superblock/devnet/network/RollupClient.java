@@ -11,7 +11,9 @@ public enum RollupClient {
   /** op-node, op-batcher and two op-geths. op-node drives block production. */
   OP_STACK;
 
-  /** Returns the name on the command line. */
+  /**
+   * Returns the execution client's name as written on the command line, such as {@code op-stack}.
+   */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

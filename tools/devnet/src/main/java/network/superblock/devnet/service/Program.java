@@ -28,7 +28,7 @@ public enum Program {
     this.main = main;
   }
 
-  /** Returns the name of the module and of its settings file. */
+  /** Returns the service's name, which is also that of its Maven module and its settings file. */
   public String programName() {
     return programName;
   }

@@ -43,7 +43,8 @@ public final class GenesisState {
   private static final int TOKEN_PEERS = 3;
 
   /**
-   * The demo token's hourly limit: the supply of all rollups, so it blocks no demo or benchmark.
+   * The bridge's hourly limit for the demo token. It equals the token's supply on all rollups
+   * together, so that it blocks no demo or benchmark.
    */
   private static final BigInteger HOURLY_LIMIT = SUPPLY.multiply(BigInteger.valueOf(TOKEN_PEERS));
 

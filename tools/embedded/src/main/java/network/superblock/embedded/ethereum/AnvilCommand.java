@@ -38,7 +38,8 @@ record AnvilCommand(Path program, NodeOptions options, StateFile state, Port por
     if (options.sequenced()) {
       Collections.addAll(line, "--order=fifo", "--disable-pool-balance-checks");
     }
-    // Do not save old states with interval mining: anvil would write 1,500 in each dump.
+    // When anvil mines at intervals, do not persist historical states: it would write 1,500 of them
+    // each time it saves its state file.
     if (!(options.mining() instanceof Mining.Every)) {
       line.add("--preserve-historical-states");
     }
@@ -51,7 +52,8 @@ record AnvilCommand(Path program, NodeOptions options, StateFile state, Port por
 
   private List<String> mining() {
     return switch (options.mining()) {
-      // Save rarely to limit disk writes. The sequencer recovers lost blocks from Kafka.
+      // Save anvil's state rarely, to limit disk writes. After a crash, the sequencer recovers the
+      // lost blocks from Kafka.
       case Mining.OnDemand _ -> List.of("--no-mining", "--state-interval=60");
       case Mining.EveryTransaction _ -> List.of("--state-interval=1");
       case Mining.Every(var interval) ->

@@ -39,7 +39,7 @@ record StateFile(Path path) {
       }
       var next = path.resolveSibling("state-next.json");
       Files.copy(path, next, REPLACE_EXISTING, COPY_ATTRIBUTES);
-      // Discard the copy if anvil wrote concurrently, because it may mix two versions.
+      // Discard the backup if anvil wrote its state file meanwhile, as it may mix two versions.
       if (!isWhole(next) || Files.mismatch(next, path) != -1) {
         Files.delete(next);
         return;
@@ -56,9 +56,9 @@ record StateFile(Path path) {
   }
 
   /**
-   * Replaces a truncated file with the copy.
+   * Restores anvil's state file from its backup if the file is truncated.
    *
-   * @throws StartFailedException if the file is truncated and there is no copy
+   * @throws StartFailedException if the file is truncated and there is no backup
    */
   void repair() {
     try {

@@ -104,12 +104,12 @@ public final class KafkaCluster implements AutoCloseable {
     return brokers.stream().map(it -> it.port().address()).collect(joining(","));
   }
 
-  /** Returns the bootstrap servers that lead through the named link's proxies. */
+  /** Returns the bootstrap servers that reach Kafka through the named set of TCP proxies. */
   public String bootstrapServers(String link) {
     return link(link).stream().map(KafkaCluster::address).collect(joining(","));
   }
 
-  /** Returns a link's proxies, one for each broker. */
+  /** Returns the named set of fault-injecting TCP proxies, one for each Kafka broker. */
   public List<TcpProxy> link(String name) {
     return List.copyOf(Objects.requireNonNull(links.get(name), name));
   }

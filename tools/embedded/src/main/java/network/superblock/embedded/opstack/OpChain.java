@@ -65,7 +65,8 @@ public final class OpChain implements AutoCloseable {
     this.config = config;
     var isNew = !Files.exists(config.rollup());
     if (isNew) {
-      // An interrupted first start may have left a client with another genesis.
+      // Delete the execution client's data, which an interrupted first start may have initialized
+      // with a different genesis.
       DataDirectory.delete(directory.resolve("client"));
       config.writeGenesis();
     }

@@ -152,7 +152,8 @@ public final class OpCluster {
 
   private List<String> nodeFlags(String name, Port conductor, Port gossip) {
     var config = chain.config();
-    // A restarted member dials all peers, because they would take a minute to redial it.
+    // Give each op-node all the others as static peers, so that it reconnects at once after a
+    // restart. The others would take a minute to redial it.
     var peers = new TreeMap<>(gossipAddresses);
     peers.remove(name);
     return List.of(
@@ -167,7 +168,7 @@ public final class OpCluster {
         "--p2p.listen.ip=127.0.0.1",
         "--p2p.listen.tcp=" + gossip.number(),
         "--p2p.static=" + String.join(",", peers.values()),
-        // The clients have no peers, so op-node must fetch the blocks that it has missed.
+        // The execution clients have no peers to sync from, so op-node must fetch missed blocks.
         "--syncmode.req-resp",
         "--p2p.no-discovery",
         "--p2p.bootnodes=" + NO_BOOTNODE,

@@ -120,7 +120,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
       node.call("anvil_setBalance", key(payer).address().toString(), RICH);
     }
     var systemConfig = key("system config").address();
-    // Skip the installation if an interrupted earlier start has already done it.
+    // Install the OP Stack's L1 contracts, unless an interrupted earlier start already has.
     if (node.nextNonce(owner.address()) == 0) {
       install(node, systemConfig, "SystemConfig", Bytes.EMPTY);
       install(node, portal(), "OptimismPortal2", OpStackContracts.portalArguments());

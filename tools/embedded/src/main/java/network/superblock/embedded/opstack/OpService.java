@@ -22,7 +22,9 @@ record OpService(String program, Port port, Supplier<List<String>> flags) implem
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
-  /** Returns the process, not yet started, with its log in the chain's folder {@code name}. */
+  /**
+   * Prepares an OP Stack program's process without starting it. It logs to the folder {@code name}.
+   */
   static SupervisedProcess process(
       OpConfig config, String name, String program, Port port, Supplier<List<String>> flags) {
     var directory =
@@ -58,8 +60,8 @@ record OpService(String program, Port port, Supplier<List<String>> flags) implem
   }
 
   /**
-   * Returns KILL, because these programs recover their state from L1 and the execution client. A
-   * clean stop would wait for op-batcher to post all pending blocks.
+   * Stops the OP Stack's services with SIGKILL, since they recover their state from L1 and the
+   * execution client. A clean stop would wait for op-batcher to post all pending blocks.
    */
   @Override
   public String stopSignal() {

@@ -31,7 +31,10 @@ public final class NonceBook {
 
   /** The lifecycle stage of the xT that holds a nonce. */
   public enum Stage {
-    /** The xT is being admitted in the same batch, so its user cannot intend to replace it yet. */
+    /**
+     * The xT holding the nonce is still being admitted. Another xT in the same admission batch
+     * cannot be meant as its replacement.
+     */
     ENTERING,
     WAITING,
     OFFERED,
@@ -182,7 +185,7 @@ public final class NonceBook {
     return rank;
   }
 
-  /** Gives an admitted xT its nonces, after {@link #clear} and {@link #rank}. */
+  /** Reserves an admitted xT's nonces for it. Call {@link #clear} and {@link #rank} first. */
   public void take(XtId xt, List<NonceUse> uses) {
     replaced.addAll(replacedBy(uses));
     var clearance = requireNonNull(cleared.get(xt));
@@ -225,7 +228,8 @@ public final class NonceBook {
       Instant now) {
     var later = now.plus(recheckDelay(Duration.between(queuedAt, now)));
     var firsts = firstOfEachAccount(uses);
-    // If an ordinary transaction has used a nonce meanwhile, a solo simulation aborts the xT.
+    // An xT whose nonce was used meanwhile is treated as lacking reputation. That forces a
+    // simulation of the xT alone, which aborts it before it can make a bundle fail.
     var isCovered = hasReputation && firsts.stream().noneMatch(use -> isUsed(use, accounts));
     var clearance =
         firsts.stream()
@@ -257,12 +261,14 @@ public final class NonceBook {
       case STARTED -> isCovered ? ready : heldBack;
       case ENTERING, WAITING, OFFERED ->
           switch (clearanceOf(before.get())) {
-            // Reuse the predecessor's check time, so that a nonce sequence unblocks all at once.
+            // If the xT with the previous nonce is blocked, recheck this xT at the same time, so
+            // that a signer's consecutive xTs are unblocked together.
             case Clearance.HeldBack first ->
                 first.checkAt().isAfter(now)
                     ? first
                     : new Clearance.HeldBack(later, first.behindGap());
-            // Lanes are ranked separately, so an xT could overtake a low-priority predecessor.
+            // This xT waits unless both it and the xT with the previous nonce are backed by
+            // reputation. Other xTs are ranked separately, so nonces could run out of order.
             case Clearance.Ready first -> isCovered && first.covered() ? ready : heldBack;
           };
     };

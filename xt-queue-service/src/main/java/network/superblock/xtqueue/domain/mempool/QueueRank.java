@@ -13,7 +13,10 @@ public final class QueueRank {
   // The head start in the queue grows with log2 of the tip, up to 2^49 wei (563,000 gwei).
   private static final int TIP_BITS = 50;
 
-  /** An xT without enough reputation may never pay its tip, so the tip counts as 1 gwei. */
+  /**
+   * An xT whose signers lack reputation is ranked as if it tipped 1 gwei, because it could promise
+   * a high tip and then abort without paying.
+   */
   private static final BigInteger TIP_WITHOUT_REPUTATION = BigInteger.TEN.pow(9);
 
   private QueueRank() {}

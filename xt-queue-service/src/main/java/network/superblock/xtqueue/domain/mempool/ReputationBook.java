@@ -65,7 +65,10 @@ public final class ReputationBook {
     this.reputations = new HashMap<>(reputations);
   }
 
-  /** Returns whether each owner has enough reputation for the xT's outstanding stake. */
+  /**
+   * Returns whether each of the xT's owners has enough reputation to back its share of the xT's gas
+   * limits, counting what it has already staked on this xT.
+   */
   public boolean covers(SignedXt xt) {
     return !xt.owners().isEmpty()
         && xt.keys().stream().allMatch(key -> reputationOf(key).covers(missingStake(xt)));
@@ -88,8 +91,9 @@ public final class ReputationBook {
   }
 
   /**
-   * Forfeits the staked reputation of blamed xTs, rewards committed xTs and refunds expired ones. A
-   * forfeit is permanent, so a blamed xT must stake again to regain priority.
+   * Updates reputation after status changes. An xT that made a bundle fail permanently loses the
+   * reputation staked on it, and must stake again to regain priority. An expiry refunds the stake,
+   * and a commit refunds it and adds the gas used.
    */
   public void apply(List<XtChange> changes, Map<XtId, SignedXt> xts) {
     for (var change : changes) {
@@ -139,7 +143,10 @@ public final class ReputationBook {
     return isExpired(change.after().status()) && !isExpired(change.before().status());
   }
 
-  /** A deadline abort counts as expiry: the xT was planned in time, so the delay was ours. */
+  /**
+   * Returns whether the xT expired, or was voted down because its deadline had passed. Both refund
+   * its staked reputation, because the network caused the delay and not the user.
+   */
   private static boolean isExpired(XtStatus status) {
     return status instanceof XtStatus.Expired
         || (status instanceof XtStatus.Aborted(var reason)

@@ -25,7 +25,10 @@ record Attempt(Instant beganAt, Duration time, Instant dueAt, long draftGas, boo
     return beganAt.plus(time);
   }
 
-  /** Returns the time lost if the attempt fails: until its block is due, or now if later. */
+  /**
+   * Returns the time that the rollups lose if this bundle fails: from the start of its planning
+   * until its block is due, or until now if that is later.
+   */
   Duration costAt(Instant now) {
     return Duration.between(beganAt, now.isAfter(dueAt) ? now : dueAt);
   }

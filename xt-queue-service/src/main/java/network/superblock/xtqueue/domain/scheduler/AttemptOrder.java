@@ -28,7 +28,10 @@ import network.superblock.protocol.Slot;
  */
 final class AttemptOrder {
 
-  /** A group reserves its rollups after waiting this long. */
+  /**
+   * Once the xTs for a group of rollups have waited this long, the group reserves those rollups, so
+   * that overlapping groups cannot starve it.
+   */
   private static final Duration RESERVE_AFTER = Duration.ofSeconds(1);
 
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
@@ -40,7 +43,10 @@ final class AttemptOrder {
   private final DueWork work;
   private final SequencedMap<SortedSet<ChainId>, RollupGroup> groups = new LinkedHashMap<>();
 
-  /** The groups whose reservations have kept rollups idle since {@code checkedAt}. */
+  /**
+   * The rollup groups that keep rollups idle by reserving them for their next bundle. The idle time
+   * since {@code checkedAt} is charged to these groups as wasted time.
+   */
   private final List<RollupGroup> holding = new ArrayList<>();
 
   private Instant checkedAt = Instant.EPOCH;
@@ -140,7 +146,10 @@ final class AttemptOrder {
         .collect(groupingBy(xt -> group(xt.chains), LinkedHashMap::new, toList()));
   }
 
-  /** Returns whether a group has waited long enough to reserve its rollups. */
+  /**
+   * Returns whether a group of rollups has waited so long for its next bundle that overlapping
+   * groups must leave its rollups free.
+   */
   private boolean reserves(RollupGroup group, Instant now) {
     return !group.waitsSince.isAfter(now.minus(RESERVE_AFTER))
         && group.chains.stream().noneMatch(it -> rollups.get(it).hasFailed());

@@ -41,7 +41,8 @@ sealed interface AttemptOutcome {
             case AbortReason.VotedDown(var chain, var why)
                 when why.cause() == VoteRefusal.Cause.BLOCK_FULL || abort.isForDeadline() ->
                 new Late(Set.of(chain));
-            // Blame no xT for a stale plan: it fails at whichever xT first reads changed state.
+            // If the rollup's state changed after the bundle was planned, no xT is blamed, because
+            // the failing xT was merely the first to read the changed state.
             case AbortReason.VotedDown(var chain, _) when abort.isForStalePlan() ->
                 now.isAfter(attempt.dueAt())
                     ? new Late(Set.of(chain))

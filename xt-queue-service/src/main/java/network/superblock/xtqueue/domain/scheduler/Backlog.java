@@ -9,12 +9,15 @@ import network.superblock.protocol.queue.CallerName;
  * The xTs waiting for an overloaded group of rollups. Decides which callers may submit more. See
  * docs/policy/order.md, "Overload".
  *
- * @param places the capacity: how many xTs the group commits in about three seconds
+ * @param capacity how many xTs the group commits in about three seconds
  * @param waiting the number of waiting xTs per caller
  */
-public record Backlog(SortedSet<ChainId> chains, int places, Map<CallerName, Integer> waiting) {
+public record Backlog(SortedSet<ChainId> chains, int capacity, Map<CallerName, Integer> waiting) {
 
-  /** The request type. Signed xTs get four times the capacity of quotes, to favor begun work. */
+  /**
+   * The kind of request that overload may reject. Signed xTs are accepted up to four times the
+   * backlog of quotes, so that users who have already signed can finish.
+   */
   public enum Work {
     QUOTE,
     XT
@@ -31,6 +34,6 @@ public record Backlog(SortedSet<ChainId> chains, int places, Map<CallerName, Int
   public boolean admits(CallerName caller, Work work) {
     var round = waiting.getOrDefault(caller, 0) + 1L;
     var ahead = waiting.values().stream().mapToLong(count -> Math.min(count, round)).sum();
-    return ahead < (long) places * (work == Work.XT ? 4 : 1);
+    return ahead < (long) capacity * (work == Work.XT ? 4 : 1);
   }
 }

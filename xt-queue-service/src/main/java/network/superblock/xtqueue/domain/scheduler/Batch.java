@@ -19,7 +19,9 @@ import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
  */
 record Batch(List<PendingXt> xts, boolean isFull) {
 
-  /** Up to 1/n of a bundle's gas allowance is reserved for the low-priority lane. */
+  /**
+   * A bundle's gas budget divided by this number is the most that is reserved for low-priority xTs.
+   */
   private static final int LOW_PRIORITY_DIVISOR = 4;
 
   /**
@@ -30,7 +32,8 @@ record Batch(List<PendingXt> xts, boolean isFull) {
    * @param allowance the maximum sum of gas limits
    */
   static Batch of(List<PendingXt> ready, Penalties penalties, long allowance, Instant now) {
-    // Nonce successors and xTs of often-late callers get only leftover gas, in their order.
+    // An xT gets only the bundle's leftover gas if it follows another waiting xT of its signer, or
+    // if its submitter's xTs were often in bundles that ran out of time.
     Predicate<PendingXt> yields =
         xt -> !xt.predecessors.isEmpty() || penalties.isOftenLate(xt, now);
     var chosen = new LinkedHashSet<PendingXt>();

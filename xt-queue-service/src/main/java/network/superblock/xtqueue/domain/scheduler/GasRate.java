@@ -15,12 +15,15 @@ final class GasRate {
   /** The initial gas rate, about twenty swaps per second. */
   private static final long INITIAL_RATE = 16_000_000;
 
-  /** Below this gas rate, latency outweighs bundle size, so commits pull the rate back up. */
+  /**
+   * Each commit moves a lower gas-per-second estimate at least halfway up to this value, because
+   * such small bundles are late through fixed latency rather than through their size.
+   */
   private static final long RECOVERY_RATE = INITIAL_RATE / 4;
 
   /**
-   * The base increase in gas per block after a commit, regardless of block time. The increase grows
-   * with the time that the attempt had left, and is negative after a very late commit.
+   * The base amount by which a bundle's gas budget per block grows after a commit. An early commit
+   * adds more, and a very late commit shrinks the budget instead.
    */
   private static final long STEP = 500_000;
 
@@ -36,14 +39,14 @@ final class GasRate {
     return Math.min(gasPerSecond / 1000 * time.toMillis(), gasPerBlock / 8 * 7);
   }
 
-  /** Records the last plan's estimate of the gas that fills the xTs' share of a block. */
+  /** Caps the size of future bundles, given an estimate of the xT gas that fits in one block. */
   void planned(long fullBlockGas) {
     gasPerBlock = fullBlockGas;
   }
 
   /**
-   * Returns the minimum time that an attempt needs before the voting deadline. An attempt in the
-   * first third of a block always qualifies.
+   * Returns how long before the voting deadline the planning of a bundle must start. Starting in
+   * the first third of the block time is always early enough.
    */
   Duration minLeadTime(Duration blockTime) {
     // The verdict and the decision may arrive up to 200 ms after the voting deadline.
@@ -51,9 +54,13 @@ final class GasRate {
         Math.clamp(lastAttempt.toMillis(), 300, blockTime.toMillis() * 2 / 3) - 200);
   }
 
-  /** Raises the gas rate by one step, or to the rate that this attempt achieved if higher. */
+  /**
+   * After a commit, raises the estimate of the gas per second that the rollups can vote on: by one
+   * increment, or to the rate that the bundle achieved if that is higher.
+   */
   void grow(Attempt attempt, long gas, Duration blockTime, Instant now) {
-    // Cap the duration: after a process pause, no block would ever seem to leave enough time.
+    // Measure the bundle's duration only until its block was due. Otherwise, after a process pause,
+    // no block would ever seem to leave enough time for another bundle.
     lastAttempt =
         Duration.between(attempt.beganAt(), Collections.min(List.of(now, attempt.dueAt())));
 

@@ -101,7 +101,10 @@ public final class OfferScheduler {
 
   private record Planning(Attempt attempt, RollupGroup.Plan plan) implements Stage {}
 
-  /** A finished plan, to be offered by the next {@link #advance} with up-to-date xT states. */
+  /**
+   * A bundle that is planned but not yet offered to the publisher. The next {@link #advance} offers
+   * it if all its xTs are still waiting.
+   */
   private record Planned(Attempt attempt, Bundle bundle) implements Stage {}
 
   private record Offered(Attempt attempt, Bundle bundle) implements Stage {}
@@ -128,7 +131,7 @@ public final class OfferScheduler {
     this.slot = slot;
   }
 
-  // Inputs from the slot log and the store
+  // The following methods handle input from the Kafka slot topic and from the xT store.
 
   /** Handles slot records that the store has applied, in order, and the resulting xT changes. */
   public void applied(
@@ -149,7 +152,8 @@ public final class OfferScheduler {
     slot = new OpenSlot(opening.slot(), new TreeSet<>(opening.heads().keySet()));
     window.byRank().forEach(xt -> xt.mayStart = false);
     attempts.values().removeIf(stage -> stage instanceof Running);
-    // An offer cut off by the slot's seal is repeated in the new slot, with the same timeout.
+    // A bundle that was offered to the publisher but did not start before its slot ended is offered
+    // again in the new slot. Its timeout keeps running.
     attempts.replaceAll((_, stage) ->
         stage instanceof Offered(var attempt, var bundle) ? new Planned(attempt, bundle) : stage);
   }
@@ -204,7 +208,7 @@ public final class OfferScheduler {
     attempts.values().removeIf(stage -> stage instanceof Offered);
   }
 
-  // Planning tasks and their results
+  // The following methods hand out the scheduler's I/O tasks and receive their results.
 
   /** Returns the tasks that must start now. */
   public List<PlanningTask> takeTasks() {
@@ -249,7 +253,10 @@ public final class OfferScheduler {
     }
   }
 
-  /** Finds this planner's attempt, unless it timed out or another bundle has started. */
+  /**
+   * Finds the bundle that this planner is working on. Returns empty if planning has timed out, or
+   * another bundle has started on its rollups.
+   */
   private Optional<RollupGroup.Plan> planOf(BundlePlanner planner) {
     return attempts.values().stream()
         .flatMap(stage -> stage instanceof Planning it ? Stream.of(it.plan()) : Stream.empty())
@@ -257,7 +264,7 @@ public final class OfferScheduler {
         .findFirst();
   }
 
-  // Scheduling decisions
+  // The following methods decide which bundles to plan, offer or abandon.
 
   /** Returns the cancellations and offers that are due, in the order to publish them. */
   public List<ProtocolMessage> advance(Instant now) {
@@ -315,7 +322,7 @@ public final class OfferScheduler {
     return slot.chains();
   }
 
-  /** Returns when {@link #advance} has something to do without any other input. */
+  /** Returns when the scheduler must run again even if no input arrives. */
   public Optional<Instant> wakeAt() {
     return work.wakeAt();
   }
@@ -324,7 +331,8 @@ public final class OfferScheduler {
   private void endIfOverdue(SortedSet<ChainId> chains, Instant now) {
     if (attempts.get(chains) instanceof Planning(var attempt, var plan)
         && !work.waitsFor(attempt.beganAt().plus(order.group(chains).blockTime()), now)) {
-      // Find the xTs' messages in solo simulations, or the next plan would time out too.
+      // Planning the bundle timed out. Simulate each xT alone to find its mailbox messages in
+      // advance, or the next bundle would time out too.
       plan.xts().forEach(PendingXt::requireSoloSimulation);
       end(chains, new AttemptOutcome.Late(Set.of()), plan.xts(), now);
     } else if (attempts.get(chains) instanceof Offered(var attempt, _)
@@ -333,14 +341,19 @@ public final class OfferScheduler {
     }
   }
 
-  /** Abandons a bundle before it starts. Blames a cancelled xT, but none if traffic is halted. */
+  /**
+   * Abandons a bundle before voting starts. If a user has cancelled one of its xTs, that xT is
+   * penalized. Other causes, such as a network-wide halt of xTs, penalize nobody.
+   */
   private void abandon(SortedSet<ChainId> chains, List<PendingXt> gone, Instant now) {
     var offender = gone.stream().filter(xt -> xt.isCancelled).findFirst();
     var blamed = offender.<AttemptOutcome>map(xt -> new AttemptOutcome.Blamed(xt, Set.of()));
     end(chains, blamed.orElse(new AttemptOutcome.Interrupted()), gone, now);
   }
 
-  /** Offers a finished plan whose xTs all still wait. */
+  /**
+   * Offers a planned bundle to the publisher, or abandons it if one of its xTs can no longer run.
+   */
   private Optional<XtOffer> offer(SortedSet<ChainId> chains, Instant now) {
     if (!(attempts.get(chains) instanceof Planned(var attempt, var bundle))) {
       return Optional.empty();

@@ -21,7 +21,10 @@ final class Penalties {
   private static final Duration RETENTION = Duration.ofMinutes(5);
   private static final int MAX_ENTRIES = 64;
 
-  /** Once this many callers are penalized, all callers without an API key count as one. */
+  /**
+   * Once this many submitters are penalized, the queue assumes a Sybil attack, and treats all
+   * submitters without an API key as one.
+   */
   private static final int SYBIL_THRESHOLD = 8;
 
   /** The penalty level of an xT whose owner has one penalty. */
@@ -37,7 +40,10 @@ final class Penalties {
   private final Deque<Penalty> recent = new ArrayDeque<>();
   private final Map<CallerName, TokenBucket> lateness = new HashMap<>();
 
-  /** Records a late attempt, charging each xT's caller 2 s per million gas. */
+  /**
+   * Records that a bundle ran out of time. Each xT costs its submitter 2 s per million gas from a
+   * time budget, and a submitter over that budget loses priority.
+   */
   void late(List<PendingXt> xts, Instant now) {
     lateness.values().removeIf(bucket -> bucket.holds(1, now));
     for (var xt : xts) {
@@ -46,7 +52,10 @@ final class Penalties {
     }
   }
 
-  /** Returns whether the xT's caller had a lot of gas in late attempts, which proves no fault. */
+  /**
+   * Returns whether the xT's submitter recently had a lot of gas in bundles that ran out of time.
+   * That proves no fault, so it only lowers the xT's priority.
+   */
   boolean isOftenLate(PendingXt xt, Instant now) {
     var bucket = lateness.get(xt.stored.caller());
     return bucket != null && !bucket.holds(0, now);
@@ -92,7 +101,10 @@ final class Penalties {
     return own > 0 ? Math.min(own + 1, ONE_PENALTY + 1) : isAlike ? 1 : 0;
   }
 
-  /** Counts how often the xT's caller recently preceded a blamed xT in a bundle. */
+  /**
+   * Counts the recently penalized xTs that ran after an xT of this submitter in their bundle. A
+   * high count suggests that the submitter makes other xTs fail.
+   */
   long timesAhead(PendingXt xt) {
     return recent.stream().filter(penalty -> penalty.ahead().contains(xt.stored.caller())).count();
   }

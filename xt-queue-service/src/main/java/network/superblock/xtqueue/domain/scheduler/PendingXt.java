@@ -64,7 +64,10 @@ final class PendingXt {
   List<MailboxMessage> seeds = List.of();
   Instant notBefore = Instant.MIN;
 
-  /** The blocks with all earlier commits. A solo simulation may abort the xT only after them. */
+  /**
+   * Per rollup, the block of the last commit before this xT was simulated alone. The xT may depend
+   * on that commit, so only a failed simulation in a later block may abort it.
+   */
   final Map<ChainId, BlockNumber> conclusiveAfter = new HashMap<>();
 
   Instant soloSimulationAt;
@@ -82,7 +85,10 @@ final class PendingXt {
   /** When the xT first became eligible for a bundle. */
   Instant readyAt = Instant.MAX;
 
-  /** When the xT arrived, or when another xT of its caller was last scheduled. */
+  /**
+   * The xT's sort key for round-robin scheduling among submitters: when it arrived, or when another
+   * xT of its submitter was last scheduled.
+   */
   private Instant waitingSince;
 
   PendingXt(OfferScheduler.WindowXt stored, Instant now) {
@@ -108,7 +114,10 @@ final class PendingXt {
     return isQueued && !isCancelled && now.isBefore(stored.expiresAt());
   }
 
-  /** Returns whether a bundle may include the xT now, along with its nonce predecessors. */
+  /**
+   * Returns whether a bundle may include the xT now, provided that it also includes the waiting xTs
+   * with earlier nonces of the same signers.
+   */
   boolean isReady(Instant now) {
     return isWaiting(now)
         && !now.isBefore(notBefore)
@@ -154,7 +163,10 @@ final class PendingXt {
     return !stored.covered() || penaltyLevel > 0;
   }
 
-  /** Returns whether the xT may wait long, and so is exempt from per-rollup window capacity. */
+  /**
+   * Returns whether a penalty or an earlier nonce may delay the xT for long. Such an xT does not
+   * count against the per-rollup limit of xTs kept in memory for planning.
+   */
   boolean mayWaitLong() {
     return penaltyLevel >= Penalties.ONE_PENALTY || !predecessors.isEmpty();
   }
@@ -163,12 +175,18 @@ final class PendingXt {
     return gas > HEAVY;
   }
 
-  /** Returns the reputation backing the xT: zero if insufficient, else at least its gas limits. */
+  /**
+   * Returns the reputation, measured in gas, of the xT's owners. It is zero if they could not cover
+   * the xT's gas limits, and otherwise at least the sum of those limits.
+   */
   long reputation() {
     return stored.covered() ? Math.max(stored.reputation(), gas) : 0;
   }
 
-  /** Sets the penalty level, raised to that of any nonce predecessor, which must run first. */
+  /**
+   * Sets how severely the xT is throttled: at least as severely as its signers' xTs with earlier
+   * nonces, which must run first.
+   */
   void setPenaltyLevel(int own) {
     penaltyLevel = predecessors.stream().mapToInt(it -> it.penaltyLevel).reduce(own, Math::max);
   }
@@ -207,7 +225,8 @@ final class PendingXt {
     soloState = SoloState.NEEDED;
     soloSimulationAt = now;
     if (worksAlone) {
-      // The xTs that made this xT fail stay in the draft until the next block.
+      // This xT succeeds alone, so other xTs made it fail. Retry it only after the next block,
+      // because until then they would run before it again.
       notBefore = nextBlockAt;
       retries++;
     }

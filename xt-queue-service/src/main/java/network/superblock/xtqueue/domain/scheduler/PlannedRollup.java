@@ -41,7 +41,7 @@ final class PlannedRollup {
   private boolean hasFailed;
   private long blockSeconds = 1;
 
-  // The draft belongs to the block of the last commit.
+  // The block for which an xT last committed. The draft lists the xTs committed for that block.
   private CandidateRef drafted = new CandidateRef(new BlockNumber(0), Hash32.ZERO, Hash32.ZERO);
   private Slot draftedIn = new Slot(0);
   private final List<SignedLeg> draft = new ArrayList<>();
@@ -56,8 +56,8 @@ final class PlannedRollup {
   }
 
   /**
-   * Returns the cached next block, unless the head may have advanced between the request and {@code
-   * since}. The head does not advance before the block is due.
+   * Returns the sequencer's cached announcement of its next block. Returns empty if it may have
+   * been outdated at {@code since}: it was requested earlier, and the block was due by then.
    */
   Optional<NextBlock> next(Instant since) {
     return next.filter(it -> since.isBefore(it.dueAt()) || !it.requestedAt().isBefore(since));
@@ -140,7 +140,7 @@ final class PlannedRollup {
     return draftedIn;
   }
 
-  /** Returns the number of the block that holds the last commit, or will hold it. */
+  /** Returns the number of the block that includes, or will include, the last committed xT. */
   BlockNumber lastCommitted() {
     return drafted.number();
   }

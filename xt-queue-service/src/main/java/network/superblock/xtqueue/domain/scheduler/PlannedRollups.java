@@ -31,8 +31,8 @@ final class PlannedRollups {
   }
 
   /**
-   * Returns the next block of each rollup, or an empty map while any is unknown. The parents
-   * include everything that was mined by {@code since}.
+   * Returns the next block of each rollup, or an empty map while any is unknown. Each block builds
+   * on a chain head that was current at {@code since} or later.
    */
   SortedMap<ChainId, NextBlock> nextBlocks(Set<ChainId> chains, Instant since, Instant now) {
     var blocks = new TreeMap<ChainId, NextBlock>();

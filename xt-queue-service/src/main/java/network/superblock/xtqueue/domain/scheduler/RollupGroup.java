@@ -30,10 +30,16 @@ final class RollupGroup {
   /** The minimum time assumed when sizing a bundle, even if it is too late for its block. */
   private static final Duration MIN_TIME = Duration.ofMillis(200);
 
-  /** How long demand outlasts a commit, to bridge the gap between a wallet's sequential xTs. */
+  /**
+   * How long a committed xT still counts as competing for its rollups, so that more penalized xTs
+   * stay throttled in the gap before the same wallet's next xT.
+   */
   private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
 
-  /** Consecutive late attempts tolerated while the bundle size adapts to a slow machine. */
+  /**
+   * How many bundles in a row may run out of time before an ordinary xT is penalized for it. This
+   * lets the bundle size adapt to a slow machine first.
+   */
   private static final int TOLERATED_LATE_ATTEMPTS = 3;
 
   private static final Comparator<PendingXt> BY_LIKELY_FAULT =
@@ -49,7 +55,10 @@ final class RollupGroup {
   final Penalties penalties = new Penalties();
   final OverloadDetector overload = new OverloadDetector();
 
-  /** When the demand of each penalty level expires. */
+  /**
+   * Per penalty level, until when its xTs count as competing for these rollups. An xT is throttled
+   * only while less penalized xTs compete with it.
+   */
   private final SortedMap<Integer, Instant> demandExpiry = new TreeMap<>();
 
   /** When the group started waiting for an attempt with xTs ready. */
@@ -71,7 +80,10 @@ final class RollupGroup {
     return Collections.max(chains.stream().map(it -> rollups.get(it).blockTime()).toList());
   }
 
-  /** Counts the rollups over their budget of wasted time. Each raises the xTs' penalty level. */
+  /**
+   * Counts the group's rollups that have lost more time on failed bundles than their budget allows.
+   * Each such rollup throttles the group's xTs by one more penalty level.
+   */
   private int countOverBudget(Instant now) {
     return (int) chains.stream().filter(it -> !rollups.get(it).waste.holds(0, now)).count();
   }
@@ -80,16 +92,19 @@ final class RollupGroup {
     demandExpiry.merge(penaltyLevel, until, (old, _) -> old.isAfter(until) ? old : until);
   }
 
-  /** Returns the lowest penalty level among the group's xTs that compete for the rollups. */
+  /**
+   * Returns the penalty level of the least throttled xT that is waiting for this group of rollups
+   * or has recently committed on it.
+   */
   Optional<Integer> lowestPenaltyLevel(Instant now) {
     demandExpiry.values().removeIf(now::isAfter);
     return demandExpiry.keySet().stream().findFirst().map(it -> it + countOverBudget(now));
   }
 
   /**
-   * Returns whether xTs of this penalty level may run. The lowest level on a rollup ({@code least})
-   * always may. Each higher level needs a fuller token bucket, so the worst xTs cannot starve the
-   * others.
+   * Returns whether xTs of this penalty level may run now. The least penalized xTs on a rollup
+   * ({@code least}) always may. The higher the level, the more must remain of the rollup's budget
+   * for wasted time, so the worst xTs cannot starve the others.
    */
   boolean hasTimeFor(int penaltyLevel, Map<ChainId, Integer> least, Instant now) {
     var own = penaltyLevel + countOverBudget(now);
@@ -102,7 +117,8 @@ final class RollupGroup {
   }
 
   /**
-   * Begins an attempt, unless the next blocks are unknown or the group must wait for later ones.
+   * Selects xTs and starts planning a bundle. Returns empty if a rollup has not announced its next
+   * block, or the xTs must wait for a later block.
    */
   Optional<Plan> plan(List<PendingXt> ready, Slot slot, Instant now) {
     var blocks = rollups.nextBlocks(chains, waitsSince, now);
@@ -142,8 +158,8 @@ final class RollupGroup {
   }
 
   /**
-   * Returns whether a rollup will still vote for its next block, or no later block offers more
-   * time.
+   * Returns whether to plan a bundle for the rollup's next block: either enough time remains to
+   * vote, or the xTs have waited a whole block time, so waiting longer would not help.
    */
   private boolean comesInTime(ChainId chain, NextBlock next, Slot slot, Instant now) {
     var rollup = rollups.get(chain);
@@ -153,11 +169,15 @@ final class RollupGroup {
       return left.compareTo(least) >= 0
           || waitsSince.isBefore(next.dueAt().minus(rollup.blockTime()));
     }
-    // Each step re-executes the draft. Spec row P2 starts no bundle after a sealed slot's draft.
+    // If the block already has committed xTs, a further bundle needs twice the time, because every
+    // simulation re-executes them. They must also be from the current slot (spec row P2).
     return left.compareTo(least.multipliedBy(2)) >= 0 && rollup.draftedIn().equals(slot);
   }
 
-  /** Selects one penalized xT to run alone, or otherwise all unpenalized xTs that fit. */
+  /**
+   * Selects the next bundle's xTs. An xT penalized for an earlier failure runs alone, and only
+   * first in a block. Otherwise the bundle takes the unpenalized xTs that fit its gas budget.
+   */
   private Batch choose(List<PendingXt> ready, long allowance, boolean hasDraft, Instant now) {
     var penalized =
         ready.stream()
@@ -194,11 +214,12 @@ final class RollupGroup {
     var bundle = planner.bundle();
     bundle.ifPresent(_ -> gasRate.planned(planner.fullBlockGasLimits()));
     if (bundle.isEmpty() && failed.isEmpty()) {
-      // The draft has exhausted a batcher's byte limit, so wait for the next block.
+      // No further xT fits in the bytes that a rollup's batcher allows for this block, so wait for
+      // the next block.
       notBefore = plan.attempt().dueAt();
     }
-    // An offer too late for its block also wastes the next block. On a slow machine every offer is
-    // that late, so only every second one is abandoned.
+    // Abandon a bundle that was planned too late for its block, since offering it would waste the
+    // next block too. Offer every second one anyway, or a slow machine would never commit an xT.
     var isGivenUp = isLate && lateInARow % 2 == 0;
     if (hasWasted) {
       chargeThrottled(plan.attempt().costAt(now), now);
@@ -246,9 +267,10 @@ final class RollupGroup {
   }
 
   /**
-   * Charges lost time to the budget of throttled xTs, if they or a new offender may have caused it.
-   * If no xT was throttled before, also charges the rollups, since a malicious rollup could blame
-   * one honest xT after another.
+   * Charges lost time to the budgets that limit wasted rollup time. Throttled xTs share one budget,
+   * which pays if a throttled or newly penalized xT may be the cause. If none was throttled before,
+   * the rollups' own budgets pay too, since a malicious rollup could blame one honest xT after
+   * another.
    *
    * @param responsible the rollups to charge; empty means the whole group
    */

@@ -109,7 +109,8 @@ final class SoloSimulations {
       xt.passed(task.planner().messages());
       return;
     }
-    // The xT may depend on a draft, which may simulate differently, so wait until it is mined.
+    // The xT may have failed only because it depends on committed xTs that are not mined yet. In
+    // that case, simulate it again after their block instead of aborting it.
     var lacksADraft =
         task.blocks().entrySet().stream()
             .filter(each -> !xt.isConclusiveIn(each.getKey(), each.getValue().number()))

@@ -59,7 +59,10 @@ final class XtWindow {
     }
   }
 
-  /** One lane's capacity. xTs backed by reputation have their own, which new keys cannot use. */
+  /**
+   * The quotas for in-memory xTs of one priority class. xTs backed by reputation have separate
+   * quotas, so spam from new accounts cannot displace them.
+   */
   private record Lane(Quota all, Map<ChainId, Quota> byChain) {
     boolean admits(ChainId chain, CallerName caller) {
       return all.admits(caller) && byChain.containsKey(chain) && byChain.get(chain).admits(caller);
@@ -71,7 +74,10 @@ final class XtWindow {
     }
   }
 
-  /** The callers that have used up their quota, and may have many more xTs in the store. */
+  /**
+   * The submitters that have used up their quota of in-memory xTs, and may have many more waiting
+   * in the database.
+   */
   final Set<CallerName> callersAtQuota = new HashSet<>();
 
   private final OfferScheduler.Store store;
@@ -80,7 +86,10 @@ final class XtWindow {
   private final Map<XtId, PendingXt> byId = new HashMap<>();
   private final NavigableSet<PendingXt> byRank = new TreeSet<>(PendingXt.BY_RANK);
 
-  /** xTs whose offers ended with the slot, kept for their cached messages and penalties. */
+  /**
+   * The xTs that left the scheduler when their slot ended. They are kept so that their simulated
+   * messages and penalties survive if they are loaded again.
+   */
   private final SequencedMap<XtId, PendingXt> unmarked = new LinkedHashMap<>();
 
   private boolean hasInherited;
@@ -127,11 +136,15 @@ final class XtWindow {
     return xt;
   }
 
-  /** Fills free capacity with the best-ranked xTs if {@code isOpen}, and finds cancelled xTs. */
+  /**
+   * Loads the best-ranked waiting xTs into memory, up to the capacity and only if {@code isOpen}.
+   * Also flags the loaded xTs that have been cancelled.
+   */
   void refill(OpenSlot slot, boolean isOpen, Instant now) {
     if (!hasInherited) {
       hasInherited = true;
-      // A previous leader may have offered any xT that is marked for this slot.
+      // After a leader change, assume that the publisher may start any xT that the store marks as
+      // offered in this slot, because the previous queue leader may have sent that offer.
       store.offered(slot.slot()).forEach(stored -> add(stored, now).mayStart = true);
     }
     if (isOpen) {
@@ -163,13 +176,17 @@ final class XtWindow {
     }
     var marked = chosen.isEmpty() ? List.<WindowXt>of() : store.mark(chosen, slot.slot());
     marked.forEach(stored -> add(stored, now));
-    // Query again: a caller that just reached its quota may have crowded out other results.
+    // Query the store for more xTs, because the last result may have been filled by xTs of a
+    // submitter that has now reached its quota.
     if (!marked.isEmpty() && chosen.size() < candidates.size()) {
       fill(slot, now);
     }
   }
 
-  /** Computes one lane's usage, and adds a query for each rollup with free capacity. */
+  /**
+   * Counts the in-memory xTs of one priority class (with or without reputation), and adds a store
+   * query for each rollup that has capacity for more.
+   */
   private Lane count(boolean covered, OpenSlot slot, List<CandidateQuery> queries) {
     var lane = new Lane(new Quota(rules.maxOffers()), new TreeMap<>());
     slot.chains().forEach(chain -> lane.byChain().put(chain, new Quota(rules.maxPerChain())));
@@ -209,7 +226,10 @@ final class XtWindow {
     return xt;
   }
 
-  /** Links each xT to the xTs with its signers' preceding nonces. Rank order is nonce order. */
+  /**
+   * Links each xT to the xTs with its signers' preceding nonces. One pass suffices, because the
+   * queue ranks each signer's xTs in nonce order.
+   */
   void orderByNonces() {
     if (isOrdered) {
       return;

@@ -108,7 +108,10 @@ public final class RecordBatch {
     records.add(new Timed(message, at));
   }
 
-  /** Returns whether no record can change a status. The batch may still have results. */
+  /**
+   * Returns whether the batch has no Kafka record that can change an xT's status. It may still hold
+   * execution results to store.
+   */
   public boolean isEmpty() {
     return records.isEmpty();
   }

@@ -6,10 +6,10 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.SuperblockStatus;
 
 /**
- * A superblock as the queue knows it. Its status on L1 may be read before the slot topic lists its
- * xTs.
+ * The queue's record of a superblock. Its L1 status and its list of xTs come from different Kafka
+ * topics, in either order.
  *
- * @param built whether the slot topic has built it with xTs and has not rolled it back
+ * @param built whether the publisher has announced it with xTs and has not rolled it back
  * @param onL1 its last status on L1; empty until one is read
  */
 public record SuperblockEntry(

@@ -25,7 +25,10 @@ public record XtEntry(
     return status instanceof XtStatus.Queued || status instanceof XtStatus.Cancelling;
   }
 
-  /** Returns whether the xT has ended without a commit, or will unless its open offer starts. */
+  /**
+   * Returns whether the xT is aborted, expired, cancelled or replaced. This includes an xT that the
+   * publisher may still start because it was offered earlier.
+   */
   public boolean isLeaving() {
     return !(status instanceof XtStatus.Queued
         || status instanceof XtStatus.Started

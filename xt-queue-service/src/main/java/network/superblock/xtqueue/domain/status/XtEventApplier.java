@@ -153,7 +153,7 @@ public final class XtEventApplier {
     return changes;
   }
 
-  /** Returns a loaded xT as it is now. */
+  /** Returns an xT's state after the events applied so far. The xT must have been loaded. */
   public XtEntry entry(XtId id) {
     return requireNonNull(entries.get(id));
   }
@@ -202,7 +202,8 @@ public final class XtEventApplier {
     }
     apply(id, new XtEvent.StartedAs(instance), at);
     xtsOf(instance).add(id);
-    // Verdicts come from another topic, so they may have been read before the xT's start.
+    // Apply the block inclusions already known for this xT. They come from another Kafka topic, so
+    // they may have been read before the record that starts the xT.
     for (var inclusion : inclusionsOf(instance)) {
       include(id, inclusion, at);
     }
@@ -335,7 +336,7 @@ public final class XtEventApplier {
       return;
     }
     switch (superblock.onL1().get()) {
-      // The superblock is not on L1 yet, so its xTs stay settled.
+      // The superblock's L1 transaction is sent but not mined, so its xTs keep their status.
       case SuperblockStatus.Sent _ -> {}
       case SuperblockStatus.Included s ->
           applyToAll(new PublishedOnL1(s.number(), s.l1Transaction()), at);

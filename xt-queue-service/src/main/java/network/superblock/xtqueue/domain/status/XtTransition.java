@@ -5,7 +5,10 @@ import java.time.Instant;
 /** A status change in an xT's user-visible timeline. {@code xt} has the new status. */
 public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
 
-  /** Names the new status, or the way in which the xT returned to an earlier one. */
+  /**
+   * Returns the event name for the xT's timeline: its new status, or a name such as REQUEUED or
+   * REORGED if the xT was set back.
+   */
   public String name() {
     if (event instanceof XtEvent.PutOff) {
       return "DEFERRED";

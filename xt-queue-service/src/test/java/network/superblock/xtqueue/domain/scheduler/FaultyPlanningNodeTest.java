@@ -29,11 +29,11 @@ class FaultyPlanningNodeTest {
     BEHIND,
     /** It gets each parent just before the queue gives up. */
     NEARLY_BEHIND,
-    /** It has the parent, and answers no round. */
+    /** It has the parent, and responds to no round. */
     HANGS,
     /** It finishes each plan just before the queue gives up. */
     SLOW,
-    /** It answers at once, and C votes against each plan at the last moment. */
+    /** It responds at once, and C votes against each plan at the last moment. */
     CONTRADICTED
   }
 

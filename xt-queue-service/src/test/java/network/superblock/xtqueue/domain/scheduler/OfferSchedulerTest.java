@@ -492,7 +492,7 @@ class OfferSchedulerTest {
         }
       }
       scene.pass(1_100);
-      // The two rollups never answer at the same time.
+      // The two rollups never respond at the same time.
       var first = asked.poll();
       if (first != null) {
         var block = ToyRollups.blockAt(first.getValue());

@@ -52,7 +52,9 @@ import network.superblock.xtqueue.domain.status.XtEventApplier;
 import network.superblock.xtqueue.domain.status.XtLifecycle;
 import network.superblock.xtqueue.domain.status.XtStatus;
 
-/** Runs a scheduler with a store in memory, toy rollups that answer at once, and a scripted log. */
+/**
+ * Runs a scheduler with a store in memory, toy rollups that respond at once, and a scripted log.
+ */
 final class SchedulerScene implements OfferScheduler.Store {
 
   static final ChainId A = new ChainId(1);
@@ -60,7 +62,7 @@ final class SchedulerScene implements OfferScheduler.Store {
   static final ChainId C = new ChainId(3);
   static final ChainId D = new ChainId(4);
 
-  // These say whether credit covers an xT.
+  // These say whether reputation covers an xT.
   static final boolean GOOD = true;
   static final boolean NEWCOMER = false;
 
@@ -73,7 +75,7 @@ final class SchedulerScene implements OfferScheduler.Store {
   final List<XtId> cancelled = new ArrayList<>();
   final List<ProtocolMessage> written = new ArrayList<>();
 
-  /** These rollups give no answer. */
+  /** These rollups give no response. */
   final Set<ChainId> down = new HashSet<>();
 
   /** These rollups announce a block, but run no round. */
@@ -86,7 +88,8 @@ final class SchedulerScene implements OfferScheduler.Store {
   Runnable duringAPlan = () -> {};
   OfferScheduler scheduler;
 
-  // The xTs that are submitted from now on get this credit, and rank as if they had come earlier.
+  // The xTs that are submitted from now on get this reputation, and rank as if they had come
+  // earlier.
   long reputationOfCovered = 10_000_000;
   Duration headStart = Duration.ZERO;
 
@@ -99,7 +102,7 @@ final class SchedulerScene implements OfferScheduler.Store {
   /** The planners of all plans so far. */
   final List<BundlePlanner> plans = new ArrayList<>();
 
-  /** A plan with one of these xTs gets no answer for 3 s, and then fails. */
+  /** A plan with one of these xTs gets no response for 3 s, and then fails. */
   final Set<XtId> tooSlowInPlans = new HashSet<>();
 
   final ToyRollups rollups = new ToyRollups();

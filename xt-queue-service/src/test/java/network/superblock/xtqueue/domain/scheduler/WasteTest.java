@@ -212,7 +212,9 @@ class WasteTest {
     }
   }
 
-  /** Without a pause the group of A and C, which has waited longer, would get every other turn. */
+  /**
+   * Without a pause the group of A and C, which has waited longer, would get every other attempt.
+   */
   private void assertOnlyTheRivalRuns() {
     for (var i = 0; i < 3; i++) {
       var rival = scene.submit(GOOD, A, B);

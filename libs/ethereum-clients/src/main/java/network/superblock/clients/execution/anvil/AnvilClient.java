@@ -63,8 +63,8 @@ public final class AnvilClient implements ExecutionClient {
       new Invalid("the block's header names other transactions");
 
   /**
-   * Each state that anvil saves holds the hashes of all blocks since its last rollback, and of 256
-   * before it. So one of this many blocks is rolled back and mined again, to keep the states small.
+   * Once in this many blocks, a block is rolled back and mined again to keep anvil's saved states
+   * small. Each state holds the hashes of all blocks since the last rollback, and of 256 before it.
    */
   private static final int ROLLBACK_INTERVAL = 256;
 
@@ -125,7 +125,8 @@ public final class AnvilClient implements ExecutionClient {
     if (isTrialBlock) {
       rpc.callOnce("anvil_rollback", 1);
     }
-    // A leg that anvil left out is still in its mempool, where users could read it.
+    // Clear anvil's mempool. It may still hold legs that anvil left out of the trial block, and
+    // users must not be able to read them.
     rpc.call("anvil_dropAllTransactions");
     trial = Optional.empty();
     refill();
@@ -188,7 +189,7 @@ public final class AnvilClient implements ExecutionClient {
     return build(attributes, top, MempoolSection.of(mempool.transactions(), top, admitted).raw());
   }
 
-  /** Builds a block from {@code top} and the valid transactions of {@code pool}. */
+  /** Builds a block of the top, followed by the valid ones of the given mempool transactions. */
   private synchronized BuildResult build(
       BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
     var parent = head();
@@ -397,7 +398,7 @@ public final class AnvilClient implements ExecutionClient {
         : new Invalid("the anvil executed the block to %s".formatted(mined));
   }
 
-  /** Mines {@code top}, then {@code pool}. Returns the refused transactions with the reasons. */
+  /** Mines the top and then the mempool transactions. Returns those that anvil refused, and why. */
   private Map<Bytes, String> mine(Environment block, List<Bytes> top, List<Bytes> pool) {
     try {
       prepare(block);

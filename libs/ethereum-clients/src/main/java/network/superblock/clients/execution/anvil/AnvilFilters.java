@@ -86,7 +86,7 @@ final class AnvilFilters {
         || given.toString().length() > MAX_CRITERIA_LENGTH) {
       throw JsonRpcException.invalidParams("a filter is an object of at most 16 KiB");
     }
-    // Let anvil validate the criteria, by installing and removing a filter.
+    // Have anvil validate the user's log filter, by installing it there and removing it again.
     rpc.forward("eth_uninstallFilter", rpc.forward("eth_newFilter", criteria));
     return new Logs(head(), criteria);
   }

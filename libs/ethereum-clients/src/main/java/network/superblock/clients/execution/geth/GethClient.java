@@ -249,7 +249,8 @@ public final class GethClient implements ExecutionClient {
         return status;
       }
     }
-    // Clear the cached hash, so that a retry executes the block again if the client has restarted.
+    // Forget that the client has executed this block. If setting the head fails because the client
+    // has restarted, the retry must execute the block again.
     executed = Hash32.ZERO;
     // Verify the head, because some clients return VALID without moving it.
     if (updateForkChoice(hash) && isHead(hash)) {

@@ -24,11 +24,12 @@ import network.superblock.jsonrpc.JsonRpcClient.Call;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Selects transactions from geth's mempool, bypassing geth's own selection. That one spends gas and
- * time on transactions that we exclude, which never pay and so could crowd out all others.
+ * Selects a block's transactions directly from geth's mempool. Geth's own selection spends gas and
+ * time on transactions that our sequencer then excludes. Those never pay, so an attacker could use
+ * them to crowd out all others.
  *
- * <p>Block building waits for this selection, and filling the mempool is free. So an instance
- * serves one block, and has budgets for bytes read and for time.
+ * <p>Block building waits for this selection, and flooding the mempool is free. So an instance
+ * serves one block, and limits both its time and the bytes that it reads.
  */
 final class GethMempool {
 
@@ -38,7 +39,8 @@ final class GethMempool {
   private static final long BYTES = 2 << 20;
 
   /**
-   * Time budgets from the start of selection. The first batches always run, to avoid starvation.
+   * The time limits for reading the mempool, measured from the start of transaction selection. The
+   * first RPC batches run regardless, so that a slow client still yields some transactions.
    */
   private static final Duration READ_BUDGET = Duration.ofMillis(100);
 
@@ -47,8 +49,8 @@ final class GethMempool {
   /**
    * An executable mempool transaction.
    *
-   * @param rank its tip divided by its gas limit, capped at the rank of its sender's earlier
-   *     transactions. The gas used is unknown, so a high limit must not reserve the block cheaply
+   * @param rank its priority: the tip divided by the gas limit, so that a high limit cannot reserve
+   *     the block cheaply. It never exceeds the rank of the sender's earlier transactions
    */
   private record Pending(Hash32 hash, Address sender, long gas, double rank) {}
 
@@ -96,8 +98,8 @@ final class GethMempool {
   }
 
   /**
-   * Lists the senders whose transactions could be appended to the block. Senders whose transactions
-   * may be too large to read are left to geth's own selection.
+   * Lists the senders whose mempool transactions could be appended to the block. Skips senders
+   * whose transactions may be too large to fetch over RPC: only geth itself can select those.
    */
   private List<Candidate> candidates(Payload block, long gasLeft, Set<Address> excluded) {
     if (gasLeft < MempoolSender.SMALLEST_GAS) {

@@ -35,9 +35,9 @@ public final class PoolFiller {
   private static final Logger log = LoggerFactory.getLogger(PoolFiller.class);
 
   /**
-   * Bounds the rebuilds caused by invalid mempool transactions. After this many, each excluding one
-   * sender, all senders are checked at once. After as many more, the list is truncated at the next
-   * invalid transaction.
+   * Limits how often a block is rebuilt because of invalid mempool transactions. Each rebuild
+   * excludes one sender. After this many rebuilds, all senders are checked in one pass. After as
+   * many more, the block is cut off at the next invalid transaction.
    */
   private static final int MAX_SENDER_REBUILDS = 3;
 
@@ -71,11 +71,11 @@ public final class PoolFiller {
   }
 
   /**
-   * Builds the top, followed by the admitted transactions that the client selected. Gas freed by
-   * excluded transactions goes to other senders.
+   * Builds a block of the top, followed by the mempool transactions that the execution client
+   * selected and the filter accepts. Gas freed by excluded transactions goes to other senders.
    *
    * @param own the block that the client has built from its mempool alone
-   * @param chosen its signed transactions
+   * @param chosen that block's signed transactions
    */
   public BuildResult fromMempool(
       Built own, List<Bytes> chosen, Predicate<PoolTransaction> admitted) {
@@ -96,7 +96,7 @@ public final class PoolFiller {
 
   /** Fills the gas freed by excluded transactions with transactions of other senders. */
   private Built refill(Built built, MempoolSection pool, Predicate<PoolTransaction> admitted) {
-    // Also exclude the top's senders, whose nonces or funds the top may have used.
+    // Skip senders that have a transaction in the top, which may have used their nonce or funds.
     var leftOut = new HashSet<>(pool.excluded());
     top.forEach(raw -> TransactionSender.of(raw).ifPresent(leftOut::add));
     try {
@@ -130,7 +130,7 @@ public final class PoolFiller {
         return new Filled(result, pool);
       }
       var rest = withoutOffender(pool, refused, leftOut > 2 * MAX_SENDER_REBUILDS, mempool);
-      // No mempool transaction could be removed, so the rejected transaction is in the top.
+      // If no mempool transaction is to blame for the failed build, the top is, so stop retrying.
       if (rest.transactions().size() == pool.transactions().size()) {
         return new Filled(result, pool);
       }
@@ -158,8 +158,8 @@ public final class PoolFiller {
 
   /**
    * Removes mempool transactions from an overfull block. On an OP rollup a transaction may declare
-   * the whole block's gas, so that it never fits after a top and never pays. Its sender is
-   * excluded, and the freed gas goes to others.
+   * the whole block's gas limit, so that it displaces others, yet never fits after the top and
+   * never pays. Its sender is excluded, and the freed gas goes to other senders.
    */
   private MempoolSection shortened(MempoolSection pool, Refused refused, int mempool) {
     var raw = pool.raw();
@@ -177,7 +177,8 @@ public final class PoolFiller {
       return pool.withoutLast(mempool / 10 + 1);
     }
     var smaller = pool.keeping(da.capacityFilter(top.stream().mapToLong(da::maxFootprint).sum()));
-    // op-reth reports neither the transaction, nor whether the gas or the DA limit was reached.
+    // op-reth does not say which transaction overfilled the block, nor which limit it hit. If all
+    // transactions fit the data availability limit, trim them to the gas left after the top.
     if (smaller.transactions().size() == raw.size()
         && !raw.isEmpty()
         && build.apply(top) instanceof Built(var topOnly)) {

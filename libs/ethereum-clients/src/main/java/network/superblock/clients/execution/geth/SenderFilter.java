@@ -23,8 +23,8 @@ final class SenderFilter {
   private SenderFilter() {}
 
   /**
-   * Excludes the senders whose nonce or funds the top has used. Senders with code go last, because
-   * a mempool transaction can still invalidate theirs.
+   * Drops the mempool transactions of senders whose nonce or funds the top has used. Senders with
+   * code (EIP-7702) move to the end, because another mempool transaction can still spend theirs.
    *
    * @param topOnly an executed block that has the top and no mempool transactions
    */

@@ -68,8 +68,9 @@ final class StoredRequests {
   }
 
   /**
-   * Lists each prefix of the request queue that the block may have dequeued. The contract never
-   * clears entries, so overriding its head pointer makes it return them again.
+   * Lists the possible sets of EIP-7685 requests that a block took from a system contract's queue,
+   * one per prefix of the queue. The contract never clears old entries, so a call that overrides
+   * its head pointer returns them again.
    */
   private List<Bytes> possible(Queue queue, BlockHeader block) {
     var head =

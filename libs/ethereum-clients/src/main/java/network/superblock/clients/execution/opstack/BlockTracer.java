@@ -35,7 +35,8 @@ final class BlockTracer {
   private final List<JsonNode> selectors;
 
   /**
-   * Runs the first trace, which measures the calldata of each transaction's calls.
+   * Measures the calldata of each transaction's calls with a cheap trace, to learn which of the
+   * block's transactions are safe to trace in full.
    *
    * @param execute makes the client import the block
    */
@@ -61,7 +62,8 @@ final class BlockTracer {
    * because some or all are missing if the block's calls have too much input.
    */
   List<Bytes> receipts() {
-    // The trace with logs returns all call inputs, so apply the size limit to the whole block.
+    // A trace with logs also returns the input of every call. To bound the response, give up if the
+    // inputs of all the block's transactions together exceed the size limit.
     if (selectors.stream().mapToLong(Tracers::inputBytes).sum() > Tracers.MAX_INPUT_BYTES) {
       return List.of();
     }
@@ -91,9 +93,9 @@ final class BlockTracer {
   }
 
   /**
-   * Returns true if a trace shows that no call ran. A deposit that fails before its call has a
-   * trace without an error. op-reth shows it as a call to the zero address that uses all its gas. A
-   * false positive is caught by the receipts root.
+   * Returns true if a trace shows that no call ran. This detects an OP Stack deposit that failed
+   * before its call, whose trace has no error: op-reth shows a call to the zero address that uses
+   * all its gas. A false positive yields a receipt that fails the check of the receipts root.
    */
   private static boolean isEmpty(JsonNode call) {
     return call.path("type").asString("").equals("STOP")
@@ -125,7 +127,8 @@ final class BlockTracer {
     if (sent.size() > LARGEST_BLOCK_SENT && count == block.transactions().size()) {
       execute.run();
       var hash = block.header().hash().toString();
-      // op-reth cannot look up a non-canonical block by hash, but it accepts larger requests.
+      // The block is too large to send for tracing, so refer to it by hash. op-reth cannot find a
+      // non-canonical block by hash, but accepts larger requests, so it gets the whole block.
       if (!rpc.call("eth_getHeaderByHash", hash).isNull()) {
         return rpc.traceBlock("debug_traceBlockByHash", hash, options);
       }

@@ -28,11 +28,15 @@ import network.superblock.ethereum.transaction.TransactionSender;
  */
 final class DryRun {
 
-  /** The trace's timeout. Build and import each take as long again, and op-node waits 500 ms. */
+  /**
+   * The time limit for the trial execution of a block. Building and importing the block each take
+   * as long again, and op-node waits only 500 ms.
+   */
   private static final Duration LIMIT = Duration.ofMillis(250);
 
   /**
-   * Up to this much gas needs no dry run: even the slowest code uses it in about {@link #LIMIT}.
+   * Mempool transactions with at most this much gas in total are built into a block without being
+   * timed first, because even the slowest code uses that gas in about {@link #LIMIT}.
    */
   private static final long MAX_UNTIMED_GAS = 3_000_000;
 
@@ -51,8 +55,8 @@ final class DryRun {
   private DryRun() {}
 
   /**
-   * Builds the block if a trace runs its mempool transactions in time. Transactions beyond the
-   * request size limit are omitted.
+   * Builds a block only if a trial execution shows that its mempool transactions are fast enough.
+   * Transactions beyond the request size limit are omitted.
    *
    * @param header of any block with the same attributes
    * @param before the deposits and the top
@@ -84,7 +88,8 @@ final class DryRun {
         BlockTracer.LARGEST_BLOCK_SENT - new EthereumBlock(header, before).encoded().size();
     var sendable = pool.subList(0, countWithin(capacity, pool, Bytes::size));
     for (var timed = 0; timed < sendable.size(); ) {
-      // Tracing ignores the block gas limit, so extend each trace by at most one block's gas.
+      // Time the transactions in growing prefixes. A trace ignores the block gas limit, so each
+      // prefix adds at most one block's worth of gas.
       var end =
           timed
               + Math.max(
@@ -106,7 +111,9 @@ final class DryRun {
     return build.apply(sendable.size());
   }
 
-  /** Counts the first transactions whose amounts add up to no more than {@code capacity}. */
+  /**
+   * Counts how many leading transactions fit into {@code capacity}, such as a gas or byte limit.
+   */
   private static int countWithin(
       long capacity, List<Bytes> transactions, ToLongFunction<Bytes> amount) {
     var left = new AtomicLong(capacity);
@@ -137,8 +144,9 @@ final class DryRun {
   }
 
   /**
-   * Returns true if tracing the block completes, or hits an invalid transaction, within the limit.
-   * Returns false for a block too large to send, because a speculative build may never be paid for.
+   * Returns true if a trial execution of the block finishes, or hits an invalid transaction, within
+   * the time limit. A block too large to send for that trial counts as too slow, because building
+   * it untimed could stall the client for transactions that never pay.
    */
   static boolean endsWithin(EthereumRpc rpc, Bytes block, Duration limit) {
     return block.size() <= BlockTracer.LARGEST_BLOCK_SENT
@@ -146,7 +154,7 @@ final class DryRun {
   }
 
   /**
-   * Returns a stateful filter that keeps the total gas low enough to need no dry run. Each
+   * Returns a stateful mempool filter that admits so little gas that the block cannot be slow. Each
    * transaction may take at most half of the remaining gas, so that none can take it all.
    */
   static Predicate<PoolTransaction> lowGasFilter() {
@@ -174,7 +182,8 @@ final class DryRun {
         trace(rpc, block, Duration.ofNanos(left).plusMillis(1))
             .completeOnTimeout(new Late(), left, TimeUnit.NANOSECONDS)
             .join();
-    // Treat any result after the deadline as late: it may be the client's own timeout error.
+    // A trace that ends after the deadline counts as too slow, whatever its result. Otherwise the
+    // client's own timeout error could be mistaken for a verdict on the block.
     return System.nanoTime() - deadline < 0 ? outcome : new Late();
   }
 

@@ -23,7 +23,8 @@ public record ForkSchedule(Optional<Fork> unsupported) {
   private static final String SUFFIX = "_time";
 
   /**
-   * The supported forks. "block" is listed because {@code block_time} has a fork setting's suffix.
+   * The supported OP Stack forks. op-node's config lists forks as {@code <name>_time}, so "block"
+   * is included to keep {@code block_time} from being taken for an unknown fork.
    */
   private static final Set<String> KNOWN =
       Set.of(
@@ -40,7 +41,7 @@ public record ForkSchedule(Optional<Fork> unsupported) {
           "jovian",
           "karst");
 
-  /** op-node 1.19.0 still calls Lagoon "interop". */
+  /** The names of the OP Stack fork Lagoon, which op-node 1.19.0 still calls "interop". */
   private static final Set<String> LAGOON = Set.of("lagoon", "interop");
 
   /**

@@ -38,7 +38,8 @@ public final class KnownForks {
   private static final Set<Integer> TRANSACTION_TYPES = Set.of(0, 1, 2, 4, (int) Deposit.TYPE);
 
   /**
-   * The transaction type for gas refunds, optional since Lagoon. They change the gas in receipts.
+   * The type of the OP Stack's gas refund transactions, which a chain may enable from the Lagoon
+   * fork on. They change the gas that receipts report.
    */
   private static final int GAS_REFUNDS = 0x7d;
 

@@ -65,14 +65,14 @@ public final class OpClient implements ExecutionClient {
   private static final String REFUSAL = "failed to force-include tx";
 
   /**
-   * The only tag under which op-reth serves a non-canonical block: the newest child of its head.
+   * The only block tag under which op-reth serves a non-canonical block: its head's newest child.
    */
   private static final String PENDING = "pending";
 
   private final EthereumRpc rpc;
   private final OpEngine engine;
 
-  /** The delegate for everything except block building, which alone differs from geth. */
+  /** Handles the calls in which an OP Stack execution client behaves like plain geth. */
   private final GethClient geth;
 
   private volatile @Nullable KnownProof lastProof;
@@ -98,8 +98,9 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Reads the block's prices from a build of its deposits, or estimates them without op-node's
-   * attributes. The rollup's own rules set the base fee, so only its client can tell it.
+   * Returns the next block's fee parameters. The base fee follows the rollup's own rules, so they
+   * are read from a deposits-only block that the client builds. Without payload attributes from
+   * op-node, they are estimated instead.
    */
   @Override
   public BlockStart blockStart(BlockHeader parent, BlockAttributes attributes) {
@@ -126,8 +127,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Estimates the prices of the next block. A simulation has no attributes of op-node and must not
-   * build, so it takes the old L1 fees.
+   * Estimates the next block's fee parameters for a simulation, which has no payload attributes
+   * from op-node and must not build a block. Reuses the parent block's L1 fees.
    */
   private BlockStart estimatedStart(BlockHeader parent) {
     var history = rpc.call("eth_feeHistory", "0x1", Hex.of(parent.number().value()), List.of());
@@ -229,7 +230,8 @@ public final class OpClient implements ExecutionClient {
     var built =
         filler(op, top, inTime(attributes, own.header(), top))
             .fromMempool(new Built(own), chosen, admitted);
-    // Fail if op-node has moved on during a slow build: importing this block would delay its next.
+    // Fail if op-node has chosen a new head while this block was being built. Importing the stale
+    // block would only delay op-node's next one.
     engine.requireHead(attributes.parent().hash());
     return built;
   }
@@ -254,8 +256,9 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Builds the top and the valid transactions of {@code pool}, unless the block would be late. A
-   * subset of a fast block can be slow, because a transaction can detect that another is missing.
+   * Builds a block of the top and the valid transactions of {@code pool}, unless they execute too
+   * slowly. Even a subset of a fast block must be timed, because a transaction can be written to
+   * run slowly when another one is missing.
    */
   public BuildResult buildInTime(BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
     var header = depositsOnly(attributes).header();
@@ -357,9 +360,9 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Reads the receipts by hash, from the pending block or from a trace, whichever first fits the
-   * header. After a rewind the client's head is still the old one, so op-reth shows a new block
-   * only to a trace.
+   * Returns a block's receipts. Tries a lookup by hash, the pending block and a trace, until one
+   * matches the receipts root. The trace is needed after a reorg, when op-reth still has its old
+   * head and does not serve the new block in any other way.
    */
   @Override
   public List<Bytes> receipts(Payload executed) {
@@ -385,8 +388,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Proves an account by the block's hash, or else in the pending block. Caches the last proof,
-   * because op-reth 2 does not make a block pending again that is built a second time.
+   * Fetches an account proof by block hash, or else from the client's pending block. Caches the
+   * last proof, because op-reth 2 does not serve a block as pending when it is built a second time.
    */
   @Override
   public AccountProof prove(Payload executed, Address account, List<Hash32> slots) {
@@ -410,8 +413,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Takes the fee recipient and the randomness from the parent. Without op-node's attributes, the
-   * parent's are the best guess.
+   * Predicts the next block's attributes before op-node has sent them, by reusing the parent
+   * block's fee recipient and prevRandao.
    */
   @Override
   public BlockAttributes expectedAttributes(BlockHeader parent, BlockAttributes planned) {

@@ -25,10 +25,13 @@ final class OpEngine {
   private static final int UNKNOWN_PAYLOAD = -38001;
   private static final int UNSUPPORTED_FORK = -38005;
 
-  /** op-geth keeps only its last ten payload builds. This leaves a margin for uncounted builds. */
+  /**
+   * After this many of our own payload builds, the build that op-node requested may be evicted.
+   * op-geth keeps only the last ten, and the margin covers builds that we do not count.
+   */
   private static final int JOBS_BEFORE_LOSS = 8;
 
-  /** How long a payload build gets to read the mempool. Fetched at once, it is almost empty. */
+  /** How long to let the client add mempool transactions to a payload before we fetch it. */
   private static final Duration MEMPOOL_READ_TIME = Duration.ofMillis(50);
 
   private final EthereumRpc engine;
@@ -53,7 +56,8 @@ final class OpEngine {
   Optional<Payload> build(Hash32 parent, OpAttributes attributes, List<Bytes> transactions) {
     var id = start(parent, OpJson.withOnly(attributes, transactions));
     if (countJob(parent) >= JOBS_BEFORE_LOSS) {
-      // Restart op-node's payload build if it was evicted. Otherwise the client ignores this call.
+      // Our own builds may have evicted the payload build that op-node requested, so request it
+      // again. The client ignores the request if it still has that build.
       var _ = start(parent, OpJson.unchanged(attributes));
       filledAt = System.nanoTime() + MEMPOOL_READ_TIME.toNanos();
     }
@@ -74,7 +78,8 @@ final class OpEngine {
   }
 
   /**
-   * Throws if op-node's head has moved off this parent: the connection then drops our fork choice.
+   * Throws if op-node has moved the head away from {@code parent}. The test is a fork choice update
+   * for that block, which our Engine API connection refuses once the block is stale.
    */
   void requireHead(Hash32 parent) {
     JsonNode state = MAPPER.valueToTree(ForkchoiceStateV1.of(parent));

@@ -53,8 +53,8 @@ public final class OpJson {
    */
   public static BlockAttributes attributesAfter(EthereumBlock parent) {
     var header = parent.header();
-    // The extra data has a version and eight bytes of parameters. Jovian appends the lowest base
-    // fee.
+    // An OP Stack header's extraData has a version byte and eight bytes of EIP-1559 parameters. The
+    // Jovian fork appends the minimum base fee.
     var extra = header.extraData();
     var json =
         MAPPER

@@ -19,7 +19,10 @@ import tools.jackson.databind.node.StringNode;
  */
 record PublicReads(EthereumRpc rpc, Function<Address, List<Long>> mempoolNonces) {
 
-  /** The maximum age of a proof in blocks, because op-reth reverts each later block in memory. */
+  /**
+   * How many blocks back users may request a state proof. Older proofs are expensive, because
+   * op-reth computes them by undoing each later block in memory.
+   */
   private static final int OLDEST_PROOF = 128;
 
   private static final String NONCE = "eth_getTransactionCount";

@@ -15,7 +15,8 @@ import tools.jackson.databind.JsonNode;
 final class StateAccesses {
 
   /**
-   * Tracer options for reads. Omitting code limits the response to a few 100 bytes per 2,000 gas.
+   * The tracer options that list the state that a transaction reads. They omit contract code, which
+   * limits the response to a few hundred bytes per 2,000 gas.
    */
   static final Map<String, Object> READS =
       Tracers.options("prestateTracer", Map.of("disableCode", true, "includeEmpty", true));
@@ -23,7 +24,7 @@ final class StateAccesses {
   static final Map<String, Object> WRITES =
       Tracers.options("prestateTracer", Map.of("disableCode", true, "diffMode", true));
 
-  /** The L1 attributes, and the vaults of tips, base fees, L1 data fees and operator fees. */
+  /** The OP Stack predeploys that every block changes: L1Block and the four fee vaults. */
   private static final Set<Address> CHANGED_BY_EVERY_BLOCK =
       Set.of(predeploy("15"), predeploy("11"), predeploy("19"), predeploy("1a"), predeploy("1b"));
 
@@ -42,7 +43,8 @@ final class StateAccesses {
   }
 
   /**
-   * Parses the write set from a state diff. A slot that was or becomes zero is on one side only.
+   * Parses the state that a transaction wrote from its state diff. The diff omits zero values, so
+   * storage slots are collected from both its pre-state and its post-state.
    */
   Set<Footprint.Key> writes(JsonNode difference) {
     var before = difference.path("pre");

@@ -67,7 +67,7 @@ public final class BlockSimulation {
 
   /** The kind of execution client, which determines the available tracers. */
   public enum Dialect {
-    /** Geth, op-geth and op-reth. */
+    /** The clients that offer geth's tracers: geth, op-geth and op-reth. */
     GETH,
     ANVIL
   }
@@ -146,7 +146,8 @@ public final class BlockSimulation {
       if (e.code() == NO_SUCH_METHOD) {
         throw e;
       }
-      // Error texts vary by client, so probe for missing parent state with a call that then throws.
+      // The simulation may have failed because the client lacks the parent block's state. Error
+      // texts vary by client, so read a balance at that block, which throws in that case.
       rpc.call("eth_getBalance", calls.getFirst().sender().toString(), Map.of("blockHash", parent));
       return Optional.empty();
     }
@@ -214,7 +215,8 @@ public final class BlockSimulation {
       }
     }
     for (var account : changes.path("post").properties()) {
-      // Skip precompiles: geth lists them when called, and a state override would disable them.
+      // Do not turn precompile accounts into state overrides. Geth's state diff lists those that
+      // were called, and overriding one would disable it for later transactions.
       if (PRECOMPILE.matcher(account.getKey()).matches()) {
         continue;
       }
@@ -246,7 +248,7 @@ public final class BlockSimulation {
     }
   }
 
-  /** One transaction with the state before it. */
+  /** A simulated transaction and the state overrides that it ran on, so it can be traced again. */
   private final class Step {
 
     private final Map<String, Object> call;

@@ -131,9 +131,9 @@ public final class EthereumRpc {
   }
 
   /**
-   * Reads the newest block, and takes its transactions' bytes from {@code offered}.
+   * Reads the latest block, and looks up its raw transactions by hash in {@code offered}.
    *
-   * @throws UnavailableException if it holds others
+   * @throws UnavailableException if the block holds a transaction that is not in that list
    */
   public Payload newest(List<Bytes> offered) {
     var block = call("eth_getBlockByNumber", LATEST, false);
@@ -161,7 +161,7 @@ public final class EthereumRpc {
     return translateErrors(() -> client.callUntrusted(method, params));
   }
 
-  /** Traces each transaction of a block, which is given as {@code method} takes it. */
+  /** Traces each transaction of a block, given by hash or as RLP, as the debug method requires. */
   public List<JsonNode> traceBlock(String method, String block, Map<String, ?> options) {
     return callUntrusted(method, block, options)
         .valueStream()

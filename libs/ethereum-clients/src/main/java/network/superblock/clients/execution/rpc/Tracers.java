@@ -28,10 +28,10 @@ import tools.jackson.databind.JsonNode;
  */
 public final class Tracers {
 
-  /** This tracer counts calls by selector and size. */
+  /** The tracer that counts a transaction's calls by function selector and calldata size. */
   public static final String SELECTORS = "4byteTracer";
 
-  /** With {@link #ONLY_TOP_CALL}, this tracer returns the transaction's outcome. */
+  /** The tracer that returns a transaction's output, error and gas used. */
   public static final String OUTCOME = "callTracer";
 
   public static final Map<String, Object> ONLY_TOP_CALL = Map.of("onlyTopCall", true);
@@ -73,7 +73,9 @@ public final class Tracers {
         inputBytes(selectors));
   }
 
-  /** Summarizes a transaction with too much call input for any tracer but {@code 4byteTracer}. */
+  /**
+   * Summarizes a transaction as failed because its calls pass too much data to be traced safely.
+   */
   static CallSummary summaryWithoutOutcome(JsonNode selectors) {
     return new CallSummary(
         Optional.of("it passes too many bytes to be traced"),
@@ -124,7 +126,8 @@ public final class Tracers {
 
   /** Returns a JavaScript tracer that finds the first failed call of the watched function. */
   public static String script(CallWatch watch) {
-    // Geth copies each input before it calls enter(), and only an exception stops that.
+    // The tracer throws once a transaction exceeds the call or byte limit. Geth copies every call's
+    // input for the tracer, and only an exception stops that.
     return """
     {
       calls: 0, bytes: 0, isOver: false, watched: [], failure: null,
@@ -161,13 +164,14 @@ public final class Tracers {
             watch.selector(), watch.contract(), watch.maxCalls(), watch.maxBytes(), OVER_LIMIT);
   }
 
-  /** Makes a call with the tracer of {@link #script}, and reads its result. */
+  /** Runs a trace that looks for a function's first failed call, and parses the result. */
   public static CallWatch.Result watched(Supplier<JsonNode> call) {
     JsonNode result;
     try {
       result = call.get();
     } catch (JsonRpcException e) {
-      // Geth reports the tracer's exception. Anvil reverts that inner call and goes on.
+      // Our JavaScript tracer throws when a transaction exceeds its limits. Geth returns that as an
+      // RPC error, whereas anvil reverts the inner call and continues.
       if (e.nodeMessage().contains(OVER_LIMIT)) {
         return new CallWatch.OverLimit();
       }

@@ -439,7 +439,7 @@ class GethClientIT extends ExecutionClientContract {
 
     node.process().pause();
     try {
-      // Its threads stop one after the other, so it may still answer at first.
+      // Its threads stop one after the other, so it may still respond at first.
       await()
           .atMost(Duration.ofSeconds(30))
           .untilAsserted(() -> {

@@ -23,7 +23,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes op-geth answer as op-reth does. {@link OpRethContract} holds it against the real program.
+ * Makes op-geth respond as op-reth does. {@link OpRethContract} holds it against the real program.
  * Serves one thread.
  */
 final class RethStandIn implements Interceptor {
@@ -77,7 +77,7 @@ final class RethStandIn implements Interceptor {
         : ask(chain, call.put("method", "engine_getPayloadV4"));
   }
 
-  /** Answers a call whose last parameter names a block. */
+  /** Responds to a call whose last parameter names a block. */
   private JsonNode atBlock(Chain chain, ObjectNode call) throws IOException {
     var params = call.withArray("params");
     var block = params.get(params.size() - 1).asString("");

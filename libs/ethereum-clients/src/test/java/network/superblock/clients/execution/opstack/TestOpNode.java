@@ -167,7 +167,7 @@ public final class TestOpNode implements AutoCloseable {
     return engine.call("engine_getPayloadV4", id);
   }
 
-  /** Does with the block what op-node does with our answer to its getPayload. */
+  /** Does with the block what op-node does with our response to its getPayload. */
   public void seal(Payload block) {
     var envelope = OpJson.envelope(block);
     var response =

@@ -5,7 +5,7 @@ import java.util.SortedSet;
 import network.superblock.libp2p.peer.PeerId;
 
 /**
- * A snapshot of the router.
+ * A snapshot of the gossipsub router's state.
  *
  * @param mesh the peers to which each subscribed topic's messages are forwarded
  * @param invalid counts messages that broke the signature policy

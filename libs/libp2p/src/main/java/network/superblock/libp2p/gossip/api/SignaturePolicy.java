@@ -1,9 +1,9 @@
 package network.superblock.libp2p.gossip.api;
 
-/** Returns whether messages are signed. All peers of a network must agree. */
+/** Whether gossip messages are signed. All peers of a network must use the same policy. */
 public enum SignaturePolicy {
-  /** Author, sequence number and signature are required and checked. */
+  /** A gossip message must have an author, a sequence number and a valid signature. */
   STRICT_SIGN,
-  /** Author, sequence number and signature must be absent. */
+  /** A gossip message must have no author, sequence number or signature. */
   STRICT_NO_SIGN
 }

@@ -43,7 +43,10 @@ public record BlockEvidence(
     this(receipts, List.of(), mailboxAccount, mailboxSlots);
   }
 
-  /** Returns true if there are receipts but no mailbox proof, which a block with xTs needs. */
+  /**
+   * Returns true if the block came with receipts but without the state proof of the mailbox
+   * contract, which is required if the block contains xTs.
+   */
   public boolean lacksProofs() {
     return !receipts.isEmpty() && mailboxAccount.isEmpty();
   }

@@ -14,7 +14,10 @@ import network.superblock.ethereum.Hash32;
  */
 public record HeadSignature(long rewinds, Hash32 mailboxRoots, Bytes signature) {
 
-  /** Signed instead of the mailbox roots if the execution client was down or lacked the state. */
+  /**
+   * The placeholder that a sequencer signs if it could not read a block's mailbox roots, because
+   * its execution client was down or lacked the state.
+   */
   public static final Hash32 UNKNOWN_ROOTS = Hash32.ZERO;
 
   /** The placeholder signature of anchor blocks, candidate blocks and blocks not yet signed. */

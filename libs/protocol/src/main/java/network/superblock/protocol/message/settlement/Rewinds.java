@@ -15,7 +15,10 @@ import network.superblock.protocol.message.block.LostBundle;
  * @param lost the outstanding xTs that were in a dropped block
  */
 public record Rewinds(long count, Slot last, SortedMap<InstanceId, LostBundle> lost) {
-  /** A rollup owes at most this many xTs after a rewind, so that they fit into the ledger. */
+  /**
+   * The maximum number of xTs that a rollup must include again after a reorg. This bounds the
+   * settlement state that the publisher writes to Kafka in each slot.
+   */
   public static final int MAX_LOST_XTS = 10_000;
 
   public static final Rewinds NONE = new Rewinds(0, new Slot(0), Collections.emptySortedMap());

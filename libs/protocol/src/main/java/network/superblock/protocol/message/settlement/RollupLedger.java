@@ -46,7 +46,7 @@ public record RollupLedger(
     outstanding = Collections.unmodifiableSortedMap(new TreeMap<>(outstanding));
   }
 
-  /** Makes the ledger of a rollup that has never rewound. */
+  /** Creates the settlement state of a rollup that has never had a reorg. */
   public RollupLedger(
       BlockRef anchor,
       Membership membership,
@@ -57,7 +57,10 @@ public record RollupLedger(
     this(anchor, membership, settled, accepted, outstanding, missedSeals, Rewinds.NONE);
   }
 
-  /** Returns the last accepted block. If unsettled, it has only the changed mailbox roots. */
+  /**
+   * Returns the rollup's last accepted block. Until the block settles, the result lists only the
+   * mailbox roots that changed, instead of all of them.
+   */
   public ChainHead head() {
     return accepted.isEmpty() ? settled : accepted.sequencedValues().getLast();
   }

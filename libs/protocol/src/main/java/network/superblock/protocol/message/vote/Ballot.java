@@ -30,13 +30,13 @@ public sealed interface Ballot {
       Bytes signature)
       implements Ballot {
 
-    /** Makes a ballot that is not signed yet. */
+    /** Creates an unsigned commit vote. */
     public Commit(
         CandidateRef candidate, Digests digests, MailboxRoots roots, Hash32 bundle, Hash32 plan) {
       this(candidate, digests, roots, bundle, plan, Bytes.EMPTY);
     }
 
-    /** Makes a ballot that is not signed yet, for a bundle without messages. */
+    /** Creates an unsigned commit vote for a bundle without mailbox messages. */
     public Commit(CandidateRef candidate, Digests digests, MailboxRoots roots, Hash32 bundle) {
       this(candidate, digests, roots, bundle, Hash32.ZERO);
     }

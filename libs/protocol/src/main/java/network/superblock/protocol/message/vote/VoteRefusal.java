@@ -47,7 +47,10 @@ public record VoteRefusal(
     RECOVERING,
     /** The sequencer's execution client does not respond. */
     NODE_UNAVAILABLE,
-    /** The xT deviated from a plan made for another state, or ran after other xTs of the draft. */
+    /**
+     * The xT did not execute as the queue had simulated it, but the rollup's state has changed or
+     * other xTs ran before it in the block. The xT may be retried.
+     */
     STALE_PLAN,
     /** An earlier transaction of the same account must come first. */
     NONCE_TOO_HIGH,

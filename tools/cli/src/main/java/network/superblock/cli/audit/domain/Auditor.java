@@ -46,7 +46,7 @@ public final class Auditor {
 
   private static final int FEWEST_KEPT_XTS = 32;
 
-  /** Looks up block timestamps, which logs lack. Needed only when a pair's roots differ. */
+  /** Looks up a block's timestamp, which event logs do not contain. */
   @FunctionalInterface
   public interface BlockTimes {
 
@@ -98,7 +98,7 @@ public final class Auditor {
     rollups.computeIfAbsent(chain, _ -> new Rollup(chain, kind)).isActive = isActive;
   }
 
-  /** Notes that a node of this rollup is available, so its settled heads are to be checked. */
+  /** Enables the comparison of a rollup's blocks on L1 with its chain, which needs its node. */
   public void hasNode(ChainId chain) {
     withNode.add(chain);
   }
@@ -154,10 +154,10 @@ public final class Auditor {
   }
 
   /**
-   * Handles a reorg by discarding the chain's history after the common block.
+   * Handles a rollup's reorg by discarding its mailbox history after the common ancestor block.
    *
    * @param at when the reorg was detected
-   * @return false if the roots at that block were already evicted; call {@link #forget} then
+   * @return false if the history in memory does not reach back that far; call {@link #forget} then
    */
   public boolean rewound(ChainId chain, long common, Instant at) {
     var rollup = rollup(chain);
@@ -173,7 +173,7 @@ public final class Auditor {
     rollup.heads.checkAgainAbove(-1);
   }
 
-  /** Returns the height of the lowest head that waits for {@link #compareHead}. */
+  /** Returns the lowest block number that L1 records for a rollup and that is not checked yet. */
   public Optional<Long> nextHead(ChainId chain) {
     return rollup(chain).heads.next().map(SettledHead::number);
   }
@@ -182,7 +182,10 @@ public final class Auditor {
     return rollup(chain).heads.waiting();
   }
 
-  /** Compares {@link #nextHead} with the chain's block hash. Apply that block's logs first. */
+  /**
+   * Checks the rollup's next block recorded on L1 ({@link #nextHead}) against the hash from the
+   * rollup's node. The caller must apply that block's mailbox logs first.
+   */
   public void compareHead(ChainId chain, Hash32 block) {
     var rollup = rollup(chain);
     rollup.heads.compare(block, rollup.mailbox.hashAt(nextHead(chain).orElseThrow()));
@@ -245,7 +248,8 @@ public final class Auditor {
       ChainPair pair, SortedMap<ChainId, Long> tips, BlockTimes times) {
     if (ofPairs.getOrDefault(pair, List.of()).stream()
         .anyMatch(each -> each.kind().level() == Observation.Level.FINDING)) {
-      // The audit already found a violation for this pair, so do not wait for a missing leg.
+      // The audit has already found a violation between these rollups, so their xT histories may
+      // never agree. Compare their bridge balances at the latest blocks.
       return Optional.of(tips);
     }
     var one = rollup(pair.first()).mailbox.with(pair.second());
@@ -269,7 +273,8 @@ public final class Auditor {
   }
 
   private SortedSet<ChainPair> pairsOf(SortedMap<ChainId, Instant> tips) {
-    // Recheck previously reported pairs too: a rewind may have dropped all their xTs.
+    // Also recheck the rollup pairs of earlier reports. A reorg may have removed all their xTs,
+    // which would make their findings obsolete.
     var pairs = new TreeSet<>(ofPairs.keySet());
     for (var chain : tips.keySet()) {
       rollup(chain).mailbox.pairs().keySet().stream()

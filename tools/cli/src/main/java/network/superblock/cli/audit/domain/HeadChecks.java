@@ -47,7 +47,10 @@ final class HeadChecks {
     this.kind = kind;
   }
 
-  /** Detects equivocation: two signed heads at one height. Needs no node; ignores rollbacks. */
+  /**
+   * Detects a sequencer that signed two different blocks at one height without declaring a reorg.
+   * This needs only L1's logs, and superblocks that were rolled back count too.
+   */
   void signed(SettledHead head) {
     var earlier = signed.putIfAbsent(new Height(head.number(), head.rewinds()), head);
     if (earlier != null
@@ -89,7 +92,7 @@ final class HeadChecks {
     return checked;
   }
 
-  /** Compares the {@link #next} head with the chain's block and roots at its height. */
+  /** Checks the next block recorded on L1 against the rollup's own block hash and mailbox roots. */
   void compare(Hash32 block, Optional<Hash32> roots) {
     var head = waiting.remove();
     checked++;
@@ -116,8 +119,9 @@ final class HeadChecks {
   }
 
   /**
-   * Returns true if a later superblock has a verified head with a higher rewind count. The order on
-   * L1 matters too, because a publisher can settle a head that was dropped long ago.
+   * Returns true if a block recorded on L1 was superseded after a rollup reorg: a later superblock
+   * has a canonical block signed with a higher reorg count. It must be a later superblock, because
+   * a publisher could record a block that was abandoned long ago.
    */
   private boolean isReplaced(SettledHead head) {
     return good.stream()
@@ -151,7 +155,9 @@ final class HeadChecks {
     rewoundAt = at.isAfter(rewoundAt) ? at : rewoundAt;
   }
 
-  /** Returns true if this is an OP rollup that is known to have rewound since {@code time}. */
+  /**
+   * Returns true if this is an OP Stack rollup that is known to have reorged since {@code time}.
+   */
   boolean hasRewoundSince(Instant time) {
     return kind == RollupKind.OP_STACK && !rewoundAt.isBefore(time);
   }
@@ -161,7 +167,10 @@ final class HeadChecks {
     return good.stream().max(comparingLong(head -> head.superblock().value()));
   }
 
-  /** Returns the last settled head that a rewind dropped and a valid head replaced on L1. */
+  /**
+   * Returns the last block recorded on L1 that the rollup abandoned in a reorg, and that a later
+   * superblock has superseded.
+   */
   Optional<SettledHead> dropped() {
     return dropped;
   }
@@ -171,14 +180,15 @@ final class HeadChecks {
   }
 
   /**
-   * Reports the results of comparing the settled heads with the rollup's chain.
+   * Reports the blocks that L1 records for a rollup but that do not match the rollup's chain.
    *
    * @param tip the timestamp of the chain's latest block
    * @param l1 the timestamp of L1's finalized block
    */
   List<Observation> report(Instant tip, Instant l1, Duration lagTimeout) {
     var found = new ArrayList<Observation>();
-    // A head predates its superblock, so a chain well past the publication time must have it.
+    // A block exists before L1 records it. So if the rollup's chain is well past that time and
+    // still has not reached the block's height, report the block as missing.
     var beyond = waiting.stream().filter(head -> tip.isAfter(head.publishedAt().plus(lagTimeout)));
     Stream.concat(offChain.stream(), beyond.limit(MAX_FAULTS))
         .forEach(
@@ -208,7 +218,7 @@ final class HeadChecks {
     return found;
   }
 
-  /** Counts the heads left unchecked because the queue was full or their roots were evicted. */
+  /** Counts the rollup's blocks on L1 that the audit did not check because of its memory limits. */
   long skipped() {
     return skipped;
   }

@@ -20,7 +20,7 @@ final class MailboxHistory {
   /** The maximum number of rollups in a network. */
   private static final int MAX_PEERS = 4096;
 
-  /** How many blocks' root hashes are kept: twice the largest batch of logs. */
+  /** For how many blocks the mailbox roots' hash is kept: twice the range of one log query. */
   private static final int KEPT_BLOCKS = 2 * Auditor.MAX_RANGE;
 
   private final ChainId chain;
@@ -66,7 +66,10 @@ final class MailboxHistory {
     return pairs.computeIfAbsent(peer, _ -> new PairHistory(0));
   }
 
-  /** Discards the history after a block. Returns false if that block's state was evicted. */
+  /**
+   * Discards the mailbox's history after a block, to follow a reorg. Returns false if the history
+   * in memory does not reach back that far.
+   */
   boolean rewindTo(long block) {
     hashes.tailMap(block, false).clear();
     return !hashes.isEmpty() && pairs.values().stream().allMatch(pair -> pair.rewindTo(block));
@@ -78,7 +81,7 @@ final class MailboxHistory {
     return new MailboxRoots(roots);
   }
 
-  /** Returns the hash of all mailbox roots after a processed block; empty if evicted. */
+  /** Returns the hash of all mailbox roots as of a block, or empty if it is no longer in memory. */
   Optional<Hash32> hashAt(long block) {
     return Optional.ofNullable(hashes.floorEntry(block)).map(Map.Entry::getValue);
   }

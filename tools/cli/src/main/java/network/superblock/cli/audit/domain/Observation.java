@@ -15,7 +15,7 @@ public record Observation(Kind kind, String text) {
     FINDING,
     /** The audit could not check something. */
     UNCHECKED,
-    /** A discrepancy that can also occur in an honest network. */
+    /** The audit saw a discrepancy that is no violation, as it also occurs in an honest network. */
     NOTE
   }
 
@@ -28,7 +28,7 @@ public record Observation(Kind kind, String text) {
     HEAD_OFF_CHAIN(Level.FINDING),
     WRONG_ROOTS(Level.FINDING),
     TWO_HEADS(Level.FINDING),
-    HOLE(Level.FINDING),
+    DEFICIT(Level.FINDING),
     UNREAD(Level.UNCHECKED),
     STALLED(Level.UNCHECKED),
     UNCHECKED_HEAD(Level.UNCHECKED),

@@ -16,7 +16,7 @@ import network.superblock.ethereum.ChainId;
 record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration lagTimeout) {
 
   /**
-   * One rollup of the pair.
+   * One of the two rollups whose xT histories the audit compares.
    *
    * @param tip the timestamp of its newest block
    */
@@ -57,8 +57,9 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration lagTim
   }
 
   /**
-   * Reports a pair in which only one rollup has reset its mailbox roots. No xT runs between a
-   * pair's two resets, so a history with an xT from before the partner's reset was not reset.
+   * Reports two rollups of which only one has reset its mailbox roots, a repair that both must
+   * make. The other has not made it if its history still has an xT from before that reset, because
+   * no xT runs between the two resets.
    */
   private Optional<Observation> halfReset(Side reset, Side kept) {
     var block = reset.history.resetBlock();
@@ -109,8 +110,9 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration lagTim
   }
 
   /**
-   * Returns true if rollup {@code lacks} skipped the xT {@code own} and executed another instead.
-   * If each rollup lacks the other's xT, the later xT may still be in flight.
+   * Decides whether a rollup has really skipped an xT that its partner executed, given that it
+   * executed a different xT at that position. If each rollup lacks the other's xT, the later xT
+   * counts as skipped only after a timeout, because it may still be in flight.
    */
   private boolean wasSkipped(Side has, Checkpoint own, Side lacks, Checkpoint instead) {
     var at = times.of(has.chain, own.block());
@@ -120,8 +122,9 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration lagTim
   }
 
   /**
-   * Reports the first xT that one rollup lacks: as delayed until the timeout, then as missing. The
-   * timeout uses that rollup's block timestamps, which advance even without the publisher.
+   * Reports the first xT that one rollup has executed and the other has not: as delayed at first,
+   * and as missing after a timeout. The timeout is measured in the lagging rollup's block
+   * timestamps, which advance even while the publisher is down.
    */
   private Observation lacks(Side has, Side lacks) {
     var checkpoint = has.history.after(lacks.history.last().position()).findFirst().orElseThrow();

@@ -11,17 +11,16 @@ import network.superblock.protocol.mailbox.MailboxAccess;
 import network.superblock.protocol.mailbox.PairRoots;
 
 /**
- * The xTs that one rollup has executed with one partner since its last mailbox reset, according to
- * its logs. The roots are a running hash, so two histories that agree at one position also agree
- * before it. A long history can therefore evict most of its xTs.
+ * The sequence of xTs that one rollup has executed with another since their mailbox roots were last
+ * reset, according to its logs. The roots are a running hash, so if both rollups' roots match after
+ * some xT, all earlier xTs match too. Most old xTs can therefore be dropped from memory.
  */
 final class PairHistory {
 
   /**
-   * The mailbox roots after one xT.
+   * A rollup's mailbox roots (running hashes of its messages with a partner) after one xT.
    *
-   * @param position the xT's position since the last reset, from 1; position 0 has no xT and zero
-   *     roots
+   * @param position counts the xTs since the roots were last reset; 0 has no xT and zero roots
    */
   record Checkpoint(long position, long block, XtId xt, PairRoots roots) {}
 
@@ -31,7 +30,7 @@ final class PairHistory {
   private final long resetBlock;
   private long firstBlock;
 
-  /** Starts a history at the block of the last mailbox reset, or at 0 if there was none. */
+  /** Starts an empty xT history at the block that last reset the mailbox's roots, or at 0. */
   PairHistory(long resetBlock) {
     this.resetBlock = resetBlock;
     checkpoints.put(0L, new Checkpoint(0, resetBlock, new XtId(Hash32.ZERO), PairRoots.NONE));
@@ -42,8 +41,9 @@ final class PairHistory {
   }
 
   /**
-   * Applies a message to the roots of its xT, and appends the xT if it is not the latest. Only a
-   * dishonest rollup has a message for a chain that its {@code begin} call did not list.
+   * Updates the mailbox roots with a message that an xT sent or received. Adds the xT to the
+   * history if it is not the latest entry, which happens only if a dishonest rollup did not list
+   * this partner when it began the xT.
    */
   void access(long block, XtId xt, MailboxAccess access) {
     var last = last();
@@ -63,7 +63,10 @@ final class PairHistory {
     checkpoints.put(position, new Checkpoint(position, block, xt, roots));
   }
 
-  /** Discards the xTs after a block. Returns false if the roots at that block were evicted. */
+  /**
+   * Discards the xTs after a block, to follow a reorg. Returns false if the history in memory does
+   * not reach back that far.
+   */
   boolean rewindTo(long block) {
     while (last().block() > block) {
       var dropped = checkpoints.pollLastEntry().getKey();
@@ -82,7 +85,7 @@ final class PairHistory {
     return Optional.ofNullable(checkpoints.get(position));
   }
 
-  /** Returns the last xT at or before a block; empty if it was evicted. */
+  /** Returns the last xT executed up to a block, or empty if it is no longer in memory. */
   Optional<Checkpoint> lastUpTo(long block) {
     return checkpoints.descendingMap().values().stream()
         .filter(checkpoint -> checkpoint.block() <= block)
@@ -91,7 +94,7 @@ final class PairHistory {
             checkpoint.equals(last()) || checkpoints.containsKey(checkpoint.position() + 1));
   }
 
-  /** Lists the retained xTs after a position. */
+  /** Lists the xTs after a position in the rollup's history, as far as they are still in memory. */
   Stream<Checkpoint> after(long position) {
     return checkpoints.tailMap(position, false).values().stream();
   }
@@ -100,7 +103,7 @@ final class PairHistory {
     return after(position).anyMatch(checkpoint -> checkpoint.xt().equals(xt));
   }
 
-  /** Returns the last position at which both rollups' xT histories are known to agree. */
+  /** Returns the length of the longest known common prefix of two rollups' xT histories. */
   long agreedWith(PairHistory other) {
     for (var checkpoint : checkpoints.descendingMap().values()) {
       if (other
@@ -113,7 +116,10 @@ final class PairHistory {
     return 0;
   }
 
-  /** Returns the last position at which both xT histories agree and are at a block boundary. */
+  /**
+   * Returns the length of the longest common prefix of two rollups' xT histories that ends at a
+   * block boundary on both rollups.
+   */
   Optional<Long> lastBlockEndWith(PairHistory other) {
     return checkpoints.headMap(agreedWith(other), true).descendingKeySet().stream()
         .filter(position -> endsBlock(position) && other.endsBlock(position))
@@ -142,7 +148,10 @@ final class PairHistory {
     return checkpoints.size();
   }
 
-  /** Evicts the oldest xTs, but keeps a few from {@code agreed} on to explain a divergence. */
+  /**
+   * Drops the oldest xTs from memory. Keeps a few from position {@code agreed} on, where the two
+   * rollups last matched, so that the audit can report how they diverged.
+   */
   void shrinkTo(int size, long agreed) {
     var positions = checkpoints.headMap(last().position()).keySet().iterator();
     while (checkpoints.size() > size && positions.hasNext()) {

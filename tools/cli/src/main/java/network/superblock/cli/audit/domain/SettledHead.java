@@ -6,11 +6,11 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 
 /**
- * A head as the settlement contract has logged it, after it has checked the signature.
+ * A rollup's head block as recorded on L1, where the sequencer's signature was verified.
  *
  * @param number the block's height
  * @param mailboxRoots the hash of all of the mailbox's roots after the block
- * @param rewinds how often the sequencer says that it had abandoned blocks
+ * @param rewinds how many reorgs the sequencer had declared when it signed the block
  * @param publishedAt the timestamp of the L1 block
  */
 public record SettledHead(

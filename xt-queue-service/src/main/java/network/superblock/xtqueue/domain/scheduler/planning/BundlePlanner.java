@@ -47,7 +47,9 @@ public final class BundlePlanner {
   /** Simulation rounds per rollup before the batch is truncated. An uncached swap needs four. */
   static final int ROUNDS = 6;
 
-  /** Simulation rounds per rollup that an xT gets once all earlier xTs have converged. */
+  /**
+   * How often an xT may be simulated per rollup once the results of all xTs before it are final.
+   */
   static final int ROUNDS_PER_XT = 3;
 
   /** Size limit of a bundle, so that its offer, start and votes each fit in a Kafka record. */
@@ -77,7 +79,10 @@ public final class BundlePlanner {
   /** The state on which a rollup runs the batch: its next block, and that block's draft. */
   public record Base(AnnouncedBlock block, List<SignedLeg> draft) {
 
-    /** Returns the hash by which a sequencer tells whether the plan is stale. */
+    /**
+     * Hashes the next block's parent, timestamp, randomness and committed xTs. A sequencer compares
+     * this hash with its own to detect a bundle that was planned on outdated state.
+     */
     Hash32 hash() {
       var drafted = draft.stream().map(SignedLeg::xt).toList();
       return Bundle.baseOf(block.parent().hash(), block.timestamp(), block.randomness(), drafted);
@@ -92,14 +97,17 @@ public final class BundlePlanner {
   private final List<Member> batch;
 
   /**
-   * Per rollup, the length of the batch prefix that the last simulation round ran in the current
-   * order. The least recently simulated rollup comes first.
+   * Per rollup, how many xTs at the start of the bundle were last simulated in their current order.
+   * The least recently simulated rollup comes first.
    */
   private final SequencedMap<ChainId, Integer> ran = new LinkedHashMap<>();
 
   private final List<XtId> failed = new ArrayList<>();
 
-  /** Per xT, the number of simulation rounds in which it was the first unconverged xT. */
+  /**
+   * Per xT, the number of simulation rounds in which it was the bundle's first xT without a final
+   * result.
+   */
   private final Map<XtId, Integer> ownRounds = new HashMap<>();
 
   private final Set<XtId> overRoundLimit = new HashSet<>();
@@ -118,7 +126,8 @@ public final class BundlePlanner {
     this.all = xts.stream().map(it -> new Member(it, new Planner(chains, it.seeds()))).toList();
     this.batch = new ArrayList<>(all);
     chains.forEach(chain -> ran.put(chain, 0));
-    // The first leg's request is cached. Simulate the other legs first: their responses vary more.
+    // An earlier simulation has already found the messages that the first leg sends. Simulate the
+    // other legs first, because their replies are more likely to have changed.
     if (!xts.getFirst().seeds().isEmpty()) {
       ran.putLast(chains.getFirst(), 0);
     }
@@ -227,9 +236,10 @@ public final class BundlePlanner {
   }
 
   /**
-   * Drops an xT that exceeds its round limit, unless it is alone and time remains. In that case, or
-   * when the batch exceeds its limit, keeps only the converged xTs. If none has converged, keeps
-   * one xT, so that even the slowest machine finishes a plan.
+   * Limits the simulation rounds for one bundle. An xT whose messages keep changing is dropped,
+   * unless it is alone and time remains. The xTs before it, if any, then form the bundle. A bundle
+   * over its total limit is also cut to the xTs with final results, but keeps at least one, so that
+   * even the slowest machine finishes a plan.
    */
   private void limitRounds(int converged, Instant now) {
     var first = batch.get(converged);
@@ -272,7 +282,10 @@ public final class BundlePlanner {
     return xts.isEmpty() ? Optional.empty() : Optional.of(new Bundle(xts, messages, hashes, logs));
   }
 
-  /** Counts the leading xTs that fit after the draft within every rollup's batcher limit. */
+  /**
+   * Counts how many xTs, from the start of the bundle, fit in the next blocks. A rollup's batcher
+   * limits the bytes per block, and already committed xTs use some of them.
+   */
   private int countUnthrottled() {
     var count = batch.size();
     for (var base : bases.entrySet()) {

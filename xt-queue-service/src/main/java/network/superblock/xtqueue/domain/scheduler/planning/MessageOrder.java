@@ -20,7 +20,8 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 record MessageOrder(List<MailboxMessage> written, Optional<MailboxMessage> neverWritten) {
 
   /**
-   * Lets each leg go on until it needs a message that no leg has written yet.
+   * Orders an xT's messages by replaying its legs' mailbox accesses. A leg pauses whenever it reads
+   * a message that no leg has written yet.
    *
    * @param legs the reads and writes of each leg, in the leg's order
    */

@@ -35,7 +35,9 @@ final class PlannedLeg {
   private int rounds;
   private boolean isTraced;
 
-  /** Starts with a guess at what the leg writes. */
+  /**
+   * Creates a leg's planning state, with an initial guess of the mailbox messages that it sends.
+   */
   PlannedLeg(List<MailboxMessage> seeds) {
     this.written = seeds;
   }

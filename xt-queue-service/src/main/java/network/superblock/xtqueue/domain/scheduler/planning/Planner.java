@@ -37,7 +37,10 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
  */
 public final class Planner {
 
-  /** Limit of simulations per leg: one per message read, and one more if that adds a call. */
+  /**
+   * The most simulations of one leg: one per incoming message, and a second in case that message
+   * adds a call to the leg.
+   */
   static final int ROUNDS_PER_LEG = 2 * InboxLimits.MAX_MESSAGES;
 
   /** Kinds of leg failure, in order of precedence for the xT's abort reason. */
@@ -113,7 +116,10 @@ public final class Planner {
     return simulationOrder.stream().anyMatch(chain -> overBudget(chain).isPresent());
   }
 
-  /** Returns whether a transaction may have caught a failed read, which only a trace shows. */
+  /**
+   * Returns whether a simulated transaction showed no mailbox access. It may have tried to read a
+   * missing message and caught the revert, which only an execution trace reveals.
+   */
   boolean hasTransactionWithoutMessage() {
     return legs.values().stream().anyMatch(PlannedLeg::hasTransactionWithoutMessage);
   }

@@ -88,7 +88,7 @@ class PlannerTest {
   void twoMessagesCannotJustifyEachOther() {
     var question = new MailboxMessage(QUESTION, Bytes.EMPTY);
     var response = new MailboxMessage(ANSWER, Bytes.EMPTY);
-    // Each leg reads first, catches the miss, and writes anyway.
+    // Each leg reads first, catches the missing message, and writes anyway.
     node(A, round -> readingIfThere(round, response, question));
     node(B, round -> readingIfThere(round, question, response));
 

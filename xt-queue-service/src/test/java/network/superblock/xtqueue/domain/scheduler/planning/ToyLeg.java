@@ -23,7 +23,7 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
 /**
  * A leg as a list of reads and writes. Each write carries a hash of all that the leg has read, so a
- * wrong message spoils all later ones.
+ * wrong message corrupts all later ones.
  */
 record ToyLeg(List<Access> accesses, Shell shell) {
 
@@ -52,7 +52,7 @@ record ToyLeg(List<Access> accesses, Shell shell) {
     return new MailboxHeader(from, to, contract, contract, AbiWord.of(session), Bytes.EMPTY);
   }
 
-  /** Answers as a planning node does: only a trace sees through the shell. */
+  /** Responds as a planning node does: only a trace sees through the shell. */
   SimulatedLeg answer(Round round) {
     var result = run(round.inbox());
     if (!round.traced() && result instanceof MissingMessage) {

@@ -39,23 +39,23 @@ import network.superblock.protocol.scp.SimulationResult.Failed;
 import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
-/** Planning nodes for xTs in which the first rollup asks and the second one answers. */
+/** Planning nodes for xTs in which the first rollup sends a request and the second one responds. */
 public final class ToyRollups {
 
   /** Says what an xT does. */
   public enum Kind {
     ASKING,
-    /** Its question has 20 kB. */
+    /** Its request has 20 kB. */
     LARGE,
     /** It uses no message. */
     SILENT,
-    /** It raises a shared counter, and its question holds the value. */
+    /** It raises a shared counter, and its request holds the value. */
     COUNTING,
     /** It counts and asks for nothing back, but its second leg fails. */
     COUNTING_THEN_FAILING,
-    /** Its question holds the answer that the xT before it got. */
+    /** Its request holds the response that the xT before it got. */
     CHAINED,
-    /** Its question holds its own answer, so it never settles. */
+    /** Its request holds its own response, so it never settles. */
     RESTLESS,
     FAILING,
     /** It offers a tip of 1 wei, which is enough only without a base fee. */

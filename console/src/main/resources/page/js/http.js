@@ -6,11 +6,11 @@ const TIMEOUT = 8000;
  * Returns the response's JSON, or throws an Error with the service's message, `status` and `json`. While the network is
  * overloaded, retries with the SDKs' backoff until the timeout, then throws the last error.
  */
-export async function ask(url, body) {
+export async function fetchJson(url, body) {
   const end = performance.now() + TIMEOUT;
   for (let spread = 1000; ; spread *= 2) {
     try {
-      return await askOnce(url, body);
+      return await fetchOnce(url, body);
     } catch (failure) {
       const pause = failure.retryAfter * 1000 + Math.random() * spread;
       if (failure.json?.type !== 'urn:superblock:problem:overloaded' || performance.now() + pause > end) throw failure;
@@ -19,7 +19,7 @@ export async function ask(url, body) {
   }
 }
 
-async function askOnce(url, body) {
+async function fetchOnce(url, body) {
   const request = { signal: AbortSignal.timeout(TIMEOUT), cache: 'no-store' };
   if (body !== undefined) {
     request.method = 'POST';
@@ -41,8 +41,8 @@ async function askOnce(url, body) {
 }
 
 /** Calls a rollup's JSON-RPC, and returns the result. The responding node may be third-party. */
-export async function askRollup(chain, method, ...params) {
-  const response = await ask(`/rpc/${chain}`, { jsonrpc: '2.0', id: 1, method, params });
+export async function callRollup(chain, method, ...params) {
+  const response = await fetchJson(`/rpc/${chain}`, { jsonrpc: '2.0', id: 1, method, params });
   if (response?.result === undefined) throw new Error(`rollup ${chain} refuses ${method}`);
   return response.result;
 }

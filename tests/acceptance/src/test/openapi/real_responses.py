@@ -1,4 +1,4 @@
-"""Holds the answers and events of a real xT against the OpenAPI document. Random requests get mostly refusals.
+"""Holds the responses and events of a real xT against the OpenAPI document. Random requests get mostly refusals.
 
 Arguments: the console's address, a signed xT that will commit, and one that will abort.
 """
@@ -21,12 +21,12 @@ known = {"chainId": 77777, "chain": 77777, "block": "latest", "from": 0}
 asked = set()
 
 
-def required(path, method, place):
+def required(path, method, location):
     item = document["paths"][path]
     return {
         each["name"]: each["schema"]["enum"][0] if "enum" in each["schema"] else known[each["name"]]
         for each in item.get("parameters", []) + item[method].get("parameters", [])
-        if each["required"] and each["in"] == place
+        if each["required"] and each["in"] == location
     }
 
 
@@ -38,19 +38,19 @@ def ask(path, method="get", status=200, **body):
         media_type="application/json" if body else None,
         **body,
     )
-    answer = case.call(timeout=60)
-    assert answer.status_code == status, f"{method} {path}: {answer.status_code} {answer.text}"
-    case.validate_response(answer)
-    return answer
+    response = case.call(timeout=60)
+    assert response.status_code == status, f"{method} {path}: {response.status_code} {response.text}"
+    case.validate_response(response)
+    return response
 
 
 def follow(path):
     """Opens the stream at once, and checks each event when the caller takes it."""
     asked.add((path, "get"))
-    answer = requests.get(url + path.format(**required(path, "get", "path")), stream=True, timeout=60)
-    answer.raise_for_status()
+    response = requests.get(url + path.format(**required(path, "get", "path")), stream=True, timeout=60)
+    response.raise_for_status()
     content = document["paths"][path]["get"]["responses"]["200"]["content"]
-    data = content[answer.headers["Content-Type"].split(";")[0]]["schema"]["properties"]["data"]
+    data = content[response.headers["Content-Type"].split(";")[0]]["schema"]["properties"]["data"]
     schema = {**data["contentSchema"], "components": document["components"]}
     validator = jsonschema_rs.validator_for(schema, validate_formats=True)
 
@@ -59,7 +59,7 @@ def follow(path):
         validator.validate(event)
         return event
 
-    return (checked(line) for line in answer.iter_lines(chunk_size=None) if line.startswith(b"data:"))
+    return (checked(line) for line in response.iter_lines(chunk_size=None) if line.startswith(b"data:"))
 
 
 def run(xt, until):
@@ -107,4 +107,4 @@ known["id"] = str(report["superblock"])
 for path, item in document["paths"].items():
     if "get" in item and (path, "get") not in asked:
         ask(path)
-print(f"{len(asked)} operations have answered as the document says")
+print(f"{len(asked)} operations have responded as the document says")
