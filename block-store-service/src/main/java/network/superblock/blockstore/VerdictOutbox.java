@@ -144,8 +144,7 @@ final class VerdictOutbox {
 
   /** Finds the verdict that accepted a duplicate block, to resend instead of a rejection. */
   private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict) {
-    if (!(verdict instanceof Rejected rejected)
-        || !rejected.reason().equals(BlockFault.HEIGHT_TAKEN.label())) {
+    if (!(verdict instanceof Rejected rejected) || !rejected.hasReason(BlockFault.HEIGHT_TAKEN)) {
       return Optional.empty();
     }
     for (var earlier : unstored) {

@@ -85,7 +85,7 @@ final class GossipPublisher {
       throw new SdkException.Backpressure("the transaction list storage is full");
     }
     throw new SdkException.Validation(
-        reason.label(),
+        reason,
         reason == ValidationReason.TOO_LATE ? "kept, but its slot is over" : "not published");
   }
 

@@ -22,6 +22,7 @@ import network.superblock.preconfirmation.storage.Faults;
 import network.superblock.preconfirmation.storage.Faults.Fate;
 import network.superblock.preconfirmation.storage.MemoryStorage;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
+import network.superblock.preconfirmation.validation.ValidationReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,7 +49,7 @@ class ErrorsTest {
         .cause()
         .isInstanceOfSatisfying(
             SdkException.Validation.class,
-            refused -> assertThat(refused.reason()).isEqualTo("missing_parent"));
+            refused -> assertThat(refused.reason()).isEqualTo(ValidationReason.MISSING_PARENT));
     assertThatThrownBy(() -> a.sdk().publish(txList(1)).join())
         .hasCauseInstanceOf(SdkException.MissingPeer.class);
     trouble =

@@ -173,7 +173,7 @@ class TwoNodesTest {
     b.sdk().startCatchUp().join();
     eventually("live", () -> b.sdk().status() instanceof HeadSyncStatus.Live);
     var blocks = chain(2);
-    refuses(() -> a.sdk().publish(blocks.get(0), txList(1)), "too_late");
+    refuses(() -> a.sdk().publish(blocks.get(0), txList(1)), ValidationReason.TOO_LATE);
     now.set(Instant.ofEpochSecond(Samples.WINDOW_END - 1));
     a.sdk().publish(blocks.get(1), txList(2)).join();
     eventually("the next, and what it stands on", () -> b.headNumber() == 2);
@@ -188,13 +188,17 @@ class TwoNodesTest {
     var a = start(TestNode.config());
     var b = start(TestNode.config()).connect(a);
     var block = preconfirmation(1, Samples.GENESIS);
-    refuses(() -> a.sdk().publish(signed(block, Samples.KEY), txList(2)), "mismatch");
-    refuses(() -> a.sdk().publish(signed(block, Samples.OTHER_KEY)), "wrong_slot_signer");
+    refuses(
+        () -> a.sdk().publish(signed(block, Samples.KEY), txList(2)),
+        ValidationReason.TXLIST_HASH_MISMATCH);
+    refuses(
+        () -> a.sdk().publish(signed(block, Samples.OTHER_KEY)),
+        ValidationReason.WRONG_SLOT_SIGNER);
     var orphan = preconfirmation(5, Samples.hash(5));
-    refuses(() -> a.sdk().publish(signed(orphan, Samples.KEY)), "missing_parent");
+    refuses(() -> a.sdk().publish(signed(orphan, Samples.KEY)), ValidationReason.MISSING_PARENT);
     a.sdk().publish(signed(block, Samples.KEY), txList(1)).join();
     var rival = preconfirmation(1, Samples.hash(8));
-    refuses(() -> a.sdk().publish(signed(rival, Samples.KEY)), "equivocation");
+    refuses(() -> a.sdk().publish(signed(rival, Samples.KEY)), ValidationReason.EQUIVOCATION);
     eventually("the good one", () -> b.headNumber() == 1);
     assertThat(b.events(SdkEvent.Refused.class)).isEmpty();
     assertThat(a.sdk().storage().evidence(10)).hasSize(1);
@@ -295,7 +299,7 @@ class TwoNodesTest {
     assertThat(a.sdk().storage().commitments(UInt256.ZERO, 10))
         .extracting(KnownCommitment::blockNumber)
         .containsExactly(UInt256.of(3), UInt256.of(4), UInt256.of(5));
-    refuses(() -> a.sdk().publish(blocks.get(1)), "stale");
+    refuses(() -> a.sdk().publish(blocks.get(1)), ValidationReason.STALE);
     assertThat(a.sdk().storage().txList(txList(1).hash())).isEmpty();
     assertThat(a.sdk().storage().txList(txList(4).hash())).isPresent();
   }
@@ -331,11 +335,12 @@ class TwoNodesTest {
     eventually("kept", () -> node.headNumber() == number);
   }
 
-  private static void refuses(Supplier<CompletableFuture<PublishReceipt>> publish, String reason) {
+  private static void refuses(
+      Supplier<CompletableFuture<PublishReceipt>> publish, ValidationReason reason) {
     assertThatThrownBy(() -> publish.get().join())
         .cause()
         .isInstanceOfSatisfying(
             SdkException.Validation.class,
-            refused -> assertThat(refused.reason()).contains(reason));
+            refused -> assertThat(refused.reason()).isEqualTo(reason));
   }
 }

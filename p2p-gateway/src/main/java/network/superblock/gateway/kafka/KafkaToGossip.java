@@ -18,6 +18,7 @@ import network.superblock.preconfirmation.api.SdkException;
 import network.superblock.preconfirmation.ssz.MalformedSszException;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
+import network.superblock.preconfirmation.validation.ValidationReason;
 import network.superblock.protocol.message.PreconfirmationRecord;
 import network.superblock.service.lifecycle.OutageLog;
 import network.superblock.service.lifecycle.UnavailableException;
@@ -33,8 +34,10 @@ final class KafkaToGossip {
   private static final Logger log = LoggerFactory.getLogger(KafkaToGossip.class);
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
   private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final Set<String> TEMPORARY = Set.of("missing_parent", "missing_schedule");
-  private static final Set<String> LATE = Set.of("too_late", "stale");
+  private static final Set<ValidationReason> TEMPORARY =
+      Set.of(ValidationReason.MISSING_PARENT, ValidationReason.MISSING_SCHEDULE);
+  private static final Set<ValidationReason> LATE =
+      Set.of(ValidationReason.TOO_LATE, ValidationReason.STALE);
 
   private final PreconfirmationSdk sdk;
   private final boolean publishes;
@@ -147,7 +150,7 @@ final class KafkaToGossip {
         case SdkException.Timeout _ -> "late";
         case SdkException.MissingPeer _ -> "no_peers";
         case SdkException.Validation e -> {
-          outage.failed(message + ": " + e.reason());
+          outage.failed(message + ": " + e.reason().label());
           yield "refused";
         }
         case SdkException.Backpressure _, SdkException.Storage _, SdkException.Network _ ->

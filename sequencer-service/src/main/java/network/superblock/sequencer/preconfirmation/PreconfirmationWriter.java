@@ -100,8 +100,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
       // A block was lost (Q10), e.g. as readers rejected our key, so preconfirmations may be lost
       // too.
       case BlockVerdict.Rejected verdict
-          when verdict.chain().equals(chain)
-              && verdict.reason().equals(BlockFault.WRONG_PARENT.label()) ->
+          when verdict.chain().equals(chain) && verdict.hasReason(BlockFault.WRONG_PARENT) ->
           mayHaveLost.set(true);
       case PreconfirmationRecord.Commitment commitment when commitment.chain().equals(chain) ->
           note(commitment);

@@ -1,5 +1,6 @@
 package network.superblock.preconfirmation.api;
 
+import network.superblock.preconfirmation.validation.ValidationReason;
 import org.jspecify.annotations.Nullable;
 
 /** The reason why an operation of the node failed. */
@@ -11,15 +12,15 @@ public abstract sealed class SdkException extends RuntimeException {
 
   /** The node refuses to publish the message. */
   public static final class Validation extends SdkException {
-    private final String reason;
+    private final ValidationReason reason;
 
     /** {@code reason} names the rule that the message breaks. */
-    public Validation(String reason, String detail) {
-      super(reason + ": " + detail, null);
+    public Validation(ValidationReason reason, String detail) {
+      super(reason.label() + ": " + detail, null);
       this.reason = reason;
     }
 
-    public String reason() {
+    public ValidationReason reason() {
       return reason;
     }
   }

@@ -11,6 +11,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
+import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.protocol.message.block.ChainHead;
@@ -124,6 +125,10 @@ public sealed interface BlockVerdict extends ProtocolMessage {
     @Override
     public Hash32 hash() {
       return block.hash();
+    }
+
+    public boolean hasReason(BlockFault fault) {
+      return reason.equals(fault.label());
     }
   }
 

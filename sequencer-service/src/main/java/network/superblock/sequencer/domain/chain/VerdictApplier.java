@@ -37,9 +37,8 @@ public final class VerdictApplier {
         outstanding.accept(v.xts());
       }
       // Q10: an earlier block was lost or rejected, so this block itself may be valid.
-      case Rejected v when v.reason().equals(BlockFault.WRONG_PARENT.label()) ->
-          blocks.outbox().noteGap();
-      // Q9: the block store found a fault in this block itself, not just a missing parent.
+      case Rejected v when v.hasReason(BlockFault.WRONG_PARENT) -> blocks.outbox().noteGap();
+      // Q9: the block itself is rejected.
       case Rejected v -> {
         alerts.accept(new SequencerAlert.BlockRejected(v));
         blocks.reject(v);
