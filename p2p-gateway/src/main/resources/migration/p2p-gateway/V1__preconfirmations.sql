@@ -91,7 +91,8 @@ CREATE TABLE evidence (
     UNIQUE (chain_id, first, second)
 );
 
--- The records in preconf.commitment and preconf.txlist. A row is written before its record is published.
+-- The records in preconf.commitment and preconf.txlist. Rows are written in batches, after their records
+-- are in Kafka and before the read position is saved.
 CREATE TABLE kafka_record (
     chain_id bigint      NOT NULL,
     id       bytea       NOT NULL,

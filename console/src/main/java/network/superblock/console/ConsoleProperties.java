@@ -24,7 +24,6 @@ import org.springframework.validation.annotation.Validated;
  * @param sequencers addresses to use in place of the endpoints in the registry
  * @param gateways the p2p-gateways, if the network has any
  * @param relayerService absent if the network has no relayer
- * @param gateways the preconfirmation gateways; the first one is routed under {@code /api/v1}
  * @param demos the signer of demo xTs, which only the devnet has
  * @param maxStreams how many clients may read the merged event stream at once
  */

@@ -296,8 +296,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   }
 
   private void flush() {
-    var flush = store.update(lease, batch, position, clock.instant());
-    var changes = flush.changes();
+    var applier = store.update(lease, batch, position, clock.instant());
+    var changes = applier.changes();
     offers.applied(slotRecords, changes, clock.instant());
     batch = new RecordBatch();
     slotRecords = new ArrayList<>();
@@ -307,7 +307,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       work.addAll(List.of(StoredWork.CANDIDATE, StoredWork.CANCELLED));
     }
     needsRefill = true;
-    flush.transitions().forEach(this::report);
+    applier.transitions().forEach(this::report);
   }
 
   private void tick(Instant now) {

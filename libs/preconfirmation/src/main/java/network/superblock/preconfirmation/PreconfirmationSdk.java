@@ -181,7 +181,8 @@ public final class PreconfirmationSdk implements AutoCloseable {
 
   /**
    * Publishes a block's transactions alone, on {@code /taiko/<chainId>/0/rawTxLists}. The node
-   * forgets a list that no commitment names after 10 minutes. The class comment lists the failures.
+   * forgets a list that no commitment names after {@link SdkConfig.Caches#pendingTtl}. The class
+   * comment lists the failures.
    *
    * @param txList holds 1 byte to 2 MiB, which the node does not parse, and their keccak256. {@link
    *     RawTxList#of} computes the hash.

@@ -189,7 +189,7 @@ public final class QueueStore {
                     List.of(row),
                     new XtEvent.CancellationRequested(row.offeredSlot() != null),
                     now));
-    return locked(work).timeout(TIMEOUT).map(update -> update.entry(id).status().statusName());
+    return locked(work).timeout(TIMEOUT).map(applier -> applier.entry(id).status().statusName());
   }
 
   /** Returns the subset of these xTs that exist in the database. */
@@ -251,13 +251,13 @@ public final class QueueStore {
             .save(lease, after)
             .thenMany(saveResults(batch, now))
             .then(load(batch))
-            .delayUntil(update -> save(update.on(batch), now).then(saveSlot));
+            .delayUntil(applier -> save(applier.on(batch), now).then(saveSlot));
     var locked =
         rows.lock()
             .flatMap(row ->
-                work.delayUntil(update ->
+                work.delayUntil(applier ->
                     row.hasHeldBack()
-                        ? signers.recheckSuccessors(update.changes(), now)
+                        ? signers.recheckSuccessors(applier.changes(), now)
                         : Mono.empty()));
     var done = requireNonNull(transactions.transactional(locked).block(APPLY_TIMEOUT));
     done.changedFinality().forEach(each -> finality.put(each.chain(), each));
@@ -368,21 +368,21 @@ public final class QueueStore {
   }
 
   private Mono<XtEventApplier> apply(List<XtRow> xts, XtEvent event, Instant now) {
-    var update = applierOf(xts, List.of(), List.of()).applyToAll(event, now);
-    return save(update, now).thenReturn(update);
+    var applier = applierOf(xts, List.of(), List.of()).applyToAll(event, now);
+    return save(applier, now).thenReturn(applier);
   }
 
-  private Mono<Void> save(XtEventApplier update, Instant now) {
-    var events = JsonRows.of(update.transitions(), NewEvent::of);
-    var changes = update.changes();
+  private Mono<Void> save(XtEventApplier applier, Instant now) {
+    var events = JsonRows.of(applier.transitions(), NewEvent::of);
+    var changes = applier.changes();
     return Flux.concat(
             signers.account(changes, now),
             JsonRows.of(changes, XtUpdate::of).ifAny(xts -> rows.save(xts, events)),
-            Flux.fromIterable(update.rewoundTo().entrySet())
+            Flux.fromIterable(applier.rewoundTo().entrySet())
                 .concatMap(each -> rollups.dropInclusions(each.getKey(), each.getValue())),
-            new JsonRows(update.changedFinality()).ifAny(rollups::saveFinality),
-            new JsonRows(update.newInclusions()).ifAny(rows::addInclusions),
-            JsonRows.of(List.copyOf(update.superblocks()), SuperblockRow::of)
+            new JsonRows(applier.changedFinality()).ifAny(rollups::saveFinality),
+            new JsonRows(applier.newInclusions()).ifAny(rows::addInclusions),
+            JsonRows.of(List.copyOf(applier.superblocks()), SuperblockRow::of)
                 .ifAny(all -> rows.saveSuperblocks(all, now)))
         .then();
   }

@@ -10,7 +10,7 @@ import network.superblock.protocol.message.ProtocolMessage;
  * A verified record: its sender signed it for this topic and may write it there.
  *
  * @param timestamp the record's time, the same for every reader
- * @param term the leader's term on the slot topic, 0 elsewhere
+ * @param term the writer's leadership term, or 0 if it has none
  */
 public record ReceivedRecord(
     Topic topic,
