@@ -134,7 +134,7 @@ public record LostRecords(long from, long next) {
     for (var at = from; at < next; ) {
       var sent = new ArrayList<Future<RecordMetadata>>();
       for (var record : copied(blockStore, at, PAGE)) {
-        requireOffset(at + sent.size(), record.offset());
+        requireOffset(record.offset(), at + sent.size());
         sent.add(producer.send(toKafka(record)));
       }
       for (var each : sent) {
@@ -190,11 +190,11 @@ public record LostRecords(long from, long next) {
         List.of(record.headers()));
   }
 
-  private static void requireOffset(long expected, long found) {
-    if (found != expected) {
+  private static void requireOffset(long original, long restored) {
+    if (restored != original) {
       throw new RefusedException(
           "the record of offset %d would get offset %d. Stop all other writers of sbcp.slot"
-              .formatted(found, expected));
+              .formatted(original, restored));
     }
   }
 }
