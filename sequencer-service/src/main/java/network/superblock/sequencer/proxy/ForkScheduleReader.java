@@ -46,15 +46,17 @@ final class ForkScheduleReader implements AutoCloseable {
 
   /** Fetches and applies the fork schedule, and returns a warning for the operator, if any. */
   private Optional<String> read(JsonRpcClient opNode, ChainId chain, UnknownForkDetector forks) {
+    var warning = Optional.<String>empty();
     try {
       var schedule = ForkSchedule.read(opNode, chain);
+      warning = schedule.unsupported().map(ForkSchedule.Fork::text);
       forks.noteSchedule(schedule);
       outage.worked();
-      return schedule.unsupported().map(ForkSchedule.Fork::text);
+      return warning;
     } catch (IOException | RuntimeException e) {
       var trouble = "the sequencer cannot follow op-node's schedule of forks";
       outage.failed(trouble + ": " + Failures.describe(e));
-      return Optional.of(trouble);
+      return Optional.of(warning.orElse(trouble));
     }
   }
 

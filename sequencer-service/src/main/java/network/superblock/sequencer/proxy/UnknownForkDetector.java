@@ -40,6 +40,7 @@ final class UnknownForkDetector {
   private final DataDirectory directory;
   private final Duration lead;
   private volatile Optional<ForkSchedule> schedule = Optional.empty();
+  private Optional<ForkSchedule> persisted = Optional.empty();
 
   /**
    * Starts with the schedule that an earlier process persisted.
@@ -52,16 +53,23 @@ final class UnknownForkDetector {
     try {
       schedule =
           directory.read(FILE).map(it -> JsonMapper.shared().readValue(it, ForkSchedule.class));
+      persisted = schedule;
     } catch (IOException | JacksonException e) {
       log.warn("the persisted fork schedule cannot be read: {}", Failures.describe(e));
     }
   }
 
-  /** Applies op-node's fork schedule, even if persisting it fails. Call from one thread only. */
+  /**
+   * Applies op-node's fork schedule, even if persisting it fails. The next call retries a failed
+   * write. Call from one thread only.
+   */
   void noteSchedule(ForkSchedule read) throws IOException {
-    if (!schedule.equals(Optional.of(read))) {
-      schedule = Optional.of(read);
+    schedule = Optional.of(read);
+    if (!persisted.equals(schedule)) {
+      // A write that fails may still have replaced the file.
+      persisted = Optional.empty();
       directory.write(FILE, JsonMapper.shared().writeValueAsBytes(read));
+      persisted = schedule;
     }
   }
 
