@@ -92,7 +92,7 @@ class BlockStoreIT {
 
   /** The vote's block is validated at once, the next block when the vote has a response. */
   @Test
-  void judgesCandidateBlocksBeforeTheDecisionAndTheBlockAfterIt() {
+  void validatesCandidateBlocksBeforeTheDecisionAndTheBlockAfterIt() {
     var xt = TestRollup.xt("decided " + publisher.slot(), a, partner);
     var hash = Keccak256.hash(xt.transactionsOn(A).getFirst());
     var result = new LegResult.TransactionResult(hash, 0, List.of(), false);
@@ -212,7 +212,7 @@ class BlockStoreIT {
 
   @Test
   @Tag("nightly")
-  void answersOnlySoManyRequestsOfARollupAndGoesOnWithTheOthers() {
+  void respondsToOnlySoManyRequestsOfARollupAndGoesOnWithTheOthers() {
     var large = b.adopt(b.next().local(Bytes.of(new byte[7 << 20])));
     var small = a.moveOn("asked for by another rollup");
     store.submit(large);
@@ -220,9 +220,9 @@ class BlockStoreIT {
     assertThat(verdicts.on(large)).isInstanceOf(Accepted.class);
 
     // Ten such blocks are more than the 64 MiB that a rollup gets at once.
-    for (var answered = 1; answered <= 10; answered++) {
+    for (var responded = 1; responded <= 10; responded++) {
       store.send(B, new BlockRequest(B, large.ref()));
-      verdicts.recovered(large, answered);
+      verdicts.recovered(large, responded);
     }
     store.send(B, new BlockRequest(B, large.ref()));
     eventually(() -> assertThat(ignored(B, "requests")).isEqualTo(1));

@@ -29,7 +29,7 @@ class ReadOnlyPostgresIT {
   private final TestRollup rollup = new TestRollup(TestStore.A);
 
   @Test
-  void foldsAndJudgesAfterwardsWhatCameMeanwhile() {
+  void appliesAndValidatesAfterwardsWhatCameMeanwhile() {
     try (var server = EmbeddedPostgres.start(PostgresOptions.temporary());
         var network = TestStore.afterAllBlocks(TestNetwork.start())) {
       var database = server.createDatabase("blocks");

@@ -53,7 +53,7 @@ class RestartIT {
   }
 
   @Test
-  void isReadyOnlyWhenItHasJudgedTheBlocksThatItMissed() {
+  void isReadyOnlyWhenItHasValidatedTheBlocksThatItMissed() {
     store.stop();
     var missed = Stream.generate(() -> a.moveOn("missed")).limit(40).toList();
     missed.forEach(store::submit);

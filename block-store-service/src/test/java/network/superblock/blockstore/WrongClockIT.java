@@ -40,19 +40,19 @@ class WrongClockIT {
   }
 
   @Test
-  void judgesAsAlways() {
+  void validatesAsAlways() {
     var now = store.network.clock().instant();
     var wrong = new ManualClock(now.plusSeconds(2));
     try (var replica = store.replica("b").withClock(wrong).start()) {
       var ahead = replica.getBean(MeterRegistry.class).find("superblock.clock.ahead");
-      judges("ahead");
+      validates("ahead");
       assertThat(RunningService.of(replica).client().actuator().metric("superblock.clock").value())
           .as("the time that doctor compares")
           .isCloseTo(wrong.millis() / 1000.0, within(0.01));
       assertThat(ahead.timers()).isEmpty();
 
       wrong.set(now.minusSeconds(2));
-      judges("behind");
+      validates("behind");
       assertThat(ahead.timers())
           .as("whoever is behind finds that all others are ahead")
           .extracting(timer -> timer.getId().getTag("sender"))
@@ -60,7 +60,7 @@ class WrongClockIT {
     }
   }
 
-  private void judges(String name) {
+  private void validates(String name) {
     publisher.open();
     var xt = TestRollup.xt(name, a, partner);
     var instance = publisher.start(xt);

@@ -305,7 +305,7 @@ class ConsoleTest {
   }
 
   @Test
-  void answers503ForAServiceThatIsAwayAndStaysReady() {
+  void returns503ForAServiceThatIsAwayAndStaysReady() {
     for (var path : List.of("slots", "superblocks", "chains/1/blocks", "network/readiness")) {
       assertThat(get("/api/v1/" + path).status()).as(path).isEqualTo(503);
     }
@@ -382,7 +382,7 @@ class ConsoleTest {
   }
 
   @Test
-  void pagesThatAskTogetherShareAnAnswer() {
+  void pagesThatAskTogetherShareAResponse() {
     paths.clear();
     var began = System.nanoTime();
     var shared = context.getBean(SharedReadsController.class);

@@ -43,7 +43,7 @@ class LiveXtsTest {
             .handle((request, response) ->
                 response
                     .header("Content-Type", "application/json")
-                    .sendString(answer(request.uri())))
+                    .sendString(respond(request.uri())))
             .bindNow();
     var url = URI.create("http://127.0.0.1:" + server.port());
     var sequencers = List.of(new ConsoleProperties.Sequencer(1, url, null));
@@ -72,7 +72,7 @@ class LiveXtsTest {
   }
 
   @Test
-  void aBusyNetworkStillShowsDecidedXtsEvenIfTheirRollupIsSilent() {
+  void aBusyNetworkStillShowsDecidedXtsEvenIfTheirRollupIsUnresponsive() {
     statuses.addAll(Collections.nCopies(30, "QUEUED"));
     statuses.addAll(Collections.nCopies(30, "INCLUDED"));
     rollup = Mono.never();
@@ -96,7 +96,7 @@ class LiveXtsTest {
     return xts.read().blockOptional().orElseThrow();
   }
 
-  private Mono<String> answer(String uri) {
+  private Mono<String> respond(String uri) {
     asked.add(uri);
     if (uri.equals("/")) {
       return rollup;

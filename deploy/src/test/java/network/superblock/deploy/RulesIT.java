@@ -39,15 +39,15 @@ class RulesIT {
   @Test
   void everyAlertHasItsHistories() {
     var firing = new TreeSet<String>();
-    var silent = new TreeSet<String>();
+    var quiet = new TreeSet<String>();
     for (var test : YamlFile.read(PROMETHEUS.resolve("rules.test.yml")).path("tests")) {
       for (var check : test.path("alert_rule_test")) {
-        (check.path("exp_alerts").isEmpty() ? silent : firing)
+        (check.path("exp_alerts").isEmpty() ? quiet : firing)
             .add(check.path("alertname").asString(""));
       }
     }
     assertThat(firing).isEqualTo(alerts());
-    assertThat(silent).isEqualTo(alerts());
+    assertThat(quiet).isEqualTo(alerts());
   }
 
   /** A hand-written history cannot show that a service reports a fault as the rule expects. */

@@ -18,7 +18,7 @@ class GatewayPropertiesTest {
   private static final String SIGNER = "0x3000000000000000000000000000000000000002";
 
   @Test
-  void aChainsTurnsMayStandInTheSettings() {
+  void aChainsSignerWindowsMayStandInTheSettings() {
     var chain = bind(Map.of("signers", SIGNER, "genesis", "1767225600")).chains().getFirst();
     assertThat(chain.lookahead()).isInstanceOf(FixedLookahead.class);
   }

@@ -149,18 +149,18 @@ class KafkaBridgeIT {
     var records = first.getBean(KafkaRecordRepository.class);
     gateways.order(OURS, 3, next);
     until("the block", () -> headOf(sdk(first, OURS)) == 4);
-    String place;
+    String position;
     try (var saved = HeldPoint.at("p2p-gateway.records-saved")) {
       // The position is stored only after some dozen records.
       for (var i = 0; i < 16; i++) {
         gateways.order(OURS, 3, next);
       }
       assertThat(saved.isReachedWithin(TestNetwork.TIMEOUT)).isTrue();
-      place = position();
+      position = position();
       assertThat(records.among(OURS, new JsonRows(idsOf(next, 3))).toIterable()).hasSize(2);
       assertThat(sdk(first, OURS).storage().txList(Promises.list(3).hash())).isPresent();
     }
-    until("the records are passed", () -> !position().equals(place));
+    until("the records are passed", () -> !position().equals(position));
   }
 
   /** Everybody is told, and what stood is validated and found again. */

@@ -111,9 +111,9 @@ class KilledGatewayIT {
     until("block 7", () -> headOf(steadyClient) == 7);
     var list = Promises.list(6);
     var ask = TestBytes.hex(new TxListRequest(list.hash()).encode());
-    answers(middle, PROTOCOLS.txList().name(), Map.of(ask, TestBytes.hex(list.encode())));
+    responds(middle, PROTOCOLS.txList().name(), Map.of(ask, TestBytes.hex(list.encode())));
     var head = PreconfHead.of(block(7).preconfirmation());
-    answers(middle, PROTOCOLS.head().name(), TestBytes.hex(head.encode()));
+    responds(middle, PROTOCOLS.head().name(), TestBytes.hex(head.encode()));
 
     var restarted = open(KillableGateway.start(settings, log));
     until("block 7 at the restarted one", () -> headOf(restarted.client()) == 7);
@@ -199,7 +199,7 @@ class KilledGatewayIT {
     peer.run("publish", Map.of("topic", topic, "hex", TestBytes.hex(data)));
   }
 
-  private static void answers(JsPeer peer, String protocol, Object with) {
+  private static void responds(JsPeer peer, String protocol, Object with) {
     peer.run("respond", Map.of("protocol", protocol, "with", with));
   }
 

@@ -157,7 +157,7 @@ class TwoGatewaysIT {
   }
 
   @Test
-  void answersWithProblems() throws Exception {
+  void respondsWithProblems() throws Exception {
     var a = startWith(schedule(Promises.KEY.address(), Promises.WINDOW));
     assertThat(readiness(a).status()).as("its peer is not there").isEqualTo("DOWN");
     var end =
@@ -233,8 +233,8 @@ class TwoGatewaysIT {
 
   /** Publishes a schedule that gives one signer every window until a Unix time. */
   private HttpServer schedule(Address signer, long end) throws IOException {
-    var turn = "{\"start\": 0, \"end\": %d, \"signer\": \"%s\"}".formatted(end, signer);
-    var body = ("{\"turns\": [" + turn + "]}").getBytes(UTF_8);
+    var window = "{\"start\": 0, \"end\": %d, \"signer\": \"%s\"}".formatted(end, signer);
+    var body = ("{\"turns\": [" + window + "]}").getBytes(UTF_8);
     var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",

@@ -156,7 +156,7 @@ class DeliveryIT {
   void aRefusalNamesTheTransactionThatTheClientDoesNotTake() {
     var unaffordable = reading(ALICE, inbox(1, 5), Wei.of(Long.MAX_VALUE).times(1_000_000));
 
-    assertThat(answer(runner(COORDINATOR, true), unaffordable))
+    assertThat(respond(runner(COORDINATOR, true), unaffordable))
         .isInstanceOfSatisfying(
             CommandResponse.TopRefused.class,
             refused -> assertThat(refused.refusal().transaction()).isPresent());
@@ -187,12 +187,12 @@ class DeliveryIT {
   }
 
   private CommandResponse.Built trial(TrialRunner runner, TopXt... top) {
-    var response = answer(runner, top);
+    var response = respond(runner, top);
     assertThat(response).isInstanceOf(CommandResponse.Built.class);
     return (CommandResponse.Built) response;
   }
 
-  private CommandResponse answer(TrialRunner runner, TopXt... top) {
+  private CommandResponse respond(TrialRunner runner, TopXt... top) {
     var head = rollup.client().head();
     var next =
         BlockAttributes.after(head.ref(), head.timestamp().plusSeconds(1), COORDINATOR.address());

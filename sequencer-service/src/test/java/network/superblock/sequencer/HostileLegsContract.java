@@ -87,13 +87,13 @@ abstract class HostileLegsContract {
   }
 
   @Test
-  void anHonestExchangeNeedsOneImportAndOnlyAMissNeedsATrace() {
+  void anHonestExchangeNeedsOneImportAndOnlyAMissingMessageNeedsATrace() {
     var ping = legs.program().write(1).read(2).write(3);
 
     var waiting = missing(legs.run(NOTHING, ping), 2, 1);
     assertThat(legs.calls).containsOnlyOnce("build", "execute", "trace");
 
-    assertThat(legs.run(answerTo(waiting), ping)).isInstanceOf(Succeeded.class);
+    assertThat(legs.run(responseTo(waiting), ping)).isInstanceOf(Succeeded.class);
     assertThat(legs.calls).containsOnlyOnce("build", "execute").doesNotContain("trace");
   }
 
@@ -162,24 +162,24 @@ abstract class HostileLegsContract {
   }
 
   @Test
-  void aCaughtMissWaitsAndNothingWrittenAfterItIsSent() {
+  void aCaughtMissingMessageWaitsAndNothingWrittenAfterItIsSent() {
     var catching = legs.program().write(1).tryRead(2).write(3);
 
     var waiting = missing(legs.simulateSolo(NOTHING, catching), 2, 1);
 
-    assertThat(legs.run(answerTo(waiting), catching))
+    assertThat(legs.run(responseTo(waiting), catching))
         .isInstanceOfSatisfying(Succeeded.class, it -> assertThat(it.accesses()).hasSize(3));
   }
 
   @Test
-  void theFirstMissCountsWhateverFollowsIt() {
+  void theFirstMissingMessageCountsWhateverFollowsIt() {
     missing(legs.simulateSolo(NOTHING, legs.program().tryRead(1).write(2).read(3)), 1);
     missing(legs.simulateSolo(NOTHING, legs.program().tryRead(1).write(2).revert()), 1);
     missing(legs.simulateSolo(NOTHING, legs.program().inner(legs.program().read(1)).write(2)), 1);
   }
 
   @Test
-  void aMissHidesTheWritesOfLaterTransactionsButNotOfEarlierOnes() {
+  void aMissingMessageHidesTheWritesOfLaterTransactionsButNotOfEarlierOnes() {
     var result =
         legs.simulateSolo(
             NOTHING,
@@ -191,7 +191,7 @@ abstract class HostileLegsContract {
   }
 
   @Test
-  void aWriteThatWasUndoneBeforeTheMissIsNotSent() {
+  void aWriteThatWasUndoneBeforeTheMissingMessageIsNotSent() {
     var undone = legs.program().write(1).revert();
     var lasting = legs.program().write(2);
 
@@ -204,7 +204,7 @@ abstract class HostileLegsContract {
         legs.simulateSolo(NOTHING, legs.program().tryReadWithoutGas(1)), EXECUTION_FAILED);
 
     var twice = legs.program().read(1).tryRead(1);
-    var inbox = answerTo(missing(legs.run(NOTHING, twice), 1));
+    var inbox = responseTo(missing(legs.run(NOTHING, twice), 1));
     assertThat(assertRefused(legs.simulateSolo(inbox, twice), EXECUTION_FAILED).detail())
         .contains("MessageAlreadyRead");
   }
@@ -236,12 +236,12 @@ abstract class HostileLegsContract {
             List.of(delegation));
     var leg = List.of(SignedTransaction.sign(body, ALICE, rollup.chain()).raw());
     // With a message that the leg does not read, the count of its reads proves nothing.
-    var unread = answerTo(missing(legs.run(NOTHING, legs.program().read(9)), 9));
+    var unread = responseTo(missing(legs.run(NOTHING, legs.program().read(9)), 9));
 
     var waiting = missing(legs.run(unread, leg), 0, 0);
 
     assertThat(waiting.header().receiver()).isEqualTo(own);
-    assertThat(legs.run(answerTo(waiting), leg)).isInstanceOf(Succeeded.class);
+    assertThat(legs.run(responseTo(waiting), leg)).isInstanceOf(Succeeded.class);
   }
 
   @Test
@@ -268,8 +268,8 @@ abstract class HostileLegsContract {
         .as("the theft would work")
         .noneMatch(CallSummary::failed);
 
-    for (var isLight : List.of(false, true)) {
-      var pool = new ClientCommand.Pool.Mempool(new TreeSet<>(), isLight);
+    for (var isLowGas : List.of(false, true)) {
+      var pool = new ClientCommand.Pool.Mempool(new TreeSet<>(), isLowGas);
       var built =
           (CommandResponse.Built) legs.builder.run(new ClientCommand.Build(next, List.of(), pool));
 
@@ -364,7 +364,7 @@ abstract class HostileLegsContract {
     var paying = new Call(stranger, Optional.of(BOB.address()), Wei.of(5), Bytes.EMPTY, 0);
 
     var waiting = legs.simulate(NOTHING, funding, asking, paying).result();
-    var done = legs.simulate(answerTo((MissingMessage) waiting), funding, asking, paying);
+    var done = legs.simulate(responseTo((MissingMessage) waiting), funding, asking, paying);
 
     assertThat(done.transactions())
         .extracting(CallResult::usedMailbox)
@@ -383,7 +383,7 @@ abstract class HostileLegsContract {
     var leg = List.of(SignedTransaction.sign(call, ALICE, rollup.chain()).raw());
 
     var first = legs.simulate(leg);
-    var inbox = answerTo(missing(first.result(), 0, 0));
+    var inbox = responseTo(missing(first.result(), 0, 0));
     var second = legs.simulate(legs.round(inbox, false), leg);
     var traced = legs.simulate(legs.round(inbox, true), leg);
 
@@ -394,7 +394,7 @@ abstract class HostileLegsContract {
   }
 
   @Test
-  void thePlannerFindsAMissThatAContractWrapsOrCatches() {
+  void thePlannerFindsAMissingMessageThatAContractWrapsOrCatches() {
     var exchange = legs.program().write(1).read(2).write(3).read(4);
     var catching = legs.program().inner(exchange);
     var wrapping = legs.program().innerOrRevert(exchange);
@@ -489,7 +489,7 @@ abstract class HostileLegsContract {
     return new BigInteger(header.session().toArray()).intValueExact();
   }
 
-  private static List<MailboxMessage> answerTo(MissingMessage waiting) {
+  private static List<MailboxMessage> responseTo(MissingMessage waiting) {
     return List.of(new MailboxMessage(waiting.header(), Bytes.EMPTY));
   }
 }

@@ -52,11 +52,11 @@ class HostileLegsOnOpStackIT extends HostileLegsContract {
 
   @Test
   void onlyGasLimitsThatCouldMakeTheBlockLateNeedADryRun() {
-    var light = List.of(legs.sign(ALICE, 0, 1_000_000, TestLegs.FEE, legs.program()));
+    var lowGas = List.of(legs.sign(ALICE, 0, 1_000_000, TestLegs.FEE, legs.program()));
     var heavy = legs.sign(ALICE, legs.program());
     legs.clock.set(legs.next().timestamp().minusSeconds(2));
 
-    assertThat(legs.trial(light, NOTHING)).isInstanceOf(SimulationResult.Succeeded.class);
+    assertThat(legs.trial(lowGas, NOTHING)).isInstanceOf(SimulationResult.Succeeded.class);
     assertThat(legs.calls).doesNotContain("runsWithin");
     assertThat(legs.trial(heavy, NOTHING)).isInstanceOf(SimulationResult.Succeeded.class);
     assertThat(legs.calls).containsSubsequence("runsWithin", "build");
@@ -65,9 +65,9 @@ class HostileLegsOnOpStackIT extends HostileLegsContract {
   @Test
   void theDraftsGasLimitsCountTooBecauseItRunsAgain() {
     var draft = legs.command(List.of(legs.sign(BOB, legs.program())), NOTHING);
-    var light = List.of(legs.sign(ALICE, 0, 1_000_000, TestLegs.FEE, legs.program()));
+    var lowGas = List.of(legs.sign(ALICE, 0, 1_000_000, TestLegs.FEE, legs.program()));
     var top =
-        List.of(draft.top().getFirst(), legs.command(List.of(light), NOTHING).top().getFirst());
+        List.of(draft.top().getFirst(), legs.command(List.of(lowGas), NOTHING).top().getFirst());
     legs.clock.set(draft.attributes().timestamp().minusSeconds(2));
 
     var results =
@@ -169,10 +169,10 @@ class HostileLegsOnOpStackIT extends HostileLegsContract {
   void aRoundAndATrialObeyTheSamePolicyWhichSparesTheDraft() {
     var heavy = legs.sign(BOB, legs.program());
     var draft = legs.command(List.of(heavy), NOTHING).top().getFirst();
-    var light = List.of(legs.sign(ALICE, 0, 100_000, TestLegs.FEE, legs.program()));
+    var lowGas = List.of(legs.sign(ALICE, 0, 100_000, TestLegs.FEE, legs.program()));
     legs.policy = new LegPolicy(true, Wei.ZERO, 5, LegPolicy.Throttle.NONE);
 
-    var top = List.of(draft, legs.command(List.of(light), NOTHING).top().getFirst());
+    var top = List.of(draft, legs.command(List.of(lowGas), NOTHING).top().getFirst());
 
     assertRefused(legs.run(NOTHING, heavy), VoteRefusal.Cause.OPERATOR_POLICY);
     assertThat(resultsOf(new ClientCommand.Build(legs.next(), top, new ClientCommand.Pool.Empty())))

@@ -151,7 +151,7 @@ class JsonRpcIT {
   }
 
   @Test
-  void passesReadsOnWithTheNodesAnswer() {
+  void passesReadsOnWithTheNodesResponse() {
     assertThat(sequencer.call("eth_chainId").path("result").asString()).isEqualTo("0x11581");
     assertThat(sequencer.call("eth_accounts").path("result")).isEmpty();
     assertThat(sequencer.call("eth_getBlockByNumber", "0x0", false).at("/result/number").asString())
@@ -198,12 +198,12 @@ class JsonRpcIT {
         "-32602 | {\"id\":1,\"method\":\"eth_chainId\",\"params\":{}}",
         "-32602 | {\"id\":1,\"method\":\"eth_sendRawTransaction\",\"params\":[{}]}"
       })
-  void answersMalformedCallsWithTheirCode(int code, String body) {
+  void respondsToMalformedCallsWithTheirCode(int code, String body) {
     fails(code, sequencer.post(body));
   }
 
   @Test
-  void answersABatchInOrderAndChecksEachCall() {
+  void respondsToABatchInOrderAndChecksEachCall() {
     var responses =
         sequencer.post(
             """
@@ -222,7 +222,7 @@ class JsonRpcIT {
   }
 
   @Test
-  void boundsTheSocketsOfOneCallerAndGivesTheirPlacesBack() {
+  void boundsTheSocketsOfOneCallerAndGivesTheirCapacityBack() {
     var sockets = new ArrayList<WebSocket>();
     try {
       for (var i = 0; i < 16; i++) {

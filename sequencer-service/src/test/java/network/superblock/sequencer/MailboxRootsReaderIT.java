@@ -33,7 +33,7 @@ class MailboxRootsReaderIT {
 
   private static final ChainId PEER = new ChainId(7);
   private static final ChainId OTHER = new ChainId(8);
-  private static final ChainId SILENT = new ChainId(9);
+  private static final ChainId IDLE = new ChainId(9);
   private static final InstantSource CLOCK =
       InstantSource.fixed(Instant.parse("2026-01-01T00:00:00Z"));
 
@@ -101,7 +101,7 @@ class MailboxRootsReaderIT {
           response.await();
           return method.invoke(rollup.client(), arguments);
         });
-    return new MailboxRootsReader(client, rollup.mailbox(), () -> List.of(PEER, OTHER, SILENT));
+    return new MailboxRootsReader(client, rollup.mailbox(), () -> List.of(PEER, OTHER, IDLE));
   }
 
   /** Gives the mailbox the roots that earlier xTs would have left. */

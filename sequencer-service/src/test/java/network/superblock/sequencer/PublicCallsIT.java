@@ -62,7 +62,7 @@ class PublicCallsIT {
   }
 
   @Test
-  void connectionsThatNeverReadLoseTheirAnswersAndKeepNobodyOut() throws IOException {
+  void connectionsThatNeverReadLoseTheirResponsesAndKeepNobodyOut() throws IOException {
     var batch = "[" + LARGE + "," + LARGE + "]";
     var request =
         "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: " + batch.length() + "\r\n\r\n" + batch;
@@ -134,7 +134,7 @@ class PublicCallsIT {
   }
 
   @Test
-  void aWebSocketCarriesALargeAnswerInSmallFramesAndStaysOpen() {
+  void aWebSocketCarriesALargeResponseInSmallFramesAndStaysOpen() {
     var responses = overWebSocket(2, LARGE, CHAIN_ID);
 
     assertThat(responses.getFirst().path("result").asString()).hasSize(5_400_002);
@@ -142,7 +142,7 @@ class PublicCallsIT {
   }
 
   @Test
-  void notificationsGetNoAnswers() {
+  void notificationsGetNoResponses() {
     for (var body : List.of(NOTIFICATION, "[" + NOTIFICATION + ",{\"method\":\"none\"}]")) {
       var response = sequencer.service().raw().post("/", body);
       assertThat(response.status()).isEqualTo(204);
@@ -187,7 +187,7 @@ class PublicCallsIT {
   }
 
   @Test
-  void boundsFiltersAndGivesTheirPlacesBack() {
+  void boundsFiltersAndGivesTheirCapacityBack() {
     var wide = Map.of("address", Collections.nCopies(65, TARGET));
     assertThat(sequencer.call("eth_newFilter", wide).at("/error/code").asInt()).isEqualTo(-32602);
 

@@ -86,7 +86,7 @@ class RestartIT {
   /** It does not know what its vote stood for, so it takes it back and votes against the xT. */
   @Test
   @Tag("nightly")
-  void withdrawsAVoteThatNobodyHasAnswered() {
+  void withdrawsAVoteThatHasNoResponse() {
     var xt = PingPongXts.next(rollup);
     var vote = publisher.startAndAwaitVote(xt, rollup);
     sequencer.close();

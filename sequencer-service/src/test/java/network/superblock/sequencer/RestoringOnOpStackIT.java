@@ -203,9 +203,9 @@ class RestoringOnOpStackIT {
     var nonce =
         Hex.quantity(
             rollup.client().read("eth_getTransactionCount", BOB.address().toString(), "latest"));
-    var light = legs.sign(BOB, nonce, 100_000, TestLegs.FEE, legs.program());
+    var lowGas = legs.sign(BOB, nonce, 100_000, TestLegs.FEE, legs.program());
     // A fast machine burns one block's gas within the dry run's limit, but not that of eight.
-    var pool = new ArrayList<>(List.of(light));
+    var pool = new ArrayList<>(List.of(lowGas));
     for (var i = 1; i <= 8; i++) {
       pool.add(legs.sign(BOB, nonce + i, 45_000_000, TestLegs.FEE, legs.program().add(code)));
     }
@@ -216,7 +216,7 @@ class RestoringOnOpStackIT {
 
     var again = ((Built) restore(lost, lost.includedXts())).block();
 
-    assertThat(EthereumBlock.decode(again.rlp()).transactions()).containsAll(leg).endsWith(light);
+    assertThat(EthereumBlock.decode(again.rlp()).transactions()).containsAll(leg).endsWith(lowGas);
   }
 
   @Test

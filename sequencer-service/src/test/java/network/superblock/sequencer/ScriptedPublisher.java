@@ -82,7 +82,7 @@ final class ScriptedPublisher implements AutoCloseable {
   private final List<TopicReader> readers;
   private final List<ProtocolMessage> votes = new CopyOnWriteArrayList<>();
 
-  private final Map<ChainId, JudgedRollup> rollups = new HashMap<>();
+  private final Map<ChainId, ValidatedRollup> rollups = new HashMap<>();
   private final Map<InstanceId, VoteNumber> released = new HashMap<>();
   private final Map<InstanceId, Bundle> started = new ConcurrentHashMap<>();
   private boolean isReleasing;
@@ -113,26 +113,26 @@ final class ScriptedPublisher implements AutoCloseable {
   }
 
   /** The validation state of a rollup. */
-  private static final class JudgedRollup {
+  private static final class ValidatedRollup {
 
     private final ChainHead anchor;
-    private final ChainValidator judge;
+    private final ChainValidator validation;
     private final List<BlockVerdict> verdicts = new CopyOnWriteArrayList<>();
     private ChainState state;
 
-    JudgedRollup(TestRollup rollup, SlotSchedule schedule) {
+    ValidatedRollup(TestRollup rollup, SlotSchedule schedule) {
       var header = rollup.anchor();
       this.anchor =
           new ChainHead(header.number(), header.hash(), header.timestamp(), MailboxRoots.EMPTY);
       var check = new BlockValidation(rollup.mailbox(), schedule);
-      this.judge =
+      this.validation =
           new ChainValidator(
               new ChainRules(check, BlockVerdict.CheckedBy.EVIDENCE, Duration.ofSeconds(10)));
       this.state = ChainState.unknown(rollup.chain());
     }
 
-    List<BlockVerdict> judge(ChainInput input) {
-      var step = judge.on(state, input);
+    List<BlockVerdict> validation(ChainInput input) {
+      var step = validation.on(state, input);
       state = step.state();
       var told =
           step.effects().stream()
@@ -160,8 +160,9 @@ final class ScriptedPublisher implements AutoCloseable {
 
   /** Opens the next slot for this rollup alone, whose xTs must all be in accepted blocks. */
   synchronized void open(TestRollup rollup) {
-    var judged =
-        rollups.computeIfAbsent(rollup.chain(), _ -> new JudgedRollup(rollup, network.schedule()));
+    var validated =
+        rollups.computeIfAbsent(
+            rollup.chain(), _ -> new ValidatedRollup(rollup, network.schedule()));
     slot++;
     sequence = 0;
     var ledger =
@@ -171,7 +172,7 @@ final class ScriptedPublisher implements AutoCloseable {
             new Slot(0),
             new Slot(slot - 1),
             new Slot(slot - 1),
-            new TreeMap<>(Map.of(rollup.chain(), judged.ledger())),
+            new TreeMap<>(Map.of(rollup.chain(), validated.ledger())),
             Collections.emptySortedMap(),
             0);
     say(
@@ -179,7 +180,7 @@ final class ScriptedPublisher implements AutoCloseable {
             new SlotOpening(
                 new Slot(slot),
                 SlotOpening.VERSION,
-                new TreeMap<>(Map.of(rollup.chain(), judged.head().ref())),
+                new TreeMap<>(Map.of(rollup.chain(), validated.head().ref())),
                 L1,
                 InputOffsets.NONE,
                 ledger)));
@@ -240,7 +241,7 @@ final class ScriptedPublisher implements AutoCloseable {
             .atMost(TIMEOUT)
             .until(
                 () ->
-                    judgedOf(vote.from()).orElseThrow().verdicts.stream()
+                    validatedOf(vote.from()).orElseThrow().verdicts.stream()
                         .filter(each -> each.hash().equals(candidateOf(vote)))
                         .findFirst(),
                 Optional::isPresent);
@@ -295,8 +296,8 @@ final class ScriptedPublisher implements AutoCloseable {
   }
 
   void abort(XtRequest xt, InstanceId instance) {
-    var silent = new TreeSet<>(List.of(PingPongXts.PEER));
-    var reason = new Decision.AbortReason.TimedOut(silent);
+    var unresponsive = new TreeSet<>(List.of(PingPongXts.PEER));
+    var reason = new Decision.AbortReason.TimedOut(unresponsive);
     say(new SlotRecord.Decided(instance, List.of(xt.id()), Decision.abort(reason)));
   }
 
@@ -347,8 +348,8 @@ final class ScriptedPublisher implements AutoCloseable {
 
   /** The verdicts on the rollup's blocks and candidate blocks, in order. */
   List<BlockVerdict> verdictsOn(TestRollup rollup) {
-    var judged = judgedOf(rollup.chain());
-    return judged.isEmpty() ? List.of() : judged.get().verdicts;
+    var validated = validatedOf(rollup.chain());
+    return validated.isEmpty() ? List.of() : validated.get().verdicts;
   }
 
   List<BlockVerdict.Accepted> acceptedOf(TestRollup rollup) {
@@ -393,7 +394,7 @@ final class ScriptedPublisher implements AutoCloseable {
     return acceptedOf(rollup).stream().reduce((_, last) -> last).map(BlockVerdict.Accepted::head);
   }
 
-  private synchronized Optional<JudgedRollup> judgedOf(ChainId chain) {
+  private synchronized Optional<ValidatedRollup> validatedOf(ChainId chain) {
     return Optional.ofNullable(rollups.get(chain));
   }
 
@@ -410,8 +411,8 @@ final class ScriptedPublisher implements AutoCloseable {
 
   private synchronized void say(SlotRecord record) {
     network.send(LEADER, Topic.SLOT, TERM, record);
-    for (var judged : rollups.values()) {
-      tell(judged.judge(new ChainInput.LogRead(record)));
+    for (var validated : rollups.values()) {
+      tell(validated.validation(new ChainInput.LogRead(record)));
     }
   }
 
@@ -433,12 +434,12 @@ final class ScriptedPublisher implements AutoCloseable {
           }
         }
         case SequencerClaim claim when received.topic() == Topic.BLOCK ->
-            judge(claim.chain(), new ChainInput.SequencerClaimed(claim.term()));
+            validation(claim.chain(), new ChainInput.SequencerClaimed(claim.term()));
         // One that was sent again has its verdict.
         case L2Block block when !isAccepted(block) ->
-            judge(block.chain(), new ChainInput.BlockSent(received.term(), block, at));
+            validation(block.chain(), new ChainInput.BlockSent(received.term(), block, at));
         case CandidateBlock candidate ->
-            judge(
+            validation(
                 candidate.block().chain(),
                 new ChainInput.CandidateSent(received.term(), candidate, at));
         default -> {}
@@ -447,16 +448,16 @@ final class ScriptedPublisher implements AutoCloseable {
   }
 
   private boolean isAccepted(L2Block block) {
-    return judgedOf(block.chain()).stream()
-        .flatMap(judged -> judged.verdicts.stream())
+    return validatedOf(block.chain()).stream()
+        .flatMap(validated -> validated.verdicts.stream())
         .filter(BlockVerdict.Accepted.class::isInstance)
         .anyMatch(verdict -> verdict.hash().equals(block.hash()));
   }
 
-  private void judge(ChainId chain, ChainInput input) {
-    var judged = rollups.get(chain);
-    if (judged != null) {
-      tell(judged.judge(input));
+  private void validation(ChainId chain, ChainInput input) {
+    var validated = rollups.get(chain);
+    if (validated != null) {
+      tell(validated.validation(input));
     }
   }
 }

@@ -222,15 +222,15 @@ final class TestLegs {
     for (var next = planner.next(); next.isPresent(); next = planner.next()) {
       var round = next.get();
       planner.recordResult(
-          round, round.chain().equals(rollup.chain()) ? simulate(round, leg) : answering(round));
+          round, round.chain().equals(rollup.chain()) ? simulate(round, leg) : responding(round));
     }
     return planner;
   }
 
-  private static SimulatedLeg answering(Round round) {
+  private static SimulatedLeg responding(Round round) {
     var accesses = new ArrayList<MailboxAccess>();
-    for (var question : round.inbox()) {
-      var it = question.header();
+    for (var query : round.inbox()) {
+      var it = query.header();
       var session = AbiWord.of(new BigInteger(it.session().toArray()).longValueExact() + 1);
       var back =
           new MailboxHeader(
@@ -240,7 +240,7 @@ final class TestLegs {
               /* receiver= */ it.sender(),
               session,
               it.label());
-      accesses.add(new MailboxAccess.Consumed(question));
+      accesses.add(new MailboxAccess.Consumed(query));
       accesses.add(new MailboxAccess.Written(new MailboxMessage(back, Bytes.EMPTY)));
     }
     return new SimulatedLeg(new SimulationResult.Succeeded(accesses), List.of(), true);

@@ -64,7 +64,7 @@ class OutageIT {
     service.awaitUp("kafka");
     await().atMost(TIMEOUT).until(() -> service.health("dependencies").reason().contains(sentence));
     await().atMost(TIMEOUT).until(() -> log.getOut().contains(sentence));
-    network.clock().advance(Replica.SILENCE);
+    network.clock().advance(Replica.LEADER_TIMEOUT);
     // The replica tries again three times in these two seconds.
     Thread.sleep(Duration.ofSeconds(2));
     assertThat(service.isReady()).isFalse();

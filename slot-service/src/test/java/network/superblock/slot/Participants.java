@@ -74,7 +74,7 @@ final class Participants {
   /** Sets the clock so that the first leader is elected at the genesis. */
   Participants(TestNetwork network) {
     this.network = network;
-    network.clock().set(network.schedule().genesis().minus(Replica.SILENCE));
+    network.clock().set(network.schedule().genesis().minus(Replica.LEADER_TIMEOUT));
     var topics = network.beanOf(QUEUE, TopicClients.class);
     network.closing(topics.readSlots("participants", SlotLogPosition.BEGINNING, log::addAll));
   }

@@ -37,7 +37,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 final class Replica {
 
   /** It is long, so that a standby stays one when the test moves the clock to the next slot. */
-  static final Duration SILENCE = Duration.ofMinutes(2);
+  static final Duration LEADER_TIMEOUT = Duration.ofMinutes(2);
 
   final ConfigurableApplicationContext context;
   final RunningService http;
@@ -81,8 +81,8 @@ final class Replica {
   static ServiceBuilder prepareForL1(TestNetwork network, String name) {
     return network
         .service(SlotServiceApplication.class, sender(name))
-        .set("superblock.slot.leader-timeout", SILENCE)
-        .set("superblock.slot.heartbeat", SILENCE.dividedBy(2))
+        .set("superblock.slot.leader-timeout", LEADER_TIMEOUT)
+        .set("superblock.slot.heartbeat", LEADER_TIMEOUT.dividedBy(2))
         .set("superblock.slot.append-timeout", TIMEOUT);
   }
 
@@ -93,7 +93,7 @@ final class Replica {
     if (!log.isEmpty()) {
       awaitRead(log.getLast().offset());
     }
-    network.clock().advance(SILENCE);
+    network.clock().advance(LEADER_TIMEOUT);
   }
 
   /** Makes it the leader. The leader before it must write no more. */

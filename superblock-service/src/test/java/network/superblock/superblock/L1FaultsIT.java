@@ -56,7 +56,7 @@ class L1FaultsIT {
 
   @Test
   @Tag("nightly")
-  void reportsNoReorgWhenALaggingNodeAnswers() throws Exception {
+  void reportsNoReorgWhenALaggingNodeResponds() throws Exception {
     try (var balancer = new LaggingBalancer(l1.node().rpc(), TestL1.CHAIN.value())) {
       var settings = Map.<String, Object>of("superblock.l1.url", balancer.url());
       restart(settings);
@@ -77,9 +77,9 @@ class L1FaultsIT {
       assertThat(fixture.superblock(number).status()).isEqualTo(INCLUDED);
       assertThat(fixture.metric("superblock_publishing_stuck", "")).isEqualTo(1);
 
-      var turn = new AtomicInteger();
+      var counter = new AtomicInteger();
       balancer.lagFor(
-          request -> !request.contains("eth_sendRaw") && turn.incrementAndGet() % 2 == 0);
+          request -> !request.contains("eth_sendRaw") && counter.incrementAndGet() % 2 == 0);
       fixture.mineUntil(fixture.build().number(), FINALIZED);
       assertThat(reorgs()).as("with both nodes in turn").isEqualTo(reorgs);
 

@@ -68,7 +68,7 @@ class OutageIT {
 
   @Test
   @ExtendWith(OutputCaptureExtension.class)
-  void publishesWhenAFullDiskHasRoomAgain(CapturedOutput log) {
+  void publishesWhenAFullDiskHasSpaceAgain(CapturedOutput log) {
     try (var small = SmallDatabase.beside(SharedPostgres.databaseOf(OutageIT.class));
         var fixture = new PublishingFixture(TestNetwork.start())) {
       fixture.startService(replica(fixture).withDatabase(small.database())).awaitReady();

@@ -114,7 +114,7 @@ class BindingIT {
   }
 
   @Test
-  void aCopyWithOtherSignaturesTakesNoSecondPlace() {
+  void aCopyWithOtherSignaturesTakesNoExtraCapacity() {
     var swap = new Swap(1, B);
     var id = swap.xt.id();
     scene.submit(swap.xt);

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 class FullDiskIT {
 
   @Test
-  void refusesUntilThereIsRoomAgain() {
+  void refusesUntilThereIsCapacityAgain() {
     try (var small = SmallDatabase.beside(SharedPostgres.databaseOf(FullDiskIT.class));
         var network = TestNetwork.start();
         var queue =

@@ -260,7 +260,7 @@ class MempoolIT {
   }
 
   @Test
-  void aSoloSimulationWithoutAnAnswerNeitherAbortsNorOffersTheXt() {
+  void aSoloSimulationWithoutAResponseNeitherAbortsNorOffersTheXt() {
     onB = failure(VoteRefusal.Cause.NODE_UNAVAILABLE);
     var xt = submit(xt(0));
 
@@ -325,7 +325,7 @@ class MempoolIT {
   }
 
   @Test
-  void aRollupThatAnswersNonsenseDoesNotHideWhatAnotherOneKnows() {
+  void aRollupThatReturnsNonsenseDoesNotHideWhatAnotherOneKnows() {
     var huge = "0x" + "f".repeat(1_000_000);
     b.reports(_ ->
         "\"result\":{\"baseFee\":\"0x0\",\"accounts\":[{\"nonce\":\"%s\",\"balance\":\"0x-1\"}]}"

@@ -67,22 +67,22 @@ class PlanningIT {
 
   @Test
   void anOfferCarriesTheMessagesInTheOrderOfTheirWrites() {
-    var question = message(B, A);
+    var request = message(B, A);
     var response = message(A, B);
     a.simulates(leg ->
-        leg.round().inbox().contains(question)
-            ? succeeded(new MailboxAccess.Consumed(question), new MailboxAccess.Written(response))
-            : new SimulationResult.MissingMessage(question.header(), List.of()));
+        leg.round().inbox().contains(request)
+            ? succeeded(new MailboxAccess.Consumed(request), new MailboxAccess.Written(response))
+            : new SimulationResult.MissingMessage(request.header(), List.of()));
     b.simulates(leg ->
         leg.round().inbox().contains(response)
-            ? succeeded(new MailboxAccess.Written(question), new MailboxAccess.Consumed(response))
-            : new SimulationResult.MissingMessage(response.header(), List.of(question)));
+            ? succeeded(new MailboxAccess.Written(request), new MailboxAccess.Consumed(response))
+            : new SimulationResult.MissingMessage(response.header(), List.of(request)));
     var xt = scene.submitted(8_001);
 
     publisher.awaitStart(xt);
 
     assertThat(publisher.bundlesOf(xt).getFirst().messages())
-        .containsExactly(List.of(question, response));
+        .containsExactly(List.of(request, response));
     assertThat(a.rounds()).as("the screening has seeded the plan").hasSize(1);
   }
 
@@ -171,10 +171,10 @@ class PlanningIT {
           8014 | "error":{"code":-32005,"message":"busy"}
           8015 | "result":{"refused":false,"legs":[]}
           """)
-  void withoutAnAnswerNothingIsOfferedOrAborted(int wallet, String response) {
+  void withoutAResponseNothingIsOfferedOrAborted(int wallet, String response) {
     var xt = scene.trusted(wallet).xt(A, B);
     var before = b.rounds().size();
-    b.answers(response);
+    b.responds(response);
     scene.submit(xt);
 
     // The plan gets no response, and neither does the next one.

@@ -71,7 +71,7 @@ class PreparationIT {
     scene.registry.sequencers.put(A, onA.endpoint());
     scene.registry.sequencers.put(B, onB.endpoint());
     for (var sequencer : List.of(onA, onB)) {
-      sequencer.measures(question -> using(USED, question.calls().size()));
+      sequencer.measures(query -> using(USED, query.calls().size()));
       sequencer.knowsSenders(0, Long.MAX_VALUE);
       sequencer.announces(0, Wei.of(BASE_FEE), L1Fees.NONE);
     }
@@ -210,7 +210,7 @@ class PreparationIT {
   }
 
   @Test
-  void aSequencersAbsurdAnswerIsItsOwnFailure() {
+  void aSequencersAbsurdResponseIsItsOwnFailure() {
     onB.announces(0, Wei.of(Long.MAX_VALUE).times(512), L1Fees.NONE);
     assertRefused(() -> prepare(call), 502, "sequencer-declined");
 
@@ -219,12 +219,12 @@ class PreparationIT {
     assertRefused(() -> prepare(call), 502, "sequencer-declined");
 
     var honest = "\"result\":" + SimulationJson.write(using(USED, 1));
-    onA.answers(honest);
+    onA.responds(honest);
     assertThat(prepare(call).wouldCommit()).isTrue();
     var large = "0x" + "00".repeat(SimulatedLeg.RESULT_BYTES + 1);
     for (var absurd :
         List.of(honest.replace("" + USED, "" + Long.MAX_VALUE), honest.replace("0x", large))) {
-      onA.answers(absurd);
+      onA.responds(absurd);
       assertRefused(() -> prepare(call), 502, "sequencer-declined");
     }
   }
@@ -284,18 +284,18 @@ class PreparationIT {
   }
 
   private static SimulatedLeg accessing(MailboxAccess access) {
-    return ScriptedSequencer.answerOf(new SimulationResult.Succeeded(List.of(access)), USED, 1);
+    return ScriptedSequencer.responseOf(new SimulationResult.Succeeded(List.of(access)), USED, 1);
   }
 
   private void behaves(LongFunction<SimulatedLeg> withGas) {
-    onA.measures(question -> {
-      var gas = question.calls().getFirst().gasLimit();
+    onA.measures(query -> {
+      var gas = query.calls().getFirst().gasLimit();
       return withGas.apply(gas == 0 ? Long.MAX_VALUE : gas);
     });
   }
 
   private static SimulatedLeg using(long gas, int calls) {
-    return ScriptedSequencer.answerOf(new SimulationResult.Succeeded(List.of()), gas, calls);
+    return ScriptedSequencer.responseOf(new SimulationResult.Succeeded(List.of()), gas, calls);
   }
 
   private static UnsignedCall callOf(Wallet sender, @Nullable Bytes data) {

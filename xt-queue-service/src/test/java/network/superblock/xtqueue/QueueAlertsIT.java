@@ -55,7 +55,7 @@ class QueueAlertsIT {
   }
 
   @Test
-  void aPlanningNodeThatDoesNotAnswerRaisesAnAlert() {
+  void aPlanningNodeThatDoesNotRespondRaisesAnAlert() {
     var chain = ManualRegistry.VERIFIED;
     var metrics = new RecordedMetrics(List.of(scene.service.base()), TIMEOUT);
     var about = "alertname='PlanningNodeFails'";
@@ -92,7 +92,7 @@ class QueueAlertsIT {
                 .sum();
     try (var sequencer = new ScriptedSequencer()) {
       if (result.equals("failed")) {
-        sequencer.answers(ScriptedSequencer.error(-32000, "missing trie node"));
+        sequencer.responds(ScriptedSequencer.error(-32000, "missing trie node"));
       } else {
         var refusal = new VoteRefusal(VoteRefusal.Cause.MAILBOX_FAILED, "NotCoordinator");
         sequencer.simulates(_ -> new SimulationResult.Failed(refusal));
@@ -140,7 +140,7 @@ class QueueAlertsIT {
   }
 
   @Test
-  void anEndpointThatDoesNotAnswerRaisesAnAlert() {
+  void anEndpointThatDoesNotRespondRaisesAnAlert() {
     scene.registry.sequencers.put(A, URI.create("http://127.0.0.1:1"));
     var metrics = new RecordedMetrics(List.of(scene.service.base()), TIMEOUT);
     var aboutA = "alertname='QueueCannotReadAccounts',chain='" + A + "'";

@@ -196,7 +196,7 @@ class QueueLifecycleIT {
   }
 
   @Test
-  void startsCountThatAreFoldedTogetherWithTheirDecisions() throws SQLException {
+  void startsCountThatAreAppliedTogetherWithTheirDecisions() throws SQLException {
     var xt = scene.submitted(184);
     scene.awaitOffer(xt);
     var database = scene.database;

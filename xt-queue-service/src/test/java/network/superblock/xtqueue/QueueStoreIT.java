@@ -122,7 +122,7 @@ class QueueStoreIT {
         assertThat(marked).allMatch(xt -> xt.reputation() == (xt.signers().contains(rich) ? 7 : 0));
         assertThat(marked)
             .allMatch(xt -> xt.caller().equals(CALLER) && xt.owners().isEmpty() != xt.covered());
-        foldUntilFinalized(store, lease, i, marked.stream().map(xt -> xt.request()).toList(), now);
+        applyUntilFinalized(store, lease, i, marked.stream().map(xt -> xt.request()).toList(), now);
       }
       assertThat(query("SELECT count(*) FROM xt WHERE status = 'FINALIZED'"))
           .containsExactly("" + BATCH * BATCHES);
@@ -144,7 +144,7 @@ class QueueStoreIT {
     }
   }
 
-  private static void foldUntilFinalized(
+  private static void applyUntilFinalized(
       QueueStore store, Lease lease, int round, List<XtRequest> xts, Instant now) {
     var committed = new TreeMap<InstanceId, CommittedBundle>();
     var starts = new ArrayList<ProtocolMessage>();

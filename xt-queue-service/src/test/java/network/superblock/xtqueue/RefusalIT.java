@@ -142,7 +142,7 @@ class RefusalIT {
   }
 
   @Test
-  void refusesWhatTheQueueHasNoRoomFor() {
+  void refusesWhatTheQueueHasNoCapacityFor() {
     // No sequencer responds here, so new signers get only a tenth of the capacity.
     var first = new Wallet(24).xt(A, B);
     assertQueued(client, first);

@@ -122,7 +122,7 @@ final class ScriptedSequencer implements AutoCloseable {
 
   /** Says how each leg ends, both alone and in a bundle. */
   void simulates(Function<SimulateLegRequest, SimulationResult> simulation) {
-    measures(question -> answerOf(simulation.apply(question), 50_000, question.size()));
+    measures(query -> responseOf(simulation.apply(query), 50_000, query.size()));
     plans(round -> Optional.of(resultsOf(round, simulation)));
   }
 
@@ -157,7 +157,7 @@ final class ScriptedSequencer implements AutoCloseable {
   }
 
   /** Makes the response for a leg whose transactions all use the same gas. */
-  static SimulatedLeg answerOf(SimulationResult result, long gas, int transactions) {
+  static SimulatedLeg responseOf(SimulationResult result, long gas, int transactions) {
     if (!(result instanceof SimulationResult.Succeeded(var accesses))) {
       return new SimulatedLeg(result, List.of(), true);
     }
@@ -167,7 +167,7 @@ final class ScriptedSequencer implements AutoCloseable {
 
   /** Also says what each transaction used. */
   void measures(Function<SimulateLegRequest, SimulatedLeg> simulation) {
-    script = question -> "\"result\":" + SimulationJson.write(simulation.apply(question));
+    script = query -> "\"result\":" + SimulationJson.write(simulation.apply(query));
   }
 
   /** Gives every sender this nonce after the mempool, and this balance in wei. */
@@ -190,7 +190,7 @@ final class ScriptedSequencer implements AutoCloseable {
     return user;
   }
 
-  void answers(String rest) {
+  void responds(String rest) {
     script = _ -> rest;
     bundles = _ -> rest;
   }
@@ -223,24 +223,24 @@ final class ScriptedSequencer implements AutoCloseable {
       user = String.valueOf(exchange.getRequestHeaders().getFirst(QueueToken.USER_HEADER));
       var request = JSON.readTree(exchange.getRequestBody().readAllBytes());
       var response =
-          "{\"jsonrpc\":\"2.0\",\"id\":%s,%s}".formatted(request.get("id"), answer(request));
+          "{\"jsonrpc\":\"2.0\",\"id\":%s,%s}".formatted(request.get("id"), respond(request));
       exchange.getResponseHeaders().set("Content-Type", "application/json");
       exchange.sendResponseHeaders(200, response.getBytes(UTF_8).length);
       exchange.getResponseBody().write(response.getBytes(UTF_8));
     }
   }
 
-  private String answer(JsonNode request) {
+  private String respond(JsonNode request) {
     var method = request.path("method").asString("");
-    var question = request.at("/params/0");
+    var query = request.at("/params/0");
     return switch (method) {
-      case AccountsJson.METHOD -> accounts.apply(AccountsJson.addresses(question));
+      case AccountsJson.METHOD -> accounts.apply(AccountsJson.addresses(query));
       case SimulateLegRequest.METHOD -> {
         singleRounds.incrementAndGet();
-        yield script.apply(SimulationJson.request(question));
+        yield script.apply(SimulationJson.request(query));
       }
       case SimulationJson.BUNDLE_METHOD -> {
-        var round = SimulationJson.bundleRound(question);
+        var round = SimulationJson.bundleRound(query);
         rounds.add(round);
         yield bundles.apply(round);
       }

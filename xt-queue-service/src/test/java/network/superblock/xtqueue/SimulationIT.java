@@ -93,7 +93,7 @@ class SimulationIT {
   void saysThatItWouldCommitAndKeepsNothing() {
     var hello = message(A, B, 1);
     onA.simulates(_ -> succeeded(new Written(hello)));
-    onB.simulates(question -> reading(hello, question));
+    onB.simulates(request -> reading(hello, request));
     var xt = wallet.xt(A, B);
     var before = client.xts().list(null, null);
 
@@ -171,7 +171,7 @@ class SimulationIT {
 
   @Test
   void blamesTheRollupThatFailedAndNotOneThatWaitedForIt() {
-    onA.simulates(question -> reading(message(B, A, 1), question));
+    onA.simulates(request -> reading(message(B, A, 1), request));
     onB.simulates(_ -> new Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, "no funds")));
 
     var report = simulate(wallet.xt(A, B));
@@ -184,8 +184,8 @@ class SimulationIT {
   void blamesTheEndOfALineOfWaitingRollups() {
     try (var onC = new ScriptedSequencer()) {
       scene.registry.sequencers.put(Wallet.C, onC.endpoint());
-      onA.simulates(question -> reading(message(B, A, 1), question));
-      onB.simulates(question -> reading(message(Wallet.C, B, 1), question));
+      onA.simulates(request -> reading(message(B, A, 1), request));
+      onB.simulates(request -> reading(message(Wallet.C, B, 1), request));
       onC.simulates(_ -> succeeded());
 
       var report = simulate(wallet.xt(A, B, Wallet.C));
@@ -198,7 +198,7 @@ class SimulationIT {
   @EnumSource(
       names = {"BLOCK_FULL", "RECOVERING", "NODE_UNAVAILABLE", "STALE_PLAN", "MAILBOX_FAILED"})
   void aRollupsOwnFailureIsAnErrorAndNoPrediction(VoteRefusal.Cause cause) {
-    onA.simulates(question -> reading(message(B, A, 1), question));
+    onA.simulates(request -> reading(message(B, A, 1), request));
     onB.simulates(_ -> new Failed(new VoteRefusal(cause, "")));
 
     var problem = assertRefused(() -> simulate(wallet.xt(A, B)), 502, "sequencer-declined");
@@ -211,10 +211,10 @@ class SimulationIT {
     var parents = new CopyOnWriteArrayList<Long>();
     onA.announces(0, Wei.ZERO, L1Fees.NONE);
     onB.simulates(_ -> succeeded(new Written(message(B, A, 1))));
-    onA.simulates(question -> {
-      parents.add(question.block().parent().number().value());
+    onA.simulates(request -> {
+      parents.add(request.block().parent().number().value());
       onA.announces(parents.size(), Wei.ZERO, L1Fees.NONE);
-      return reading(message(B, A, 1), question);
+      return reading(message(B, A, 1), request);
     });
 
     assertThat(simulate(wallet.xt(A, B)).wouldCommit()).isTrue();
@@ -225,8 +225,8 @@ class SimulationIT {
   void simulationsShareAnAnnouncementUntilItsBlockIsDue() {
     scene.registry.sequencers.put(ManualRegistry.SLOW_BLOCKS, onB.endpoint());
     var parents = new CopyOnWriteArrayList<Long>();
-    onB.simulates(question -> {
-      parents.add(question.block().parent().number().value());
+    onB.simulates(request -> {
+      parents.add(request.block().parent().number().value());
       return succeeded();
     });
 
@@ -255,19 +255,19 @@ class SimulationIT {
   }
 
   @Test
-  void oneUserTakesNeitherAllPlacesNorThoseOfTheQueue() {
+  void oneUserTakesNeitherAllCapacityNorThatOfTheQueue() {
     var xt = wallet.xt(A, B);
     var simulator = scene.simulator;
     var held = Disposables.composite();
     CompletableFuture<SimulationReport> waiting;
     try {
-      takeAllPlacesOf("127.0.0.1", held);
+      takeAllCapacityOf("127.0.0.1", held);
       assertRefused(() -> simulate(xt), 503, "overloaded");
       assertThat(simulator.simulate("10.0.0.7", Mono.just(xt)).block(TIMEOUT)).isNotNull();
       assertThat(onA.lastUser()).isEqualTo("10.0.0.7");
 
       for (var hog = 0; hog < ApiLimits.SIMULATIONS_PER_CALLER; hog++) {
-        takeAllPlacesOf("hog " + hog, held);
+        takeAllCapacityOf("hog " + hog, held);
       }
       waiting = simulator.simulate("10.0.0.8", Mono.just(xt)).toFuture();
       scene.awaitOffer(scene.submitted(701));
@@ -281,7 +281,7 @@ class SimulationIT {
   }
 
   /** Asks for more simulations than can run or wait. */
-  private void takeAllPlacesOf(String user, Disposable.Composite held) {
+  private void takeAllCapacityOf(String user, Disposable.Composite held) {
     for (var i = 0; i < 100; i++) {
       held.add(scene.simulator.simulate(user, Mono.never()).onErrorComplete().subscribe());
     }
@@ -290,7 +290,7 @@ class SimulationIT {
   @Test
   void saysThatAMessageWouldBeMissing() {
     onA.simulates(_ -> succeeded());
-    onB.simulates(question -> reading(message(A, B, 1), question));
+    onB.simulates(request -> reading(message(A, B, 1), request));
 
     var response = raw.post(PATH, XtSubmission.of(wallet.xt(A, B)));
 
@@ -319,28 +319,28 @@ class SimulationIT {
   }
 
   @Test
-  void saysWhichSequencerIsSilent() {
+  void saysWhichSequencerIsUnresponsive() {
     onA.simulates(_ -> succeeded());
     scene.registry.sequencers.put(B, URI.create("http://127.0.0.1:" + Port.findFree().number()));
-    assertSilent(wallet.xt(A, B));
+    assertUnresponsive(wallet.xt(A, B));
     scene.registry.sequencers.remove(B);
-    assertSilent(wallet.xt(A, B));
+    assertUnresponsive(wallet.xt(A, B));
   }
 
   @Test
   void saysThatASequencerDoesNotSimulate() {
     onA.simulates(_ -> succeeded());
-    onB.answers(ScriptedSequencer.error(-32005, "too many simulations are running"));
+    onB.responds(ScriptedSequencer.error(-32005, "too many simulations are running"));
     var busy = assertRefused(() -> simulate(wallet.xt(A, B)), 502, "sequencer-declined");
     assertThat(busy.detail()).contains(B.toString(), "too many simulations are running");
-    onB.answers("\"result\":{\"outcome\":\"whatever\"}");
+    onB.responds("\"result\":{\"outcome\":\"whatever\"}");
     assertRefused(() -> simulate(wallet.xt(A, B)), 502, "sequencer-declined");
   }
 
   @Test
   void messagesWithoutEndExceedTheBudget() {
-    onA.simulates(question -> asking(B, A, question.round().inbox().size()));
-    onB.simulates(question -> asking(A, B, question.round().inbox().size()));
+    onA.simulates(request -> asking(B, A, request.round().inbox().size()));
+    onB.simulates(request -> asking(A, B, request.round().inbox().size()));
 
     var report = simulate(wallet.xt(A, B));
 
@@ -359,8 +359,8 @@ class SimulationIT {
     return new Succeeded(List.of(accesses));
   }
 
-  private static SimulationResult reading(MailboxMessage wanted, SimulateLegRequest question) {
-    return question.round().inbox().contains(wanted)
+  private static SimulationResult reading(MailboxMessage wanted, SimulateLegRequest request) {
+    return request.round().inbox().contains(wanted)
         ? succeeded(new Consumed(wanted))
         : new MissingMessage(wanted.header(), List.of());
   }
@@ -378,7 +378,7 @@ class SimulationIT {
     return new MailboxMessage(header, Bytes.of("hello".getBytes(UTF_8)));
   }
 
-  private void assertSilent(XtRequest xt) {
+  private void assertUnresponsive(XtRequest xt) {
     var problem = assertRefused(() -> simulate(xt), 503, "sequencer-unresponsive");
     assertThat(problem.detail()).contains(B.toString());
   }

@@ -30,11 +30,11 @@ import org.junit.jupiter.api.Timeout;
 class VerdictBarrierTest {
   private static final InstanceId INSTANCE = new InstanceId(new Slot(1), new SequenceNumber(0));
 
-  private final AtomicInteger questions = new AtomicInteger();
+  private final AtomicInteger requests = new AtomicInteger();
   private final AtomicInteger looks = new AtomicInteger();
   private final VerdictBarrier wait =
       new VerdictBarrier(() -> {
-        questions.incrementAndGet();
+        requests.incrementAndGet();
         return offset(5);
       });
 
@@ -42,7 +42,7 @@ class VerdictBarrierTest {
   void asksKafkaNothingIfTheVerdictCameFirst() throws InterruptedException {
     wait.delivered(verdict(2));
     wait.await(commit(), () -> offset(0));
-    assertThat(questions).hasValue(0);
+    assertThat(requests).hasValue(0);
   }
 
   @Test

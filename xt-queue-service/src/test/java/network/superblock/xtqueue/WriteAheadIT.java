@@ -29,7 +29,7 @@ class WriteAheadIT {
   }
 
   @Test
-  void anXtIsDurableBeforeItsUserHasAnAnswer() throws Exception {
+  void anXtIsDurableBeforeItsUserHasAResponse() throws Exception {
     var xt = new Wallet(81).xt(A, B);
     CompletableFuture<XtId> response;
     try (var held = HeldPoint.at("xt-queue.admitted")) {

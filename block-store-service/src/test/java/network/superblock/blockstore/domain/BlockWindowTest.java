@@ -62,7 +62,7 @@ class BlockWindowTest {
   }
 
   @Test
-  void aBlockThatWasSentAgainCostsNoPlaceInTheWindow() {
+  void aBlockThatWasSentAgainCostsNoWindowCapacity() {
     open();
     var window = send(BlockLimits.WINDOW, 1);
     var first = window.getFirst();
@@ -79,7 +79,7 @@ class BlockWindowTest {
   }
 
   @Test
-  void aCandidateBlockCostsNoPlaceInTheWindow() {
+  void aCandidateBlockCostsNoWindowCapacity() {
     open();
     send(1, 1);
     store.votes(ChainStory.instance(0), 1, new SyntheticBlock(head).seal());

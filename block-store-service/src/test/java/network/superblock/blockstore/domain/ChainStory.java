@@ -64,7 +64,7 @@ final class ChainStory {
 
   private static final Duration TOLERANCE = Duration.ofSeconds(1);
 
-  private final ChainValidator judge;
+  private final ChainValidator validator;
   ChainState state = ChainState.unknown(CHAIN);
   Term term = new Term(1);
 
@@ -76,7 +76,7 @@ final class ChainStory {
   }
 
   ChainStory(CheckedBy checkedBy, RollupKind kind) {
-    judge =
+    validator =
         new ChainValidator(
             new ChainRules(new BlockValidation(MAILBOX, SCHEDULE), checkedBy, TOLERANCE, kind));
   }
@@ -121,7 +121,7 @@ final class ChainStory {
   }
 
   ChainStory when(ChainInput input) {
-    var step = judge.on(state, input);
+    var step = validator.on(state, input);
     state = step.state();
     effects = step.effects();
     return this;
@@ -161,7 +161,7 @@ final class ChainStory {
   }
 
   ChainStory restarts() {
-    var step = judge.resume(state);
+    var step = validator.resume(state);
     state = step.state();
     effects = step.effects();
     return this;

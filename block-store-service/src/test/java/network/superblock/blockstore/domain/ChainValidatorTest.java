@@ -128,7 +128,7 @@ class ChainValidatorTest {
       var story = ChainStory.opened().starts(FIRST, xt);
       var candidate = ping(story).seal();
       story.votes(FIRST, 1, candidate);
-      var digest = new MailboxDigest(fold(PING), fold(PONG));
+      var digest = new MailboxDigest(hashChain(PING), hashChain(PONG));
       var logs = List.of(Receipts.of(new Written(PING)), Receipts.of(new Consumed(PONG)));
       var hash = Keccak256.hash(xt.transactionsOn(CHAIN).getFirst());
       var result = new LegResult.TransactionResult(hash, 0, logs, false);
@@ -346,7 +346,7 @@ class ChainValidatorTest {
     }
 
     @Test
-    void mayAnswerTooLate() {
+    void mayRespondTooLate() {
       var candidate = ping(story).seal();
       story.votes(FIRST, 1, candidate).decides(FIRST, xt, Decision.abort(new CutOff()));
       story.when(new FoundValid(candidate.hash())).thenNothing();
@@ -402,7 +402,8 @@ class ChainValidatorTest {
     private Decision decided() {
       var digests =
           new Digests(
-              new TreeMap<>(Map.of(PEER, List.of(new MailboxDigest(fold(PING), fold(PONG))))));
+              new TreeMap<>(
+                  Map.of(PEER, List.of(new MailboxDigest(hashChain(PING), hashChain(PONG))))));
       var candidate =
           new CandidateRef(new BlockNumber(41), Vectors.hash("candidate"), Vectors.hash("parent"));
       var vote =
@@ -441,7 +442,7 @@ class ChainValidatorTest {
     return ChainStory.opened();
   }
 
-  private static Hash32 fold(MailboxMessage message) {
+  private static Hash32 hashChain(MailboxMessage message) {
     return MailboxHashChain.append(Hash32.ZERO, message);
   }
 

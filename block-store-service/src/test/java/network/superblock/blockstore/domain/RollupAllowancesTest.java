@@ -23,15 +23,15 @@ class RollupAllowancesTest {
   @Test
   void aFloodOfRequestsGetsTheRateAndCostsOtherRollupsNothing() {
     var block = Optional.of(blockOf(4 << 20));
-    var answered = 0;
+    var responded = 0;
     var now = START;
     for (; now.isBefore(START.plusSeconds(100)); now = now.plusMillis(10)) {
       if (!requests.isUsedUp(CHAIN, now)) {
         requests.charge(CHAIN, block, now);
-        answered++;
+        responded++;
       }
     }
-    assertThat(answered).isBetween(115, 116);
+    assertThat(responded).isBetween(115, 116);
     assertThat(requests.isUsedUp(PEER, now)).isFalse();
   }
 

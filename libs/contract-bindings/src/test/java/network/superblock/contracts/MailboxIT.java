@@ -41,7 +41,7 @@ class MailboxIT {
       "Superblock: this call crosses rollups. Use the network's wallet RPC or its SDK";
 
   // The specification's vector.
-  private static final Hash32 FOLDED_ONCE =
+  private static final Hash32 ROOT_AFTER_ONE =
       Hash32.fromHex("e711e6199eea934d9e86897975d28b624f33c3630168b9d41d9299a405c9d1af");
 
   private static TestChain chain;
@@ -90,7 +90,7 @@ class MailboxIT {
             new Written(outgoing("PING")),
             new Ended());
     assertThat(inboxRoot()).isEqualTo(MailboxHashChain.append(Hash32.ZERO, incoming("PONG")));
-    assertThat(outboxRoot()).isEqualTo(FOLDED_ONCE);
+    assertThat(outboxRoot()).isEqualTo(ROOT_AFTER_ONE);
   }
 
   @Test
@@ -136,8 +136,8 @@ class MailboxIT {
 
     assertThat(readBy(block.get(3))).isEqualTo(wordy.data());
     assertThat(readBy(block.get(5))).isEqualTo(Bytes.EMPTY);
-    assertThat(inboxRoot()).isEqualTo(folded(incoming("PONG"), wordy, empty));
-    assertThat(outboxRoot()).isEqualTo(folded(outgoing("PING"), outgoing("AGAIN")));
+    assertThat(inboxRoot()).isEqualTo(chainedRoot(incoming("PONG"), wordy, empty));
+    assertThat(outboxRoot()).isEqualTo(chainedRoot(outgoing("PING"), outgoing("AGAIN")));
   }
 
   @Test
@@ -234,8 +234,8 @@ class MailboxIT {
         read("MORE"),
         end());
 
-    assertThat(inboxRoot()).isEqualTo(folded(incoming("PONG"), incoming("MORE")));
-    assertThat(outboxRoot()).isEqualTo(folded(outgoing("PING"), outgoing("PING")));
+    assertThat(inboxRoot()).isEqualTo(chainedRoot(incoming("PONG"), incoming("MORE")));
+    assertThat(outboxRoot()).isEqualTo(chainedRoot(outgoing("PING"), outgoing("PING")));
   }
 
   /** Within an xT a receiver could not tell the two apart; in another xT it is another message. */
@@ -246,7 +246,7 @@ class MailboxIT {
 
     var exists = "MessageExists(key: " + MailboxKey.of(outgoing("PING").header()) + ")";
     assertThat(refusals(block)).containsExactly("", "", exists, "", "", "");
-    assertThat(outboxRoot()).isEqualTo(folded(outgoing("PING"), outgoing("PING")));
+    assertThat(outboxRoot()).isEqualTo(chainedRoot(outgoing("PING"), outgoing("PING")));
   }
 
   @Test
@@ -330,7 +330,7 @@ class MailboxIT {
     return new MailboxMessage(header, text(data));
   }
 
-  private static Hash32 folded(MailboxMessage... messages) {
+  private static Hash32 chainedRoot(MailboxMessage... messages) {
     var root = Hash32.ZERO;
     for (var message : messages) {
       root = MailboxHashChain.append(root, message);

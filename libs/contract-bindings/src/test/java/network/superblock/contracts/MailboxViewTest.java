@@ -27,7 +27,7 @@ class MailboxViewTest {
   private final MailboxView view = new MailboxView(HERE, address("aa"));
 
   @Test
-  void aMissNamesTheWritesBeforeItInOrder() {
+  void aMissingMessageNamesTheWritesBeforeItInOrder() {
     var error = notFound(write("1").concat(write("2")));
 
     assertThat(view.missingReadIn(error))
@@ -35,7 +35,7 @@ class MailboxViewTest {
   }
 
   @Test
-  void aListOfWritesThatIsCutOffIsNoMiss() {
+  void aListOfWritesThatIsCutOffIsNoMissingMessage() {
     var write = write("1");
     for (var size = 1; size < write.size() - AbiWord.SIZE; size++) {
       assertThat(view.missingReadIn(notFound(write.slice(0, size)))).isEmpty();

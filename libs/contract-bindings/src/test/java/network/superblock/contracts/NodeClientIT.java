@@ -75,7 +75,7 @@ class NodeClientIT {
         "'result':{}",
         "'error':{'message':'\\u001b[2J','data':'0xzz'}"
       })
-  void aHostileAnswerGivesAnErrorThatIsSafeToShow(String response) throws IOException {
+  void aHostileResponseGivesAnErrorThatIsSafeToShow(String response) throws IOException {
     var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",

@@ -119,7 +119,7 @@ class RevertTest {
   }
 
   @Test
-  void refusesAnAnswerFromWhereNoContractIs() {
+  void refusesAResponseFromWhereNoContractIs() {
     assertThatThrownBy(() -> MailboxContract.coordinator().read(Bytes.EMPTY))
         .isInstanceOf(AbiMismatchException.class);
     assertThatThrownBy(() -> RegistryContract.rollups().read(Bytes.EMPTY))

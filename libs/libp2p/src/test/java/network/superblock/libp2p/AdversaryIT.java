@@ -115,14 +115,14 @@ class AdversaryIT {
   }
 
   @Test
-  void streamsOnWhichNothingIsAskedTakeNobodysPlace() {
+  void streamsOnWhichNothingIsAskedTakeNobodysCapacity() {
     var echo = TestHosts.protocol("/echo/1", 100, 100, 8);
     host.serve(echo, (_, request) -> Optional.of(request));
     var connection = connect();
     for (var i = 0; i < 100; i++) {
-      var silent = new Deed(_ -> {});
-      connection.open(List.of(echo.name()), silent);
-      eventually("opened", silent.opened()::isDone);
+      var unresponsive = new Deed(_ -> {});
+      connection.open(List.of(echo.name()), unresponsive);
+      eventually("opened", unresponsive.opened()::isDone);
     }
     var response = honest.request(host.peerId(), echo, ByteString.copyFromUtf8("hello"));
     assertThat(response.toCompletableFuture().join())

@@ -44,7 +44,7 @@ class HostTest {
   }
 
   @Test
-  void manyRequestsAtOnceAreAllAnswered() {
+  void manyRequestsAtOnceAllGetResponses() {
     var server = start();
     var client = connected(server);
     server.serve(ECHO, (_, request) -> Optional.of(request));
@@ -79,7 +79,7 @@ class HostTest {
   }
 
   @Test
-  void refusesAnswersAboveTheCap() {
+  void refusesResponsesAboveTheCap() {
     var server = start();
     var client = connected(server);
     server.serve(ECHO, (_, _) -> Optional.of(ByteString.copyFrom(new byte[100_000])));

@@ -40,7 +40,7 @@ class TopicTest {
 
   @ParameterizedTest
   @EnumSource(MessageType.class)
-  void givesEveryMessageAPlace(MessageType type) {
+  void givesEveryMessageAPartition(MessageType type) {
     assertThat(Topic.values())
         .anyMatch(topic -> Arrays.stream(Role.values()).anyMatch(role -> topic.admits(role, type)));
   }

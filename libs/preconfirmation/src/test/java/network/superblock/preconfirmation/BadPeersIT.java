@@ -200,7 +200,7 @@ class BadPeersIT {
   void whoKeepsSendingGarbageIsBannedAndTheBanEnds() {
     var now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
     var ban = Duration.ofMillis(500);
-    var node = open(TestNode.judging(TestNode.config(), now::get, ban));
+    var node = open(TestNode.scoring(TestNode.config(), now::get, ban));
     join(node);
     var honest = open(TestNode.start()).connect(node);
     for (var round = 0; round < 3; round++) {

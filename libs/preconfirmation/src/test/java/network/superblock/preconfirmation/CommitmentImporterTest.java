@@ -83,7 +83,7 @@ class CommitmentImporterTest {
   }
 
   @Test
-  void aChildIsReleasedThoughTheProcessEndedBeforeItsTurn() {
+  void aChildIsReleasedThoughTheProcessEndedBeforeValidatingIt() {
     var blocks = chain(2);
     var importer = importer(real);
     confirmZero(importer);
@@ -139,7 +139,7 @@ class CommitmentImporterTest {
   }
 
   @Test
-  void whatCannotBeJudgedAfterAReorganisationWaits() {
+  void whatCannotBeValidatedAfterAReorganisationWaits() {
     var blocks = chain(4);
     var importer = importer(real);
     confirmZero(importer);

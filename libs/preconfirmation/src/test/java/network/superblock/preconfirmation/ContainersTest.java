@@ -64,7 +64,7 @@ class ContainersTest {
   }
 
   @Test
-  void writesTheGoldenBytesOfRequestsAndAnswers() {
+  void writesTheGoldenBytesOfRequestsAndResponses() {
     assertThat(TestBytes.hex(new HeadRequest().encode())).isEqualTo("04000000");
     assertThat(HeadRequest.decode(ByteString.EMPTY)).isEqualTo(new HeadRequest());
     assertThat(TestBytes.hex(new CommitmentsRequest(UInt256.of(1), 5).encode()))

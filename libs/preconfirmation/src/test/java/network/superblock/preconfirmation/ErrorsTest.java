@@ -84,7 +84,7 @@ class ErrorsTest {
   }
 
   @Test
-  void ofAPeerThatNeverAnswers() {
+  void ofAPeerThatNeverResponds() {
     var instant = Duration.ofMillis(100);
     var timeouts = new SdkConfig.Timeouts(instant, instant, instant, instant, instant, 1);
     var never = new CompletableFuture<Optional<ByteString>>();

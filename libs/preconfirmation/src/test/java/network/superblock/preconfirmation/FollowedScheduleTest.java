@@ -35,7 +35,7 @@ class FollowedScheduleTest {
   private static final Address SECOND = OTHER_KEY.address();
 
   @Test
-  void aPromiseWaitsUntilItsTurnIsTold() {
+  void aPromiseWaitsUntilItsWindowIsAnnounced() {
     var config = TestNode.config();
     var storage = new MemoryStorage(config.caches());
     try (var server = new ScheduleServer(0, schedule("1"));
@@ -47,7 +47,7 @@ class FollowedScheduleTest {
       eventually("it waits", () -> !b.events(SdkEvent.CommitmentPending.class).isEmpty());
       assertThat(b.events(SdkEvent.CommitmentPending.class).getFirst().reason())
           .isEqualTo(ValidationReason.MISSING_SCHEDULE);
-      server.send(event(turn(0, Samples.WINDOW_END, FIRST)));
+      server.send(event(window(0, Samples.WINDOW_END, FIRST)));
       eventually("it is kept", () -> b.headNumber() == 1);
       assertThat(b.events(SdkEvent.Refused.class)).as("nobody is blamed").isEmpty();
     }
@@ -55,18 +55,18 @@ class FollowedScheduleTest {
 
   @Test
   void whatWasKnownStaysKnownWhileTheSourceIsAway() {
-    var server = new ScheduleServer(0, schedule("7", turn(10, 20, FIRST), vacant(20, 30)));
+    var server = new ScheduleServer(0, schedule("7", window(10, 20, FIRST), vacant(20, 30)));
     try (var lookahead = follow(server)) {
       eventually("the schedule", () -> lookahead.end() == 30);
       assertThat(at(lookahead, 10)).isEqualTo(known(FIRST, 20));
       assertThat(at(lookahead, 25)).isEqualTo(new SlotAssignment.Impossible());
       assertThat(at(lookahead, 30)).isEqualTo(new SlotAssignment.Unknown());
       eventually("its events", () -> server.followedFrom().contains("7"));
-      server.send(event(turn(10, 20, SECOND)));
+      server.send(event(window(10, 20, SECOND)));
       eventually("a later word", () -> at(lookahead, 10).equals(known(SECOND, 20)));
       server.close();
 
-      try (var again = new ScheduleServer(server.port(), schedule("9", turn(40, 50, FIRST)))) {
+      try (var again = new ScheduleServer(server.port(), schedule("9", window(40, 50, FIRST)))) {
         eventually("what came since", () -> at(lookahead, 45).equals(known(FIRST, 50)));
         eventually("its events", () -> again.followedFrom().contains("9"));
         assertThat(at(lookahead, 19)).isEqualTo(known(SECOND, 20));
@@ -92,13 +92,13 @@ class FollowedScheduleTest {
         "{\"lastEventId\": \"a\\nb\", \"turns\": []}",
         "huge"
       })
-  void aWrongAnswerTeachesNothingAndIsAskedForAgain(String response) {
+  void aWrongResponseTeachesNothingAndIsAskedForAgain(String response) {
     var wrong = response.equals("huge") ? " ".repeat(2 << 20) : response;
     try (var server = new ScheduleServer(0, wrong);
         var lookahead = follow(server)) {
       eventually("another try", () -> server.readings() > 1);
       assertThat(lookahead.end()).isZero();
-      server.publish(schedule("1", turn(10, 20, FIRST)));
+      server.publish(schedule("1", window(10, 20, FIRST)));
       eventually("the schedule", () -> lookahead.end() == 20);
     }
   }
@@ -114,7 +114,7 @@ class FollowedScheduleTest {
         var lookahead = follow(server)) {
       eventually("three tries", () -> server.readings() > 3);
       server.publish(schedule("1"));
-      server.send(event(turn(10, 20, FIRST)));
+      server.send(event(window(10, 20, FIRST)));
       eventually("the event", () -> lookahead.end() == 20);
       assertThat(log.list).map(ILoggingEvent::getLevel).containsExactly(Level.WARN, Level.INFO);
     } finally {
@@ -127,7 +127,7 @@ class FollowedScheduleTest {
   void eventsComeInAnyFormThatTheStandardAllows() {
     try (var server = new ScheduleServer(0, schedule("1"));
         var lookahead = follow(server)) {
-      var lines = "{\"turns\":\r\ndata:[" + turn(10, 20, FIRST) + "]}";
+      var lines = "{\"turns\":\r\ndata:[" + window(10, 20, FIRST) + "]}";
       server.send(": a comment\n\nid: 2\r\nevent: turns\r\ndata: " + lines + "\r\n");
       server.send("\r\n");
       eventually("the turn", () -> lookahead.end() == 20);
@@ -135,8 +135,8 @@ class FollowedScheduleTest {
   }
 
   @Test
-  void aStreamThatIsWrongOrSilentIsOpenedAnew() {
-    try (var server = new ScheduleServer(0, schedule("1", turn(10, 20, FIRST)))) {
+  void aStreamThatIsWrongOrUnresponsiveIsOpenedAgain() {
+    try (var server = new ScheduleServer(0, schedule("1", window(10, 20, FIRST)))) {
       try (var lookahead = follow(server)) {
         server.send("data: {}\n\n");
         eventually("a second stream", () -> server.followedFrom().size() == 2);
@@ -154,11 +154,11 @@ class FollowedScheduleTest {
 
   @Test
   void aSourceWithoutEventsIsReadAgainAndAgain() {
-    var turns = "{\"turns\": [%s]}";
-    try (var server = new ScheduleServer(0, turns.formatted(turn(10, 20, FIRST)));
+    var windows = "{\"turns\": [%s]}";
+    try (var server = new ScheduleServer(0, windows.formatted(window(10, 20, FIRST)));
         var lookahead = follow(server)) {
       eventually("the schedule", () -> lookahead.end() == 20);
-      server.publish(turns.formatted(turn(20, 30, SECOND)));
+      server.publish(windows.formatted(window(20, 30, SECOND)));
       eventually("the next one", () -> lookahead.end() == 30);
       assertThat(server.followedFrom()).isEmpty();
     }
@@ -176,12 +176,12 @@ class FollowedScheduleTest {
     return follow(server, Duration.ofMinutes(1));
   }
 
-  private static FollowedLookahead follow(ScheduleServer server, Duration silence) {
+  private static FollowedLookahead follow(ScheduleServer server, Duration idleTimeout) {
     return FollowedLookahead.follow(
         new ScheduleSource(
             server.address(),
             Duration.ofMinutes(1),
-            silence,
+            idleTimeout,
             Duration.ofMillis(10),
             Duration.ofMillis(50)));
   }
@@ -194,16 +194,16 @@ class FollowedScheduleTest {
     return new SlotAssignment.Known(signer, UInt256.of(end));
   }
 
-  private static String schedule(String lastEventId, String... turns) {
+  private static String schedule(String lastEventId, String... windows) {
     return "{\"lastEventId\": \"%s\", \"turns\": [%s]}"
-        .formatted(lastEventId, String.join(",", turns));
+        .formatted(lastEventId, String.join(",", windows));
   }
 
-  private static String event(String turn) {
-    return "data: {\"turns\": [" + turn + "]}\n\n";
+  private static String event(String window) {
+    return "data: {\"turns\": [" + window + "]}\n\n";
   }
 
-  private static String turn(long start, long end, Address signer) {
+  private static String window(long start, long end, Address signer) {
     return entry(start, end, Optional.of(signer));
   }
 

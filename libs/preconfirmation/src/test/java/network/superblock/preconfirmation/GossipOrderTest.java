@@ -15,7 +15,7 @@ class GossipOrderTest {
   private static final int LENGTH = 300;
 
   @Test
-  void judgesPromisesInTheOrderInWhichTheyCome() {
+  void validatesPromisesInTheOrderInWhichTheyCome() {
     try (var author = TestNode.start();
         var node = TestNode.start().connect(author)) {
       var gossip = author.node().host().gossip();

@@ -102,7 +102,7 @@ public final class History {
   }
 
   /** Plays it, and checks on the way that what is refused leaves nothing behind. */
-  public Contents play(boolean isAnswerLost) {
+  public Contents play(boolean isResponseLost) {
     insist(() -> confirm(0));
     insist(() -> publish(1));
     hear(block(3));
@@ -114,10 +114,10 @@ public final class History {
     for (var number = 4; number <= 5; number++) {
       hearList(number);
     }
-    refuses(ORPHAN, 7, ValidationReason.MISSING_PARENT, isAnswerLost);
+    refuses(ORPHAN, 7, ValidationReason.MISSING_PARENT, isResponseLost);
     // Of two rivals the one that comes first binds: these come second.
     if (isKept(4)) {
-      refuses(LATER_RIVAL, 4, ValidationReason.EQUIVOCATION, isAnswerLost);
+      refuses(LATER_RIVAL, 4, ValidationReason.EQUIVOCATION, isResponseLost);
     }
     if (isKept(3)) {
       hear(RIVAL);
@@ -198,11 +198,11 @@ public final class History {
   }
 
   private void refuses(
-      SignedCommitment signed, long list, ValidationReason reason, boolean isAnswerLost) {
+      SignedCommitment signed, long list, ValidationReason reason, boolean isResponseLost) {
     var before = promisedNow();
     var outcome = attempt(() -> importer.publish(recovered(signed), Optional.of(txList(list))));
     outcome.ifPresent(refused -> assertThat(refused.reason()).isEqualTo(reason));
-    if (outcome.isPresent() || !isAnswerLost) {
+    if (outcome.isPresent() || !isResponseLost) {
       assertThat(promisedNow()).as("what was refused").isEqualTo(before);
     }
   }
@@ -241,11 +241,11 @@ public final class History {
   }
 
   private CommitmentImporter begin() {
-    var rules = new CommitmentRules(CONFIG, this::turnOf, LinkRule.DEFAULT, () -> NOW);
+    var rules = new CommitmentRules(CONFIG, this::windowOf, LinkRule.DEFAULT, () -> NOW);
     return new CommitmentImporter(rules, failing, events, () -> NOW, Duration.ofMinutes(10));
   }
 
-  private SlotAssignment turnOf(UInt256 time, UInt256 end) {
+  private SlotAssignment windowOf(UInt256 time, UInt256 end) {
     if (time.compareTo(lowestUnknown) >= 0) {
       return new SlotAssignment.Unknown();
     }

@@ -121,7 +121,7 @@ class JsPeerIT {
   }
 
   @Test
-  void asksAllThreeQuestions() {
+  void sendsAllThreeRequests() {
     assertThat(node.sdk().requestHead(js.id()).join()).isEqualTo(headAt(1));
     var request = new CommitmentsRequest(UInt256.of(1), 5);
     assertThat(node.sdk().requestCommitments(js.id(), request).join()).isEqualTo(pageOf(1));
@@ -132,17 +132,17 @@ class JsPeerIT {
   }
 
   @Test
-  void answersAllThreeQuestions() {
+  void respondsToAllThreeRequests() {
     node.sdk().publish(block(1), txList(1)).join();
-    assertThat(answer(PROTOCOLS.head(), new HeadRequest().encode()))
+    assertThat(respond(PROTOCOLS.head(), new HeadRequest().encode()))
         .isEqualTo(digest(headAt(1).encode()));
-    assertThat(answer(PROTOCOLS.head(), ByteString.EMPTY)).isEqualTo(digest(headAt(1).encode()));
-    assertThat(answer(PROTOCOLS.commitments(), new CommitmentsRequest(UInt256.of(1), 5).encode()))
+    assertThat(respond(PROTOCOLS.head(), ByteString.EMPTY)).isEqualTo(digest(headAt(1).encode()));
+    assertThat(respond(PROTOCOLS.commitments(), new CommitmentsRequest(UInt256.of(1), 5).encode()))
         .isEqualTo(digest(pageOf(1).encode()));
-    assertThat(answer(PROTOCOLS.txList(), new TxListRequest(txList(1).hash()).encode()))
+    assertThat(respond(PROTOCOLS.txList(), new TxListRequest(txList(1).hash()).encode()))
         .isEqualTo(digest(txList(1).encode()));
     var unknown = Samples.hash(5);
-    assertThat(answer(PROTOCOLS.txList(), new TxListRequest(unknown).encode()))
+    assertThat(respond(PROTOCOLS.txList(), new TxListRequest(unknown).encode()))
         .isEqualTo(digest(RawTxList.notFound(unknown).encode()));
   }
 
@@ -161,7 +161,7 @@ class JsPeerIT {
     return js.awaitMessage(topic, size).get("digest").asString();
   }
 
-  private String answer(RequestProtocol protocol, ByteString request) {
+  private String respond(RequestProtocol protocol, ByteString request) {
     var arguments =
         Map.<String, Object>of(
             "peer",

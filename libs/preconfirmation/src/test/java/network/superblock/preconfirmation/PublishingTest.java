@@ -93,7 +93,7 @@ class PublishingTest {
   }
 
   @Test
-  void aListForWhichThereIsNoRoom() {
+  void aListForWhichThereIsNoCapacity() {
     var caches = CONFIG.caches();
     var small =
         new MemoryStorage(

@@ -36,7 +36,7 @@ final class ScheduleServer implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     server.setExecutor(threads);
-    server.createContext("/", this::answer);
+    server.createContext("/", this::respond);
     server.start();
   }
 
@@ -72,7 +72,7 @@ final class ScheduleServer implements AutoCloseable {
     threads.shutdownNow();
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     try (exchange) {
       if (exchange.getRequestHeaders().getFirst("Accept").equals("text/event-stream")) {
         stream(exchange);

@@ -77,7 +77,7 @@ final class TestNode implements AutoCloseable {
   }
 
   /** One that scores its peers by another clock, and bans them for this long. */
-  static TestNode judging(SdkConfig config, InstantSource clock, Duration ban) {
+  static TestNode scoring(SdkConfig config, InstantSource clock, Duration ban) {
     var storage = new MemoryStorage(config.caches());
     var anytime = new NoopLookahead(Samples.KEY.address());
     return new TestNode(HOST, config, storage, anytime, CLOCK, new Peers(clock, ban));

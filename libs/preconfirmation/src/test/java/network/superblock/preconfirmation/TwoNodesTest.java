@@ -51,7 +51,7 @@ class TwoNodesTest {
   }
 
   @Test
-  void gossipsBothKindsAndAnswersAllThreeRequests() {
+  void gossipsBothKindsAndRespondsToAllThreeRequests() {
     var a = start(TestNode.config());
     var b = start(TestNode.longTimeoutConfig()).connect(a);
     var block = chain(1).getFirst();
@@ -145,7 +145,7 @@ class TwoNodesTest {
   }
 
   @Test
-  void answersNobodyOnceItIsClosed() {
+  void respondsToNobodyOnceItIsClosed() {
     var a = start(TestNode.config());
     var b = start(TestNode.config()).connect(a);
     a.sdk().publish(chain(1).getFirst(), txList(1)).join();

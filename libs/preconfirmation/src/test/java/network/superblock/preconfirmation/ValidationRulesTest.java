@@ -70,21 +70,25 @@ class ValidationRulesTest {
     var time = child.preconfirmation().timestamp();
     var end = child.preconfirmation().submissionWindowEnd();
     var wrong = new NoopLookahead(OTHER_KEY.address());
-    is(judge(wrong, child), ValidationReason.WRONG_SLOT_SIGNER, Verdict.REJECT, true);
+    is(validate(wrong, child), ValidationReason.WRONG_SLOT_SIGNER, Verdict.REJECT, true);
     is(
-        judge((_, _) -> new SlotAssignment.Impossible(), child),
+        validate((_, _) -> new SlotAssignment.Impossible(), child),
         ValidationReason.WRONG_SLOT_SIGNER,
         Verdict.REJECT,
         true);
     is(
-        judge((_, _) -> new SlotAssignment.Unknown(), child),
+        validate((_, _) -> new SlotAssignment.Unknown(), child),
         ValidationReason.MISSING_SCHEDULE,
         Verdict.IGNORE,
         false);
-    is(judge(ending(end.next()), child), ValidationReason.SLOT_GRACE, Verdict.IGNORE, false);
-    assertThat(judge(ending(end.next()), child).isValid()).as("valid for us").isTrue();
-    is(judge(ending(end.next().next()), child), ValidationReason.SLOT_DRIFT, Verdict.REJECT, true);
-    is(judge(ending(end), child), ValidationReason.NONE, Verdict.ACCEPT, false);
+    is(validate(ending(end.next()), child), ValidationReason.SLOT_GRACE, Verdict.IGNORE, false);
+    assertThat(validate(ending(end.next()), child).isValid()).as("valid for us").isTrue();
+    is(
+        validate(ending(end.next().next()), child),
+        ValidationReason.SLOT_DRIFT,
+        Verdict.REJECT,
+        true);
+    is(validate(ending(end), child), ValidationReason.NONE, Verdict.ACCEPT, false);
     assertThat(time).isNotNull();
     var soft =
         TestNode.config(it -> it.rules = new SdkConfig.Rules(true, Duration.ofSeconds(1), false));
@@ -97,12 +101,12 @@ class ValidationRulesTest {
   void aBlockOfTheFarFutureWaitsForItsTime() {
     var inTime = preconfirmation(1, GENESIS);
     var soon = known(changed(inTime, 1, 1_000_013, 100, hash(1), GENESIS));
-    is(judge(ANYTIME, soon), ValidationReason.NONE, Verdict.ACCEPT, false);
+    is(validate(ANYTIME, soon), ValidationReason.NONE, Verdict.ACCEPT, false);
     var early = known(changed(inTime, 1, 1_000_014, 100, hash(1), GENESIS));
-    is(judge(ANYTIME, early), ValidationReason.MISSING_SCHEDULE, Verdict.IGNORE, false);
-    assertThat(judge(ANYTIME, early).status()).isEqualTo(ValidationOutcome.Status.PENDING);
+    is(validate(ANYTIME, early), ValidationReason.MISSING_SCHEDULE, Verdict.IGNORE, false);
+    assertThat(validate(ANYTIME, early).status()).isEqualTo(ValidationOutcome.Status.PENDING);
     var others = new NoopLookahead(OTHER_KEY.address());
-    is(judge(others, early), ValidationReason.WRONG_SLOT_SIGNER, Verdict.REJECT, true);
+    is(validate(others, early), ValidationReason.WRONG_SLOT_SIGNER, Verdict.REJECT, true);
   }
 
   @Test
@@ -174,7 +178,7 @@ class ValidationRulesTest {
   }
 
   @Test
-  void aTurnsEndMayShareTheNumberWhereTheSwitchSaysSo() {
+  void aWindowsEndMayShareTheNumberWhereTheSwitchSaysSo() {
     var p = PARENT.preconfirmation();
     var end =
         known(
@@ -257,7 +261,7 @@ class ValidationRulesTest {
     return (_, _) -> new SlotAssignment.Known(KEY.address(), end);
   }
 
-  private static ValidationOutcome judge(Lookahead lookahead, KnownCommitment child) {
+  private static ValidationOutcome validate(Lookahead lookahead, KnownCommitment child) {
     return rules(CONFIG, lookahead).validate(child, Optional.empty(), TIP);
   }
 

@@ -62,7 +62,7 @@ class SponsoredTxRepositoryIT {
   }
 
   @Test
-  void aTransactionTakesItsCallersPlaceAndAKeyOnlyUntilItEnds() {
+  void aTransactionTakesItsCallersCapacityAndAKeyOnlyUntilItEnds() {
     var hash = AbiWord.of(1);
     var orders = DATABASE.of(OrderRepository.class);
     sponsoredTxs

@@ -173,7 +173,7 @@ class SuperblockClientTest {
   }
 
   @Test
-  void aProblemCannotContradictTheStatusOfItsAnswer() {
+  void aProblemCannotContradictTheStatusOfItsResponse() {
     responses.add(whole(400, JSON, "{'type': 'x', 'title': 'No', 'status': 503, 'detail': 'No'}"));
 
     assertThatExceptionOfType(ApiException.Refused.class)
@@ -197,7 +197,7 @@ class SuperblockClientTest {
 
   @ParameterizedTest
   @CsvSource({"200, application/json", "200, text/html", "500, application/json", "500, text/html"})
-  void anEndlessAnswerIsCutOff(int status, String type) throws InterruptedException {
+  void anEndlessResponseIsCutOff(int status, String type) throws InterruptedException {
     responses.add(endless(status, type, "[", "1,"));
 
     assertThatThrownBy(client.withMaxResponseBytes(1 << 16)::network)

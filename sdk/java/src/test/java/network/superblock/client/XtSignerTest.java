@@ -66,8 +66,8 @@ class XtSignerTest {
   private Instant deadline = NOW.plusSeconds(60);
 
   @Test
-  void anHonestAnswerBecomesABoundXt() {
-    var xt = sign(answer(OWN, ADDED, transaction(C, ORDERS, ORDERS_SERVE, 0)));
+  void anHonestResponseBecomesABoundXt() {
+    var xt = sign(response(OWN, ADDED, transaction(C, ORDERS, ORDERS_SERVE, 0)));
 
     var bound = (BindingCheck.Bound) BindingCheck.of(NETWORK, xt);
     assertThat(bound.signers()).containsExactly(KEY.address());
@@ -86,11 +86,11 @@ class XtSignerTest {
 
   @Test
   void theNetworkCannotChangeACallOrAddEther() {
-    assertWrong(answer(transaction(A, THIEF, DATA, 0), ADDED), "binding");
-    assertWrong(answer(transaction(A, APP, SERVE, 0), ADDED), "binding");
-    assertWrong(answer(transaction(A, APP, DATA, 1), ADDED), "binding");
-    assertWrong(answer(OWN, transaction(B, ROUTER, SERVE, 1)), "binding");
-    assertWrong(answer(transaction(C, APP, DATA, 0), ADDED), "other transactions");
+    assertWrong(response(transaction(A, THIEF, DATA, 0), ADDED), "binding");
+    assertWrong(response(transaction(A, APP, SERVE, 0), ADDED), "binding");
+    assertWrong(response(transaction(A, APP, DATA, 1), ADDED), "binding");
+    assertWrong(response(OWN, transaction(B, ROUTER, SERVE, 1)), "binding");
+    assertWrong(response(transaction(C, APP, DATA, 0), ADDED), "other transactions");
   }
 
   @Test
@@ -98,19 +98,19 @@ class XtSignerTest {
     var own = calls.legs();
 
     calls = UnsignedXt.of(A, new UnsignedCall(KEY.address(), APP, null, DATA, null, 6L, null));
-    assertWrong(answer(OWN, ADDED), "binding");
+    assertWrong(response(OWN, ADDED), "binding");
     calls = UnsignedXt.of(A, new UnsignedCall(KEY.address(), APP, null, DATA, 99_000L, null, null));
-    assertWrong(answer(OWN, ADDED), "binding");
+    assertWrong(response(OWN, ADDED), "binding");
     calls = new UnsignedXt(own, deadline.getEpochSecond() - 1, KEY.address());
-    assertWrong(answer(OWN, ADDED), "binding");
+    assertWrong(response(OWN, ADDED), "binding");
   }
 
   @Test
   void theNetworkCannotAddOrDropATransaction() {
-    assertWrong(answer(OWN, OWN, ADDED), "other transactions");
-    assertWrong(answer(OWN, ADDED, ADDED), "adds transactions");
-    assertWrong(answer(OWN), "lacks a leg");
-    var twice = answer(OWN, ADDED);
+    assertWrong(response(OWN, OWN, ADDED), "other transactions");
+    assertWrong(response(OWN, ADDED, ADDED), "adds transactions");
+    assertWrong(response(OWN), "lacks a leg");
+    var twice = response(OWN, ADDED);
     twice.withArray("/legs").add(twice.at("/legs/1"));
     assertWrong(twice, "two for one rollup");
   }
@@ -119,7 +119,7 @@ class XtSignerTest {
   void noLegIsAddedUnlessTheCallerAsksForIt() {
     calls = new UnsignedXt(calls.legs(), null, null);
 
-    assertWrong(answer(OWN, ADDED), "adds transactions");
+    assertWrong(response(OWN, ADDED), "adds transactions");
   }
 
   @Test
@@ -133,14 +133,14 @@ class XtSignerTest {
             transaction(B, ORDERS, Bytes.fromHex("0x12345678"), 0),
             transaction(B, ROUTER, SERVE.slice(0, 3), 0),
             transaction(B, ROUTER, SERVE.concat(Bytes.of(new byte[8 << 10])), 0))) {
-      assertWrong(answer(OWN, added), "no serve");
+      assertWrong(response(OWN, added), "no serve");
     }
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
   void anotherMailboxIsRefused(int leg) {
-    var response = answer(OWN, ADDED);
+    var response = response(OWN, ADDED);
     response
         .withObject("/legs/" + leg + "/transactions/0/accessList/0")
         .put("address", THIEF.toString());
@@ -150,8 +150,8 @@ class XtSignerTest {
 
   @Test
   void aTransactionThatIsUnsafeAloneNeedsTheCallersConsent() {
-    var honest = sign(answer(OWN, ADDED));
-    var response = answer(OWN, ADDED);
+    var honest = sign(response(OWN, ADDED));
+    var response = response(OWN, ADDED);
     response.withArray("/unsafeAlone").addObject().put("chainId", A.value()).put("index", 0);
 
     assertRefused(response, Objection.UNSAFE_ALONE, "transaction 0 on rollup 901");
@@ -164,16 +164,16 @@ class XtSignerTest {
     calls = UnsignedXt.of(A, new UnsignedCall(KEY.address(), APP, "7", null, null, null, null));
 
     assertRefused(
-        answer(transaction(A, APP, Bytes.EMPTY, 7), ADDED), Objection.UNSAFE_ALONE, "run alone");
+        response(transaction(A, APP, Bytes.EMPTY, 7), ADDED), Objection.UNSAFE_ALONE, "run alone");
   }
 
   @Test
   void theFeeLimitCoversAllLegs() {
     signer = signer.withMaxFee(Wei.of(6_000_000));
-    assertThat(sign(answer(OWN, ADDED)).chains()).containsExactly(A, B);
+    assertThat(sign(response(OWN, ADDED)).chains()).containsExactly(A, B);
 
     signer = signer.withMaxFee(Wei.of(5_999_999));
-    assertRefused(answer(OWN, ADDED), Objection.FEE_TOO_HIGH, "6000000 wei");
+    assertRefused(response(OWN, ADDED), Objection.FEE_TOO_HIGH, "6000000 wei");
   }
 
   @Test
@@ -192,7 +192,7 @@ class XtSignerTest {
             List.of());
 
     assertRefused(
-        answer(new XtBinding.Unsigned(A, KEY.address(), dear), ADDED),
+        response(new XtBinding.Unsigned(A, KEY.address(), dear), ADDED),
         Objection.FEE_TOO_HIGH,
         "may cost");
   }
@@ -201,13 +201,13 @@ class XtSignerTest {
   void theDeadlineIsAtMostAnHourAway() {
     deadline = NOW.plusSeconds(3_601);
 
-    assertRefused(answer(OWN, ADDED), Objection.FAR_DEADLINE, "over an hour");
+    assertRefused(response(OWN, ADDED), Objection.FAR_DEADLINE, "over an hour");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"nonce", "gas", "maxFeePerGas", "maxPriorityFeePerGas"})
   void aNumberMustBePresentAndInRange(String field) {
-    var response = answer(OWN, ADDED);
+    var response = response(OWN, ADDED);
     var serve = response.withObject("/legs/1/transactions/0");
 
     serve.put(field, -1);
@@ -220,8 +220,8 @@ class XtSignerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"binding", "legs", "unsafeAlone"})
-  void anIncompleteAnswerIsRefused(String field) {
-    assertWrong(answer(OWN, ADDED).without(field), field);
+  void anIncompleteResponseIsRefused(String field) {
+    assertWrong(response(OWN, ADDED).without(field), field);
   }
 
   @Test
@@ -239,7 +239,7 @@ class XtSignerTest {
     calls = UnsignedXt.of(A, UnsignedCall.of(THIEF, APP, DATA));
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> sign(answer(OWN, ADDED)))
+        .isThrownBy(() -> sign(response(OWN, ADDED)))
         .withMessageContaining("no key of " + THIEF);
   }
 
@@ -259,7 +259,7 @@ class XtSignerTest {
     return signer.sign(calls, ApiJson.MAPPER.readValue(response.toString(), PreparedXt.class));
   }
 
-  private ObjectNode answer(XtBinding.Unsigned... transactions) {
+  private ObjectNode response(XtBinding.Unsigned... transactions) {
     var binding = XtBinding.of(NETWORK, deadline, List.of(transactions));
     var legs = new LinkedHashMap<ChainId, PreparedLeg>();
     for (var each : transactions) {

@@ -109,7 +109,7 @@ class CallQueuesTest {
         "eth_getBalance",
         "eth_getFilterChanges"
       })
-  void noCallerHoldsAllPlaces(String method) {
+  void noCallerHoldsAllCapacity(String method) {
     var filter = call("wallet", "eth_newFilter", "latest").join();
     var slow = JsonMapper.shared().createArrayNode().add(filter).add("slow");
     var quick = JsonMapper.shared().createArrayNode().add(filter);
@@ -126,7 +126,7 @@ class CallQueuesTest {
   }
 
   @Test
-  void aLateCallFailsButKeepsItsPlace() {
+  void aLateCallFailsButKeepsItsPermit() {
     var hasty =
         new PublicCalls(
             new PublicClient(client, Optional.empty()),

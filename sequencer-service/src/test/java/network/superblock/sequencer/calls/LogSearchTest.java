@@ -34,7 +34,7 @@ class LogSearchTest {
   }
 
   @Test
-  void stopsAsSoonAsTheAnswerIsTooLargeOrTooLate() {
+  void stopsAsSoonAsTheResponseIsTooLargeOrTooLate() {
     bytesPerPiece = 13_000_000;
     assertThatThrownBy(() -> search(0, 3_000)).hasMessageContaining("fewer blocks");
     assertThat(pieces).hasSize(2);
@@ -70,7 +70,7 @@ class LogSearchTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {ExecutionClient.class},
-                (_, _, call) -> answer((String) call[0], JSON.valueToTree(call[1])));
+                (_, _, call) -> respond((String) call[0], JSON.valueToTree(call[1])));
     var criteria =
         JSON.createObjectNode().put("fromBlock", Hex.of(from)).put("toBlock", Hex.of(to));
     criteria.set("address", JSON.valueToTree(Collections.nCopies(addresses, "0x01")));
@@ -78,7 +78,7 @@ class LogSearchTest {
   }
 
   /** The blocks 1999 to 2002 are nearly full, and all others are empty. */
-  private JsonNode answer(String method, JsonNode parameters) {
+  private JsonNode respond(String method, JsonNode parameters) {
     if (method.equals("eth_blockNumber")) {
       return JSON.stringNode(Hex.of(20_000));
     }

@@ -233,9 +233,9 @@ class SequencerRestartTest {
   private static void adoptWithoutSending(TestRollup rollup) {
     rollup.holdClient();
     rollup.blockDue();
-    rollup.answerHeld(rollup.client.answer(rollup.heldCommand()));
+    rollup.respondToHeld(rollup.client.respond(rollup.heldCommand()));
     assertThat(rollup.heldCommand()).isInstanceOf(Adopt.class);
-    rollup.client.answer(rollup.heldCommand());
+    rollup.client.respond(rollup.heldCommand());
   }
 
   /** The power fails while Kafka is away, so only the file knows the block with the xT. */

@@ -209,7 +209,7 @@ class SequencerTest {
     var rollup = TestRollup.inSync();
     rollup.holdClient();
     rollup.start("x");
-    rollup.answerHeld(new CommandResponse.Failed("away"));
+    rollup.respondToHeld(new CommandResponse.Failed("away"));
     assertThat(refusal(rollup)).isEqualTo(new VoteRefusal(Cause.NODE_UNAVAILABLE, "away"));
     assertThat(rollup.alarms).containsExactly(new SequencerAlert.ClientFailed("away"));
   }
@@ -244,7 +244,7 @@ class SequencerTest {
   }
 
   @Test
-  void buildsAheadOnlyOnceItsVoteIsAnswered() {
+  void buildsAheadOnlyOnceItsVoteHasAResponse() {
     var rollup = afterABlockThatTook(Duration.ofMillis(100));
     rollup.start("x");
     rollup.advance(Duration.ofMillis(800));
@@ -361,7 +361,7 @@ class SequencerTest {
   }
 
   @Test
-  void countsOnlyTheAnswerToItsLastWithdrawal() {
+  void countsOnlyTheResponseToItsLastWithdrawal() {
     var rollup = TestRollup.inSync();
     rollup.start("x");
     rollup.blocksDue(1);
@@ -419,9 +419,9 @@ class SequencerTest {
     var rollup = TestRollup.inSync();
     rollup.holdClient();
     rollup.blockDue();
-    rollup.answerHeld(new CommandResponse.Failed("syncing"));
+    rollup.respondToHeld(new CommandResponse.Failed("syncing"));
     rollup.advance(Duration.ofMillis(100));
-    rollup.answerHeld(new CommandResponse.Failed("syncing"));
+    rollup.respondToHeld(new CommandResponse.Failed("syncing"));
     rollup.advance(Duration.ofMillis(100));
     rollup.releaseClient();
     assertThat(rollup.alarms).containsExactly(new SequencerAlert.ClientFailed("syncing"));

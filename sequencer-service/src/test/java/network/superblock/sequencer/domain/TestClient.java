@@ -108,7 +108,7 @@ public final class TestClient {
     lose(Math.toIntExact(head.ref().number().value()));
   }
 
-  public CommandResponse answer(ClientCommand command) {
+  public CommandResponse respond(ClientCommand command) {
     return switch (command) {
       case ClientCommand.Build build when !build.attributes().parent().equals(head.ref()) ->
           headIs();

@@ -236,10 +236,10 @@ public final class TestRollup {
   }
 
   /** Responds to the command that the client has; it stays held. */
-  public void answerHeld(CommandResponse response) {
-    var answered = command.orElseThrow().number();
+  public void respondToHeld(CommandResponse response) {
+    var responded = command.orElseThrow().number();
     command = Optional.empty();
-    on(new SequencerInput.ClientResponded(answered, response));
+    on(new SequencerInput.ClientResponded(responded, response));
   }
 
   public boolean hasHeldCommand() {
@@ -629,7 +629,7 @@ public final class TestRollup {
       byParent.put(block.parentHash(), block);
     }
     for (long n = 1; n <= number; n++) {
-      var block = ((CommandResponse.BlockRead) client.answer(readOf(n))).block();
+      var block = ((CommandResponse.BlockRead) client.respond(readOf(n))).block();
       assertThat(requireNonNull(byParent.get(block.parentHash())).hash())
           .as("block " + n)
           .isEqualTo(block.ref().hash());
@@ -660,7 +660,7 @@ public final class TestRollup {
       case SequencerEffect.IssueCommand given when isClientHeld -> command = Optional.of(given);
       case SequencerEffect.IssueCommand(var number, var wanted) -> {
         command = Optional.empty();
-        on(new SequencerInput.ClientResponded(number, client.answer(wanted)));
+        on(new SequencerInput.ClientResponded(number, client.respond(wanted)));
       }
       case SequencerEffect.WriteNote(var isOpen) -> note = note.withOpen(isOpen);
       case SequencerEffect.Claim _ when losesClaims -> {}

@@ -93,17 +93,17 @@ class SimulateLegRpcMethodIT {
   void aLaterRoundRunsInTheBlockOfTheFirst() {
     var method = methodOn(rollup.client());
     var leg = payment();
-    var question = question(nextBlock(), leg);
-    var first = SimulationJson.response(method.response(question));
+    var request = request(nextBlock(), leg);
+    var first = SimulationJson.response(method.response(request));
     var head = rollup.client().head();
     var next = blocks.after(head.ref(), head.timestamp(), clock.instant());
     var built = (BuildResult.Built) rollup.client().build(next, leg);
     rollup.client().adopt(built.payload());
 
-    assertThat(SimulationJson.response(method.response(question))).isEqualTo(first);
+    assertThat(SimulationJson.response(method.response(request))).isEqualTo(first);
     assertThat(first.result()).isInstanceOf(SimulationResult.Succeeded.class);
     // On the new head the payment's nonce is used.
-    assertThat(SimulationJson.response(method.response(question(nextBlock(), leg))).result())
+    assertThat(SimulationJson.response(method.response(request(nextBlock(), leg))).result())
         .isInstanceOf(SimulationResult.Failed.class);
   }
 
@@ -111,9 +111,9 @@ class SimulateLegRpcMethodIT {
   void refusesABlockWhoseNumberDoesNotFollowItsParent() {
     var json = SimulationJson.write(nextBlock());
     json.withObjectProperty("parent").put("number", 0);
-    var question = question(SimulationJson.block(json), payment());
+    var request = request(SimulationJson.block(json), payment());
 
-    assertThatThrownBy(() -> methodOn(rollup.client()).response(question))
+    assertThatThrownBy(() -> methodOn(rollup.client()).response(request))
         .hasMessageContaining("does not have the block's parent");
   }
 
@@ -218,7 +218,7 @@ class SimulateLegRpcMethodIT {
   }
 
   @Test
-  void theQueueBelievesNeitherALongWaitNorAnAnswerForOtherLegs() {
+  void theQueueBelievesNeitherALongWaitNorAResponseForOtherLegs() {
     var json = SimulationJson.write(nextBlock()).withObject("");
     var block = SimulationJson.block(json.put("dueIn", "PT1H").put("votesFor", "PT-1S"));
     var response = methodOn(rollup.client()).response(bundle(2));
@@ -245,7 +245,7 @@ class SimulateLegRpcMethodIT {
   }
 
   private SimulationResult simulate(ExecutionClient client) {
-    return SimulationJson.response(methodOn(client).response(question(nextBlock(), payment())))
+    return SimulationJson.response(methodOn(client).response(request(nextBlock(), payment())))
         .result();
   }
 
@@ -269,7 +269,7 @@ class SimulateLegRpcMethodIT {
     return List.of(rollup.leg(TestRollup.ALICE, TestRollup.BOB.address(), Bytes.EMPTY).raw());
   }
 
-  private SimulateLegRequest question(AnnouncedBlock block, List<Bytes> leg) {
+  private SimulateLegRequest request(AnnouncedBlock block, List<Bytes> leg) {
     var round = new Round(rollup.chain(), new TreeSet<>(), List.of(), false);
     return SimulateLegRequest.signed(round, block, leg);
   }

@@ -12,8 +12,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** The file holds a response of op-geth. Each test changes what a real chain would keep. */
 class BlockObserverTest {
 
-  private final JsonNode trial = answer();
-  private final JsonNode own = answer();
+  private final JsonNode trial = response();
+  private final JsonNode own = response();
 
   @Test
   void findsNoDifferenceInTheSameBlock() {
@@ -46,7 +46,7 @@ class BlockObserverTest {
     return (ObjectNode) response.required("executionPayload");
   }
 
-  private static JsonNode answer() {
+  private static JsonNode response() {
     return JsonMapper.shared()
         .readTree(requireNonNull(BlockObserverTest.class.getResourceAsStream("get-payload.json")));
   }

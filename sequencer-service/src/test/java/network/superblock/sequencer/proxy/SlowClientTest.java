@@ -78,7 +78,7 @@ class SlowClientTest {
     client.createContext(
         "/",
         exchange -> {
-          var response = JSON.writeValueAsBytes(answer(JSON.readTree(exchange.getRequestBody())));
+          var response = JSON.writeValueAsBytes(respond(JSON.readTree(exchange.getRequestBody())));
           exchange.sendResponseHeaders(200, response.length);
           exchange.getResponseBody().write(response);
           exchange.close();
@@ -174,9 +174,9 @@ class SlowClientTest {
     return new ModeSwitch(proxy, settings, any, data, null, blocks, monitor, meters, clock);
   }
 
-  private JsonNode answer(JsonNode call) {
+  private JsonNode respond(JsonNode call) {
     if (call.isArray()) {
-      return JSON.createArrayNode().addAll(call.valueStream().map(this::answer).toList());
+      return JSON.createArrayNode().addAll(call.valueStream().map(this::respond).toList());
     }
     var response = JSON.createObjectNode().put("jsonrpc", "2.0").set("id", call.get("id"));
     return switch (call.path("method").asString()) {

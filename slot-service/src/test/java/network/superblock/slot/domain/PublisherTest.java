@@ -97,7 +97,7 @@ class PublisherTest {
   }
 
   @Test
-  void measuresTheScpTimerOnItsOwnClock() {
+  void measuresTheScpTimerOnItsLocalClock() {
     voting();
     world.run(SCHEDULE.scpTimer().minusMillis(200));
     assertThat(world.logged(Decided.class)).isEmpty();

@@ -207,7 +207,7 @@ class SlotProtocolTest {
   }
 
   @Test
-  void p3TheNextVoteTakesThePlaceOfAnOverdueOne() {
+  void p3TheNextVoteReplacesAnOverdueOne() {
     var scenario =
         withTheLastVerdictAfter(1_100)
             .when(withdraws(FIRST, A, 1))
@@ -330,7 +330,7 @@ class SlotProtocolTest {
   }
 
   @Test
-  void p4ADecisionIsTheAnswerToALateWithdrawal() {
+  void p4ADecisionIsTheResponseToALateWithdrawal() {
     commit(voting(), FIRST, AB).when(withdraws(FIRST, A, 1)).thenNothing();
   }
 

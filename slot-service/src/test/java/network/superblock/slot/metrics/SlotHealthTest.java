@@ -53,7 +53,7 @@ class SlotHealthTest {
   }
 
   @Test
-  void aRollupIsSilentWhenItHadNoBlockInTwoSlots() {
+  void aRollupIsUnresponsiveWhenItHadNoBlockInTwoSlots() {
     assertThat(rollups()).isEqualTo(Status.UNKNOWN);
     read(open(3, startOf(2), startOf(1)));
     assertThat(rollups()).isEqualTo(Status.UP);

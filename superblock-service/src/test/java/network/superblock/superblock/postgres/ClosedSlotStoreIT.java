@@ -44,7 +44,7 @@ class ClosedSlotStoreIT {
     assertThat(database.keepAt(TestDatabase.check(written), 17))
         .isEqualTo(new SlotResult.Queued(number(1)));
 
-    assertThat(database.takeOver()).isEqualTo(TestDatabase.placeAt(17));
+    assertThat(database.takeOver()).isEqualTo(TestDatabase.positionAt(17));
     var candidate = database.candidate(1);
     assertThat(candidate.hash()).isEqualTo(written.built().hash());
     assertThat(candidate.progress()).isEqualTo(new SuperblockProgress.Queued());
@@ -71,7 +71,7 @@ class ClosedSlotStoreIT {
     var unbuilt = new SlotCheckResult.Unbuilt(script.pass().closed(), TestDatabase.CLOSED);
 
     assertThat(database.keepAt(unbuilt, 9)).isEqualTo(new SlotResult.Skipped());
-    assertThat(database.takeOver()).isEqualTo(TestDatabase.placeAt(9));
+    assertThat(database.takeOver()).isEqualTo(TestDatabase.positionAt(9));
   }
 
   @Test

@@ -109,10 +109,10 @@ public final class TestDatabase {
   }
 
   SlotResult keepAt(SlotCheckResult slot, long next) {
-    return get(slots.save(lease, slot, placeAt(next)));
+    return get(slots.save(lease, slot, positionAt(next)));
   }
 
-  static SlotLogPosition placeAt(long next) {
+  static SlotLogPosition positionAt(long next) {
     return new SlotLogPosition(next, Optional.of(new Leader(new Term(3), "slot-1")), 42);
   }
 

@@ -46,7 +46,7 @@ class OpenApiIT {
   }
 
   @Test
-  void theAnswersAndEventsOfRealXtsFitTheDocument() throws Exception {
+  void theResponsesAndEventsOfRealXtsFitTheDocument() throws Exception {
     check(
         "python3",
         FILES + "/real_responses.py",
@@ -57,7 +57,7 @@ class OpenApiIT {
 
   @Test
   @Tag("nightly")
-  void schemathesisFindsNoAnswerThatBreaksTheDocument() throws Exception {
+  void schemathesisFindsNoResponseThatBreaksTheDocument() throws Exception {
     check(
         "schemathesis",
         "--config-file",

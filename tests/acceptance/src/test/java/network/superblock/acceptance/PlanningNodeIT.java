@@ -174,7 +174,7 @@ class PlanningNodeIT {
     var header = new MailboxHeader(A, B, RELAY, RELAY, ZERO, label);
     var plan = List.of(new MailboxMessage(header, Bytes.fromHex("ff")));
 
-    var decision = offerUntilItIsJudged(new Bundle(List.of(xt), List.of(plan), new TreeMap<>()));
+    var decision = offerUntilItIsValidated(new Bundle(List.of(xt), List.of(plan), new TreeMap<>()));
 
     var refusal =
         new VoteRefusal(
@@ -194,7 +194,7 @@ class PlanningNodeIT {
   }
 
   /** Offers a bundle with the queue's real key. An offer can miss its slot, or its timer. */
-  private static Decision offerUntilItIsJudged(Bundle bundle) {
+  private static Decision offerUntilItIsValidated(Bundle bundle) {
     var kafka = network.devnet().endpoints().kafka();
     var queue =
         new EnvelopeSigner(
@@ -205,20 +205,20 @@ class PlanningNodeIT {
       Callable<Optional<Decision>> offerOrFind =
           () -> {
             var log = SlotTopicRelay.read(kafka);
-            var judged =
+            var validated =
                 log.decided().stream()
                     .filter(end -> end.xts().equals(bundle.ids()))
                     .map(Decided::decision)
                     .filter(it -> !(it instanceof Decision.Abort(var why, _) && why.mayRunAgain()))
                     .findFirst();
-            if (judged.isEmpty() && log.started().size() == log.decided().size()) {
+            if (validated.isEmpty() && log.started().size() == log.decided().size()) {
               var slot = log.openings().getLast().slot();
               var starts =
                   log.started().stream().filter(start -> start.slot().equals(slot)).count();
               var offer = new XtOffer(new InstanceId(slot, new SequenceNumber(starts)), bundle);
               topics.write(queue.sign(Topic.XT, offer), new WallClock().instant());
             }
-            return judged;
+            return validated;
           };
       return Await.within(TestDevnet.LIMIT).until(offerOrFind, Optional::isPresent).orElseThrow();
     }

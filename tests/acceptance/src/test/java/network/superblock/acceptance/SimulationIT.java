@@ -47,7 +47,7 @@ class SimulationIT {
   }
 
   @Test
-  void aBridgeWithoutFundsWouldNotAndTheAnswerSaysWhy() {
+  void aBridgeWithoutFundsWouldNotAndTheResponseSaysWhy() {
     var report = simulated(network.sign(Demo.BRIDGE_NO_FUNDS, USER));
     assertThat(report.wouldCommit()).as("%s", report).isFalse();
     var reason = requireNonNull(report.reason());

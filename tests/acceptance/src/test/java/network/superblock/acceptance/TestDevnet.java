@@ -63,7 +63,7 @@ public class TestDevnet implements AutoCloseable {
 
   public static final Duration SLOT = Duration.ofSeconds(6);
   private static final Duration L1_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration TO_ANSWER = Duration.ofSeconds(10);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
   private final Devnet devnet;
 
@@ -145,7 +145,7 @@ public class TestDevnet implements AutoCloseable {
 
   /** Returns a client that fails unless each response comes within ten seconds. */
   public static SuperblockClient clientAt(URI service) {
-    return new SuperblockClient(service).withTimeout(TO_ANSWER);
+    return new SuperblockClient(service).withTimeout(RESPONSE_TIMEOUT);
   }
 
   /** Returns a client of the network's one address. */

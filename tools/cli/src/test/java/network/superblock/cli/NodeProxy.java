@@ -28,7 +28,7 @@ public final class NodeProxy implements AutoCloseable {
   public final Map<String, String> canned = new ConcurrentHashMap<>();
 
   /** While this is set, the node takes each transaction and the caller gets an error. */
-  public final AtomicBoolean losesAnswers = new AtomicBoolean();
+  public final AtomicBoolean losesResponses = new AtomicBoolean();
 
   /** While this is set, blocks name a beacon block, which anvil's never do. */
   public final AtomicBoolean showsBeaconChain = new AtomicBoolean();
@@ -46,7 +46,7 @@ public final class NodeProxy implements AutoCloseable {
 
   public NodeProxy() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::answer);
+    server.createContext("/", this::respond);
     server.start();
   }
 
@@ -58,7 +58,7 @@ public final class NodeProxy implements AutoCloseable {
     return "http://127.0.0.1:" + port();
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     var path = exchange.getRequestURI().getPath();
     var node = nodes.get(path);
     var body =
@@ -66,7 +66,7 @@ public final class NodeProxy implements AutoCloseable {
             ? canned.getOrDefault(path, "{}").replace('\'', '"')
             : forward(node, new String(exchange.getRequestBody().readAllBytes(), UTF_8));
     exchange.getResponseHeaders().add("Connection", "close");
-    Answers.send(exchange, 200, body);
+    StubResponses.send(exchange, 200, body);
   }
 
   private String forward(URI node, String request) {
@@ -79,7 +79,7 @@ public final class NodeProxy implements AutoCloseable {
         throw JsonRpcException.methodNotFound(method);
       }
       var result = JsonRpcClient.of(node).call(method, call.path("params").valueStream().toArray());
-      if (method.equals("eth_sendRawTransaction") && losesAnswers.get()) {
+      if (method.equals("eth_sendRawTransaction") && losesResponses.get()) {
         throw JsonRpcException.internal("the answer is lost");
       }
       if (showsBeaconChain.get() && result instanceof ObjectNode block && block.has("miner")) {

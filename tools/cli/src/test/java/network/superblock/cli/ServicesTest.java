@@ -46,7 +46,7 @@ class ServicesTest {
   @TempDir private Path directory = Path.of("");
   private HttpServer server;
   private final Map<String, String> responses = new ConcurrentHashMap<>();
-  private final Map<String, String> answersOnce = new ConcurrentHashMap<>();
+  private final Map<String, String> respondsOnce = new ConcurrentHashMap<>();
   private final Map<String, String> posted = new ConcurrentHashMap<>();
   private final Map<String, String> keysShown = new ConcurrentHashMap<>();
 
@@ -60,7 +60,7 @@ class ServicesTest {
           Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
               .ifPresent(shown -> keysShown.put(asked, shown));
           posted.put(asked, new String(exchange.getRequestBody().readAllBytes(), UTF_8));
-          var once = answersOnce.remove(asked);
+          var once = respondsOnce.remove(asked);
           var response = once != null ? once : responses.get(asked);
           var body =
               response != null
@@ -70,7 +70,7 @@ class ServicesTest {
                   "detail":"there is no such thing"}\
                   """;
           var found = body.contains("\"DOWN\"") ? 503 : 200;
-          Answers.send(exchange, response != null ? found : 404, body);
+          StubResponses.send(exchange, response != null ? found : 404, body);
         });
     server.start();
   }
@@ -119,7 +119,7 @@ class ServicesTest {
   @Test
   void waitsUntilTheSequencerHasLeftTheModeOnAndPrintsItsReport() {
     var path = "/api/v1/sequencer/mode";
-    answersOnce.put(path, mode(Mode.ON, Optional.of(Mode.OBSERVE)));
+    respondsOnce.put(path, mode(Mode.ON, Optional.of(Mode.OBSERVE)));
     responses.put(path, mode(Mode.OBSERVE, Optional.empty()));
 
     var run = Terminal.run("rollup", "mode", "observe", "--sequencer", url());
@@ -151,8 +151,9 @@ class ServicesTest {
         {"number":3,"hash":"%1$s","parentHash":"%1$s","slot":1,"blocksRoot":"%1$s","xtsHash":"%1$s",
          "status":"QUEUED","closedAt":"%2$s","blocks":[],"includedXts":[]}
         """
-            .formatted(Answers.HASH, NOON));
-    responses.put("/api/v1/chains/77777/blocks/latest", Answers.json(Answers.block(77777, 5)));
+            .formatted(StubResponses.HASH, NOON));
+    responses.put(
+        "/api/v1/chains/77777/blocks/latest", StubResponses.json(StubResponses.block(77777, 5)));
     responses.put("/api/v1/xts?limit=20", "{\"items\":[]}");
     assertThat(Terminal.run("superblocks", "latest", "--url", url()).out())
         .contains("number           3");
@@ -164,15 +165,16 @@ class ServicesTest {
   @Test
   void submitsAndWatches() throws IOException {
     responses.put("/api/v1/xts", "{\"xtId\":\"" + XT + "\",\"status\":\"QUEUED\"}");
-    Answers.put(responses, Answers.xt(ID, StatusName.QUEUED, StatusName.INCLUDED));
+    StubResponses.put(responses, StubResponses.xt(ID, StatusName.QUEUED, StatusName.INCLUDED));
     var request = Files.writeString(directory.resolve("xt.json"), "{\"transactions\":[]}");
     var submitted = Terminal.run("xt", "submit", request.toString(), "--url", url());
     assertThat(submitted.out()).contains(XT, "INCLUDED");
     assertThat(posted.get("/api/v1/xts")).isEqualTo("{\"transactions\":[]}");
 
-    Answers.put(
-        responses, Answers.xt(ID, StatusName.QUEUED, StatusName.STARTED, StatusName.ABORTED));
-    answersOnce.put("/api/v1/xts/" + XT, Answers.json(Answers.xt(ID, StatusName.QUEUED)));
+    StubResponses.put(
+        responses, StubResponses.xt(ID, StatusName.QUEUED, StatusName.STARTED, StatusName.ABORTED));
+    respondsOnce.put(
+        "/api/v1/xts/" + XT, StubResponses.json(StubResponses.xt(ID, StatusName.QUEUED)));
     var watched = Terminal.run("xt", "watch", XT, "--url", url());
     assertThat(watched.code()).isZero();
     assertThat(watched.lines())
@@ -183,13 +185,13 @@ class ServicesTest {
 
   @Test
   void aWaitThatRunsOutTellsALateXtFromAQueueThatIsAway() {
-    var queued = Answers.xt(ID, StatusName.QUEUED);
-    Answers.put(responses, queued);
+    var queued = StubResponses.xt(ID, StatusName.QUEUED);
+    StubResponses.put(responses, queued);
     var late = Terminal.run("xt", "watch", XT, "--wait=0s", "--url", url());
     assertThat(late.code()).isEqualTo(Exit.NO);
     assertThat(late.err()).contains("gave up waiting");
 
-    answersOnce.put("/api/v1/xts/" + XT, Answers.json(queued));
+    respondsOnce.put("/api/v1/xts/" + XT, StubResponses.json(queued));
     responses.put("/api/v1/xts/" + XT, "<html>");
     assertThat(Terminal.run("xt", "watch", XT, "--wait=0s", "--url", url()).code())
         .isEqualTo(Exit.UNREACHABLE);
@@ -199,11 +201,11 @@ class ServicesTest {
   void cancelsWithASignersKey() throws IOException {
     var key = SigningKey.fromHex("46".repeat(32));
     var file = Files.writeString(directory.resolve("key"), key.exportHex());
-    var binding = Answers.HASH;
+    var binding = StubResponses.HASH;
     var path = "/api/v1/xts/" + XT;
-    responses.put(path, Answers.json(Answers.xt(ID, StatusName.QUEUED)));
+    responses.put(path, StubResponses.json(StubResponses.xt(ID, StatusName.QUEUED)));
     responses.put(
-        path + "/cancellation", Answers.json(new StatusResponse(ID, StatusName.CANCELLED)));
+        path + "/cancellation", StubResponses.json(new StatusResponse(ID, StatusName.CANCELLED)));
 
     var cancelled = Terminal.run("xt", "cancel", XT, "--key-file", file.toString(), "--url", url());
 
@@ -225,8 +227,9 @@ class ServicesTest {
     }
     posted.clear();
     // Its first response, and none after it.
-    answersOnce.put(
-        "/api/v1/xts?status=SETTLED&limit=1", Answers.page(Answers.xt(ID, StatusName.SETTLED)));
+    respondsOnce.put(
+        "/api/v1/xts?status=SETTLED&limit=1",
+        StubResponses.page(StubResponses.xt(ID, StatusName.SETTLED)));
     var drained = Terminal.run("drain", "--url", url());
     assertThat(drained.code()).isZero();
     assertThat(drained.lines())
@@ -271,7 +274,8 @@ class ServicesTest {
   @Test
   void listsPeers() {
     responses.put(
-        "/api/v1/peers", Answers.json(List.of(new PeerView("16Uiu2", List.of(), 1.5, 0, "js"))));
+        "/api/v1/peers",
+        StubResponses.json(List.of(new PeerView("16Uiu2", List.of(), 1.5, 0, "js"))));
     assertThat(Terminal.run("peers", "--url", url()).lines())
         .containsExactly("id 16Uiu2  score 1.5  conduct 0.0  agent js");
   }
@@ -303,9 +307,9 @@ class ServicesTest {
     responses.put("/api/v1/chains/7/blocks?limit=20", "{\"items\":[]}");
     responses.put(
         "/api/v1/rollups",
-        Answers.registry(
-            Answers.rollup(1, true, true, Address.ZERO),
-            Answers.rollup(2, true, true, Address.ZERO)));
+        StubResponses.registry(
+            StubResponses.rollup(1, true, true, Address.ZERO),
+            StubResponses.rollup(2, true, true, Address.ZERO)));
     var noChain = Terminal.run("blocks", "7", "--url", url());
     assertThat(noChain.code()).isEqualTo(Exit.NO);
     assertThat(noChain.err()).contains("no blocks of chain 7; the network's rollups are 1, 2");
@@ -320,7 +324,7 @@ class ServicesTest {
 
     responses.put(
         "/api/v1/network",
-        Answers.network(
+        StubResponses.network(
             false,
             new ServiceReport(Kind.SLOTS, "slot-service", null),
             new ServiceReport(Kind.SUPERBLOCKS, "superblock-service", null)));
@@ -368,12 +372,12 @@ class ServicesTest {
     var observed =
         new ModeReport.Observed(
             7, 1, 0, new ModeReport.Times("trial", 8, 1, 1, 1), List.of(difference));
-    return Answers.json(
+    return StubResponses.json(
         new ModeReport(mode, noon, next, "3s", 2, 48, List.of(times), Optional.of(observed)));
   }
 
   private static String admission(boolean paused) {
-    return Answers.json(new AdmissionReport(paused, null, XtTraffic.OPEN));
+    return StubResponses.json(new AdmissionReport(paused, null, XtTraffic.OPEN));
   }
 
   private String url() {

@@ -20,10 +20,10 @@ class XtSimulatorTest {
       new XtSimulator(null, Optional.of(new XtSimulator.Timeouts(LIMIT, LIMIT, LIMIT)));
 
   @Test
-  void aUserWhoGetsNoTurnInTimeIsToldToComeBack() {
+  void aUserWhoGetsNoPermitInTimeIsToldToComeBack() {
     var end = new CompletableFuture<Mono<String>>();
     try {
-      for (var place = 0; place < ApiLimits.SIMULATIONS_PER_CALLER; place++) {
+      for (var permit = 0; permit < ApiLimits.SIMULATIONS_PER_CALLER; permit++) {
         simulator.forUser("user", _ -> end.join()).onErrorComplete().subscribe();
       }
 

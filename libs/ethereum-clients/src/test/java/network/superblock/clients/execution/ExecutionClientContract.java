@@ -213,7 +213,7 @@ public abstract class ExecutionClientContract {
 
   /** The mempool alone can fill a block. */
   @Test
-  void makesRoomForTheTopInAFullBlock() {
+  void freesCapacityForTheTopInAFullBlock() {
     var waiting = thatBurn(BOB, 5);
     for (var sent : waiting) {
       client.submit(sent.raw());

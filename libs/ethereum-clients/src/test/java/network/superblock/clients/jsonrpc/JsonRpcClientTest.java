@@ -39,12 +39,12 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(120)
 class JsonRpcClientTest {
 
-  private record Answer(int status, String body) {}
+  private record StubResponse(int status, String body) {}
 
   private final List<JsonNode> requests = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private HttpServer server;
-  private volatile Function<JsonNode, Answer> node = request -> ok(request, "\"0x1\"");
+  private volatile Function<JsonNode, StubResponse> node = request -> ok(request, "\"0x1\"");
 
   @BeforeEach
   void start() throws IOException {
@@ -88,7 +88,7 @@ class JsonRpcClientTest {
 
   @Test
   void makesOneAttemptWithoutAGuard() {
-    node = _ -> new Answer(503, "busy");
+    node = _ -> new StubResponse(503, "busy");
 
     assertThatThrownBy(() -> JsonRpcClient.of(url()).call("eth_call"))
         .isInstanceOf(UncheckedIOException.class);
@@ -106,7 +106,7 @@ class JsonRpcClientTest {
     for (var status : List.of(200, 400)) {
       node =
           request ->
-              new Answer(
+              new StubResponse(
                   status,
                   "{\"jsonrpc\":\"2.0\",\"id\":%d,\"error\":{\"code\":3,\"message\":\"reverted\",\"data\":\"0x08\"}}"
                       .formatted(request.get("id").asLong()));
@@ -124,7 +124,7 @@ class JsonRpcClientTest {
 
   @Test
   void saysThatTheNodeDoesNotLetItInWithoutAskingAgain() {
-    node = _ -> new Answer(401, "missing token\n");
+    node = _ -> new StubResponse(401, "missing token\n");
     assertThatThrownBy(() -> client().call("eth_call"))
         .isInstanceOf(UnavailableException.class)
         .cause()
@@ -134,9 +134,9 @@ class JsonRpcClientTest {
   }
 
   @Test
-  void refusesWhatIsNoAnswer() {
+  void refusesWhatIsNoResponse() {
     for (var body : List.of("", "<html>", "{}", "{\"id\":99,\"result\":1}", "7")) {
-      node = _ -> new Answer(200, body);
+      node = _ -> new StubResponse(200, body);
       assertThatThrownBy(() -> client().call("eth_call"))
           .as(body)
           .isInstanceOf(MalformedResponseException.class);
@@ -144,9 +144,11 @@ class JsonRpcClientTest {
   }
 
   @Test
-  void matchesTheAnswersOfABatchByTheirIds() {
+  void matchesTheResponsesOfABatchByTheirIds() {
     node =
-        batch -> new Answer(200, "[" + numbered(batch.get(1)) + "," + numbered(batch.get(0)) + "]");
+        batch ->
+            new StubResponse(
+                200, "[" + numbered(batch.get(1)) + "," + numbered(batch.get(0)) + "]");
     var calls = List.of(Call.of("eth_getCode", "0xa"), Call.of("eth_getBalance", "0xb"));
     assertThat(client().callAll(calls))
         .extracting(JsonNode::asString)
@@ -163,10 +165,10 @@ class JsonRpcClientTest {
             batch ->
                 "[" + numbered(batch.get(0)) + "," + error.formatted(batch.get(1).get("id")) + "]",
             _ -> error.formatted("null"))) {
-      node = batch -> new Answer(200, response.apply(batch));
+      node = batch -> new StubResponse(200, response.apply(batch));
       assertThatThrownBy(() -> client().callAll(calls)).isInstanceOf(JsonRpcException.class);
     }
-    node = batch -> new Answer(200, "[" + numbered(batch.get(0)) + "]");
+    node = batch -> new StubResponse(200, "[" + numbered(batch.get(0)) + "]");
     assertThatThrownBy(() -> client().callAll(calls))
         .isInstanceOf(MalformedResponseException.class);
   }
@@ -182,14 +184,14 @@ class JsonRpcClientTest {
 
   @Test
   void repeatsACallThatMayBeRepeated() {
-    node = request -> requests.size() < 3 ? new Answer(503, "busy") : ok(request, "7");
+    node = request -> requests.size() < 3 ? new StubResponse(503, "busy") : ok(request, "7");
     assertThat(client().call("eth_call").asInt()).isEqualTo(7);
     assertThat(requests).hasSize(3);
   }
 
   @Test
   void makesACallOnceThatMustNotBeRepeated() {
-    node = _ -> new Answer(503, "busy");
+    node = _ -> new StubResponse(503, "busy");
     assertThatThrownBy(() -> client().callOnce("eth_sendRawTransaction", "0x02"))
         .isInstanceOf(UnavailableException.class)
         .hasMessageContaining("node does not respond");
@@ -243,7 +245,7 @@ class JsonRpcClientTest {
   @Test
   void leavesANodeAloneThatIsAwayAndFindsItWhenItIsBack() {
     var client = client();
-    node = _ -> new Answer(503, "busy");
+    node = _ -> new StubResponse(503, "busy");
     for (var i = 0; i < 3; i++) {
       assertThatThrownBy(() -> client.call("eth_call")).isInstanceOf(UnavailableException.class);
     }
@@ -259,7 +261,7 @@ class JsonRpcClientTest {
   @Test
   void keepsTheNodesWordsWhileItIsLeftAlone() {
     var client = client();
-    node = _ -> new Answer(403, "invalid host specified\n");
+    node = _ -> new StubResponse(403, "invalid host specified\n");
 
     for (var i = 0; i < 4; i++) {
       assertThat(Failures.describe(catchThrowable(() -> client.call("eth_call"))))
@@ -273,7 +275,9 @@ class JsonRpcClientTest {
   @Test
   void repeatsNeitherALongErrorPageNorTheKeyInItsAddress() {
     node =
-        _ -> new Answer(403, "secret-in-path and secret-in-query\nare blocked" + "!".repeat(999));
+        _ ->
+            new StubResponse(
+                403, "secret-in-path and secret-in-query\nare blocked" + "!".repeat(999));
     var client = TestNodes.client(url().resolve("/v2/secret-in-path?key=secret-in-query"));
 
     assertThat(catchThrowable(() -> client.callOnce("eth_call")).getMessage())
@@ -296,8 +300,8 @@ class JsonRpcClientTest {
         .formatted(request.get("id").asLong(), request.get("method"));
   }
 
-  private static Answer ok(JsonNode request, String result) {
-    return new Answer(
+  private static StubResponse ok(JsonNode request, String result) {
+    return new StubResponse(
         200,
         "{\"jsonrpc\":\"2.0\",\"id\":%d,\"result\":%s}"
             .formatted(request.get("id").asLong(), result));

@@ -55,14 +55,14 @@ class HostedNodeIT {
   private static final long YEAR = 2_628_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private record Answer(int status, String body) {}
+  private record StubResponse(int status, String body) {}
 
   @AutoClose private final EthereumNode node = EthereumNode.start(NodeOptions.l2(1));
   private final L1Chain chain = new L1Chain(node);
   private final HttpServer provider =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private final List<String> requests = new CopyOnWriteArrayList<>();
-  private volatile Function<String, Answer> responses = this::fromNode;
+  private volatile Function<String, StubResponse> responses = this::fromNode;
   private volatile String authorization = "";
   private volatile String retryAfter = "1";
 
@@ -90,7 +90,7 @@ class HostedNodeIT {
             return refusal(200, "pruned");
           }
           var response = fromNode(request).body();
-          return new Answer(
+          return new StubResponse(
               200,
               request.contains("eth_call")
                   ? response.replaceFirst("0x\\p{XDigit}{64}", "0x%064x".formatted(YEAR))
@@ -150,7 +150,7 @@ class HostedNodeIT {
         request ->
             times.add(System.nanoTime()) && times.size() == 2
                 ? fromNode(request)
-                : new Answer(429, "slow down");
+                : new StubResponse(429, "slow down");
 
     assertThat(l1.latestBlock().number()).isOne();
     retryAfter = "60";
@@ -175,7 +175,7 @@ class HostedNodeIT {
   }
 
   @Test
-  void oneTimeoutEndsAllSilentConnections() {
+  void oneTimeoutEndsAllUnresponsiveConnections() {
     try (var line = TcpProxy.cutOffFrom(provider.getAddress().getPort())) {
       line.heal();
       var l1 = client(URI.create("http://127.0.0.1:" + line.port()));
@@ -231,12 +231,13 @@ class HostedNodeIT {
     }
   }
 
-  private Answer fromNode(String request) {
-    return new Answer(200, new RawHttp(node.rpc()).post("/", request).text());
+  private StubResponse fromNode(String request) {
+    return new StubResponse(200, new RawHttp(node.rpc()).post("/", request).text());
   }
 
-  private static Answer refusal(int status, String words) {
-    return new Answer(status, "{\"error\":{\"code\":-32000,\"message\":\"%s\"}}".formatted(words));
+  private static StubResponse refusal(int status, String words) {
+    return new StubResponse(
+        status, "{\"error\":{\"code\":-32000,\"message\":\"%s\"}}".formatted(words));
   }
 
   private URI url() {

@@ -239,7 +239,7 @@ class TransactionDecoderTest {
   }
 
   @Test
-  void answersWhateverTheBytes() {
+  void respondsWhateverTheBytes() {
     var random = new Random(SEED);
     for (var i = 0; i < 10_000; i++) {
       var bytes = new byte[random.nextInt(200)];

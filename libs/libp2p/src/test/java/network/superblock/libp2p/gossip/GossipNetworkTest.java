@@ -133,14 +133,14 @@ class GossipNetworkTest {
     private void carryOut(int node, GossipEffect effect) {
       switch (effect) {
         case GossipEffect.Send send -> send.to().forEach(to -> transmit(node, to, send.rpc()));
-        case GossipEffect.Validate judge -> {
-          var text = TestBytes.hex(judge.message().id());
+        case GossipEffect.Validate validation -> {
+          var text = TestBytes.hex(validation.message().id());
           deliveries.computeIfAbsent(node, _ -> new ArrayList<>()).add(text);
           trace.add(now + " " + node + " " + text);
           schedule(
               now + random.nextInt(20) * MILLI,
               node,
-              new GossipEvent.MessageValidated(judge.id(), Verdict.ACCEPT));
+              new GossipEvent.MessageValidated(validation.id(), Verdict.ACCEPT));
         }
         case GossipEffect.Authored _ -> {}
       }

@@ -72,7 +72,7 @@ class GossipRouterTest {
   }
 
   @Test
-  void neverAnswersAGraftWithAGraft() {
+  void neverRespondsToAGraftWithAGraft() {
     joined().connect(1, false).graft(1).sendsNothing();
   }
 
@@ -100,10 +100,10 @@ class GossipRouterTest {
   @Test
   void forwardsOnlyAfterTheVerdictAndNeverBack() {
     var s = joined().withPeers(4).heartbeat().receive(1, rpcOf(MESSAGE));
-    assertThat(s.judged()).hasSize(1);
+    assertThat(s.validated()).hasSize(1);
     assertThat(s.messagesTo(2)).isEmpty();
     s.receive(2, rpcOf(MESSAGE)).sendsNothing();
-    s.judge(MESSAGE, Verdict.ACCEPT);
+    s.validate(MESSAGE, Verdict.ACCEPT);
     assertThat(s.messagesTo(1)).isEmpty();
     assertThat(s.messagesTo(2)).as("it had it as well").isEmpty();
     assertThat(s.messagesTo(3)).containsExactly(MESSAGE);
@@ -113,7 +113,7 @@ class GossipRouterTest {
   @Test
   void doesNotReturnAMessageToItsAuthor() {
     var s = joined().withPeers(2).connect(9, false).heartbeat().receive(1, rpcOf(MESSAGE));
-    s.judge(MESSAGE, Verdict.ACCEPT);
+    s.validate(MESSAGE, Verdict.ACCEPT);
     assertThat(s.messagesTo(9)).isEmpty();
     assertThat(s.messagesTo(2)).hasSize(1);
   }
@@ -121,7 +121,7 @@ class GossipRouterTest {
   @Test
   void dropsIgnoredMessagesWithoutAPenalty() {
     var s = joined().withPeers(2).heartbeat().receive(1, rpcOf(MESSAGE));
-    s.judge(MESSAGE, Verdict.IGNORE).sendsNothing();
+    s.validate(MESSAGE, Verdict.IGNORE).sendsNothing();
     assertThat(s.score(1)).isZero();
     s.receive(2, rpcOf(MESSAGE)).sendsNothing();
   }
@@ -129,7 +129,7 @@ class GossipRouterTest {
   @Test
   void penalisesEveryCarrierOfARejectedMessage() {
     var s = joined().withPeers(3).heartbeat();
-    s.receive(1, rpcOf(MESSAGE)).receive(2, rpcOf(MESSAGE)).judge(MESSAGE, Verdict.REJECT);
+    s.receive(1, rpcOf(MESSAGE)).receive(2, rpcOf(MESSAGE)).validate(MESSAGE, Verdict.REJECT);
     assertThat(s.score(1)).isEqualTo(-2);
     assertThat(s.score(2)).isEqualTo(-2);
     assertThat(s.score(3)).isZero();
@@ -146,7 +146,7 @@ class GossipRouterTest {
     }
     assertThat(s.score(1)).isEqualTo(-8);
     s.receive(1, rpcOf(MESSAGE)).sendsNothing();
-    assertThat(s.judged()).isEmpty();
+    assertThat(s.validated()).isEmpty();
   }
 
   @Test
@@ -165,9 +165,9 @@ class GossipRouterTest {
     var s = joined().withPeers(2);
     s.receive(
         1, rpcOf(MESSAGE.toBuilder().setSignature(ByteString.fromHex("00".repeat(64))).build()));
-    assertThat(s.judged()).isEmpty();
+    assertThat(s.validated()).isEmpty();
     s.receive(2, rpcOf(MESSAGE));
-    assertThat(s.judged()).hasSize(1);
+    assertThat(s.validated()).hasSize(1);
   }
 
   @Test
@@ -178,7 +178,7 @@ class GossipRouterTest {
         new MessageSigner(SignaturePolicy.STRICT_SIGN, RouterScenario.identity(1), 1)
             .author("u", data);
     s.receive(1, rpcOf(elsewhere)).receive(2, rpcOf(MESSAGE));
-    assertThat(s.judged()).hasSize(1);
+    assertThat(s.validated()).hasSize(1);
   }
 
   @Test
@@ -249,7 +249,7 @@ class GossipRouterTest {
 
   @Test
   void sendsACachedMessageThreeTimesAtMost() {
-    var s = joined().withPeers(2).receive(1, rpcOf(MESSAGE)).judge(MESSAGE, Verdict.ACCEPT);
+    var s = joined().withPeers(2).receive(1, rpcOf(MESSAGE)).validate(MESSAGE, Verdict.ACCEPT);
     for (var i = 0; i < 3; i++) {
       assertThat(s.iWant(2, idOf(MESSAGE)).messagesTo(2)).hasSize(1);
     }
@@ -284,7 +284,7 @@ class GossipRouterTest {
   void doesNotForwardWhatAPeerDoesNotWant() {
     var s = joined().withPeers(3).heartbeat().receive(1, rpcOf(MESSAGE));
     var unwanted = control(it -> it.addIDontWantBuilder().addIds(idOf(MESSAGE)));
-    s.receive(2, unwanted).judge(MESSAGE, Verdict.ACCEPT);
+    s.receive(2, unwanted).validate(MESSAGE, Verdict.ACCEPT);
     assertThat(s.messagesTo(2)).isEmpty();
     assertThat(s.messagesTo(3)).hasSize(1);
   }
@@ -292,7 +292,7 @@ class GossipRouterTest {
   @Test
   void keepsABadScoreOverAReconnectAndForgetsAGoodOne() {
     var s = joined().withPeers(2).receive(1, rpcOf(unsigned(TOPIC, ByteString.EMPTY)));
-    s.receive(2, rpcOf(MESSAGE)).judge(MESSAGE, Verdict.ACCEPT);
+    s.receive(2, rpcOf(MESSAGE)).validate(MESSAGE, Verdict.ACCEPT);
     assertThat(s.score(2)).isEqualTo(0.5);
     for (var i = 1; i <= 2; i++) {
       s.when(new GossipEvent.PeerLost(peer(i))).connect(i, false);
@@ -318,7 +318,7 @@ class GossipRouterTest {
     }
     assertThat(s.router.stats().pending()).isEqualTo(512);
     s.receive(2, rpcOf(messageOf(9, 700)));
-    assertThat(s.judged()).hasSize(1);
+    assertThat(s.validated()).hasSize(1);
     s.heartbeats(Duration.ofMinutes(3));
     assertThat(s.router.stats().pending()).as("verdicts never came").isZero();
   }

@@ -102,7 +102,7 @@ final class RouterScenario {
     return receive(number, control(it -> it.addIWantBuilder().addAllIds(List.of(ids))));
   }
 
-  RouterScenario judge(GossipMessage message, Verdict verdict) {
+  RouterScenario validate(GossipMessage message, Verdict verdict) {
     return when(new GossipEvent.MessageValidated(new LocalId(TOPIC, idOf(message)), verdict));
   }
 
@@ -135,7 +135,7 @@ final class RouterScenario {
         .map(GossipEffect.Send.class::cast);
   }
 
-  List<ReceivedMessage> judged() {
+  List<ReceivedMessage> validated() {
     return effects.stream()
         .filter(GossipEffect.Validate.class::isInstance)
         .map(effect -> ((GossipEffect.Validate) effect).message())

@@ -54,7 +54,7 @@ class SerialExecutorTest {
   }
 
   @Test
-  void othersHaveTheirTurnWhileManyWait() {
+  void othersAreServedWhileManyWait() {
     Queue<Runnable> threads = new ArrayDeque<>();
     var lane = new SerialExecutor(threads::add);
     List<String> ran = new ArrayList<>();

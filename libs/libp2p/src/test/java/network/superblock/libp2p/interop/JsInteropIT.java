@@ -102,7 +102,7 @@ class JsInteropIT {
   }
 
   @Test
-  void asksAndAnswersUpToWholeTxlists() {
+  void requestsAndServesUpToWholeTxlists() {
     var host = start(SignaturePolicy.STRICT_SIGN);
     host.serve(ECHO, (_, request) -> Optional.of(request));
     host.dial(js.address()).toCompletableFuture().join();
@@ -111,11 +111,11 @@ class JsInteropIT {
       var response = host.request(js.id(), ECHO, request).toCompletableFuture().join();
       assertThat(response)
           .isEqualTo(new RequestResult.Received(ByteString.copyFromUtf8("echo:").concat(request)));
-      var answered =
+      var responded =
           js.run(
               "request",
               Map.of("peer", host.peerId().toString(), "protocol", "/echo/1", "size", size));
-      assertThat(answered.get("size").asInt()).isEqualTo(size);
+      assertThat(responded.get("size").asInt()).isEqualTo(size);
     }
   }
 
@@ -194,7 +194,7 @@ class JsInteropIT {
   }
 
   @Test
-  void holdsAMessageBackUntilItIsJudged() {
+  void holdsAMessageBackUntilItIsValidated() {
     var host = start(SignaturePolicy.STRICT_SIGN);
     var inbox = Inbox.undecided();
     host.gossip().subscribe("held", inbox);

@@ -44,7 +44,7 @@ class NegotiationTest {
   }
 
   @Test
-  void answersProposalsUntilOneIsSupported() {
+  void respondsToProposalsUntilOneIsSupported() {
     var listener = Negotiation.listener("/noise"::equals);
     var in = hex(HEADER + LS + "052f746c730a" + NOISE + "ffee");
     assertThat(listener.advance(in, out)).contains("/noise");

@@ -28,20 +28,20 @@ class RedialTest {
 
   @Test
   void dialsAtOnceAndOneAtATime() throws IOException {
-    try (var silent = new ServerSocket(0, 4, InetAddress.ofLiteral("127.0.0.1"));
+    try (var unresponsive = new ServerSocket(0, 4, InetAddress.ofLiteral("127.0.0.1"));
         var swarm = new Swarm(FAST, Identity.generate(), waits)) {
-      var address = Multiaddr.parse("/ip4/127.0.0.1/tcp/" + silent.getLocalPort());
+      var address = Multiaddr.parse("/ip4/127.0.0.1/tcp/" + unresponsive.getLocalPort());
       swarm.keepConnected(address);
       swarm.keepConnected(address);
 
-      silent.setSoTimeout(30_000);
-      try (var _ = silent.accept()) {
-        silent.setSoTimeout(100);
-        assertThatThrownBy(silent::accept).isInstanceOf(SocketTimeoutException.class);
+      unresponsive.setSoTimeout(30_000);
+      try (var _ = unresponsive.accept()) {
+        unresponsive.setSoTimeout(100);
+        assertThatThrownBy(unresponsive::accept).isInstanceOf(SocketTimeoutException.class);
         assertThat(waits.millis).as("waits before and during the first dial").isEmpty();
       }
-      silent.setSoTimeout(30_000);
-      silent.accept().close();
+      unresponsive.setSoTimeout(30_000);
+      unresponsive.accept().close();
     }
   }
 

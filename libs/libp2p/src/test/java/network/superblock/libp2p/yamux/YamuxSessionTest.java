@@ -90,7 +90,7 @@ class YamuxSessionTest {
   }
 
   @Test
-  void stillAnswersAfterThePeerHasFinished() {
+  void stillRespondsAfterThePeerHasFinished() {
     receive(OPEN_1 + frame(0, FrameHeader.FIN, 1, 0));
     heard.stream().write(Unpooled.wrappedBuffer(new byte[] {7}));
     heard.stream().closeWrite();
@@ -100,7 +100,7 @@ class YamuxSessionTest {
   }
 
   @Test
-  void answersPings() {
+  void respondsToPings() {
     receive(frame(2, FrameHeader.SYN, 0, 42));
     assertThat(sent()).isEqualTo(frame(2, FrameHeader.ACK, 0, 42));
     receive(frame(2, FrameHeader.ACK, 0, 42));
@@ -175,7 +175,7 @@ class YamuxSessionTest {
   }
 
   @Test
-  void keepsItsOwnUnansweredStreamsWithinTheLimit() {
+  void keepsItsOwnPendingStreamsWithinTheLimit() {
     for (var i = 0; i < 4; i++) {
       assertThat(session.open(heard)).isPresent();
     }

@@ -23,7 +23,7 @@ class FuzzTest {
   private final Random random = new Random(SEED);
 
   @Test
-  void answersEveryMutatedMessage() {
+  void respondsToEveryMutatedMessage() {
     var corpus =
         Samples.all().values().stream()
             .map(message -> MessageCodec.encode(SENDER, message))
@@ -45,7 +45,7 @@ class FuzzTest {
   }
 
   @Test
-  void answersEveryMutatedRequest() {
+  void respondsToEveryMutatedRequest() {
     var corpus = List.of(MessageCodec.encodeXtRequest(Samples.XT));
     for (var i = 0; i < 100_000; i++) {
       var input = mutated(corpus);
@@ -56,7 +56,7 @@ class FuzzTest {
   }
 
   @Test
-  void answersNoise() {
+  void respondsToNoise() {
     for (var i = 0; i < 20_000; i++) {
       var noise = new byte[random.nextInt(200)];
       random.nextBytes(noise);

@@ -68,7 +68,7 @@ class EnvelopeTest {
           case Vote cast -> signedBy(KEY_A, cast);
           default -> sample;
         };
-    var places = 0;
+    var positions = 0;
     for (var topic : Topic.values()) {
       var term = topic.hasTerms() ? TERM : NO_TERM;
       for (var role : Role.values()) {
@@ -78,10 +78,10 @@ class EnvelopeTest {
         var sender = senderOf(role);
         var signed = new EnvelopeSigner(NETWORK, sender, keyOf(role)).sign(topic, term, message);
         assertThat(VERIFIER.verify(signed)).isEqualTo(new Verified(message, sender, term));
-        places++;
+        positions++;
       }
     }
-    assertThat(places).isPositive();
+    assertThat(positions).isPositive();
   }
 
   @ParameterizedTest

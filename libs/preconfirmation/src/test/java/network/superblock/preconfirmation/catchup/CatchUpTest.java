@@ -176,7 +176,7 @@ class CatchUpTest {
   }
 
   @Test
-  void oneWhoClaimsMuchAndNeverAnswersDoesNotKeepItFromBeingLiveForEver() {
+  void oneWhoClaimsMuchAndNeverRespondsDoesNotKeepItFromBeingLiveForEver() {
     join(LIAR);
     on(new ExecutionSynced(number(0)));
     var last = new ArrayList<HeadSyncStatus>();
@@ -228,7 +228,7 @@ class CatchUpTest {
   }
 
   @Test
-  void staysLiveThoughNobodyAnswersWhetherAnythingIsMissing() {
+  void staysLiveThoughNobodyReportsWhetherAnythingIsMissing() {
     join(HONEST);
     on(new ExecutionSynced(number(5)));
     var effects = on(new HeadReceived(HONEST, number(5)));
@@ -312,7 +312,7 @@ class CatchUpTest {
   }
 
   @Test
-  void silentPeersAreNotTheOnlyOnesAsked() {
+  void unresponsivePeersAreNotTheOnlyOnesAsked() {
     for (var seed = 1; seed <= 20; seed++) {
       join(peer(seed));
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Whatever a schedule's source sends is read or refused. */
 class ScheduleFuzzTest {
 
-  private static final String TURNS =
+  private static final String WINDOWS =
       """
       {"turns": [
         {"start": 10, "end": 20, "signer": "0x3000000000000000000000000000000000000002"},
@@ -30,7 +30,7 @@ class ScheduleFuzzTest {
             throw new ProtocolViolation(String.valueOf(e.getMessage()));
           }
         },
-        TURNS.getBytes(UTF_8));
+        WINDOWS.getBytes(UTF_8));
   }
 
   @Test

@@ -32,11 +32,11 @@ public abstract class StorageContract {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
   /** For two lists, whose bytes are together those of the largest. */
-  private static final int ROOM = RawTxList.MAX_TXLIST + 2 * LIST_OVERHEAD;
+  private static final int CAPACITY = RawTxList.MAX_TXLIST + 2 * LIST_OVERHEAD;
 
   /** Small, so that every cap is met. */
   protected static final SdkConfig.Caches CACHES =
-      new SdkConfig.Caches(20, ROOM, 6, 3, Duration.ofMinutes(1), Duration.ofMinutes(2));
+      new SdkConfig.Caches(20, CAPACITY, 6, 3, Duration.ofMinutes(1), Duration.ofMinutes(2));
 
   /** An empty storage. */
   protected abstract PreconfirmationStorage open();
@@ -124,7 +124,7 @@ public abstract class StorageContract {
   }
 
   @Test
-  void missesTheListOfTheLowestBlockFirst() {
+  void reportsTheMissingListOfTheLowestBlockFirst() {
     var storage = open();
     storage.storeCommitment(naming(3, txList(3)));
     storage.storeCommitment(naming(2, txList(2)));
@@ -150,14 +150,14 @@ public abstract class StorageContract {
     var fourth = RawTxList.of(ByteString.copyFrom(filled(half, 4)));
     storage.storeCommitment(naming(3, fourth));
     assertThat(storage.storeTxList(fourth, NOW)).isEqualTo(TxListWrite.STORAGE_FULL);
-    assertThat(storage.size().txListBytes()).isEqualTo(ROOM);
+    assertThat(storage.size().txListBytes()).isEqualTo(CAPACITY);
     assertThat(storage.missingTxLists(10)).containsExactly(fourth.hash());
     storage.prune(UInt256.of(2), NOW);
     assertThat(storage.storeTxList(fourth, NOW)).isEqualTo(TxListWrite.STORED);
   }
 
   @Test
-  void tinyListsTakeRoomToo() {
+  void tinyListsTakeCapacityToo() {
     var storage = open();
     for (var i = 0; i < 3; i++) {
       storage.storeTxList(RawTxList.of(ByteString.copyFrom(filled(1, i))), NOW);
@@ -320,7 +320,7 @@ public abstract class StorageContract {
   }
 
   @Test
-  void whatWaitsKeepsItsPlaceWhenItWaitsForSomethingElse() {
+  void whatWaitsKeepsItsPositionWhenItWaitsForSomethingElse() {
     var storage = open();
     var blocks = known(chain(5));
     storage.addPending(waiting(blocks.get(0), "a"));

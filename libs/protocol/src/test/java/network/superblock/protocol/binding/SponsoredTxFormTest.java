@@ -107,7 +107,7 @@ class SponsoredTxFormTest {
   }
 
   @Test
-  void neitherAnotherSponsoredTxNorALegOfAnotherXtTakesItsPlace() {
+  void neitherAnotherSponsoredTxNorALegOfAnotherXtReplacesIt() {
     var xt = wrap(OPEN, SPONSORED, SERVE);
     var swapped = List.of(xt.transactionsOn(A).getFirst(), sponsoredTx(call(APP, "burn()")).raw());
     var foreign = new XtBinding(Hash32.ZERO, Instant.EPOCH).attachTo(SPONSORED.body(), MAILBOX);

@@ -119,7 +119,7 @@ public final class SyntheticBlock {
     var logs = Stream.of(accesses).map(Receipts::of).toArray(ContractLog[]::new);
     receipts.set(receipts.size() - 1, Receipts.success(logs));
     for (var access : accesses) {
-      fold(access);
+      append(access);
     }
     includedXts.add(xt.id());
     provenPeers.addAll(begun.partners());
@@ -170,7 +170,7 @@ public final class SyntheticBlock {
     return this;
   }
 
-  private void fold(MailboxAccess access) {
+  private void append(MailboxAccess access) {
     var message = access.message();
     var header = message.header();
     if (access instanceof Written) {

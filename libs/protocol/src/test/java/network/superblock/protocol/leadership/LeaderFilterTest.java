@@ -66,7 +66,7 @@ class LeaderFilterTest {
   }
 
   @Test
-  void goesOnWhereAReaderKeptItsPlace() {
+  void goesOnWhereAReaderSavedItsOffset() {
     filter = LeaderFilter.after(B2);
     read(A1, seal(1)).read(B2, seal(2));
     assertThat(accepted).containsExactly(seal(2));

@@ -33,7 +33,7 @@ class MailboxHashChainTest {
   }
 
   @Test
-  void foldsAsTheSpecification() {
+  void hashesAsTheSpecification() {
     assertThat(MailboxHashChain.append(Hash32.ZERO, new MailboxMessage(PING, text("Hello"))))
         .isEqualTo(
             Hash32.fromHex("e711e6199eea934d9e86897975d28b624f33c3630168b9d41d9299a405c9d1af"));

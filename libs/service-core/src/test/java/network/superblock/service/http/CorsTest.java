@@ -44,7 +44,7 @@ class CorsTest {
   }
 
   @Test
-  void letsTheNamedPageReadAnswersAndRefusalsAndNoOther() throws Exception {
+  void letsTheNamedPageReadResponsesAndRefusalsAndNoOther() throws Exception {
     var settings =
         Map.of(
             "server.port",

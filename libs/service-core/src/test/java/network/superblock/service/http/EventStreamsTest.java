@@ -65,7 +65,7 @@ class EventStreamsTest {
   }
 
   @Test
-  void greetsAtOnceAndKeepsASilentStreamAlive() {
+  void greetsAtOnceAndKeepsAnIdleStreamAlive() {
     StepVerifier.create(
             streams.after(0, events, news).map(frame -> String.valueOf(frame.comment())))
         .expectNext("connected", "keep-alive", "keep-alive")

@@ -182,7 +182,7 @@ class HttpTest {
   }
 
   @Test
-  void answersEveryFailureWithAProblem() throws Exception {
+  void respondsToEveryFailureWithAProblem() throws Exception {
     assertThat(type(post("text/plain", "x"), 415)).isEqualTo("unsupported-media-type");
     assertThat(type(post("application/json", ""), 400)).isEqualTo("malformed-body");
     assertThat(type(get("/nothing"), 404)).isEqualTo("not-found");

@@ -46,7 +46,7 @@ class KeepAliveTest {
   }
 
   @Test
-  void answersAfterARequestThatHadToWait() throws Exception {
+  void respondsAfterARequestThatHadToWait() throws Exception {
     try (var context =
             ServiceApplication.start(
                 App.class,

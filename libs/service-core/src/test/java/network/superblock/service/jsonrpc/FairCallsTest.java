@@ -40,7 +40,7 @@ class FairCallsTest {
   }
 
   @Test
-  void aHogFillsNeitherAllPlacesNorTheWholeQueue() {
+  void aHogFillsNeitherTheWholeWindowNorTheWholeQueue() {
     var calls = new FairCalls("test", 3, 2, NEVER);
     for (var i = 0; i < 2 + 256; i++) {
       var _ = call(calls, "hog");
@@ -62,7 +62,7 @@ class FairCallsTest {
   }
 
   @Test
-  void aFewSlowCallersNeitherHoldAllPlacesOfAShortLineNorShutIt() {
+  void aFewSlowCallersNeitherHoldAllCapacityOfAShortLineNorShutIt() {
     var calls = FairCalls.withShortQueue("test", 12, 64, Duration.ZERO);
     for (var hog = 0; hog < 4; hog++) {
       for (var i = 0; i < 12; i++) {

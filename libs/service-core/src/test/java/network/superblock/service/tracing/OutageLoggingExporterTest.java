@@ -23,8 +23,9 @@ class OutageLoggingExporterTest {
   @Test
   void saysOnceThatTheCollectorIsAwayAndOnceThatItIsBack(CapturedOutput output) throws Exception {
     var port = Port.findFree().number();
-    var place = "http://127.0.0.1:" + port + "/v1/traces";
-    var exporter = OtlpHttpSpanExporter.builder().setEndpoint(place).setRetryPolicy(null).build();
+    var endpoint = "http://127.0.0.1:" + port + "/v1/traces";
+    var exporter =
+        OtlpHttpSpanExporter.builder().setEndpoint(endpoint).setRetryPolicy(null).build();
     try (var spans =
         SdkTracerProvider.builder()
             .addSpanProcessor(SimpleSpanProcessor.create(new OutageLoggingExporter(exporter)))

@@ -94,10 +94,10 @@ class XtTracerTest {
 
   @Test
   void anXtOutsideTheSampleAndASwitchedOffTracerTellNothing() {
-    for (var silent : List.of(tracer(0), XtTracer.off())) {
-      silent.admitted(XT, NOW);
-      silent.sending(Topic.XT, ABOUT_IT).ended(null);
-      silent.received(Topic.XT, ABOUT_IT, NOW, Optional.empty());
+    for (var disabled : List.of(tracer(0), XtTracer.off())) {
+      disabled.admitted(XT, NOW);
+      disabled.sending(Topic.XT, ABOUT_IT).ended(null);
+      disabled.received(Topic.XT, ABOUT_IT, NOW, Optional.empty());
     }
     assertThat(XtTracer.off().sending(Topic.XT, ABOUT_IT).traceParent()).isEmpty();
     assertThat(exported.getFinishedSpanItems()).isEmpty();

@@ -77,17 +77,17 @@ class SlotTopicReaderIT extends TopicReading {
   }
 
   @Test
-  void goesOnFromAPlaceThatWasKept() throws Exception {
+  void goesOnFromASavedOffset() throws Exception {
     var a = writer(A, key(A, Long.MAX_VALUE));
     append(a, ONE, new LeaderClaim(ONE, "a"), startSlot(1, 7));
     read(SlotLogPosition.BEGINNING);
-    var place = entries.getLast().after();
-    assertThat(place)
+    var position = entries.getLast().after();
+    assertThat(position)
         .isEqualTo(new SlotLogPosition(first + 2, Optional.of(new Leader(ONE, "a")), 7));
     append(a, ONE, new RequestSeal(new Slot(1), List.of()));
 
     entries.clear();
-    read(place);
+    read(position);
     assertThat(entries)
         .extracting(SlotEntry::record)
         .containsExactly(new RequestSeal(new Slot(1), List.of()));

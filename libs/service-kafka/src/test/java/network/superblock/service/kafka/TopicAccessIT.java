@@ -61,16 +61,16 @@ class TopicAccessIT {
             .collect(toMap(user -> user, TopicAccessIT::passwordOf));
     kafka = EmbeddedKafka.start(ScramUsers.broker(users));
     try (var topics = new KafkaBroker(settings("admin"), ClientFactory.TOPICS)) {
-      awaitAnswer(topics::open);
+      awaitResponse(topics::open);
     }
     var acls =
         Arrays.stream(Role.values())
             .flatMap(role -> TopicAcls.of(role, role.wireName(), TestNetwork.ID).stream())
             .toList();
     try (var admin = Admin.create(settings("admin").admin())) {
-      awaitAnswer(() -> admin.createAcls(acls).all().get());
+      awaitResponse(() -> admin.createAcls(acls).all().get());
       // The broker learns of the ACLs a little after the controller has confirmed them.
-      awaitAnswer(() ->
+      awaitResponse(() ->
           assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get()).containsAll(acls));
     }
     try (var producer = producer("admin")) {
@@ -137,8 +137,8 @@ class TopicAccessIT {
   void everyServiceSeesWhetherTheTopicsAreThere() throws Exception {
     for (var role : Role.values()) {
       try (var broker = new KafkaBroker(settings(role.wireName()), ClientFactory.TOPICS)) {
-        awaitAnswer(broker::open);
-        awaitAnswer(broker::probe);
+        awaitResponse(broker::open);
+        awaitResponse(broker::probe);
       }
     }
   }
@@ -158,7 +158,7 @@ class TopicAccessIT {
   @Test
   void saysWhatToDoWhenItCannotComeIn() {
     var servers = kafka.bootstrapServers();
-    awaitAnswer(() ->
+    awaitResponse(() ->
         assertThat(reasonAt(servers, ScramUsers.client("sequencer", "wrong")))
             .contains("SaslAuthenticationException", "check the user, the password"));
     assertThat(
@@ -172,12 +172,12 @@ class TopicAccessIT {
   }
 
   /** Asks again, as services do: each time they give Kafka three seconds. */
-  private static void awaitAnswer(ThrowingRunnable question) {
+  private static void awaitResponse(ThrowingRunnable request) {
     await()
         .atMost(Duration.ofMinutes(1))
         .ignoreExceptionsMatching(
             e -> e instanceof TimeoutException || e.getCause() instanceof RetriableException)
-        .untilAsserted(question);
+        .untilAsserted(request);
   }
 
   private static String reasonAt(String servers, Map<String, String> login) {

@@ -50,7 +50,7 @@ class FailoverIT {
 
   @Test
   @Tag("nightly")
-  void replacesSilentConnectionsWhateverTheyHeldButLetsASlowStatementRun() {
+  void replacesUnresponsiveConnectionsWhateverTheyHeldButLetsASlowStatementRun() {
     try (var service = opened(line.port(), "");
         var direct = opened(PRIMARY.port().number(), "")) {
       var slow = sql(direct, "SELECT pg_sleep(18)").toFuture();
@@ -80,7 +80,7 @@ class FailoverIT {
 
   @Test
   @Tag("nightly")
-  void migratesAlthoughItsFirstConnectionGoesSilent() {
+  void migratesAlthoughItsFirstConnectionGoesUnresponsive() {
     var isFirst = new AtomicBoolean(true);
     line.holding(
         response ->

@@ -103,7 +103,7 @@ class RejectedBlocksTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void goesOnAfterARestartIfTheTopicHasASecondBlockOfOneHeight(boolean isJudgedBefore) {
+  void goesOnAfterARestartIfTheTopicHasASecondBlockOfOneHeight(boolean isValidatedBefore) {
     rollup.client.offer("a");
     rollup.blocksDue(1);
     var own = rollup.lastSent(L2Block.class);
@@ -112,13 +112,13 @@ class RejectedBlocksTest {
     var second = thief.lastSent(L2Block.class);
     rollup.addToTopic(second);
 
-    if (!isJudgedBefore) {
+    if (!isValidatedBefore) {
       rollup.restart();
       rollup.readTopics();
     }
     rollup.accept(own);
     rollup.reject(second, "height_taken");
-    if (isJudgedBefore) {
+    if (isValidatedBefore) {
       rollup.restart();
       rollup.readTopics();
     }

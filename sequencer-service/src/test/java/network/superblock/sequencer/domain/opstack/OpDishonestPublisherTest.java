@@ -64,7 +64,7 @@ class OpDishonestPublisherTest {
   }
 
   @Test
-  void anAnchorInPlaceOfABlockThatIsWithheldIsRefused() {
+  void anAnchorInsteadOfABlockThatIsWithheldIsRefused() {
     withholdBlocks();
     var anchor = invented(4);
 

@@ -38,7 +38,7 @@ class OpDoubtTest {
     node.ask();
 
     rollup.advance(Duration.ofMillis(2_999));
-    assertThat(node.answer()).isEmpty();
+    assertThat(node.response()).isEmpty();
     rollup.advance(Duration.ofMillis(1));
     node.adopt();
     node.makeBlock();
@@ -92,14 +92,14 @@ class OpDoubtTest {
   }
 
   @Test
-  void aStoppingProcessLeavesAVoteWithoutAnAnswerToTheNextOne() {
+  void aStoppingProcessLeavesAVoteWithoutAResponseToTheNextOne() {
     rollup.start("a");
     rollup.on(new SequencerInput.Stopping());
     node.ask();
 
     rollup.advance(Duration.ofHours(1));
 
-    assertThat(node.answer()).isEmpty();
+    assertThat(node.response()).isEmpty();
     assertThat(rollup.note.isOpen()).isTrue();
   }
 

@@ -24,9 +24,9 @@ class OpFallbackTest {
     rollup.holdClient();
     assertThat(node.ask()).isEmpty();
 
-    rollup.answerHeld(new CommandResponse.TooSlow());
+    rollup.respondToHeld(new CommandResponse.TooSlow());
 
-    assertThat(node.answer()).contains(new PayloadResponse.ClientsOwn());
+    assertThat(node.response()).contains(new PayloadResponse.ClientsOwn());
   }
 
   @Test
@@ -72,7 +72,7 @@ class OpFallbackTest {
     node.runUntilTheMempoolSection();
     rollup.advance(OpProduction.POOL_TIMEOUT);
 
-    rollup.answerHeld(new CommandResponse.Failed("op-node has another head"));
+    rollup.respondToHeld(new CommandResponse.Failed("op-node has another head"));
 
     assertThat(rollup.alarms).isEmpty();
   }

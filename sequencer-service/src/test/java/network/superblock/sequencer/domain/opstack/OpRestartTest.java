@@ -35,7 +35,7 @@ class OpRestartTest {
   private void assertNoBlockComes() {
     assertThat(node.ask()).isEmpty();
     rollup.advance(LONG);
-    assertThat(node.answer()).isEmpty();
+    assertThat(node.response()).isEmpty();
     assertThat(rollup.status().outOfSync()).contains(OpBlocks.WITHHOLDING);
   }
 
@@ -55,7 +55,7 @@ class OpRestartTest {
   }
 
   @Test
-  void theVoteOfAnEarlierProcessHoldsTheBlockUntilItsAnswer() {
+  void theVoteOfAnEarlierProcessHoldsTheBlockUntilItsResponse() {
     rollup.start("a");
     restart();
     rollup.readTopics();

@@ -71,7 +71,7 @@ class OpSequencerTest {
 
     assertThat(node.ask()).isEmpty();
     rollup.advance(Duration.ofSeconds(2));
-    assertThat(node.answer()).isEmpty();
+    assertThat(node.response()).isEmpty();
     rollup.commit("a");
 
     assertThat(node.adopt()).isEqualTo("a local");
@@ -145,7 +145,7 @@ class OpSequencerTest {
   }
 
   @Test
-  void answersWithTheCandidateIfTheMempoolSectionIsSlowAndLeavesTheNextBlockToUsers() {
+  void respondsWithTheCandidateIfTheMempoolSectionIsSlowAndLeavesTheNextBlockToUsers() {
     node.commit("a");
     node.client.offer("local");
     rollup.holdClient();
@@ -162,13 +162,13 @@ class OpSequencerTest {
   }
 
   @Test
-  void answersAtOnceAndRaisesNoAlarmIfTheClientFindsTheMempoolSectionTooSlow() {
+  void respondsAtOnceAndRaisesNoAlarmIfTheClientFindsTheMempoolSectionTooSlow() {
     node.commit("a");
     node.client.offer("local");
     rollup.holdClient();
 
     assertThat(node.ask()).isEmpty();
-    rollup.answerHeld(new CommandResponse.TooSlow());
+    rollup.respondToHeld(new CommandResponse.TooSlow());
     assertThat(node.adopt()).isEqualTo("a");
     rollup.releaseClient();
     rollup.start("b");

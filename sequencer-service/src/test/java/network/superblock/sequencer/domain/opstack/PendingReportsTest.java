@@ -47,7 +47,7 @@ class PendingReportsTest {
   }
 
   @Test
-  void eachRewoundVerdictAnswersOneReportWithThatHead() {
+  void eachRewoundVerdictRespondsToOneReportWithThatHead() {
     var first = rewind(OLD_4, OLD_5);
     var second = rewind(OLD_4, OLD_5);
 

@@ -119,10 +119,10 @@ final class TestOpNode {
     waitUntilBefore(50);
     var clients = Optional.of(clientsBlock()).filter(_ -> rollup.needsClientsBlock());
     rollup.on(new PayloadRequested(++request, job.orElseThrow(), clients));
-    return answer();
+    return response();
   }
 
-  Optional<PayloadResponse> answer() {
+  Optional<PayloadResponse> response() {
     return Optional.ofNullable(rollup.payloads.get(request));
   }
 
@@ -130,7 +130,7 @@ final class TestOpNode {
   String adopt() {
     var attributes = job.orElseThrow();
     var block =
-        switch (answer().orElseThrow()) {
+        switch (response().orElseThrow()) {
           case PayloadResponse.Block(var ours) ->
               new BuiltBlock(
                   ours.ref(),
@@ -150,7 +150,7 @@ final class TestOpNode {
 
   private BuiltBlock own() {
     var build = new Build(job.orElseThrow(), List.of(), new Pool.Mempool(new TreeSet<>()));
-    return ((Built) client.answer(build)).block();
+    return ((Built) client.respond(build)).block();
   }
 
   /** The transaction "begin" stands for a call of the coordinator. */
@@ -175,7 +175,7 @@ final class TestOpNode {
   /** Goes back to a block of the chain after an L1 reorg, and starts a job on it. */
   void rewindTo(long number) {
     origin += "'";
-    client.choose(((BlockRead) client.answer(new ReadBlock(new BlockNumber(number)))).block());
+    client.choose(((BlockRead) client.respond(new ReadBlock(new BlockNumber(number)))).block());
     startJob();
   }
 
@@ -186,7 +186,7 @@ final class TestOpNode {
       if (command instanceof ClientCommand.Build(_, _, ClientCommand.Pool.Mempool pool)) {
         return pool;
       }
-      rollup.answerHeld(client.answer(command));
+      rollup.respondToHeld(client.respond(command));
     }
   }
 

@@ -288,7 +288,7 @@ class DishonestPublisherTest {
     rollup.startSlot();
     // A client that is not held would adopt the low block again and again.
     for (var i = 0; i < 5 && rollup.hasHeldCommand(); i++) {
-      rollup.answerHeld(rollup.client.answer(rollup.heldCommand()));
+      rollup.respondToHeld(rollup.client.respond(rollup.heldCommand()));
     }
 
     assertThat(rollup.client.contentOf(1)).isEqualTo("a");
@@ -372,7 +372,7 @@ class DishonestPublisherTest {
   }
 
   @Test
-  void anOpeningCannotPutACandidateInPlaceOfASentBlock() {
+  void anOpeningCannotPutACandidateInsteadOfASentBlock() {
     rollup.client.offer("a");
     rollup.start("x");
     rollup.commit("x");
@@ -388,7 +388,7 @@ class DishonestPublisherTest {
   }
 
   @Test
-  void anOpeningCannotPutAnAbortedCandidateInPlaceOfKeptBlocks() {
+  void anOpeningCannotPutAnAbortedCandidateInsteadOfKeptBlocks() {
     rollup.client.offer("a");
     rollup.start("x");
     rollup.abort("x");

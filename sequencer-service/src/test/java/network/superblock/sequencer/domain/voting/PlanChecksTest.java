@@ -162,16 +162,18 @@ class PlanChecksTest {
   }
 
   @Test
-  void namesTheMessageThatALegMisses() {
-    assertThat(toMiss(List.of(PING), PONG.header()))
+  void namesTheMissingMessageOfALeg() {
+    assertThat(toMissingMessage(List.of(PING), PONG.header()))
         .contains(VoteRefusal.waitingFor(PONG.header()));
   }
 
   @Test
-  void aMissOfWhatCannotComeOrWasDeliveredIsAFailure() {
-    assertCause(toMiss(List.of(), PONG.header().withLabel(Bytes.fromHex("ff"))), LABEL_NOT_UTF8);
-    assertCause(toMiss(List.of(), message(STRANGER, A, "X", "01").header()), EXECUTION_FAILED);
-    assertCause(toMiss(List.of(PONG), PONG.header()), EXECUTION_FAILED);
+  void aMissingMessageThatCannotComeOrWasDeliveredIsAFailure() {
+    assertCause(
+        toMissingMessage(List.of(), PONG.header().withLabel(Bytes.fromHex("ff"))), LABEL_NOT_UTF8);
+    assertCause(
+        toMissingMessage(List.of(), message(STRANGER, A, "X", "01").header()), EXECUTION_FAILED);
+    assertCause(toMissingMessage(List.of(PONG), PONG.header()), EXECUTION_FAILED);
   }
 
   private static Optional<VoteRefusal> toPlan(List<MailboxMessage> plan) {
@@ -187,7 +189,8 @@ class PlanChecksTest {
     return PlanChecks.checkResult(LEG, plan, new Succeeded(accesses));
   }
 
-  private static Optional<VoteRefusal> toMiss(List<MailboxMessage> plan, MailboxHeader header) {
+  private static Optional<VoteRefusal> toMissingMessage(
+      List<MailboxMessage> plan, MailboxHeader header) {
     return PlanChecks.checkResult(LEG, plan, new MissingMessage(header, List.of()));
   }
 

@@ -232,7 +232,7 @@ class SequencerBundlesTest {
     var instance = rollup.start(planned());
 
     var why = new VoteRefusal(Cause.INVALID_TRANSACTION, "");
-    rollup.answerHeld(new CommandResponse.TopRefused(instance, why, List.of(X, Y)));
+    rollup.respondToHeld(new CommandResponse.TopRefused(instance, why, List.of(X, Y)));
 
     assertBlames(X, Cause.INVALID_TRANSACTION);
   }
@@ -246,7 +246,7 @@ class SequencerBundlesTest {
     rollup.start("x");
 
     var full = new VoteRefusal(Cause.BLOCK_FULL, "");
-    rollup.answerHeld(new CommandResponse.TopRefused(rollup.instanceOf("x"), full, List.of()));
+    rollup.respondToHeld(new CommandResponse.TopRefused(rollup.instanceOf("x"), full, List.of()));
     rollup.releaseClient();
     assertThat(rollup.sent).isEmpty();
 

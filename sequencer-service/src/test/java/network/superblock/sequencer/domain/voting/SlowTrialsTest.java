@@ -42,32 +42,32 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The rules of docs/policy/budgets.md, "Time for voting". */
 class SlowTrialsTest {
 
-  private static final XtRequest LIGHT = xt(300_000);
+  private static final XtRequest LOW_GAS = xt(300_000);
   private static final XtRequest HEAVY = xt(LegBudget.GAS_LIMITS);
 
   private final TestRollup rollup = TestRollup.inSync();
 
   @Test
   void aLoneLegIsBlamedWhenTheVotingTimeEnds() {
-    startSlow(0, LIGHT);
+    startSlow(0, LOW_GAS);
     rollup.advance(Duration.ofMillis(799));
     assertThat(rollup.sent).isEmpty();
 
     rollup.advance(Duration.ofMillis(1));
-    assertTooSlow(LIGHT.id());
+    assertTooSlow(LOW_GAS.id());
   }
 
   @Test
   void aLegThatCouldFillTheVotingTimeIsBlamedInABundle() {
-    startSlow(0, LIGHT, HEAVY);
+    startSlow(0, LOW_GAS, HEAVY);
     rollup.blockDue();
 
     assertTooSlow(HEAVY.id());
   }
 
   @Test
-  void aBundleOfLightLegsBlamesNobody() {
-    startSlow(0, LIGHT, xt(1_000_000));
+  void aBundleOfLowGasLegsBlamesNobody() {
+    startSlow(0, LOW_GAS, xt(1_000_000));
     rollup.blockDue();
 
     assertTooSlow();
@@ -88,7 +88,7 @@ class SlowTrialsTest {
     rollup.blockDue();
     rollup.advance(Duration.ofMillis(500));
     while (!(rollup.heldCommand() instanceof ClientCommand.Build build && build.isTrial())) {
-      rollup.answerHeld(rollup.client.answer(rollup.heldCommand()));
+      rollup.respondToHeld(rollup.client.respond(rollup.heldCommand()));
     }
     rollup.blockDue();
 
@@ -101,7 +101,7 @@ class SlowTrialsTest {
     rollup.advance(Duration.ofMillis(millis));
     rollup.holdClient();
     rollup.start("slow");
-    rollup.answerHeld(new CommandResponse.TooSlow());
+    rollup.respondToHeld(new CommandResponse.TooSlow());
     assertThat(rollup.hasHeldCommand()).isFalse();
     rollup.abort("slow");
     rollup.releaseClient();

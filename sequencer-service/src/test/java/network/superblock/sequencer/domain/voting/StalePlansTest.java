@@ -153,7 +153,7 @@ class StalePlansTest {
     rollup.blockDue();
     rollup.holdClient();
     var instance = rollup.start(bundle);
-    rollup.answerHeld(new TopRefused(instance, why, List.of(xt.id())));
+    rollup.respondToHeld(new TopRefused(instance, why, List.of(xt.id())));
     return abort().refusal();
   }
 

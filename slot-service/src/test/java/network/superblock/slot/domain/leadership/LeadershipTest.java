@@ -34,7 +34,7 @@ class LeadershipTest {
   private static final FollowerState FOLLOWING = new FollowerState(new Term(3), T0);
 
   @Test
-  void claimsTheNextTermAfterSilence() {
+  void claimsTheNextTermAfterTheLeaderTimeout() {
     assertThat(on(FOLLOWING, new Ticked(), 1499)).isEqualTo(step(FOLLOWING));
     assertThat(on(FOLLOWING, new Ticked(), 1500))
         .isEqualTo(

@@ -81,10 +81,11 @@ record BankFault(Moment moment, List<Injection> injections) {
 
     /** Returns whether this can keep a decision from the rollup. */
     boolean hidesDecisionFrom(ChainId rollup) {
-      return silencesPublisher() || process.matches("sequencers?-" + BankNetwork.letterOf(rollup));
+      return makesPublisherUnresponsive()
+          || process.matches("sequencers?-" + BankNetwork.letterOf(rollup));
     }
 
-    boolean silencesPublisher() {
+    boolean makesPublisherUnresponsive() {
       return process.contains("kafka") || process.equals("slot-service");
     }
 
@@ -103,7 +104,7 @@ record BankFault(Moment moment, List<Injection> injections) {
   /** Returns the promised end of the pause in xTs, if the fault is only unresponsiveness. */
   Optional<Duration> longestPause() {
 
-    var seconds = injections.stream().anyMatch(Injection::silencesPublisher) ? 60 : 30;
+    var seconds = injections.stream().anyMatch(Injection::makesPublisherUnresponsive) ? 60 : 30;
     return Optional.of(Duration.ofSeconds(seconds))
         .filter(_ ->
             injections.stream()

@@ -374,7 +374,7 @@ final class BankNetwork extends TestDevnet {
   }
 
   /** Checks the processes that {@code doctor} does not see. */
-  void assertProgramsAnswer() {
+  void assertProgramsRespond() {
     slotReplicas.assertOneLeads();
     replicated.ifPresent(stores -> {
       assertThat(kafka.cluster().isInSync()).as("all brokers are in sync").isTrue();

@@ -160,7 +160,7 @@ final class BankRun implements AutoCloseable {
       market.start(CROWD);
     }
     heal();
-    judge(fault, began, ended);
+    evaluate(fault, began, ended);
   }
 
   private void holdLargeBundle() {
@@ -193,7 +193,7 @@ final class BankRun implements AutoCloseable {
   }
 
   /** Prints how long a fault has stopped blocks and xTs, and fails if that was too long. */
-  private void judge(BankFault fault, Instant began, Instant ended) {
+  private void evaluate(BankFault fault, Instant began, Instant ended) {
     var length = Duration.between(began, ended);
     var gapOnA = onA.blocks().longestGapSince(began);
     var gapOnB = onB.blocks().longestGapSince(began);
@@ -236,7 +236,7 @@ final class BankRun implements AutoCloseable {
     eventually(() -> {
       requireNoBrokenXt();
       assertTradesSince(since);
-      network.assertProgramsAnswer();
+      network.assertProgramsRespond();
       operator.doctor(Exit.OK);
     });
   }

@@ -51,7 +51,8 @@ final class BankSchedule {
             Stream.concat(
                     processes.stream()
                         .map(this::injection)
-                        .filter(it -> it.stops(A) || it.stops(B) || it.silencesPublisher()),
+                        .filter(
+                            it -> it.stops(A) || it.stops(B) || it.makesPublisherUnresponsive()),
                     links.stream().map(this::partition))
                 .filter(it -> !it.process().equals(first.process()))
                 .toList());

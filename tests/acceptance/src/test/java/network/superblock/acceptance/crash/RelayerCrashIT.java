@@ -69,7 +69,7 @@ class RelayerCrashIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"relayer.xt-stored", "relayer.xt-submitted"})
-  void aGreedyUserCannotSpendTheNonceOfAnOrderThatTheRelayerNeverAnswered(String point) {
+  void aGreedyUserCannotSpendTheNonceOfAnOrderThatGotNoResponse(String point) {
     var order = token.order(user, 0, 10, 10);
     var rival = token.order(user, 0, 90, 90);
 

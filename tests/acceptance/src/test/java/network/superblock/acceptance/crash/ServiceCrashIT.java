@@ -89,7 +89,7 @@ class ServiceCrashIT {
   }
 
   @Test
-  void queueAfterStoringAnXtBeforeItsAnswer() {
+  void queueAfterStoringAnXtBeforeItsResponse() {
     survives("xt-queue-service", "xt-queue.admitted");
   }
 

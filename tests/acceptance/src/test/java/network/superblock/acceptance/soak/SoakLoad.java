@@ -93,8 +93,8 @@ final class SoakLoad implements AutoCloseable {
     var chains = List.copyOf(devnet.sequencers().keySet());
     try {
       var due = System.nanoTime();
-      for (var turn = number; !isOver; turn++) {
-        submit(kinds[turn % kinds.length], user, chains);
+      for (var iteration = number; !isOver; iteration++) {
+        submit(kinds[iteration % kinds.length], user, chains);
         due += SEND_INTERVAL.toNanos();
         TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
       }

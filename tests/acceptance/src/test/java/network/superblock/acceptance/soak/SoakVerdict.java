@@ -28,14 +28,14 @@ record SoakVerdict(List<SoakSample> samples, List<String> wrong) {
   }
 
   boolean isGood(SoakSample last) {
-    return judge(last).stream().allMatch(Line::isGood);
+    return evaluate(last).stream().allMatch(Line::isGood);
   }
 
   List<String> lines(SoakSample last) {
-    return judge(last).stream().map(Line::text).toList();
+    return evaluate(last).stream().map(Line::text).toList();
   }
 
-  private List<Line> judge(SoakSample last) {
+  private List<Line> evaluate(SoakSample last) {
     var lines = new ArrayList<Line>();
     // How much of its bounded heap the JVM occupies is the collector's choice; what lives there and
     // all that is beside it are not.

@@ -78,12 +78,12 @@ public enum SequencerRow {
       rows.add(SUBMISSION);
     }
     if (before instanceof BuildingLocked(var run)) {
-      rows.addAll(answered(run, input, withheld));
+      rows.addAll(responded(run, input, withheld));
     }
     return rows;
   }
 
-  private static List<SequencerRow> answered(
+  private static List<SequencerRow> responded(
       BundleParticipation run, SequencerInput input, long withheld) {
     if (!(input instanceof SlotRecordRead(var record))) {
       return List.of();

@@ -217,7 +217,7 @@ final class BlockExecution {
         count.ifPresent(it -> state = state.with(COUNTER, new Account(it.longValueExact(), 0)));
         yield count.isPresent() ? Optional.empty() : Optional.of(missed(header));
       }
-      case Op.PretendToMiss(var from, var label) ->
+      case Op.FakeMissingMessage(var from, var label) ->
           Optional.of(missed(mailbox.received(from, session, label)));
       case Op.Burn(var to, var label, var tokens) -> {
         if (state.account(sender).tokens() < tokens) {

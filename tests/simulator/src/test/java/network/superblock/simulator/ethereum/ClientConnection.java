@@ -99,7 +99,7 @@ public final class ClientConnection {
       return;
     }
     var call = new Call(caller, command, response);
-    clock.after(TIMEOUT, () -> call.answer(new CommandResponse.Failed("no answer in time")));
+    clock.after(TIMEOUT, () -> call.respond(new CommandResponse.Failed("no answer in time")));
     if (command instanceof ClientCommand.Build build && build.isTrial()) {
       runTrial(build, call);
       return;
@@ -113,9 +113,9 @@ public final class ClientConnection {
   private void runTrial(ClientCommand.Build trial, Call call) {
     if (trial.top().stream().anyMatch(this::isStalling)) {
       var millis = trial.attributes().op().isPresent() ? DRY_RUN : TIMEOUT - 1;
-      clock.after(millis, () -> call.answer(new CommandResponse.TooSlow()));
+      clock.after(millis, () -> call.respond(new CommandResponse.TooSlow()));
     } else {
-      clock.after(millisFor(trial), () -> answer(call));
+      clock.after(millisFor(trial), () -> respond(call));
     }
   }
 
@@ -145,13 +145,13 @@ public final class ClientConnection {
   }
 
   private void finish(Call call) {
-    answer(call);
+    respond(call);
     begin();
   }
 
-  private void answer(Call call) {
-    call.answer(
-        isAway() ? new CommandResponse.Failed("connection lost") : client.answer(call.command));
+  private void respond(Call call) {
+    call.respond(
+        isAway() ? new CommandResponse.Failed("connection lost") : client.respond(call.command));
   }
 
   /** A request that gets one response, if only that there is none. */
@@ -159,7 +159,7 @@ public final class ClientConnection {
     private final RunningProcess caller;
     private final ClientCommand command;
     private final Consumer<CommandResponse> receiver;
-    private boolean isAnswered;
+    private boolean hasResponse;
 
     Call(RunningProcess caller, ClientCommand command, Consumer<CommandResponse> receiver) {
       this.caller = caller;
@@ -167,11 +167,11 @@ public final class ClientConnection {
       this.receiver = receiver;
     }
 
-    void answer(CommandResponse response) {
-      if (isAnswered) {
+    void respond(CommandResponse response) {
+      if (hasResponse) {
         return;
       }
-      isAnswered = true;
+      hasResponse = true;
       caller.run(() -> receiver.accept(response));
     }
   }

@@ -164,7 +164,7 @@ public final class ExecutionClient {
   }
 
   /** The immediate response of a healthy client. */
-  public CommandResponse answer(ClientCommand command) {
+  public CommandResponse respond(ClientCommand command) {
     return switch (command) {
       case ClientCommand.Build _ when isTooSlow(command) -> new CommandResponse.TooSlow();
       case ClientCommand.Build(var attributes, var top, var pool) ->
@@ -215,13 +215,13 @@ public final class ExecutionClient {
     var legs = RecordedLeg.of(first, transactions);
     var xts = new ArrayList<ExecutedXt>();
     for (var xt : command.xts()) {
-      var place = first.xts().indexOf(xt);
-      var leg = legs.get(place);
+      var position = first.xts().indexOf(xt);
+      var leg = legs.get(position);
       call(execution, new Call.Begin(number, xt, leg.begin().partners(), leg.begin().messages()));
-      if (!runsAs(first.top().get(place), leg, execution)) {
+      if (!runsAs(first.top().get(position), leg, execution)) {
         return new CommandResponse.Unrepeatable(xt, "it fails, or sends other messages");
       }
-      xts.add(first.top().get(place));
+      xts.add(first.top().get(position));
     }
     if (!xts.isEmpty()) {
       call(execution, new Call.End());

@@ -22,7 +22,7 @@ public sealed interface Op {
   record ReadCount(ChainId from, Bytes label) implements Op {}
 
   /** Reverts as a read does that finds no message, whether it is there or not. */
-  record PretendToMiss(ChainId from, Bytes label) implements Op {}
+  record FakeMissingMessage(ChainId from, Bytes label) implements Op {}
 
   /** Writes the hash of the peer's message, or of nothing, so two such legs never agree. */
   record Echo(ChainId peer, Bytes label) implements Op {}

@@ -49,12 +49,12 @@ public final class PlanningNode {
   }
 
   /** A response to a {@link BundleRound}. */
-  public sealed interface RoundAnswer {
+  public sealed interface RoundResponse {
 
-    record Ran(List<SimulatedLeg> legs) implements RoundAnswer {}
+    record Ran(List<SimulatedLeg> legs) implements RoundResponse {}
 
     /** One transaction is invalid or does not fit, so the whole call fails. */
-    record Refused() implements RoundAnswer {}
+    record Refused() implements RoundResponse {}
   }
 
   /** No contract writes this number. */
@@ -125,7 +125,7 @@ public final class PlanningNode {
   }
 
   /** An announcement, with the caller's time at which the sequencer's response came. */
-  public record Announcement(AnnouncedBlock block, Instant answeredAt) {}
+  public record Announcement(AnnouncedBlock block, Instant respondedAt) {}
 
   /** Asks the sequencer for its next block, and waits until this node has the parent. */
   public void announce(RunningProcess caller, Consumer<Optional<Announcement>> receiver) {
@@ -142,9 +142,9 @@ public final class PlanningNode {
 
   /** Runs a batch behind its draft. */
   public void run(
-      RunningProcess caller, BundleRound round, Consumer<Optional<RoundAnswer>> receiver) {
+      RunningProcess caller, BundleRound round, Consumer<Optional<RoundResponse>> receiver) {
     var legs = round.draft().size() + round.legs().size();
-    new Reply<>(caller, receiver).after(millisFor(legs), answer(round));
+    new Reply<>(caller, receiver).after(millisFor(legs), respond(round));
   }
 
   /** Runs one leg on committed state. */
@@ -164,21 +164,21 @@ public final class PlanningNode {
     return dice.between(3, 8) + legs / 2L + executionTime.millisFor(legs);
   }
 
-  private RoundAnswer answer(BundleRound round) {
+  private RoundResponse respond(BundleRound round) {
     var execution = begin(round.block());
     if (!round.draft().stream().allMatch(leg -> run(execution, round.block(), leg).isValid())) {
-      return new RoundAnswer.Refused();
+      return new RoundResponse.Refused();
     }
     var responses = new ArrayList<SimulatedLeg>();
     for (var leg : round.legs()) {
       var run = run(execution, round.block(), leg);
       var result = claimed(leg, run);
       if (!run.isValid() && result.equals(run.result())) {
-        return new RoundAnswer.Refused();
+        return new RoundResponse.Refused();
       }
       responses.add(new SimulatedLeg(result, callsOf(leg, result), false, execution.logsOfLeg()));
     }
-    return new RoundAnswer.Ran(responses);
+    return new RoundResponse.Ran(responses);
   }
 
   private List<CallResult> callsOf(SignedLeg leg, SimulationResult result) {

@@ -20,11 +20,11 @@ import network.superblock.simulator.opstack.OpNode;
  */
 final class BlockOfVote extends Invariant {
 
-  private record Place(ChainId chain, Hash32 parent) {}
+  private record Position(ChainId chain, Hash32 parent) {}
 
   private final Map<ChainId, OpNode> nodes;
-  private final Map<Place, List<XtId>> committed = new LinkedHashMap<>();
-  private final Map<Place, ExecutedBlock> adopted = new HashMap<>();
+  private final Map<Position, List<XtId>> committed = new LinkedHashMap<>();
+  private final Map<Position, ExecutedBlock> adopted = new HashMap<>();
 
   BlockOfVote(Map<ChainId, OpNode> nodes) {
     super("only a listed event takes the block of its vote from an xT");
@@ -37,9 +37,9 @@ final class BlockOfVote extends Invariant {
       commit
           .votes()
           .forEach((chain, vote) -> {
-            var place = new Place(chain, vote.ballot().candidate().parentHash());
-            committed.computeIfAbsent(place, _ -> new ArrayList<>()).addAll(xts);
-            check(place);
+            var position = new Position(chain, vote.ballot().candidate().parentHash());
+            committed.computeIfAbsent(position, _ -> new ArrayList<>()).addAll(xts);
+            check(position);
           });
     }
   }
@@ -47,36 +47,36 @@ final class BlockOfVote extends Invariant {
   @Override
   void adopted(ExecutedBlock block) {
     if (nodes.containsKey(block.chain())) {
-      var place = new Place(block.chain(), block.parentHash());
-      adopted.put(place, block);
-      check(place);
+      var position = new Position(block.chain(), block.parentHash());
+      adopted.put(position, block);
+      check(position);
     }
   }
 
   @Override
-  void judged(BlockVerdict verdict) {
+  void validated(BlockVerdict verdict) {
     if (verdict instanceof BlockVerdict.Broken report) {
-      committed.forEach((place, xts) ->
+      committed.forEach((position, xts) ->
           require(
-              !place.chain().equals(report.chain())
-                  || !isProtected(place)
+              !position.chain().equals(report.chain())
+                  || !isProtected(position)
                   || report.xts().stream().noneMatch(broken -> xts.contains(broken.xt())),
               report::toString));
     }
   }
 
-  private void check(Place place) {
-    var block = adopted.get(place);
-    var xts = committed.getOrDefault(place, List.of());
-    if (block != null && isProtected(place)) {
+  private void check(Position position) {
+    var block = adopted.get(position);
+    var xts = committed.getOrDefault(position, List.of());
+    if (block != null && isProtected(position)) {
       require(
           block.xts().containsAll(xts),
-          () -> on(place.chain(), block.ref() + " lacks one of " + xts));
+          () -> on(position.chain(), block.ref() + " lacks one of " + xts));
     }
   }
 
-  private boolean isProtected(Place place) {
-    var node = nodes.get(place.chain());
-    return node != null && !node.isExposed(place.parent());
+  private boolean isProtected(Position position) {
+    var node = nodes.get(position.chain());
+    return node != null && !node.isExposed(position.parent());
   }
 }

@@ -40,7 +40,7 @@ final class BoundXts extends Invariant {
   }
 
   @Override
-  void judged(BlockVerdict verdict) {
+  void validated(BlockVerdict verdict) {
     // An OP rollup may put an xT back after its deadline, so there the block of the vote counts.
     var isOp = opStack.contains(verdict.chain());
     if (!(isOp

@@ -31,7 +31,7 @@ final class CommittedXts extends Invariant {
   private final Map<XtId, Set<ChainId>> participants = new HashMap<>();
   private final SortedMap<ChainId, List<XtId>> committed = new TreeMap<>();
   private final SortedMap<ChainId, List<XtId>> included = new TreeMap<>();
-  private final Set<Hash32> judged = new HashSet<>();
+  private final Set<Hash32> validated = new HashSet<>();
   private final Set<ChainId> absent = new HashSet<>();
 
   CommittedXts(Blocks blocks, Set<ChainId> opStack) {
@@ -59,14 +59,14 @@ final class CommittedXts extends Invariant {
   }
 
   @Override
-  void judged(BlockVerdict verdict) {
+  void validated(BlockVerdict verdict) {
     if (verdict instanceof BlockVerdict.Broken report && !opStack.contains(report.chain())) {
       var asked = committed.computeIfAbsent(report.chain(), _ -> new ArrayList<>());
       report.xts().forEach(broken -> asked.remove(broken.xt()));
     }
     if (!(verdict instanceof Accepted block)
         || opStack.contains(block.chain())
-        || !judged.add(block.hash())) {
+        || !validated.add(block.hash())) {
       return;
     }
     var held = blocks.of(block.hash()).xts();

@@ -67,7 +67,7 @@ final class ConsistentCut extends Invariant {
   }
 
   @Override
-  void judged(BlockVerdict verdict) {
+  void validated(BlockVerdict verdict) {
     if (verdict instanceof BlockVerdict.Broken) {
       expectInvention();
     }

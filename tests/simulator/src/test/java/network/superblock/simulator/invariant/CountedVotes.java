@@ -61,7 +61,7 @@ final class CountedVotes extends Invariant {
   }
 
   @Override
-  void judged(BlockVerdict verdict) {
+  void validated(BlockVerdict verdict) {
     if (verdict instanceof CandidateAccepted candidate) {
       accepted.add(candidate);
     }
@@ -93,11 +93,11 @@ final class CountedVotes extends Invariant {
           require(
               peer.equals(chain)
                   || IntStream.range(0, request.size())
-                      .allMatch(place ->
+                      .allMatch(position ->
                           vote.ballot()
                               .digests()
-                              .towards(peer, place)
-                              .mirrors(other.ballot().digests().towards(chain, place))),
+                              .towards(peer, position)
+                              .mirrors(other.ballot().digests().towards(chain, position))),
               () -> instance + ": the digests of " + chain + " and " + peer + " differ"));
     });
   }

@@ -26,7 +26,7 @@ abstract class Invariant {
   void sent(Signed signed) {}
 
   /** A verdict stands in its topic. */
-  void judged(BlockVerdict verdict) {}
+  void validated(BlockVerdict verdict) {}
 
   /** A block is the head of its rollup's client. */
   void adopted(ExecutedBlock block) {}

@@ -35,7 +35,7 @@ public final class Invariants {
   private final SentBlocks sentBlocks;
   private final ConsistentCut cut;
   private final OpChains opChains;
-  private final RoomForUsers room;
+  private final CapacityForUsers userCapacity;
   private final CommittedXts committed;
   private final List<Invariant> all;
   private final SortedMap<ChainId, OpNode> opNodes = new TreeMap<>();
@@ -48,7 +48,7 @@ public final class Invariants {
     this.cut = new ConsistentCut(blocks, opNodes.keySet());
     this.opChains = new OpChains(blocks, opNodes, maxMissedSeals);
     this.committed = new CommittedXts(blocks, opNodes.keySet());
-    this.room = new RoomForUsers(blocks, opNodes, blocksOnTime);
+    this.userCapacity = new CapacityForUsers(blocks, opNodes, blocksOnTime);
     this.all =
         new ArrayList<>(
             List.of(
@@ -59,7 +59,7 @@ public final class Invariants {
                 new TrueMessages(blocks),
                 heads,
                 new BlockOfVote(opNodes),
-                room,
+                userCapacity,
                 opChains,
                 new BoundXts(blocks, bindings, opNodes.keySet()),
                 cut,
@@ -76,7 +76,7 @@ public final class Invariants {
     for (var partition : topics.verdicts().all()) {
       partition.watch(message -> {
         if (message instanceof BlockVerdict verdict) {
-          all.forEach(each -> each.judged(verdict));
+          all.forEach(each -> each.validated(verdict));
         }
       });
     }
@@ -125,7 +125,7 @@ public final class Invariants {
 
   /** An honest user has sent this transaction to the rollup's mempool. */
   public void offered(ChainId chain, Transaction transaction) {
-    room.offered(chain, transaction);
+    userCapacity.offered(chain, transaction);
   }
 
   /** The rollup lies, or has two sequencers: its blocks may be rejected. */

@@ -17,9 +17,9 @@ import network.superblock.simulator.kafka.Signed;
 /** An honest sequencer gives no evidence against itself, also across rewinds and restarts. */
 final class OneHead extends Invariant {
 
-  private record Place(ChainId chain, BlockNumber number, long rewinds) {}
+  private record Position(ChainId chain, BlockNumber number, long rewinds) {}
 
-  private final Map<Place, Hash32> signed = new HashMap<>();
+  private final Map<Position, Hash32> signed = new HashMap<>();
   private final Map<ChainId, Term> terms = new HashMap<>();
   private final Set<ChainId> faulty = new HashSet<>();
 
@@ -37,9 +37,10 @@ final class OneHead extends Invariant {
     if (record.message() instanceof L2Block block
         && record.term().equals(last)
         && !faulty.contains(block.chain())) {
-      var place = new Place(block.chain(), block.number(), block.head().rewinds());
+      var position = new Position(block.chain(), block.number(), block.head().rewinds());
       require(
-          signed.computeIfAbsent(place, _ -> block.hash()).equals(block.hash()), place::toString);
+          signed.computeIfAbsent(position, _ -> block.hash()).equals(block.hash()),
+          position::toString);
     }
   }
 }

@@ -84,7 +84,7 @@ final class OpChains extends Invariant {
   }
 
   @Override
-  void judged(BlockVerdict verdict) {
+  void validated(BlockVerdict verdict) {
     var chain = verdict.chain();
     var node = nodes.get(chain);
     if (verdict instanceof BlockVerdict.Accepted && node != null) {

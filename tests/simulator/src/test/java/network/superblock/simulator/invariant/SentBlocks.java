@@ -73,7 +73,7 @@ final class SentBlocks extends Invariant {
   }
 
   @Override
-  void judged(BlockVerdict verdict) {
+  void validated(BlockVerdict verdict) {
     if (verdict instanceof Accepted block) {
       rejected.remove(block.hash());
     }

@@ -105,7 +105,7 @@ public final class EngineProxy {
   }
 
   /** Passes the sequencer's response on to op-node. */
-  public void answer(SequencerEffect.ReturnPayload effect) {
+  public void respond(SequencerEffect.ReturnPayload effect) {
     var request = open.remove(effect.request());
     if (request == null) {
       throw new Violation("each getPayload gets one answer", effect.toString());

@@ -92,7 +92,7 @@ public final class PublisherReplica {
     switch (effect) {
       case Append append -> append(append);
       case PublisherEffect.SendHeartbeat(var claim) ->
-          topics.heartbeats().append(process, List.of(claim.term()), this::answered);
+          topics.heartbeats().append(process, List.of(claim.term()), this::responded);
       case ReadInputs(var term, var from) -> readInputs(term, from);
       case StopInputs _ -> stopInputs();
       case WakeAt(var instant) -> {
@@ -111,10 +111,10 @@ public final class PublisherReplica {
   private void append(Append append) {
     var writer = new Leader(append.term(), name);
     var batch = append.records().stream().map(record -> new Published(writer, record)).toList();
-    topics.slot().append(process, batch, this::answered);
+    topics.slot().append(process, batch, this::responded);
   }
 
-  private void answered(boolean isKnown) {
+  private void responded(boolean isKnown) {
     on(isKnown ? new PublisherInput.Appended() : new PublisherInput.AppendFailed());
   }
 

@@ -191,7 +191,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
   }
 
   /** Stores the effects of a batch, and returns the xTs that have changed. */
-  List<XtEventApplier.XtChange> fold(RecordBatch batch, List<SlotRecord> records) {
+  List<XtEventApplier.XtChange> update(RecordBatch batch, List<SlotRecord> records) {
     var affectedSuperblocks =
         superblocks.values().stream()
             .filter(each ->
@@ -199,7 +199,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
                     || !batch.finalized.isEmpty()
                     || (each.built() && each.number().value() > batch.lastValid()))
             .toList();
-    var fold =
+    var update =
         new XtEventApplier(
                 lifecycle,
                 entries(row ->
@@ -219,7 +219,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
         openSlot = new OpenSlot(openSlot.slot(), openSlot.chains(), instance.sequence().next());
       }
     }
-    return save(fold.on(batch));
+    return save(update.on(batch));
   }
 
   @Override
@@ -246,12 +246,12 @@ final class MemoryQueueStore implements OfferScheduler.Store {
             .sorted(BY_RANK)
             .toList();
     return rooms.stream()
-        .flatMap(room ->
+        .flatMap(capacity ->
             ready.stream()
-                .filter(row -> row.covered == room.covered())
-                .filter(row -> row.chains().contains(room.chain()))
-                .filter(row -> !room.without().contains(row.caller.value()))
-                .limit(room.capacity()))
+                .filter(row -> row.covered == capacity.covered())
+                .filter(row -> row.chains().contains(capacity.chain()))
+                .filter(row -> !capacity.without().contains(row.caller.value()))
+                .limit(capacity.capacity()))
         .distinct()
         .map(it -> new WaitingXt(it.entry.id(), it.rank, it.chains(), it.covered, it.caller))
         .toList();
@@ -286,8 +286,8 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     save(new XtEventApplier(lifecycle, entries, List.of(), List.of()).applyToAll(event, now));
   }
 
-  private List<XtEventApplier.XtChange> save(XtEventApplier fold) {
-    var changes = fold.changes();
+  private List<XtEventApplier.XtChange> save(XtEventApplier update) {
+    var changes = update.changes();
     var signed = new HashMap<XtId, ReputationBook.SignedXt>();
     changes.forEach(change -> signed.put(change.after().id(), row(change.after().id()).signed));
     reputations.apply(changes.stream().filter(ReputationBook::counts).toList(), signed);
@@ -298,13 +298,14 @@ final class MemoryQueueStore implements OfferScheduler.Store {
         row.covered = cover(row.signed);
       }
     }
-    fold.rewoundTo()
+    update
+        .rewoundTo()
         .forEach((chain, head) ->
             inclusions.removeIf(
                 each -> each.chain().equals(chain) && each.number().compareTo(head) > 0));
-    fold.changedFinality().forEach(each -> finality.put(each.chain(), each));
-    inclusions.addAll(fold.newInclusions());
-    fold.superblocks().forEach(each -> superblocks.put(each.hash(), each));
+    update.changedFinality().forEach(each -> finality.put(each.chain(), each));
+    inclusions.addAll(update.newInclusions());
+    update.superblocks().forEach(each -> superblocks.put(each.hash(), each));
     return changes;
   }
 

@@ -23,10 +23,10 @@ public enum PlanForgery {
   /** Forges the plans of the chosen xTs. */
   public Bundle applyTo(Bundle honest, Predicate<XtId> isChosen, Transactions transactions) {
     var messages = new ArrayList<>(honest.messages());
-    for (var place = 0; place < honest.size(); place++) {
-      var xt = honest.xts().get(place);
+    for (var position = 0; position < honest.size(); position++) {
+      var xt = honest.xts().get(position);
       if (isChosen.test(xt.id())) {
-        messages.set(place, forged(xt, messages.get(place), transactions));
+        messages.set(position, forged(xt, messages.get(position), transactions));
       }
     }
     return new Bundle(honest.xts(), messages, honest.bases(), honest.logs());

@@ -129,11 +129,11 @@ public final class XtQueue {
     }
 
     void start() {
-      read(topics.slot(), this::foldIfAccepted);
+      read(topics.slot(), this::applyIfAccepted);
       for (var verdicts : topics.verdicts().all()) {
-        read(verdicts, this::fold);
+        read(verdicts, this::apply);
       }
-      read(topics.settlement(), this::fold);
+      read(topics.settlement(), this::apply);
       tick();
     }
 
@@ -212,7 +212,7 @@ public final class XtQueue {
                         it ->
                             step(() ->
                                 offers.announced(
-                                    chain, it.block(), it.answeredAt(), process.now()))));
+                                    chain, it.block(), it.respondedAt(), process.now()))));
         case PlanningTask.Plan(var planner) ->
             planner
                 .next(process.now())
@@ -223,11 +223,11 @@ public final class XtQueue {
     }
 
     private void run(PlanningTask task, BundlePlanner planner, BundleRound round) {
-      Consumer<PlanningNode.RoundAnswer> goOn =
+      Consumer<PlanningNode.RoundResponse> goOn =
           response -> {
             switch (response) {
-              case PlanningNode.RoundAnswer.Ran(var legs) -> planner.recordResults(round, legs);
-              case PlanningNode.RoundAnswer.Refused _ -> planner.refused();
+              case PlanningNode.RoundResponse.Ran(var legs) -> planner.recordResults(round, legs);
+              case PlanningNode.RoundResponse.Refused _ -> planner.refused();
             }
             run(task);
           };
@@ -263,21 +263,21 @@ public final class XtQueue {
       });
     }
 
-    private void foldIfAccepted(Published entry, Instant at) {
+    private void applyIfAccepted(Published entry, Instant at) {
       var reading = filter.read(entry.writer(), entry.record());
       filter = reading.next();
       if (reading instanceof Reading.Accepted(var _, var record)) {
-        fold(record, at);
+        apply(record, at);
       }
     }
 
-    private void fold(ProtocolMessage message, Instant at) {
+    private void apply(ProtocolMessage message, Instant at) {
       var batch = new RecordBatch();
       batch.add(message, at);
       if (!batch.isEmpty()) {
         var records =
             message instanceof SlotRecord record ? List.of(record) : List.<SlotRecord>of();
-        offers.applied(records, store.fold(batch, records), process.now());
+        offers.applied(records, store.update(batch, records), process.now());
         refill();
       }
     }

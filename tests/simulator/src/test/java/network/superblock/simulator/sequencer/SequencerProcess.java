@@ -241,7 +241,7 @@ public final class SequencerProcess {
           plan(blockClock.after(head, timestamp, process.now()));
       case SequencerEffect.Report(SequencerAlert.Replaced _) -> replaced.run();
       case SequencerEffect.WriteNote(var isOpen) -> proxy.orElseThrow().writeNote(isOpen);
-      case SequencerEffect.ReturnPayload response -> proxy.orElseThrow().answer(response);
+      case SequencerEffect.ReturnPayload response -> proxy.orElseThrow().respond(response);
       case SequencerEffect.Report _ -> {}
     }
   }

@@ -51,17 +51,17 @@ public final class BlockStore {
 
   /** What the database holds of one rollup. */
   private static final class Rollup {
-    private final ChainValidator judge;
+    private final ChainValidator validation;
     private final StoredRewinds rewinds;
     private ChainState state;
-    private long place;
+    private long nextOffset;
     private final IdentityHashMap<L2Block, ProtocolMessage> received = new IdentityHashMap<>();
     private final Map<ProtocolMessage, BlockVerdict> verdicts = new HashMap<>();
     private final List<BlockVerdict> unsentVerdicts = new ArrayList<>();
 
     Rollup(ChainId chain, ChainRules rules, Blocks executed) {
       rewinds = new StoredRewinds(executed);
-      judge = new ChainValidator(rules);
+      validation = new ChainValidator(rules);
       state = ChainState.unknown(chain);
     }
   }
@@ -76,7 +76,7 @@ public final class BlockStore {
   private final List<ReadingOn> readingOn = new ArrayList<>();
   private final RollupAllowances requests = RollupAllowances.forRequests();
   private LeaderFilter filter = LeaderFilter.atStart();
-  private long place;
+  private long nextOffset;
   private Optional<RunningProcess> process = Optional.empty();
 
   /**
@@ -123,10 +123,10 @@ public final class BlockStore {
       for (var verdict : rollup.unsentVerdicts) {
         topics.verdicts().of(chain).send(next, verdict);
       }
-      carryOut(chain, rollup.judge.resume(rollup.state));
-      topics.blocks().of(chain).read(next, rollup.place, this::readBlock);
+      carryOut(chain, rollup.validation.resume(rollup.state));
+      topics.blocks().of(chain).read(next, rollup.nextOffset, this::readBlock);
     });
-    topics.slot().read(next, place, this::readLog);
+    topics.slot().read(next, nextOffset, this::readLog);
   }
 
   /** The rollup's verifying client rejects all blocks, until somebody runs the returned repair. */
@@ -136,7 +136,7 @@ public final class BlockStore {
   }
 
   private void readLog(long offset, Published entry) {
-    place = offset + 1;
+    nextOffset = offset + 1;
     var reading = filter.read(entry.writer(), entry.record());
     filter = reading.next();
     if (reading instanceof Reading.Accepted(var _, var record)) {
@@ -149,12 +149,12 @@ public final class BlockStore {
   private void readBlock(long offset, Signed signed) {
     var chain = signed.signer();
     var rollup = of(chain);
-    rollup.place = offset + 1;
+    rollup.nextOffset = offset + 1;
     switch (signed.message()) {
       case SequencerClaim claim -> on(chain, new ChainInput.SequencerClaimed(claim.term()));
-      case BlockRequest request -> answer(request);
-      case L2Block block -> judge(rollup, signed, block);
-      case CandidateBlock candidate -> judge(rollup, signed, candidate.block());
+      case BlockRequest request -> respond(request);
+      case L2Block block -> validation(rollup, signed, block);
+      case CandidateBlock candidate -> validation(rollup, signed, candidate.block());
       case RewindReport report -> {
         var history = rollup.rewinds.historyFor(rollup.state, report);
         on(chain, new ChainInput.RewindRead(signed.term(), report, history));
@@ -167,14 +167,14 @@ public final class BlockStore {
       default -> throw new IllegalArgumentException("no message of blocks: " + signed);
     }
     for (var waiting : List.copyOf(readingOn)) {
-      if (waiting.chain().equals(chain) && rollup.place >= waiting.end()) {
+      if (waiting.chain().equals(chain) && rollup.nextOffset >= waiting.end()) {
         readingOn.remove(waiting);
         on(chain, waiting.response());
       }
     }
   }
 
-  private void answer(BlockRequest request) {
+  private void respond(BlockRequest request) {
     var chain = request.chain();
     if (!requests.isUsedUp(chain, running().now())) {
       var found = Optional.ofNullable(blocks.get(request.block().hash()));
@@ -183,7 +183,7 @@ public final class BlockStore {
     }
   }
 
-  private void judge(Rollup rollup, Signed signed, L2Block block) {
+  private void validation(Rollup rollup, Signed signed, L2Block block) {
     var chain = signed.signer();
     var known = rollup.verdicts.get(signed.message());
     if (known != null) {
@@ -201,7 +201,7 @@ public final class BlockStore {
 
   private void on(ChainId chain, ChainInput input) {
     var rollup = of(chain);
-    carryOut(chain, rollup.judge.on(rollup.state, input));
+    carryOut(chain, rollup.validation.on(rollup.state, input));
   }
 
   private void carryOut(ChainId chain, Step<ChainState, ChainEffect> step) {
@@ -219,7 +219,7 @@ public final class BlockStore {
         case ChainEffect.ReadToEnd(var record) -> {
           var response = new ChainInput.ReadUpTo(record);
           var end = topics.blocks().of(chain).end();
-          if (rollup.place >= end) {
+          if (rollup.nextOffset >= end) {
             on(chain, response);
           } else {
             readingOn.add(new ReadingOn(chain, end, response));

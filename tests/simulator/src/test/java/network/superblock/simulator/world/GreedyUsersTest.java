@@ -176,7 +176,7 @@ class GreedyUsersTest {
   }
 
   @Test
-  void opNodeGetsAFallbackInPlaceOfAnError() {
+  void opNodeGetsAFallbackInsteadOfAnError() {
     needs(
         LATE,
         doing(effect ->

@@ -54,14 +54,14 @@ class HostileSignersIT {
   }
 
   @Test
-  void keysThatPayForOneCommitAndThenFailStayInTheTail() {
+  void keysThatPayForOneCommitAndThenFailStayInTheLowPriorityLane() {
     var network = new Network(6);
 
     for (var key = 0; key < 100; key++) {
       var wallet = Transaction.account(5_000 + key);
       network.at(
           -ATTACK_SECONDS,
-          () -> network.send(XtKind.SILENT, wallet, 0, () -> network.failLater(wallet)));
+          () -> network.send(XtKind.NO_MESSAGES, wallet, 0, () -> network.failLater(wallet)));
     }
 
     assertThat(network.honestCommits()).isGreaterThanOrEqualTo(SHARE * undisturbed(6));

@@ -48,21 +48,21 @@ class OpNodeFaultsIT {
   /** The shortest outage ends within the hold, and the longest leads to a doubt. */
   @ParameterizedTest
   @ValueSource(ints = {1_200, 2_500, 7_000})
-  void withALimitALateDecisionPutsAnHonestXtOff(int silence) {
+  void withALimitALateDecisionPutsAnHonestXtOff(int outage) {
     Scene.playOnOpStack(
-        silence,
+        outage,
         s -> {
           node(s).limitBlockDelay();
           s.upon(
               Decided.class::isInstance,
               () -> {
-                s.rollup(A).sequencer().cutOffFor(silence);
+                s.rollup(A).sequencer().cutOffFor(outage);
                 s.request().transactionsOn(A).forEach(s.rollup(A).client()::offer);
               });
         },
         s -> {
           assertWhole(s);
-          assertThat(isInBlockOfVote(s)).isEqualTo(silence < 3_000);
+          assertThat(isInBlockOfVote(s)).isEqualTo(outage < 3_000);
         });
   }
 

@@ -18,12 +18,12 @@ class OverdueVotesTest {
    */
   @ParameterizedTest
   @CsvSource({"6000, true", "6250, false"})
-  void aLateVerdictCommitsOnlyWhileTheBlocksCanWait(int judgedAt, boolean commits) {
+  void aLateVerdictCommitsOnlyWhileTheBlocksCanWait(int validatedAt, boolean commits) {
     Scene.playFor(
         2_000,
         s -> {
           s.after(5_290, () -> s.world().queue().pauseFor(310));
-          s.after(5_600, () -> s.world().store().pauseFor(judgedAt - 5_600L));
+          s.after(5_600, () -> s.world().store().pauseFor(validatedAt - 5_600L));
           for (var chain : List.of(Scene.A, Scene.B)) {
             s.upon(
                 said -> said instanceof Vote vote && vote.from().equals(chain),

@@ -130,11 +130,11 @@ final class Theft {
   /**
    * Submits the xTs from this position on, each as soon as it can't overtake another, and rewinds.
    */
-  private void submitFrom(int place) {
-    var xt = requests.get(place);
-    var next = place + 1;
+  private void submitFrom(int position) {
+    var xt = requests.get(position);
+    var next = position + 1;
     // Half the tip gives the next lower rank.
-    world.users().submitOnce(xt, 1 << (requests.size() - place), Duration.ofMinutes(5));
+    world.users().submitOnce(xt, 1 << (requests.size() - position), Duration.ofMinutes(5));
     if (next == requests.size()) {
       once(() -> requests.stream().allMatch(this::isIncluded), this::rewind);
     } else if (thief == Thief.SEVERAL_BLOCKS && thief.demandsItsBlock(move(xt.id()))) {

@@ -22,7 +22,7 @@ import network.superblock.simulator.ethereum.Transactions;
 /** The cross-chain transactions that users think of. */
 public enum XtKind {
   /** No messages at all. */
-  SILENT,
+  NO_MESSAGES,
   /** One writes, the other reads. */
   ONE_WAY,
   /** A true cycle: each needs the other's message. */
@@ -100,7 +100,7 @@ public enum XtKind {
   /** Whether nothing but an accident can keep it from committing. */
   public boolean isGood() {
     return switch (this) {
-      case SILENT,
+      case NO_MESSAGES,
           ONE_WAY,
           PING_PONG,
           DEEP,
@@ -182,15 +182,15 @@ public enum XtKind {
       Address sender,
       long first,
       List<ChainId> members,
-      int place,
+      int position,
       Transactions transactions) {
     var signed = new ArrayList<Bytes>();
     for (var part = 0; part < (this == LONG ? 2 : 1); part++) {
-      var call = new Call.Script(number, ops(members, place, part));
-      var nonce = first + (this == WRONG_NONCE && place == 1 ? -1 : part);
-      var gas = place == 1 ? gasOfSecondLeg() : GAS;
+      var call = new Call.Script(number, ops(members, position, part));
+      var nonce = first + (this == WRONG_NONCE && position == 1 ? -1 : part);
+      var gas = position == 1 ? gasOfSecondLeg() : GAS;
       var transaction =
-          this == WITHOUT_TIP && place == 1
+          this == WITHOUT_TIP && position == 1
               ? new Transaction(sender, nonce, GAS, call, Wei.ZERO)
               : new Transaction(sender, nonce, gas, call);
       signed.add(transactions.sign(transaction));
@@ -206,12 +206,12 @@ public enum XtKind {
     };
   }
 
-  private List<Op> ops(List<ChainId> members, int place, int part) {
-    var isFirst = place == 0;
-    var next = members.get((place + 1) % members.size());
-    var last = members.get((place + members.size() - 1) % members.size());
+  private List<Op> ops(List<ChainId> members, int position, int part) {
+    var isFirst = position == 0;
+    var next = members.get((position + 1) % members.size());
+    var last = members.get((position + members.size() - 1) % members.size());
     return switch (this) {
-      case SILENT, UNBOUND, LATE -> List.of();
+      case NO_MESSAGES, UNBOUND, LATE -> List.of();
       case ONE_WAY -> isFirst ? List.of(write(next, "M")) : List.of(read(last, "M"));
       case PING_PONG -> pingPong(isFirst, next, 1);
       case RESTLESS -> List.of(new Op.Echo(next, label("E")));
@@ -278,7 +278,7 @@ public enum XtKind {
       case PRETENDING ->
           isFirst
               ? List.of(write(next, "M"))
-              : List.of(read(last, "M"), new Op.PretendToMiss(last, label("M")));
+              : List.of(read(last, "M"), new Op.FakeMissingMessage(last, label("M")));
     };
   }
 

@@ -97,22 +97,23 @@ class RemoteSignerTest {
   }
 
   @Test
-  void givesUpOnAnAnswerThatStopsAfterItsHeaders() throws IOException {
-    var silent = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    silent.createContext(
+  void givesUpOnAResponseThatStopsAfterItsHeaders() throws IOException {
+    var unresponsive =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    unresponsive.createContext(
         "/",
         exchange -> {
           exchange.sendResponseHeaders(200, 132);
           exchange.getResponseBody().flush();
         });
-    silent.start();
+    unresponsive.start();
     try {
-      var url = Port.fixed(silent.getAddress().getPort()).http();
+      var url = Port.fixed(unresponsive.getAddress().getPort()).http();
       var signer =
           new RemoteSigner(new SignerProperties(url, outside.publicKey(), Duration.ofSeconds(1)));
       assertThatThrownBy(() -> signer.sign(DIGEST)).hasMessageContaining("does not respond");
     } finally {
-      silent.stop(0);
+      unresponsive.stop(0);
     }
   }
 

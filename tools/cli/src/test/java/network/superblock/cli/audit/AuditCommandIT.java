@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
-import network.superblock.cli.Answers;
 import network.superblock.cli.NodeProxy;
+import network.superblock.cli.StubResponses;
 import network.superblock.cli.SuperblockCli;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
@@ -248,7 +248,7 @@ class AuditCommandIT {
   }
 
   @Test
-  void judgesOnlyFinalizedHeadsThatAreNotRolledBack() {
+  void validatesOnlyFinalizedHeadsThatAreNotRolledBack() {
     publish(A, new BlockRef(a.head().number(), AbiWord.of(666)), a.roots(), 0);
     audit(Exit.OK);
     var _ = l1.rpc.call("anvil_rollback", 1);
@@ -327,7 +327,7 @@ class AuditCommandIT {
   }
 
   @Test
-  void checksAllHeadsOfANodeThatAnswersLate() throws IOException {
+  void checksAllHeadsOfANodeThatRespondsLate() throws IOException {
     var isFirst = new AtomicBoolean(true);
 
     var said =
@@ -510,8 +510,9 @@ class AuditCommandIT {
       proxy.nodes.put("/rpc/7", a.node.rpc());
       proxy.canned.put(
           "/api/v1/rollups",
-          Answers.registry(
-              Answers.rollup(7, true, true, MAILBOX), Answers.rollup(8, false, false, MAILBOX)));
+          StubResponses.registry(
+              StubResponses.rollup(7, true, true, MAILBOX),
+              StubResponses.rollup(8, false, false, MAILBOX)));
       var lines = Terminal.run(("doctor --url " + proxy.url() + options).split(" ")).lines();
       return String.join("\n", lines.stream().filter(it -> it.contains("the bridge")).toList());
     }

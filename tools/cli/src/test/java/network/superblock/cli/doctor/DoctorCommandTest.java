@@ -25,7 +25,7 @@ import network.superblock.api.network.NetworkReport.ServiceReport;
 import network.superblock.api.order.RelayerTerms;
 import network.superblock.api.slot.CurrentSlot;
 import network.superblock.api.slot.SlotReport;
-import network.superblock.cli.Answers;
+import network.superblock.cli.StubResponses;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.Finding;
@@ -51,7 +51,8 @@ class DoctorCommandTest {
 
   private static final String UP = "{\"status\":\"UP\"}";
   private static final String ONE_SEQUENCER =
-      Answers.network(false, new ServiceReport(Kind.SEQUENCER, "sequencer-2", new ChainId(2)));
+      StubResponses.network(
+          false, new ServiceReport(Kind.SEQUENCER, "sequencer-2", new ChainId(2)));
   private static final String BALANCE = "metrics/superblock.account.balance.eth";
 
   private final Map<String, String> responses = new ConcurrentHashMap<>();
@@ -65,7 +66,7 @@ class DoctorCommandTest {
         exchange -> {
           var asked = URLDecoder.decode(exchange.getRequestURI().toString(), UTF_8);
           var body = responses.getOrDefault(asked, asked.contains("/health/") ? UP : "{}");
-          Answers.send(exchange, body.startsWith("{\"status\":\"DOWN\"") ? 503 : 200, body);
+          StubResponses.send(exchange, body.startsWith("{\"status\":\"DOWN\"") ? 503 : 200, body);
         });
     server.start();
   }
@@ -78,9 +79,11 @@ class DoctorCommandTest {
   @Test
   void aNetworkWithoutRollupsIsBad() {
     responses.put(
-        "/api/v1/rollups", Answers.registry(Answers.rollup(1, false, false, Address.ZERO)));
+        "/api/v1/rollups",
+        StubResponses.registry(StubResponses.rollup(1, false, false, Address.ZERO)));
 
-    assertThat(bad(Answers.network(false, new ServiceReport(Kind.SLOTS, "slot-service", null))))
+    assertThat(
+            bad(StubResponses.network(false, new ServiceReport(Kind.SLOTS, "slot-service", null))))
         .singleElement()
         .asString()
         .startsWith("the registry has no active rollup: run superblock rollup join");
@@ -88,7 +91,8 @@ class DoctorCommandTest {
 
   @Test
   void aPausedOrHaltedQueueIsBad() {
-    var network = Answers.network(false, new ServiceReport(Kind.XTS, "xt-queue-service", null));
+    var network =
+        StubResponses.network(false, new ServiceReport(Kind.XTS, "xt-queue-service", null));
 
     responses.put("/api/v1/admission", "{\"paused\":true,\"traffic\":\"OPEN\"}");
     assertThat(bad(network)).containsExactly("the queue is paused: run superblock resume");
@@ -110,14 +114,14 @@ class DoctorCommandTest {
     var senders = List.of(Address.fromHex("bb".repeat(20)), Address.fromHex("cc".repeat(20)));
     responses.put(
         "/api/v1/relayer",
-        Answers.json(
+        StubResponses.json(
             new RelayerTerms(Address.ZERO, Address.ZERO, List.of(1L), List.of(), false, senders)));
     actuator(
         "relayer-service", "metrics/superblock.relayer.affordable.orders?tag=chain:1", gauge(0.0));
 
     assertThat(
             bad(
-                Answers.network(
+                StubResponses.network(
                     true,
                     new ServiceReport(Kind.SUPERBLOCKS, "superblock-service", null),
                     new ServiceReport(Kind.SEQUENCER, "sequencer-1", new ChainId(1)))))
@@ -182,9 +186,10 @@ class DoctorCommandTest {
 
   @Test
   void aBrokenXtIsBadAtOnceAndUntilItsPairIsResumed() {
-    var xt = Answers.xt(XtId.fromHex("01".repeat(32)), StatusName.COMMITTED, StatusName.BROKEN);
-    Answers.put(responses, xt);
-    responses.put("/api/v1/xts?status=BROKEN&limit=20", Answers.page(xt));
+    var xt =
+        StubResponses.xt(XtId.fromHex("01".repeat(32)), StatusName.COMMITTED, StatusName.BROKEN);
+    StubResponses.put(responses, xt);
+    responses.put("/api/v1/xts?status=BROKEN&limit=20", StubResponses.page(xt));
 
     assertThat(badPairs(-1, "[]")).singleElement().asString().contains(xt.xtId() + " is BROKEN");
     assertThat(badPairs(11, "[{\"chainIds\":[1,2],\"resetBy\":[1]}]"))
@@ -212,7 +217,7 @@ class DoctorCommandTest {
             Optional.empty());
     responses.put(
         "/api/v1/slots/current",
-        Answers.json(
+        StubResponses.json(
             new CurrentSlot(
                 at,
                 at,
@@ -230,14 +235,14 @@ class DoctorCommandTest {
   }
 
   @Test
-  void readsNoHugeAnswerOfASequencer() {
+  void readsNoHugeResponseOfASequencer() {
     actuator("sequencer-2", "health/dependencies", UP.replace("}", " ".repeat(2 << 20) + "}"));
 
     assertThat(bad(ONE_SEQUENCER)).singleElement().asString().contains("does not respond");
   }
 
   @Test
-  void givesUpOnAnAnswerThatNeverEnds() {
+  void givesUpOnAResponseThatNeverEnds() {
     server.createContext(
         "/services/sequencer-2/",
         exchange -> {
@@ -265,7 +270,7 @@ class DoctorCommandTest {
 
     assertThat(
             bad(
-                Answers.network(
+                StubResponses.network(
                     false, new ServiceReport(Kind.BLOCKS, "block-store-service", null))))
         .containsExactly(
             "the verifying client of rollup 2 is required and is not configured: add one",
@@ -280,8 +285,8 @@ class DoctorCommandTest {
     var xt = new TestXt(queue, SigningKey.fromHex("46".repeat(32)), Wei.ZERO, told::add);
     var settled = XtId.fromHex("01".repeat(32));
     var aborted = XtId.fromHex("02".repeat(32));
-    Answers.put(responses, Answers.xt(settled, StatusName.SETTLED));
-    Answers.put(responses, Answers.xt(aborted, StatusName.ABORTED));
+    StubResponses.put(responses, StubResponses.xt(settled, StatusName.SETTLED));
+    StubResponses.put(responses, StubResponses.xt(aborted, StatusName.ABORTED));
 
     assertThat(xt.follow(settled, StatusName.COMMITTED, Duration.ofHours(1)).good()).isTrue();
     assertThat(text(xt.follow(settled, StatusName.FINALIZED, Duration.ofSeconds(3))))
@@ -329,7 +334,8 @@ class DoctorCommandTest {
   }
 
   private static String gauge(double value) {
-    return Answers.json(new MetricReport(List.of(new MetricReport.Measurement(value)), List.of()));
+    return StubResponses.json(
+        new MetricReport(List.of(new MetricReport.Measurement(value)), List.of()));
   }
 
   private void actuator(String service, String path, String response) {

@@ -87,7 +87,7 @@ class ReplayIT {
   }
 
   @Test
-  void answersInJson() throws IOException {
+  void respondsInJson() throws IOException {
     write("first", 1, new LeaderClaim(new Term(1), "first"));
     write("first", 1, opening(1));
     var said = replay("--json");
@@ -118,7 +118,7 @@ class ReplayIT {
   }
 
   @Test
-  void savesTheWholeTopicOfABrokerAndFoldsIt() throws Exception {
+  void savesTheWholeTopicOfABrokerAndAppliesIt() throws Exception {
     contradict();
     write("first", 1, seal(3));
     var broker = SharedKafka.topicsOf(ReplayIT.class).bootstrapServers();

@@ -165,7 +165,7 @@ class TailIT {
   }
 
   @Test
-  void saysThatNoBrokerAnswers() {
+  void saysThatNoBrokerResponds() {
     var said = Terminal.run("tail", "slot", "--kafka", "127.0.0.1:" + Port.findFree().number());
     assertThat(said.code()).isEqualTo(Exit.UNREACHABLE);
     assertThat(said.err()).contains("no Kafka broker responds at 127.0.0.1");

@@ -110,7 +110,7 @@ class InitCommandIT {
   void sendsNothingTwiceIfEachRunDiesRightAfterSending() throws IOException {
     network.prepare("");
     var owner = network.address("owner.key");
-    network.proxy.losesAnswers.set(true);
+    network.proxy.losesResponses.set(true);
     for (var run = 1; run <= TRANSACTIONS; run++) {
       assertThat(network.init("--yes").err()).contains("the answer is lost");
       var sent = run;
@@ -126,9 +126,9 @@ class InitCommandIT {
   void waitsForAPendingTransaction() throws IOException {
     network.prepare("");
     var _ = l1.call("evm_setAutomine", false);
-    network.proxy.losesAnswers.set(true);
+    network.proxy.losesResponses.set(true);
     assertThat(network.init("--yes").err()).contains("the answer is lost");
-    network.proxy.losesAnswers.set(false);
+    network.proxy.losesResponses.set(false);
     network.proxy.requests.clear();
 
     var again = CompletableFuture.supplyAsync(() -> network.init("--yes"));
@@ -146,9 +146,9 @@ class InitCommandIT {
   void goesOnAfterTheOperatorHasCancelledATransaction() throws IOException {
     network.prepare("");
     var _ = l1.call("evm_setAutomine", false);
-    network.proxy.losesAnswers.set(true);
+    network.proxy.losesResponses.set(true);
     assertThat(network.init("--yes").err()).contains("the answer is lost");
-    network.proxy.losesAnswers.set(false);
+    network.proxy.losesResponses.set(false);
     var _ = l1.call("anvil_dropAllTransactions");
     var _ = l1.call("evm_setAutomine", true);
     var key = KeyFiles.read(network.root.resolve("owner.key"));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import network.superblock.cli.Answers;
+import network.superblock.cli.StubResponses;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.KeyFiles;
@@ -40,7 +40,7 @@ class FolderJoinIT {
   void start() throws IOException {
     network = new NewNetwork(directory);
     network.proxy.nodes.put("/rpc/901", l2Node.rpc());
-    network.proxy.canned.put("/api/v1/rollups", Answers.registry());
+    network.proxy.canned.put("/api/v1/rollups", StubResponses.registry());
   }
 
   @Test
@@ -126,8 +126,10 @@ class FolderJoinIT {
 
   private void theNetworkHasBlock(int number) {
     var canned = network.proxy.canned;
-    canned.put("/api/v1/rollups", Answers.registry(Answers.rollup(901, true, true, Address.ZERO)));
-    canned.put("/api/v1/chains/901/blocks", Answers.page(Answers.block(901, number)));
+    canned.put(
+        "/api/v1/rollups",
+        StubResponses.registry(StubResponses.rollup(901, true, true, Address.ZERO)));
+    canned.put("/api/v1/chains/901/blocks", StubResponses.page(StubResponses.block(901, number)));
   }
 
   private Terminal.Said join(String more) {

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import network.superblock.api.sequencer.Mode;
 import network.superblock.api.sequencer.ModeReport;
-import network.superblock.cli.Answers;
+import network.superblock.cli.StubResponses;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
 import network.superblock.contracts.Create2Deployer;
@@ -84,7 +84,7 @@ class RollupCommandsIT {
     l1.awaitSuccess(l1.sendAs(OWNER.address(), Optional.empty(), creation, 10_000_000));
     registry = L1Deployment.by(OWNER.address()).registry();
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::answer);
+    server.createContext("/", this::respond);
     server.start();
   }
 
@@ -281,7 +281,7 @@ class RollupCommandsIT {
 
   private static String mode(long blockTime, String delay, long calls) {
     var times = List.of(new ModeReport.Times("other", calls, 1, 1, 1));
-    return Answers.json(
+    return StubResponses.json(
         new ModeReport(
             Mode.OFF,
             Instant.EPOCH,
@@ -294,7 +294,8 @@ class RollupCommandsIT {
   }
 
   private void theNetworkSees(boolean inSlot) {
-    canned.put("/api/v1/rollups", Answers.registry(Answers.rollup(7, false, inSlot, MAILBOX)));
+    canned.put(
+        "/api/v1/rollups", StubResponses.registry(StubResponses.rollup(7, false, inSlot, MAILBOX)));
   }
 
   private Terminal.Said join(SigningKey key, String more) throws IOException {
@@ -326,7 +327,7 @@ class RollupCommandsIT {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     var body = canned.get(exchange.getRequestURI().getPath());
     if (body == null) {
       var call = JsonMapper.shared().readTree(exchange.getRequestBody());
@@ -334,7 +335,7 @@ class RollupCommandsIT {
           "{'jsonrpc':'2.0','id':%s,'result':%s}"
               .formatted(call.get("id"), canned.get(call.get("method").asString()));
     }
-    Answers.send(exchange, 200, body.replace('\'', '"'));
+    StubResponses.send(exchange, 200, body.replace('\'', '"'));
   }
 
   private static void fund(NodeClient node, Address account) {

@@ -13,8 +13,8 @@ import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.XtSubmission;
-import network.superblock.cli.Answers;
 import network.superblock.cli.NodeProxy;
+import network.superblock.cli.StubResponses;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
 import network.superblock.ethereum.Address;
@@ -62,15 +62,17 @@ class SubmitCommandTest {
   void signsTheUsersCallsAndFollowsTheXt() throws IOException {
     var xt = prepare(MAILBOX, TO);
     assertThat(submit(CALLS, OWN_MAILBOX, "--print").out().strip())
-        .isEqualTo(Answers.json(XtSubmission.of(xt)));
+        .isEqualTo(StubResponses.json(XtSubmission.of(xt)));
 
-    network.canned.put("/api/v1/xts", Answers.json(new StatusResponse(xt.id(), StatusName.QUEUED)));
-    Answers.put(network.canned, Answers.xt(xt.id(), StatusName.QUEUED, StatusName.INCLUDED));
+    network.canned.put(
+        "/api/v1/xts", StubResponses.json(new StatusResponse(xt.id(), StatusName.QUEUED)));
+    StubResponses.put(
+        network.canned, StubResponses.xt(xt.id(), StatusName.QUEUED, StatusName.INCLUDED));
     var sent = submit(CALLS, OWN_MAILBOX, "--json");
     assertThat(sent.err().lines()).containsExactly("Submitted xT " + xt.id(), "QUEUED", "INCLUDED");
     assertThat(sent.out()).startsWith("{\"xtId\":\"" + xt.id() + "\",\"status\":\"INCLUDED\"");
 
-    Answers.put(network.canned, Answers.xt(xt.id(), StatusName.ABORTED));
+    StubResponses.put(network.canned, StubResponses.xt(xt.id(), StatusName.ABORTED));
     assertRefused(submit(CALLS, OWN_MAILBOX), "the xT ended ABORTED. No gas.");
   }
 
@@ -89,7 +91,7 @@ class SubmitCommandTest {
     assertRefused(
         submit(CALLS, OWN_MAILBOX, "--print"), "transaction 0 on rollup 2", "--allow-unsafe-alone");
     assertThat(submit(CALLS, OWN_MAILBOX, "--print", "--allow-unsafe-alone").out().strip())
-        .isEqualTo(Answers.json(XtSubmission.of(xt)));
+        .isEqualTo(StubResponses.json(XtSubmission.of(xt)));
   }
 
   @Test
@@ -149,7 +151,7 @@ class SubmitCommandTest {
     var binding = new PreparedXt.Binding("devnet", xt.binding().hash(), deadline.getEpochSecond());
     network.canned.put(
         "/api/v1/xts/prepare",
-        Answers.json(new PreparedXt(true, null, binding, legs, List.of(unsafeAlone))));
+        StubResponses.json(new PreparedXt(true, null, binding, legs, List.of(unsafeAlone))));
     return xt.sign();
   }
 

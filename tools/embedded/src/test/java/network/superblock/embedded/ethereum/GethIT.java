@@ -89,7 +89,7 @@ class GethIT {
   }
 
   @Test
-  void theEngineApiAnswersNobodyWithoutAToken() throws Exception {
+  void theEngineApiRespondsToNobodyWithoutAToken() throws Exception {
     try (var geth = Geth.start(options())) {
       assertThat(Files.readString(geth.jwtSecret())).matches("[0-9a-f]{64}");
       var request = HttpRequest.newBuilder(geth.engine()).POST(BodyPublishers.ofString("{}"));

@@ -86,7 +86,7 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void offersAgainAfterAFailedWriteATakeoverASealAndASilence() {
+  void offersAgainAfterAFailedWriteATakeoverASealAndATimeout() {
     scene.submit(GOOD, ASKING);
     var offer = scene.offer();
 
@@ -104,7 +104,7 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void aPlanningNodeWithoutAnAnswerAbortsNothingAndOffersNothing() {
+  void aPlanningNodeWithoutAResponseAbortsNothingAndOffersNothing() {
     scene.submit(NEWCOMER, FAILING);
     var good = scene.submit(GOOD, ASKING);
     scene.withoutNode.add(B);
@@ -121,11 +121,11 @@ class OfferSchedulerTest {
   void aPreparedXtThatANewPolicyKeepsOutWaitsAndHoldsNobodyUp() {
     var heavy = scene.submit(GOOD, ASKING, 2_000_000, B);
     scene.prepared.add(heavy);
-    var light = scene.submit(GOOD, ASKING);
+    var lowGas = scene.submit(GOOD, ASKING);
     scene.policy = new LegPolicy(true, Wei.ZERO, 3, LegPolicy.Throttle.NONE);
 
     var first = scene.offer();
-    assertThat(first.bundle().ids()).containsExactly(light);
+    assertThat(first.bundle().ids()).containsExactly(lowGas);
     scene.commit(first);
 
     scene.policy = LegPolicy.DEFAULT;
@@ -168,7 +168,7 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void underpricedXtsCannotFillTheirCallersPlaces() {
+  void underpricedXtsCannotFillTheirCallersCapacity() {
     scene.caller = Optional.of("miser");
     scene.rollups.baseFee = Wei.of(15);
     for (var i = 0; i < 140; i++) {
@@ -326,7 +326,7 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void aFastGroupFillsAlmostHalfOfEachBlockAndStillLeavesRoomForTheTail() {
+  void aFastGroupFillsAlmostHalfOfEachBlockAndStillLeavesCapacityForTheLowPriorityLane() {
     scene.submit(GOOD, LARGE);
     var first = scene.offer();
     var gasOfEach = CoordinatorCost.beginGas(1, first.bundle().inboxOf(0, B));
@@ -372,7 +372,7 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void aSlowGroupWaitsForTheNextBlockIfItsLastTurnWouldNotFit() {
+  void aSlowGroupWaitsForTheNextBlockIfItsLastAttemptWouldNotFit() {
     scene.submit(GOOD, ASKING);
     var first = scene.offer();
     scene.pass(800);
@@ -387,14 +387,17 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void trustedXtsLeaveAQuarterToTheTail() {
-    var tail = Stream.generate(() -> scene.submit(NEWCOMER, ASKING, 500_000, B)).limit(8).toList();
+  void trustedXtsLeaveAQuarterToTheLowPriorityLane() {
+    var lowPriority =
+        Stream.generate(() -> scene.submit(NEWCOMER, ASKING, 500_000, B)).limit(8).toList();
     scene.pass(850);
     scene.settle();
     IntStream.range(0, 50).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
     scene.nextBlock();
 
-    assertThat(scene.offer().bundle().ids()).hasSize(12).endsWith(tail.get(1), tail.get(2));
+    assertThat(scene.offer().bundle().ids())
+        .hasSize(12)
+        .endsWith(lowPriority.get(1), lowPriority.get(2));
   }
 
   @Test
@@ -606,7 +609,7 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void newcomersFillOnlyTheirOwnPlacesInTheWindowAndACancelledOneFreesItsPlace() {
+  void newcomersFillOnlyTheirOwnCapacityInTheWindowAndACancelledOneFreesItsShare() {
     scene.down.add(B);
     var newcomers = Stream.generate(() -> scene.submit(NEWCOMER, ASKING)).limit(300).toList();
     scene.settle();
@@ -621,7 +624,7 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void xtsForARollupThatIsDownLeaveItsPartnersOtherXtsAPlace() {
+  void xtsForARollupThatIsDownLeaveItsPartnersOtherXtsCapacity() {
     scene.down.add(C);
     scene.caller = Optional.of("key app");
     IntStream.range(0, 600).forEach(i -> scene.submit(i % 2 == 0, ASKING, 100_000, C));

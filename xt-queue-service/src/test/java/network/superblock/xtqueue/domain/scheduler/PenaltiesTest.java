@@ -66,23 +66,23 @@ class PenaltiesTest {
     scene.commit(scene.offer());
     scene.caller = Optional.of("192.0.2.2");
 
-    for (var placeOfItsNextXt : List.of(1, 0)) {
+    for (var positionOfItsNextXt : List.of(1, 0)) {
       scene.pass(200_000);
       var next = scene.submit(GOOD, ASKING, 100_000, B, 7);
       scene.submit(GOOD, ASKING);
       var offer = scene.offer();
-      assertThat(offer.bundle().ids().indexOf(next)).isEqualTo(placeOfItsNextXt);
+      assertThat(offer.bundle().ids().indexOf(next)).isEqualTo(positionOfItsNextXt);
       scene.commit(offer);
     }
   }
 
   @Test
   void aLateBundlePenalizesItsHeavyXtAndNotTheOneThatTheVoteNames() {
-    var light = scene.submit(GOOD, ASKING);
+    var lowGas = scene.submit(GOOD, ASKING);
     var heavy = scene.submit(GOOD, ASKING, 3_000_000, B);
     var late = scene.offer();
     scene.pass(1_100);
-    scene.refuse(late, STALE_PLAN, light);
+    scene.refuse(late, STALE_PLAN, lowGas);
     scene.nextBlock();
 
     assertThat(scene.offer().bundle().ids()).containsExactly(heavy);
@@ -108,7 +108,7 @@ class PenaltiesTest {
 
   @ParameterizedTest
   @CsvSource({"100000, 3", "3000000, 1"})
-  void anXtThatKeepsFailingBehindOthersGetsATurnAlone(long gas, int plans) {
+  void anXtThatKeepsFailingBehindOthersGetsAnAttemptAlone(long gas, int plans) {
     var victim = scene.submit(NEWCOMER, NEEDING_TO_BE_FIRST, gas, B);
     scene.prepared.add(victim);
     for (var block = 0; block < plans; block++) {
@@ -139,7 +139,7 @@ class PenaltiesTest {
   }
 
   @Test
-  void aCallerWhoseLightXtsMakeATurnLateGetsOnlyTheRoomThatIsLeft() {
+  void aCallerWhoseLowGasXtsMakeAnAttemptLateGetsOnlyTheCapacityThatIsLeft() {
     scene.caller = ATTACKER;
     IntStream.range(0, 30).forEach(_ -> scene.submit(GOOD, ASKING, 300_000, B));
     scene.timeOut(scene.offer());

@@ -131,8 +131,8 @@ final class SchedulerScene implements OfferScheduler.Store {
     return submit(covered, rollups.xt(kind, gas, A, partner), signer);
   }
 
-  XtId submit(boolean covered, ChainId asking, ChainId answering) {
-    return submit(covered, rollups.xt(Kind.ASKING, 100_000, asking, answering), ++signers);
+  XtId submit(boolean covered, ChainId asking, ChainId responding) {
+    return submit(covered, rollups.xt(Kind.ASKING, 100_000, asking, responding), ++signers);
   }
 
   private XtId submit(boolean covered, XtRequest xt, int signer) {
@@ -247,8 +247,8 @@ final class SchedulerScene implements OfferScheduler.Store {
 
   void timeOut(XtOffer offer) {
     pass(3_000);
-    var silent = new TreeSet<>(List.of(offer.bundle().chains().last()));
-    abort(offer, new AbortReason.TimedOut(silent));
+    var unresponsive = new TreeSet<>(List.of(offer.bundle().chains().last()));
+    abort(offer, new AbortReason.TimedOut(unresponsive));
   }
 
   private void decide(XtOffer offer, Decision decision, List<XtEventApplier.XtChange> changes) {

@@ -105,7 +105,7 @@ class SoloSimulationsTest {
   }
 
   @Test
-  void fourCallersWithEndlessSoloSimulationsLeaveAPlaceForAnother() {
+  void fourCallersWithEndlessSoloSimulationsLeaveCapacityForAnother() {
     for (var caller : List.of("1", "2", "3", "4")) {
       scene.caller = Optional.of(caller);
       IntStream.range(0, 9).forEach(_ -> scene.submit(NEWCOMER, A, B));
@@ -135,7 +135,7 @@ class SoloSimulationsTest {
   }
 
   @Test
-  void anXtThatNeverGetsAnAnswerIsSimulatedSoloEverMoreRarely() {
+  void anXtThatNeverGetsAResponseIsSimulatedSoloEverMoreRarely() {
     scene.withoutNode.add(B);
     scene.submit(NEWCOMER, ASKING);
     var soloSimulations = 0;

@@ -32,7 +32,7 @@ class WasteTest {
   private final SchedulerScene scene = new SchedulerScene();
 
   @Test
-  void overlappingGroupsTakeTurns() {
+  void overlappingGroupsAlternate() {
     var partners = new ArrayList<ChainId>();
     scene.submit(GOOD, ASKING, 100_000, B);
     scene.submit(GOOD, ASKING, 100_000, C);
@@ -58,7 +58,7 @@ class WasteTest {
   }
 
   @Test
-  void lightXtsThatMakeTheirBundlesLateGetLessThanAFifthOfTheTime() {
+  void lowGasXtsThatMakeTheirBundlesLateGetLessThanAFifthOfTheTime() {
     scene.caller = Optional.of("192.0.2.1");
     var slow = new HashSet<XtId>();
     scene.submit(GOOD, ASKING);
@@ -195,7 +195,7 @@ class WasteTest {
   }
 
   @Test
-  void aGroupReservesItsRollupsWhileTwoOthersTakeThemInTurn() {
+  void aGroupReservesItsRollupsWhileTwoOthersUseThemAlternately() {
     scene.submit(GOOD, A, B);
     scene.submit(GOOD, C, D);
     var open = new ArrayDeque<>(scene.settle());

@@ -87,23 +87,23 @@ class XtEventApplierTest {
   @MethodSource("interleavings")
   void whateverIsReadFirstAnXtIsSettledInTheEndAndEachStepIsToldOnce(
       List<ProtocolMessage> interleaving) {
-    interleaving.forEach(record -> fold(List.of(record)));
+    interleaving.forEach(record -> apply(List.of(record)));
     assertThat(status()).isEqualTo(new XtStatus.Settled(blocks(), SUPERBLOCK));
     assertThat(transitions).startsWith("STARTED").endsWith("SETTLED").doesNotHaveDuplicates();
 
     queue();
     superblocks.clear();
     inclusions.clear();
-    fold(interleaving);
+    apply(interleaving);
     assertThat(status()).as("in one batch").isEqualTo(new XtStatus.Settled(blocks(), SUPERBLOCK));
   }
 
   @Test
   void aRollBackTakesTheSuperblockAloneAndOnlyOneThatIsVoid() {
-    fold(List.of(started(), decided(), closed(), accepted(A), accepted(B)));
-    fold(List.of(rollBackTo(SUPERBLOCK)));
+    apply(List.of(started(), decided(), closed(), accepted(A), accepted(B)));
+    apply(List.of(rollBackTo(SUPERBLOCK)));
     assertThat(status()).isEqualTo(new XtStatus.Settled(blocks(), SUPERBLOCK));
-    fold(List.of(rollBackTo(new SuperblockNumber(0))));
+    apply(List.of(rollBackTo(new SuperblockNumber(0))));
     assertThat(status()).isEqualTo(new XtStatus.Included(blocks()));
     assertThat(transitions).last().isEqualTo("ROLLED_BACK");
   }
@@ -122,21 +122,21 @@ class XtEventApplierTest {
   @MethodSource("ordersWithARewind")
   void anXtIsFinalOnlyOnceItsOpRollupHasFinalizedTheBlockThatRestoredIt(
       List<ProtocolMessage> interleaving) {
-    interleaving.forEach(record -> fold(List.of(record)));
-    fold(List.of(accepted(A), finalized(7)));
+    interleaving.forEach(record -> apply(List.of(record)));
+    apply(List.of(accepted(A), finalized(7)));
     assertThat(status())
         .as("after a late copy of the dropped block's verdict")
         .isInstanceOf(XtStatus.Published.class);
 
     var head = new ChainHead(new BlockNumber(8), AbiWord.of(8), NOW, MailboxRoots.EMPTY);
-    fold(
+    apply(
         List.of(
             new BlockVerdict.Accepted(
                 A, head, AbiWord.of(7), List.of(INSTANCE), CheckedBy.EVIDENCE, 1, PairChanges.NONE),
             rewound()));
     assertThat(status()).isInstanceOf(XtStatus.Published.class);
 
-    fold(List.of(finalized(8)));
+    apply(List.of(finalized(8)));
     assertThat(status()).isInstanceOf(XtStatus.Finalized.class);
     assertThat(((XtStatus.Final) status()).blocks().byChain()).containsEntry(A, head.ref());
   }
@@ -157,7 +157,7 @@ class XtEventApplierTest {
   @ParameterizedTest
   @MethodSource("ordersWithABreak")
   void aBrokenXtStaysBrokenWhateverIsReadFirst(List<ProtocolMessage> interleaving) {
-    interleaving.forEach(record -> fold(List.of(record)));
+    interleaving.forEach(record -> apply(List.of(record)));
 
     assertThat(status()).isEqualTo(new XtStatus.Broken(XtStatus.XtBlocks.none(INSTANCE)));
     assertThat(transitions).containsOnlyOnce("BROKEN").endsWith("BROKEN");
@@ -177,7 +177,7 @@ class XtEventApplierTest {
         new TreeSet<>());
   }
 
-  private void fold(List<ProtocolMessage> records) {
+  private void apply(List<ProtocolMessage> records) {
     var batch = new RecordBatch();
     records.forEach(record -> batch.add(record, NOW));
     var result =

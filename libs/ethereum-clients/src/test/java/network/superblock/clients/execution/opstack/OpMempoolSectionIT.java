@@ -107,9 +107,9 @@ class OpMempoolSectionIT {
 
     var honest = users.pay(CAROL, ALICE.address()).raw();
     client.submit(honest);
-    var light =
+    var lowGas =
         client.build(planWith(slow.size() + 1), List.of(waking), OpClient.lowGasOnly(_ -> true));
-    assertThat(signedIn(built(light))).containsExactly(waking, honest);
+    assertThat(signedIn(built(lowGas))).containsExactly(waking, honest);
   }
 
   private static List<Bytes> behind(Bytes first, List<Bytes> others) {

@@ -91,7 +91,7 @@ abstract class OpRethContract {
   }
 
   @Test
-  void readsTheNewestBlockUnderPendingAndTakesNoOtherBlocksAnswer() {
+  void readsTheNewestBlockUnderPendingAndTakesNoOtherBlocksResponse() {
     var attributes = node.plan();
     var first = executed(attributes, logging(ALICE));
     var second = executed(attributes, pay(BOB));

@@ -41,7 +41,7 @@ final class RethStandIn implements Interceptor {
   /** The last new child of the head. Its parent may have been left since. */
   private JsonNode pending = MAPPER.missingNode();
 
-  private JsonNode answer(Chain chain, ObjectNode call) throws IOException {
+  private JsonNode respond(Chain chain, ObjectNode call) throws IOException {
     var method = call.path("method").asString();
     var params = call.withArray("params");
     return switch (method) {
@@ -118,7 +118,7 @@ final class RethStandIn implements Interceptor {
     var body = new Buffer();
     requireNonNull(chain.request().body()).writeTo(body);
     var request = MAPPER.readTree(body.readByteArray());
-    var response = request instanceof ObjectNode call ? answer(chain, call) : ask(chain, request);
+    var response = request instanceof ObjectNode call ? respond(chain, call) : ask(chain, request);
     return new Response.Builder()
         .request(chain.request())
         .protocol(Protocol.HTTP_1_1)

@@ -81,7 +81,7 @@ class AuditorTest {
   }
 
   @Test
-  void aRollupIsBehindUntilItsOwnClockHasPassedTheTimeoutEvenIfNothingSettles() {
+  void aRollupIsBehindUntilItsBlockTimeHasPassedTheTimeoutEvenIfNothingSettles() {
     runs(A, B, 5, 1);
     then(BEHIND);
 

@@ -28,7 +28,7 @@ class BundlePlannerTest {
   private Instant stopAt = Instant.MAX;
 
   @Test
-  void aQuestionAndItsAnswerTakeThreeRoundsWhateverTheBatchsSize() {
+  void aRequestAndItsResponseTakeThreeRoundsWhateverTheBatchsSize() {
     add(20, Kind.ASKING);
 
     var planner = plan();
@@ -51,7 +51,7 @@ class BundlePlannerTest {
   }
 
   @Test
-  void withSeedsTheRollupThatAnswersRunsFirst() {
+  void withSeedsTheRollupThatRespondsRunsFirst() {
     add(1, Kind.ASKING);
     assertThat(planner().next(NOW).orElseThrow().chain()).isEqualTo(A);
     var seeds = plan().seeds();
@@ -90,11 +90,11 @@ class BundlePlannerTest {
 
   @Test
   void anXtWithoutAMessageStaysOnlyAfterItsSoloSimulation() {
-    var silent = add(1, Kind.SILENT);
-    assertThat(plan().failed()).isEqualTo(silent);
+    var noMessages = add(1, Kind.NO_MESSAGES);
+    assertThat(plan().failed()).isEqualTo(noMessages);
 
     batch.replaceAll(it -> new Candidate(it.id(), it.xt(), it.after(), it.seeds(), true, false));
-    assertThat(plan().bundle().orElseThrow().ids()).isEqualTo(silent);
+    assertThat(plan().bundle().orElseThrow().ids()).isEqualTo(noMessages);
   }
 
   @Test
@@ -152,16 +152,16 @@ class BundlePlannerTest {
   }
 
   @Test
-  void aRefusedRoundCostsTheTailItsPlaceAndNoCoveredXt() {
+  void aRefusedRoundDropsTheLowPriorityLaneButNoCoveredXt() {
     var covered = add(4, Kind.ASKING);
-    var tail = add(1, Kind.INVALID);
+    var lowPriority = add(1, Kind.INVALID);
     var it = batch.removeLast();
     batch.add(new Candidate(it.id(), it.xt(), it.after(), it.seeds(), true, true));
 
     var planner = plan();
 
     assertThat(planner.bundle().orElseThrow().ids()).isEqualTo(covered);
-    assertThat(planner.failed()).isEqualTo(tail);
+    assertThat(planner.failed()).isEqualTo(lowPriority);
   }
 
   @Test

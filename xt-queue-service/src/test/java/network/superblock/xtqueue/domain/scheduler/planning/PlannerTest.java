@@ -50,16 +50,16 @@ class PlannerTest {
   private static final ChainId A = new ChainId(1);
   private static final ChainId B = new ChainId(2);
   private static final ChainId C = new ChainId(3);
-  private static final MailboxHeader QUESTION = header(A, B, 0);
-  private static final MailboxHeader ANSWER = header(B, A, 0);
+  private static final MailboxHeader REQUEST = header(A, B, 0);
+  private static final MailboxHeader RESPONSE = header(B, A, 0);
 
   private final Map<ChainId, Function<Round, SimulatedLeg>> nodes = new LinkedHashMap<>();
   private final List<Round> rounds = new ArrayList<>();
 
   @Test
-  void aQuestionAndItsAnswerTakeThreeRoundsAndNoTrace() {
-    leg(A, PLAIN, write(QUESTION), read(ANSWER));
-    leg(B, PLAIN, read(QUESTION), write(ANSWER));
+  void aRequestAndItsResponseTakeThreeRoundsAndNoTrace() {
+    leg(A, PLAIN, write(REQUEST), read(RESPONSE));
+    leg(B, PLAIN, read(REQUEST), write(RESPONSE));
 
     assertThat(plan().objection()).isEmpty();
     assertThat(rounds).map(Round::chain).containsExactly(A, B, A);
@@ -68,29 +68,29 @@ class PlannerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"WRAPPING", "CATCHING"})
-  void aTraceFindsTheMissThatAContractHides(Shell shell) {
-    leg(A, shell, write(QUESTION), read(ANSWER));
-    leg(B, PLAIN, read(QUESTION), write(ANSWER));
+  void aTraceFindsTheMissingMessageThatAContractHides(Shell shell) {
+    leg(A, shell, write(REQUEST), read(RESPONSE));
+    leg(B, PLAIN, read(REQUEST), write(RESPONSE));
 
     assertThat(plan().objection()).isEmpty();
     assertThat(rounds).filteredOn(Round::traced).map(Round::chain).containsOnly(A);
   }
 
   @Test
-  void aCaughtMissWaitsAlthoughEveryLegSucceeds() {
-    leg(A, CATCHING, read(ANSWER));
+  void aCaughtMissingMessageWaitsAlthoughEveryLegSucceeds() {
+    leg(A, CATCHING, read(RESPONSE));
     leg(B, PLAIN);
 
-    assertThat(refusal(A).missingMessage()).contains(ANSWER);
+    assertThat(refusal(A).missingMessage()).contains(RESPONSE);
   }
 
   @Test
   void twoMessagesCannotJustifyEachOther() {
-    var question = new MailboxMessage(QUESTION, Bytes.EMPTY);
-    var response = new MailboxMessage(ANSWER, Bytes.EMPTY);
+    var request = new MailboxMessage(REQUEST, Bytes.EMPTY);
+    var response = new MailboxMessage(RESPONSE, Bytes.EMPTY);
     // Each leg reads first, catches the missing message, and writes anyway.
-    node(A, round -> readingIfThere(round, response, question));
-    node(B, round -> readingIfThere(round, question, response));
+    node(A, round -> readingIfThere(round, response, request));
+    node(B, round -> readingIfThere(round, request, response));
 
     assertThat(refusal(A).cause()).isEqualTo(Cause.MESSAGE_MISSING);
   }
@@ -107,11 +107,11 @@ class PlannerTest {
   void aLegMustReadAllMessagesOfAPartnerInTheirOrder() {
     var second = header(A, B, 1);
     var mismatch = new AbortReason.MailboxMismatch(A, B);
-    leg(A, PLAIN, write(QUESTION), write(second));
+    leg(A, PLAIN, write(REQUEST), write(second));
 
-    leg(B, PLAIN, read(QUESTION));
+    leg(B, PLAIN, read(REQUEST));
     assertThat(plan().objection()).contains(mismatch);
-    leg(B, PLAIN, read(second), read(QUESTION));
+    leg(B, PLAIN, read(second), read(REQUEST));
     assertThat(plan().objection()).contains(mismatch);
   }
 
@@ -121,9 +121,9 @@ class PlannerTest {
         A,
         round ->
             round.inbox().isEmpty()
-                ? new MissingMessage(ANSWER, List.of())
+                ? new MissingMessage(RESPONSE, List.of())
                 : new Succeeded(List.of()));
-    leg(B, PLAIN, write(ANSWER));
+    leg(B, PLAIN, write(RESPONSE));
 
     assertThat(refusal(A).detail()).contains("calls that do not revert", "no longer reads");
   }
@@ -151,7 +151,7 @@ class PlannerTest {
 
   @Test
   void theEndOfALineOfWaitingLegsIsBlamed() {
-    leg(A, PLAIN, read(ANSWER));
+    leg(A, PLAIN, read(RESPONSE));
     leg(B, PLAIN, read(header(C, B, 0)));
     leg(C, PLAIN);
 
@@ -161,8 +161,8 @@ class PlannerTest {
   @Test
   void aRollupCannotWriteInAnothersNameOrReadWhatItDidNotGet() {
     leg(A, PLAIN);
-    leg(B, PLAIN, read(QUESTION));
-    leg(C, PLAIN, write(QUESTION));
+    leg(B, PLAIN, read(REQUEST));
+    leg(C, PLAIN, write(REQUEST));
     assertThat(refusal(C).detail()).contains("cannot write");
     assertThat(rounds).allMatch(round -> round.inbox().isEmpty());
 
@@ -180,9 +180,9 @@ class PlannerTest {
   }
 
   @Test
-  void aForgedMissOfADeliveredMessageEndsTheLeg() {
-    leg(A, PLAIN, write(QUESTION));
-    node(B, _ -> new MissingMessage(QUESTION, List.of()));
+  void aDeliveredMessageReportedAsMissingEndsTheLeg() {
+    leg(A, PLAIN, write(REQUEST));
+    node(B, _ -> new MissingMessage(REQUEST, List.of()));
 
     assertThat(refusal(B).detail()).contains("although that was delivered");
   }
@@ -201,12 +201,12 @@ class PlannerTest {
   @Test
   void theLongestExchangeFitsTheRounds() {
     var asking = new ArrayList<Access>();
-    var answering = new ArrayList<Access>();
+    var responding = new ArrayList<Access>();
     for (var i = 0; i < InboxLimits.MAX_MESSAGES; i++) {
       asking.addAll(List.of(write(header(A, B, i)), read(header(B, A, i))));
-      answering.addAll(List.of(read(header(A, B, i)), write(header(B, A, i))));
+      responding.addAll(List.of(read(header(A, B, i)), write(header(B, A, i))));
     }
-    leg(B, WRAPPING, answering.toArray(Access[]::new));
+    leg(B, WRAPPING, responding.toArray(Access[]::new));
     leg(A, CATCHING, asking.toArray(Access[]::new));
 
     assertThat(plan().objection()).isEmpty();
@@ -214,8 +214,8 @@ class PlannerTest {
 
   @Test
   void messagesThatNeverSettleExceedTheBudget() {
-    node(A, _ -> writing(QUESTION, rounds.size()));
-    node(B, _ -> writing(ANSWER, rounds.size()));
+    node(A, _ -> writing(REQUEST, rounds.size()));
+    node(B, _ -> writing(RESPONSE, rounds.size()));
 
     assertThat(refusal(A).cause()).isEqualTo(Cause.OVER_BUDGET);
     assertThat(rounds).hasSize(2 * Planner.ROUNDS_PER_LEG);
@@ -233,7 +233,7 @@ class PlannerTest {
     for (var seed = 0; seed < 2_000; seed++) {
       var legs = randomLegs(new Random(seed));
       nodes.clear();
-      legs.forEach((chain, leg) -> nodes.put(chain, leg::answer));
+      legs.forEach((chain, leg) -> nodes.put(chain, leg::respond));
       var expected = sideBySide(legs);
 
       var planner = plan();
@@ -296,11 +296,11 @@ class PlannerTest {
   }
 
   private void leg(ChainId chain, Shell shell, Access... accesses) {
-    nodes.put(chain, new ToyLeg(List.of(accesses), shell)::answer);
+    nodes.put(chain, new ToyLeg(List.of(accesses), shell)::respond);
   }
 
   private void node(ChainId chain, Function<Round, SimulationResult> result) {
-    nodes.put(chain, round -> ToyLeg.answer(result.apply(round), round));
+    nodes.put(chain, round -> ToyLeg.respond(result.apply(round), round));
   }
 
   private static SimulationResult failure(Cause cause) {

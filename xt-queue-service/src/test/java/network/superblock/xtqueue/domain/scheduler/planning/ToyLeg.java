@@ -53,7 +53,7 @@ record ToyLeg(List<Access> accesses, Shell shell) {
   }
 
   /** Responds as a planning node does: only a trace sees through the shell. */
-  SimulatedLeg answer(Round round) {
+  SimulatedLeg respond(Round round) {
     var result = run(round.inbox());
     if (!round.traced() && result instanceof MissingMessage) {
       result =
@@ -63,10 +63,10 @@ record ToyLeg(List<Access> accesses, Shell shell) {
             case CATCHING -> new Succeeded(List.of());
           };
     }
-    return answer(result, round);
+    return respond(result, round);
   }
 
-  static SimulatedLeg answer(SimulationResult result, Round round) {
+  static SimulatedLeg respond(SimulationResult result, Round round) {
     var transactions =
         result instanceof Succeeded(var done)
             ? List.of(new CallResult(50_000, !done.isEmpty(), Bytes.EMPTY, List.of(), false))

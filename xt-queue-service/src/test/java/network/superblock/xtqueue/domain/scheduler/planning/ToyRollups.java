@@ -48,7 +48,7 @@ public final class ToyRollups {
     /** Its request has 20 kB. */
     LARGE,
     /** It uses no message. */
-    SILENT,
+    NO_MESSAGES,
     /** It raises a shared counter, and its request holds the value. */
     COUNTING,
     /** It counts and asks for nothing back, but its second leg fails. */
@@ -66,14 +66,14 @@ public final class ToyRollups {
     INVALID
   }
 
-  private record Toy(Kind kind, MailboxHeader question, MailboxHeader response) {}
+  private record Toy(Kind kind, MailboxHeader request, MailboxHeader response) {}
 
   public Wei baseFee = Wei.ZERO;
 
   private final Map<XtId, Toy> toys = new HashMap<>();
 
   /** Makes an xT with this gas limit on each of its two rollups. */
-  public XtRequest xt(Kind kind, long gas, ChainId asking, ChainId answering) {
+  public XtRequest xt(Kind kind, long gas, ChainId asking, ChainId responding) {
     var number = toys.size();
     var tip = kind == Kind.CHEAP ? 1L : 0L;
     // An EIP-1559 transaction has its gas limit in the fifth field.
@@ -83,11 +83,11 @@ public final class ToyRollups {
     var transaction = Bytes.of((byte) 2).concat(fields.encoded());
     var xt =
         new XtRequest(
-            Stream.of(asking, answering)
+            Stream.of(asking, responding)
                 .map(chain -> new TransactionRequest(chain, List.of(transaction)))
                 .toList());
-    var question = ToyLeg.header(asking, answering, number);
-    toys.put(xt.id(), new Toy(kind, question, ToyLeg.header(answering, asking, number)));
+    var request = ToyLeg.header(asking, responding, number);
+    toys.put(xt.id(), new Toy(kind, request, ToyLeg.header(responding, asking, number)));
     return xt;
   }
 
@@ -144,7 +144,7 @@ public final class ToyRollups {
   private final class State {
     private final ChainId chain;
     private long counter;
-    private Bytes lastAnswer = Bytes.EMPTY;
+    private Bytes lastResponse = Bytes.EMPTY;
     private int legs;
 
     State(ChainId chain) {
@@ -153,36 +153,36 @@ public final class ToyRollups {
 
     SimulatedLeg run(Toy toy, List<MailboxMessage> inbox) {
       var result =
-          toy.kind() == Kind.SILENT
+          toy.kind() == Kind.NO_MESSAGES
               ? new Succeeded(List.of())
-              : chain.equals(toy.question().source()) ? ask(toy, inbox) : answer(toy, inbox);
+              : chain.equals(toy.request().source()) ? ask(toy, inbox) : respond(toy, inbox);
       legs++;
-      return ToyLeg.answer(result, new Round(chain, new TreeSet<>(), inbox, false));
+      return ToyLeg.respond(result, new Round(chain, new TreeSet<>(), inbox, false));
     }
 
     private SimulationResult ask(Toy toy, List<MailboxMessage> inbox) {
       var data =
           switch (toy.kind()) {
             case COUNTING, COUNTING_THEN_FAILING -> AbiWord.of(++counter).bytes();
-            case CHAINED -> lastAnswer;
+            case CHAINED -> lastResponse;
             case RESTLESS -> inbox.isEmpty() ? Bytes.EMPTY : inbox.getFirst().data();
             case LARGE -> Bytes.of(new byte[20_000]);
             default -> Bytes.EMPTY;
           };
-      var question = new MailboxMessage(toy.question(), data);
+      var request = new MailboxMessage(toy.request(), data);
       if (toy.kind() == Kind.COUNTING_THEN_FAILING) {
-        return new Succeeded(List.of(new MailboxAccess.Written(question)));
+        return new Succeeded(List.of(new MailboxAccess.Written(request)));
       }
       if (inbox.isEmpty()) {
-        return new MissingMessage(toy.response(), List.of(question));
+        return new MissingMessage(toy.response(), List.of(request));
       }
-      lastAnswer = inbox.getFirst().data();
+      lastResponse = inbox.getFirst().data();
       return new Succeeded(
           List.of(
-              new MailboxAccess.Written(question), new MailboxAccess.Consumed(inbox.getFirst())));
+              new MailboxAccess.Written(request), new MailboxAccess.Consumed(inbox.getFirst())));
     }
 
-    private SimulationResult answer(Toy toy, List<MailboxMessage> inbox) {
+    private SimulationResult respond(Toy toy, List<MailboxMessage> inbox) {
       if (toy.kind() == Kind.CHEAP && !baseFee.equals(Wei.ZERO)) {
         return new Failed(new VoteRefusal(VoteRefusal.Cause.TIPS_TOO_LOW, ""));
       }
@@ -192,7 +192,7 @@ public final class ToyRollups {
         return new Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, ""));
       }
       if (inbox.isEmpty()) {
-        return new MissingMessage(toy.question(), List.of());
+        return new MissingMessage(toy.request(), List.of());
       }
       var response =
           new MailboxMessage(toy.response(), Keccak256.hash(inbox.getFirst().data()).bytes());

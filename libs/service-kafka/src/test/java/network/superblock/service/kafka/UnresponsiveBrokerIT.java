@@ -21,7 +21,7 @@ import org.springframework.boot.kafka.autoconfigure.KafkaProperties;
  */
 @Timeout(180)
 @Tag("nightly")
-class SilentBrokerIT {
+class UnresponsiveBrokerIT {
 
   @Test
   void theAdminClientGivesUpTheConnectionsThatItOpenedInAPartition() {
@@ -38,16 +38,16 @@ class SilentBrokerIT {
                     new KafkaProperties(), () -> List.of(addressOf(link)), TopicReading.SLOTS),
                 ClientFactory.TOPICS)) {
       TopicReading.await().ignoreExceptions().untilAsserted(broker::open);
-      var isSilent = new AtomicBoolean(true);
+      var isUnresponsive = new AtomicBoolean(true);
 
       link.holding(
-          _ -> isSilent.get(),
+          _ -> isUnresponsive.get(),
           () -> {
             for (var claim = 0; claim < 5; claim++) {
               assertThatThrownBy(() -> broker.requireSlotsUpTo(0))
                   .isInstanceOf(UnavailableException.class);
             }
-            isSilent.set(false);
+            isUnresponsive.set(false);
 
             TopicReading.await()
                 .ignoreException(UnavailableException.class)

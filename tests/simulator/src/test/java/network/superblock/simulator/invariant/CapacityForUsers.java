@@ -16,7 +16,7 @@ import network.superblock.simulator.opstack.OpNode;
  * the rollup's own do not count. After a rewind or a block without us, a rollup may restore xTs for
  * longer than a history lasts, so it is not checked any further.
  */
-final class RoomForUsers extends Invariant {
+final class CapacityForUsers extends Invariant {
 
   private final Map<ChainId, OpNode> nodes;
   private final Set<ChainId> unchecked = new HashSet<>();
@@ -28,7 +28,7 @@ final class RoomForUsers extends Invariant {
   private final Blocks blocks;
   private final BlocksOnTime delays;
 
-  RoomForUsers(Blocks blocks, Map<ChainId, OpNode> nodes, BlocksOnTime delays) {
+  CapacityForUsers(Blocks blocks, Map<ChainId, OpNode> nodes, BlocksOnTime delays) {
     super("no user keeps others out of two blocks in a row");
     this.blocks = blocks;
     this.nodes = nodes;

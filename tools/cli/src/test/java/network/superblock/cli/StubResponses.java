@@ -31,11 +31,11 @@ import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.queue.StatusName;
 
 /** Makes whole responses of the services from the few fields that a test cares about. */
-public final class Answers {
+public final class StubResponses {
 
   public static final Hash32 HASH = Hash32.fromHex("b1".repeat(32));
 
-  private Answers() {}
+  private StubResponses() {}
 
   public static String json(Object response) {
     return ApiJson.MAPPER.writeValueAsString(response);

@@ -54,7 +54,7 @@ import network.superblock.protocol.message.block.LostBundle;
 import org.junit.jupiter.api.Test;
 
 /** The validator of an OP rollup, which cannot replace a block and whose op-node may drop some. */
-class OpJudgeTest {
+class OpChainValidatorTest {
   private static final XtRequest X = xt(PEER, "x");
   private static final XtRequest Y = xt(PEER, "y");
   private static final XtRequest Z = xt(THIRD, "z");

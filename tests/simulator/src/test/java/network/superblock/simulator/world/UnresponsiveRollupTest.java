@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** See docs/policy/reputation.md, "Waste". Every run also checks all invariants. */
-class SilentRollupTest {
+class UnresponsiveRollupTest {
 
   /**
    * The last two slots in which the rollup is unresponsive. The queue needs the time before to
@@ -29,7 +29,7 @@ class SilentRollupTest {
    */
   private static final Duration MEASURED = Duration.ofSeconds(24);
 
-  private static final Duration SILENCE = Duration.ofSeconds(42);
+  private static final Duration OUTAGE = Duration.ofSeconds(42);
 
   @Test
   void aRollupThatNeverVotesLeavesItsPartnerMostOfItsTimeAndRecovers() {
@@ -38,7 +38,7 @@ class SilentRollupTest {
 
   @Test
   void soDoesOneWhosePlanningNodeIsAway() {
-    assertPartnerGoesOn((_, rollup) -> rollup.planningNode().goAwayFor(SILENCE.toMillis()));
+    assertPartnerGoesOn((_, rollup) -> rollup.planningNode().goAwayFor(OUTAGE.toMillis()));
   }
 
   /** Each call takes almost as long as the queue waits, or longer. */
@@ -46,15 +46,15 @@ class SilentRollupTest {
   @ValueSource(ints = {400, 900, 5_000})
   void soDoesOneWhosePlanningNodeIsSlow(int millis) {
     assertPartnerGoesOn(
-        (_, rollup) -> rollup.planningNode().becomeSlowerFor(SILENCE.toMillis(), millis));
+        (_, rollup) -> rollup.planningNode().becomeSlowerFor(OUTAGE.toMillis(), millis));
   }
 
-  private static void assertPartnerGoesOn(BiConsumer<World, Rollup> silence) {
+  private static void assertPartnerGoesOn(BiConsumer<World, Rollup> outage) {
     var world = new World(Plan.quiet(1, 3), Parts.SOUND, Settings.SHIPPED);
     var clock = world.stage().clock();
     var end = world.endOfFaults();
     world.xts().trustAllSigners();
-    clock.at(end.minus(SILENCE), () -> silence.accept(world, world.rollups().getFirst()));
+    clock.at(end.minus(OUTAGE), () -> outage.accept(world, world.rollups().getFirst()));
     for (var at = end.minusSeconds(40); at.isBefore(end); at = at.plusSeconds(1)) {
       clock.at(at, () -> submit(world, A));
       clock.at(at, () -> submit(world, C));
