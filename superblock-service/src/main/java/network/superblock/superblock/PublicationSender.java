@@ -11,6 +11,7 @@ import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.failpoint.Failpoints;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.PublishingStatus.Stuck;
+import network.superblock.superblock.domain.GasRules;
 import network.superblock.superblock.domain.L1View;
 import network.superblock.superblock.domain.PublishingAction;
 import network.superblock.superblock.domain.PublishingAction.Publish;

@@ -7,6 +7,7 @@ import network.superblock.ethereum.signature.Signer;
 import network.superblock.service.settings.AccountKey;
 import network.superblock.service.settings.SignerProperties;
 import network.superblock.superblock.domain.FeeRules;
+import network.superblock.superblock.domain.GasRules;
 import network.superblock.superblock.domain.PublishingRules;
 import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package network.superblock.superblock;
+package network.superblock.superblock.domain;
 
 /**
  * Gas limits for the L1 transactions that publish superblocks.
@@ -7,12 +7,12 @@ package network.superblock.superblock;
  * @param bufferPercent the margin added to the estimate, since the state may change before the
  *     transaction is mined
  */
-record GasRules(long max, int bufferPercent) {
+public record GasRules(long max, int bufferPercent) {
 
   /** L1's maximum gas limit per transaction (EIP-7825). */
   private static final long MAX_OF_TRANSACTION = 1 << 24;
 
-  GasRules {
+  public GasRules {
     if (max < 21_000) {
       throw new IllegalArgumentException("no transaction fits in gas " + max);
     }
@@ -22,11 +22,11 @@ record GasRules(long max, int bufferPercent) {
   }
 
   /** Returns the maximum gas for a transaction with this many superblocks. */
-  long maxFor(int superblocks) {
+  public long maxFor(int superblocks) {
     return Math.min(MAX_OF_TRANSACTION, Math.min(MAX_OF_TRANSACTION, max) * superblocks);
   }
 
-  long limitFor(long estimate, int superblocks) {
+  public long limitFor(long estimate, int superblocks) {
     return Math.min(maxFor(superblocks), estimate + Math.ceilDiv(estimate * bufferPercent, 100));
   }
 }
