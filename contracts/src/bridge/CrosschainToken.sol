@@ -17,13 +17,13 @@ import {HourlyLimit} from "./HourlyLimit.sol";
 contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
     using HourlyLimit for HourlyLimit.Allowance;
 
-    /// @notice The owner has set no peer token for the given rollup.
+    /// @notice The owner has not registered this token's counterpart contract on the given rollup.
     error NoPeer(uint256 chainId);
 
-    /// @notice The transfer would take the peer's net mint above its limit.
+    /// @notice The transfer would exceed the source rollup's limit on net minted tokens (received less sent).
     error MintLimitExceeded(uint256 chainId, int256 netMinted, uint256 limit);
 
-    /// @notice The transfer is larger than what is left of the peer's hourly limit.
+    /// @notice The transfer exceeds what is left of the source rollup's hourly mint limit.
     error HourlyLimitExceeded(uint256 chainId, uint256 amount, uint256 available);
 
     /// @notice The receiver of a cross-chain transfer names a chain, but its account address is missing or zero.
@@ -31,7 +31,7 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
 
     event PeerSet(uint256 indexed chainId, address token, uint256 mintLimit, uint256 hourlyLimit);
 
-    /// @notice The ERC-7786 gateway.
+    /// @notice The ERC-7786 gateway that carries this token's cross-chain transfers.
     address public immutable adapter;
 
     /// @notice The most that a peer rollup may mint here beyond what was sent to it, in the token's smallest unit.
@@ -42,7 +42,8 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
 
     mapping(uint256 chainId => HourlyLimit.Allowance) private _hourly;
 
-    /// @param owner_ sets the peers, and receives the initial supply
+    /// @notice Deploys the cross-chain token on this rollup.
+    /// @param owner_ registers the token's contracts on other rollups, and receives the initial supply
     /// @param supply the initial supply on this rollup; usually zero on all rollups but one
     constructor(string memory name, string memory symbol, address adapter_, address owner_, uint256 supply)
         ERC20(name, symbol)
@@ -55,10 +56,10 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         _mint(owner_, supply);
     }
 
-    /// @notice Sets this token's peer contract on another rollup, and the peer's limits. Earlier mints still count
+    /// @notice Sets this token's peer contract on another rollup, and the peer's mint limits. Earlier mints still count
     /// against both limits.
     /// @param token the zero address stops all transfers to and from that rollup
-    /// @param limit the maximum of `netMinted`
+    /// @param limit the cap on `netMinted`, the tokens received from that rollup less those sent to it
     /// @param hourlyLimit how far `netMinted` may rise at once, and again in each hour; returning tokens count too
     function setPeer(uint256 chainId, address token, uint256 limit, uint256 hourlyLimit) external onlyOwner {
         _setLink(adapter, InteroperableAddress.formatEvmV1(chainId, token), true);
@@ -67,13 +68,14 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         emit PeerSet(chainId, token, limit, hourlyLimit);
     }
 
-    /// @notice Returns a peer's hourly limit, and how much of it is left now, in the token's smallest unit.
+    /// @notice Returns how many tokens another rollup may mint here per hour, and how much of that is left now.
     function hourlyMint(uint256 chainId) external view returns (uint256 limit, uint256 available) {
         return (_hourly[chainId].limit(), _hourly[chainId].available());
     }
 
-    /// @dev Returns the token's peer on another chain, or nothing if the peer is the zero address. OpenZeppelin cannot
-    /// remove a peer, so zero marks a removed one, and a hostile rollup could forge messages from that address.
+    /// @dev Returns this token's peer contract on another chain, or nothing if the peer is the zero address.
+    /// OpenZeppelin cannot remove a peer, so zero marks a removed one, and a hostile rollup could forge messages from
+    /// that address.
     function getLink(bytes memory chain) public view override returns (address gateway, bytes memory counterpart) {
         (gateway, counterpart) = super.getLink(chain);
         // slither-disable-next-line unused-return: a failed parse yields the zero address, which is handled below.

@@ -5,9 +5,9 @@ import {IERC20, SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeE
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Funds} from "./Funds.sol";
 
-/// @title The implementation of the per-sender executors of the token bridge and `Route`. Address zero means ether.
-/// @dev The bridge and `Route` can move all users' tokens, so they must never call a target themselves. `Orders` uses
-/// OpenZeppelin's RelayedCall for the same purpose, but such a relayer cannot receive ether.
+/// @title Holds one user's tokens and calls contracts with them. The token bridge and `Route` clone it per user.
+/// @dev Those two can move all users' tokens, so they must never call a user-chosen contract themselves. OpenZeppelin's
+/// RelayedCall, which `Orders` uses instead, cannot receive ether. Token address zero means ether.
 contract Executor {
     error NotTheCreator(address caller);
 

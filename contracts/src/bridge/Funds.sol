@@ -4,11 +4,11 @@ pragma solidity ^0.8.37;
 import {IERC20, SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 
-/// @title Treats tokens and ether alike. The zero address stands for ether.
+/// @title Helpers that handle ERC-20 tokens and ether alike. The zero address stands for ether.
 library Funds {
     address internal constant ETHER = address(0);
 
-    /// @notice Send ether as the call's value, and send no value with any other token.
+    /// @notice `msg.value` must equal the amount when paying in ether, and be zero for any other token.
     error WrongValue(uint256 value, uint256 expected);
 
     function heldBy(address token, address account) internal view returns (uint256) {

@@ -20,10 +20,10 @@ library HourlyLimit {
         uint208 raised;
     }
 
-    /// @notice The maximum hourly limit. Higher values are clamped to it.
+    /// @notice The highest possible limit on a token's hourly inflow. Higher values are clamped to it.
     uint256 internal constant HIGHEST = type(uint208).max;
 
-    /// @notice Changes the hourly limit immediately, and cancels any scheduled increase. Past usage still counts.
+    /// @notice Sets a token's hourly inflow limit at once, and cancels any scheduled increase. Past usage still counts.
     function setLimit(Allowance storage self, uint256 amount) internal {
         // Record how much of the hourly limit is in use before changing it. Otherwise the new refill rate would apply
         // retroactively to the time since the last transfer.
@@ -31,13 +31,13 @@ library HourlyLimit {
         (self.initial, self.raisedAt) = (uint208(Math.min(amount, HIGHEST)), 0);
     }
 
-    /// @notice Schedules an increase of the limit, replacing any pending increase.
+    /// @notice Schedules an increase of a token's hourly inflow limit, replacing any pending increase.
     function raiseLimit(Allowance storage self, uint256 amount, uint48 time) internal {
         setLimit(self, limit(self));
         (self.raised, self.raisedAt) = (uint208(Math.min(amount, HIGHEST)), time);
     }
 
-    /// @notice Counts incoming tokens against the hourly limit. Returns false, and changes nothing, if they exceed it.
+    /// @notice Counts bridged-in tokens against the hourly limit. Returns false and changes nothing if they exceed it.
     function tryTake(Allowance storage self, uint256 amount) internal returns (bool) {
         uint256 used = _used(self);
         if (amount > Math.saturatingSub(limit(self), used)) return false;
@@ -45,24 +45,24 @@ library HourlyLimit {
         return true;
     }
 
-    /// @notice Frees up as much of the hourly inflow limit as the amount of tokens sent out. Never reverts.
+    /// @notice Credits outgoing tokens back to the token's hourly inflow limit. Never reverts.
     function giveBack(Allowance storage self, uint256 amount) internal {
         uint256 used = _used(self);
         if (used != 0) _setUsed(self, Math.saturatingSub(used, amount));
     }
 
-    /// @notice Returns the current limit. Costs the same gas before and after a scheduled increase takes effect.
+    /// @notice Returns the current hourly inflow limit. Costs the same gas before and after a scheduled increase.
     function limit(Allowance storage self) internal view returns (uint256) {
         if (self.raisedAt == 0) return self.initial;
         return Math.ternary(block.timestamp < self.raisedAt, self.initial, self.raised);
     }
 
-    /// @notice Returns how many more tokens may come in now without exceeding the hourly limit.
+    /// @notice Returns how many more tokens may be bridged in now without exceeding the hourly inflow limit.
     function available(Allowance storage self) internal view returns (uint256) {
         return Math.saturatingSub(limit(self), _used(self));
     }
 
-    /// @dev Returns how much of the hourly limit is in use. Usage decays each second, at the rate then in effect.
+    /// @dev Returns how much of a token's hourly inflow limit is in use. Usage decays linearly, by the limit per hour.
     function _used(Allowance storage self) private view returns (uint256) {
         uint256 change = Math.min(Math.max(self.raisedAt, self.usedAt), block.timestamp);
         uint256 refill = self.initial * (change - self.usedAt) + limit(self) * (block.timestamp - change);

@@ -6,40 +6,41 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {Funds} from "./Funds.sol";
 
-/// @title Exchanges one of the bridge's wrappers and one local token 1:1, in both directions, less a fee.
+/// @title Exchanges one wrapped token of the bridge and one local token 1:1, in both directions, less a fee.
 /// @notice Anybody may deploy one, and fund it with transfers. Its terms never change, and only its funder can
 /// withdraw. The zero address stands for ether, and amounts are in a token's smallest unit. Rebasing tokens are not
 /// supported. See docs/apps/reserves.md.
 contract Reserve is ReentrancyGuardTransient {
     using Funds for address;
 
-    /// @notice A reserve needs a funder, two different tokens, and a fee below 100 %.
+    /// @notice A 1:1 exchange needs a liquidity provider, two different tokens, and a fee below 100 %.
     error BadTerms();
 
-    /// @notice The address has no code. The bridge deploys a wrapper on `introduce`, or on the first transfer.
+    /// @notice The token address has no code. A wrapped token exists only after its first transfer or `introduce`.
     error NotAToken(address token);
 
-    /// @notice Both tokens must have the same number of decimals.
+    /// @notice The two tokens of a 1:1 exchange must have the same number of decimals.
     error DecimalsDiffer(uint8 ofWrapper, uint8 ofLocal);
 
-    /// @notice The reserve does not trade this token.
+    /// @notice The token is not one of the two that this contract exchanges.
     error NotInReserve(address reserve, address token);
 
-    /// @notice The reserve has less of this token than it would have to pay.
+    /// @notice This exchange contract holds less of the token than it would have to pay out.
     error TooLittleStock(address reserve, address token, uint256 needed, uint256 stock);
 
-    /// @notice The receiver would get less than the minimum.
+    /// @notice The token exchange would pay the receiver less than the caller's minimum.
     error ReturnedTooLittle(uint256 returned, uint256 minimum);
 
-    /// @notice Tokens sent to this receiver would be lost.
+    /// @notice The receiver's address cannot spend tokens, so they would be lost.
     error ReceiverCannotSpend(address receiver);
 
-    /// @notice The token takes a fee on top of the amount, which the funder would pay.
+    /// @notice The token charges its sender a fee on top of the amount, which the liquidity provider would pay.
     error TokenTookMore(address token);
 
     error NotTheFunder(address caller);
 
-    /// @notice The reserve has paid `paid` of `paidToken` for `taken` of its other token. The difference is its fee.
+    /// @notice A token exchange paid out `paid` of `paidToken` for `taken` of the other token. The difference is the
+    /// fee.
     event Exchanged(address indexed paidToken, address indexed to, uint256 taken, uint256 paid);
 
     event Withdrawn(address indexed token, address indexed to, uint256 amount);
@@ -85,9 +86,9 @@ contract Reserve is ReentrancyGuardTransient {
         require(received >= minimum, ReturnedTooLittle(received, minimum));
     }
 
-    /// @notice Lets the funder withdraw any tokens, including those sent here by mistake.
-    /// @param tokens list both to empty the reserve, because an exchange between two calls could refill the side that
-    /// was just emptied. Omit a token that is frozen
+    /// @notice Lets the liquidity provider withdraw any tokens, including those sent here by mistake.
+    /// @param tokens list both tokens of the pair to empty this contract, because an exchange between two calls could
+    /// refill the side that was just emptied. Omit a token that is frozen
     /// @param amount per token. It is capped at the balance, so that a concurrent exchange cannot make this call fail
     function withdraw(address[] calldata tokens, uint256 amount, address to) external nonReentrant {
         require(msg.sender == funder, NotTheFunder(msg.sender));
@@ -100,7 +101,7 @@ contract Reserve is ReentrancyGuardTransient {
         }
     }
 
-    /// @notice Returns the output amount for an input amount, or reverts with `TooLittleStock`.
+    /// @notice Quotes a token exchange's output after the fee. Reverts if this contract holds too little to pay it.
     function quote(address token, uint256 amount) public view returns (uint256 paid) {
         address paidToken = counterpart(token);
         paid = Math.mulDiv(amount, MILLION - fee, MILLION);
@@ -108,13 +109,13 @@ contract Reserve is ReentrancyGuardTransient {
         require(paid <= held, TooLittleStock(address(this), paidToken, paid, held));
     }
 
-    /// @notice Returns the other token of the reserve's pair.
+    /// @notice Given one of the two tokens that this contract exchanges, returns the other.
     function counterpart(address token) public view returns (address) {
         require(token == wrapper || token == local, NotInReserve(address(this), token));
         return token == wrapper ? local : wrapper;
     }
 
-    /// @notice Returns the reserve's balance of each token. Only the funder can reduce their sum.
+    /// @notice Returns this exchange's balance of both tokens. Only its liquidity provider can reduce their sum.
     function stock() external view returns (uint256 ofWrapper, uint256 ofLocal) {
         return (wrapper.heldBy(address(this)), local.heldBy(address(this)));
     }

@@ -10,14 +10,17 @@ import {Funds} from "./Funds.sol";
 import {Reserve} from "./Reserve.sol";
 
 /// @title Lets the bridge's `sendAndCall` call a contract that does not accept wrapped tokens.
-/// @notice It exchanges what arrives at one reserve, calls the target, exchanges the proceeds at another reserve, and
-/// pays its caller. It has the same address on every rollup, has no owner and keeps nothing. See docs/apps/routes.md.
+/// @notice It swaps the bridged tokens at a reserve (a 1:1 exchange contract), calls the target contract, swaps the
+/// proceeds at another reserve, and pays its caller. It has the same address on every rollup, has no owner and keeps
+/// nothing. See docs/apps/routes.md.
 /// @dev Callers give this contract allowances, so a target such as a token's `transferFrom` must never see it as the
-/// sender. Each caller's own executor holds the tokens and makes every call that can change a target or a reserve.
+/// sender. Each caller's own executor contract holds the tokens and makes every call that can change a target or a
+/// reserve.
 contract Route is ReentrancyGuardTransient {
     using Funds for address;
 
-    /// @notice All addresses are on this rollup. As a token, the zero address stands for ether.
+    /// @notice A contract call with an optional token exchange before and after it. All addresses are on this rollup.
+    /// As a token, the zero address stands for ether.
     /// @param token comes from the caller, by allowance or as the call's value
     /// @param reserveIn exchanges `token` for what the target takes; the zero address skips this step
     /// @param target gets an allowance, or ether with the call, and must pay `executorOf(caller)`. The zero address
@@ -44,14 +47,14 @@ contract Route is ReentrancyGuardTransient {
         uint256 older;
     }
 
-    /// @notice The call returned fewer tokens than its minimum.
+    /// @notice The caller would receive fewer tokens than the minimum that it specified.
     error ReturnedTooLittle(uint256 returned, uint256 minimum);
 
     address private immutable _executorCode = address(new Executor());
 
-    /// @notice Exchanges the caller's tokens at a reserve, calls the target with them, and exchanges the proceeds.
-    /// Unspent tokens are refunded through `reserveIn`, which takes its fee again.
-    /// If the target takes and pays the same token, all of it counts as proceeds.
+    /// @notice Swaps the caller's tokens at a 1:1 exchange contract, calls the target contract with the output, and
+    /// swaps the proceeds likewise. Unspent tokens are refunded through `reserveIn`, which takes its fee again. If the
+    /// target takes and pays the same token, all of it counts as proceeds.
     /// @return returned the amount of `returnToken` that the caller received
     // slither-disable-next-line reentrancy-balance,unused-return: nonReentrant protects the balance checks.
     function run(Call calldata call) external payable nonReentrant returns (uint256 returned) {
@@ -73,7 +76,8 @@ contract Route is ReentrancyGuardTransient {
         _payCaller(input);
     }
 
-    /// @notice Returns the `msg.sender` that targets see for this caller, and must pay. Only that caller controls it.
+    /// @notice Returns the per-user contract that makes `caller`'s calls and must receive their proceeds. Only `caller`
+    /// controls it.
     function executorOf(address caller) public view returns (address) {
         return Clones.predictDeterministicAddress(_executorCode, _salt(caller));
     }
@@ -86,7 +90,8 @@ contract Route is ReentrancyGuardTransient {
         holding.executor.run(IERC20(holding.token), amount, address(reserve), data);
     }
 
-    /// @dev Pays the proceeds to the caller. Returns what arrived, which is less for a fee-on-transfer token.
+    /// @dev Pays the tokens that a call gained or left unspent to `msg.sender`. Returns the amount that arrived, which
+    /// is less for a fee-on-transfer token.
     function _payCaller(Holding memory holding) private returns (uint256) {
         uint256 amount = _added(holding);
         if (amount == 0) return 0;

@@ -49,8 +49,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
 
     /// @notice A token's bridged balance and limits for one peer rollup. A limit of 2^208 - 1 means unlimited.
     /// @param token its address on this rollup
-    /// @param homeToken its address at its home, which differs for a wrapper
-    /// @param amount what is locked for the peer, or a wrapper's supply
+    /// @param homeToken its address on its home rollup, which differs for a wrapped token
+    /// @param amount what is locked for the peer, or a wrapped token's supply
     /// @param raisedAt the Unix time from which `raisedLimit` applies; both are zero if no increase is scheduled
     struct BookReport {
         address token;
@@ -132,8 +132,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         emit DeficitFilled(chainId, token, msg.sender, filled);
     }
 
-    /// @notice Limits the net amount that a peer mints or releases here per hour. An increase takes effect after
-    /// `RAISE_DELAY`, any other change immediately. Each call cancels a pending increase.
+    /// @notice Limits the net amount of a token that may be bridged in from a rollup per hour. An increase takes effect
+    /// after `RAISE_DELAY`, any other change immediately. Each call cancels a pending increase.
     /// @param token its address on this rollup
     /// @param limit 2^208 - 1 or more removes the limit, and zero blocks all inflows
     function setHourlyLimit(uint256 chainId, address token, uint256 limit) external {
@@ -171,7 +171,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         _give(source, origin, to, amount);
     }
 
-    /// @notice Delivers incoming tokens and calls the target. Called by `sendAndCall` on another rollup's bridge.
+    /// @notice Mints or releases bridged tokens and calls the sender's chosen contract with them. Called by
+    /// `sendAndCall` on another rollup's bridge.
     function receiveCall() external {
         (uint64 source, Origin memory input, uint256 amount, address sender) = _readMessage();
         address executor = executorOf(source, sender);
@@ -199,18 +200,18 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return Clones.predictDeterministicAddress(_executorCode, _salt(chainId, sender));
     }
 
-    /// @notice Returns how much of this rollup's token backs the wrapper on that rollup.
+    /// @notice Returns how much of a local token is locked to back its wrapped token on the given rollup.
     function locked(uint256 chainId, address token) external view returns (uint256) {
         return _books[chainId][token].locked;
     }
 
-    /// @notice Returns the remaining hourly allowance for transfers from the given rollup.
+    /// @notice Returns how much of a token may still be bridged in from the given rollup under its hourly limit.
     function available(uint256 chainId, address token) external view returns (uint256) {
         Book storage book = _books[chainId][token];
         return _isLimited(book) ? book.hourly.available() : type(uint256).max;
     }
 
-    /// @notice Returns the bridged balance and limits of a local token or wrapper. Calls no third-party token code.
+    /// @notice Returns a token's bridged balance and hourly limits for one rollup. Calls no third-party token code.
     function bookOf(uint256 chainId, address token) public view returns (BookReport memory report) {
         Book storage book = _books[chainId][token];
         Origin memory origin = _originOf(token);
@@ -222,8 +223,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         }
     }
 
-    /// @notice Lists the balances and limits of all tokens ever locked for the given rollup, and of its wrappers here.
-    /// The oldest entry has index 0. A page with fewer than `count` entries is the last.
+    /// @notice Lists the bridged balances and hourly limits of all tokens ever locked for the given rollup, and of that
+    /// rollup's wrapped tokens here. The oldest entry has index 0. A page with fewer than `count` entries is the last.
     function books(uint256 chainId, uint256 first, uint256 count) external view returns (BookReport[] memory page) {
         address[] storage tokens = _listed[chainId];
         page = new BookReport[](Math.min(count, Math.saturatingSub(tokens.length, first)));
@@ -253,9 +254,9 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return router.forward(call.chainId, address(this), address(this), message);
     }
 
-    /// @dev Calls the target from the remote sender's executor contract, and bridges back only what that contract
-    /// gained. Otherwise old funds could satisfy the sender's minimum output, and a donation could block a sender
-    /// that cannot receive it.
+    /// @dev Runs a bridged call from the remote sender's per-user executor contract, and bridges back only what that
+    /// contract gained. Otherwise old funds could satisfy the sender's minimum output, and donated funds could fail the
+    /// call of a sender that cannot receive them.
     // slither-disable-next-line reentrancy-no-eth: `receiveCall` lets only one call use an executor at a time.
     function _callTarget(uint64 source, Origin memory input, uint256 amount, address executor)
         private
@@ -287,21 +288,21 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return _take(peer, origin, executor, Math.saturatingSub(_held(origin, executor), kept));
     }
 
-    /// @dev Returns an executor contract's token balance, or zero for a wrapped token that is not deployed yet.
+    /// @dev Returns a per-user executor contract's token balance, or zero if the wrapped token is not deployed yet.
     function _held(Origin memory origin, address executor) private view returns (uint256) {
         address token = _local(origin);
         return origin.home != _here() && token.code.length == 0 ? 0 : _balance(token, executor);
     }
 
-    /// @dev Burns or locks outgoing tokens, and returns the amount that the peer may mint or release.
+    /// @dev Burns or locks outgoing tokens, and returns the amount that the destination rollup may mint or release.
     function _take(uint256 peer, Origin memory origin, address from, uint256 amount) private returns (uint256) {
         // slither-disable-next-line incorrect-equality: the comparison only skips a transfer of zero tokens.
         if (amount == 0) return 0;
         address token = _local(origin);
         Book storage book = _books[peer][token];
         if (origin.home == _here()) {
-            // Before a token's first transfer, have the peer rollup deploy its wrapper. That step also rejects a token
-            // that is itself a wrapper, so that none is locked as if it were an original.
+            // Before a token's first transfer, have the destination rollup deploy its wrapped token. That step also
+            // rejects a token that is itself wrapped, so that none is locked as if it were an original.
             if (!book.isIntroduced) {
                 // slither-disable-next-line reentrancy-no-eth: the next call reaches untrusted code only read-only.
                 introduce(peer, token);

@@ -6,10 +6,10 @@ import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {CallRouter} from "./CallRouter.sol";
 import {ICallRouter} from "./ICallRouter.sol";
 
-/// @title The implementation of all proxies. Each clone stores the chain id and the remote account that it represents.
+/// @title A local proxy for an account of another rollup. Each clone stores that account's chain id and address.
 /// @dev It declares no functions, so no selector can shadow a function of the remote account.
 contract CallProxy {
-    /// @dev Gas for the write that detects a static call. Kept low, because a failed write consumes all of it.
+    /// @dev Gas for a trial state write that fails only in a static call. Low, because a failure consumes all of it.
     uint256 private constant PROBE_GAS = 5_000;
 
     CallRouter private immutable _router = CallRouter(msg.sender);
@@ -24,8 +24,8 @@ contract CallProxy {
         try _router.probeWrite{gas: PROBE_GAS}() {
             return _router.forward(chainId, account, msg.sender, input);
         } catch {
-            // The test write failed, so this is a static call: return the cached result of the remote view. A caller
-            // cannot fake this by starving the write of gas, as under 80 gas would remain (EIP-150), too few to go on.
+            // A trial state write failed, so this is a static call: return the cached result of the other rollup's view
+            // function. Starving the write of gas cannot fake this, as under 80 gas would remain (EIP-150).
             return _router.lookUp(abi.encodePacked(uint64(chainId), msg.sender, account, input));
         }
     }
@@ -34,8 +34,9 @@ contract CallProxy {
         revert ICallRouter.ValueNotSupported();
     }
 
-    /// @dev Calls a local contract on behalf of the remote account. If the target is this proxy itself, it instead
-    /// sends the address in `data` any ether that the proxy's address received before deployment.
+    /// @dev Calls a local contract on behalf of the other rollup's account that this proxy represents. If the target is
+    /// this proxy itself, it instead sends the address in `data` any ether that the proxy's address received before
+    /// deployment.
     function _act(address target, bytes calldata data) private returns (bytes memory result) {
         if (target != address(this)) return Address.functionCall(target, data);
         Address.sendValue(abi.decode(data, (address)), address(this).balance);

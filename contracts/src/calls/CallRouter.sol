@@ -39,18 +39,19 @@ contract CallRouter is ICallRouter {
     uint256 private constant MAX_REQUESTS = 8;
     uint256 private constant MAX_VIEW_RESULT = 1024;
 
-    /// @dev The maximum calldata of a view, so that `ViewMissing` fits the 1,024 bytes of revert data the queue reads.
+    /// @dev The calldata limit of a cross-rollup view call. The `ViewMissing` error repeats the calldata, and the queue
+    /// reads only 1,024 bytes of revert data.
     uint256 private constant MAX_VIEW_DATA = 848;
 
     uint256 private constant VIEW_GAS = 300_000;
 
-    /// @dev Covers the 1/64 of the gas that a call retains (EIP-150), and the cost of the call itself.
+    /// @dev Extra gas for a view call: the 1/64 that its caller retains (EIP-150), and the call's own cost.
     uint256 private constant VIEW_GAS_MARGIN = 10_000;
 
     IMailbox public immutable mailbox;
     address private immutable _proxyCode = address(new CallProxy());
 
-    /// @dev The xT that the cached results of remote views belong to, and its message count when they were cached. The
+    /// @dev The xT for which other rollups' view function results are cached, and its message count at that time. The
     /// storage slot is never zero, so that writing it always costs the same gas.
     uint64 private _cachedXt = 1;
     uint64 private _cachedMessages;
@@ -132,7 +133,7 @@ contract CallRouter is ICallRouter {
         (_cachedXt, _cachedMessages, _viewResultsSize) = (xt, uint64(requests.length), uint64(packed.length));
     }
 
-    /// @notice Returns a result that `readViewResults` has cached. A proxy calls it inside a static call.
+    /// @notice Returns the cached result of a view function that another rollup ran for the current xT.
     function lookUp(bytes calldata request) external view returns (bytes memory) {
         require(!_isRunningViews, ViewCrossesAgain());
         (uint64 xt, uint64 messages) = mailbox.position();
@@ -203,7 +204,7 @@ contract CallRouter is ICallRouter {
         return result;
     }
 
-    /// @dev Validates the size of a view request, and returns its hash.
+    /// @dev Checks the size of a request to run a view function on another rollup, and returns its hash.
     function _keyOf(bytes calldata request) private pure returns (bytes32) {
         require(request.length >= REQUEST_HEAD, InvalidViewRequest());
         _requireSize(request.length - REQUEST_HEAD, MAX_VIEW_DATA);
@@ -238,8 +239,8 @@ contract CallRouter is ICallRouter {
         uint256 open = uint8(session >> 8);
         if (bytes1(message) == CALL) open++;
         if (bytes1(message) == RETURN) open = Math.saturatingSub(open, 1);
-        // Session ids hash the earlier messages, except the result of an outermost cross-rollup call. Otherwise a
-        // changed result, such as a swap's price, would change the ids of all later messages.
+        // A router message's session id hashes the earlier messages, except the result of an outermost cross-rollup
+        // call. Otherwise a changed result, such as a swap's price, would change the ids of all later messages.
         uint256 history = bytes1(message) == RETURN && open == 0
             ? session >> 16
             : uint256(keccak256(abi.encodePacked(session, writer, message)));

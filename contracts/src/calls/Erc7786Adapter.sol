@@ -8,15 +8,15 @@ import {ICallRouter} from "./ICallRouter.sol";
 /// @title An ERC-7786 gateway whose messages arrive within the same xT, or not at all.
 /// @notice It has the same address on every rollup. Addresses follow ERC-7930.
 contract Erc7786Adapter is IERC7786GatewaySource {
-    /// @notice Only the adapter of the source rollup may deliver.
+    /// @notice Only the source rollup's ERC-7786 adapter contract may deliver a message.
     error NotTheAdapterOf(uint256 chainId, address caller);
 
-    /// @notice The recipient did not return the selector of `receiveMessage`.
+    /// @notice The recipient of an ERC-7786 message did not accept it by returning the selector of `receiveMessage`.
     error NotAccepted(address recipient);
 
     ICallRouter public immutable router;
 
-    /// @dev Counts deliveries, because ERC-7786 requires a unique id for each.
+    /// @dev Counts delivered messages, because ERC-7786 requires a unique id for each.
     uint256 private _deliveries;
 
     constructor(ICallRouter router_) {
@@ -28,7 +28,7 @@ contract Erc7786Adapter is IERC7786GatewaySource {
         return false;
     }
 
-    /// @notice Delivers the payload to the recipient before it returns. It takes no ether and no attributes.
+    /// @notice Delivers an ERC-7786 message to another rollup synchronously. Accepts no ether and no attributes.
     /// @return sendId always zero, which ERC-7786 uses for a message that needs no further step
     function sendMessage(bytes calldata recipient, bytes calldata payload, bytes[] calldata attributes)
         external
@@ -44,7 +44,7 @@ contract Erc7786Adapter is IERC7786GatewaySource {
         peer.deliver(block.chainid, msg.sender, account, payload);
     }
 
-    /// @notice Hands a message to its recipient. A rollup can name only itself as the source.
+    /// @notice Passes an incoming ERC-7786 message to its recipient. Only the source rollup's adapter may call this.
     function deliver(uint256 source, address sender, address recipient, bytes calldata payload) external {
         require(msg.sender == router.proxyOf(source, address(this)), NotTheAdapterOf(source, msg.sender));
         bytes4 response = IERC7786Recipient(recipient).receiveMessage(

@@ -5,9 +5,9 @@ import {Ownable, Ownable2Step} from "@openzeppelin/contracts/access/Ownable2Step
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {EnumerableSet} from "@openzeppelin/contracts/utils/structs/EnumerableSet.sol";
 
-/// @title Lists the rollups, and the keys that the publisher's services sign with.
-/// @notice Services follow it through `changes`. A change takes effect at the first slot after its finality.
-/// See docs/spec/settlement.md, "On L1", and docs/spec/messages.md, "Envelopes".
+/// @title Lists the rollups, and the keys that the network's shared services sign with.
+/// @notice Services poll `changes` for updates. A change takes effect at the first slot after its finality. See
+/// docs/spec/settlement.md, "On L1", and docs/spec/messages.md, "Envelopes".
 contract RollupRegistry is Ownable2Step {
     using EnumerableSet for EnumerableSet.AddressSet;
 
@@ -17,11 +17,11 @@ contract RollupRegistry is Ownable2Step {
         OpStack
     }
 
-    /// @notice One rollup.
+    /// @notice A rollup's registry entry.
     /// @param kind only an OP Stack rollup may replace blocks, so only the owner sets it
     /// @param admin the only account that changes the rollup's keys
-    /// @param anchorNumber the number of the block after which the network follows the rollup. Its
-    /// mailbox must be empty there
+    /// @param anchorNumber the number of the block after which the network follows the rollup. Its mailbox must be
+    /// empty there
     /// @param sequencer the address of the sequencer's signing key
     /// @param startingSlot the first slot that the rollup takes part in
     struct Rollup {
@@ -38,7 +38,7 @@ contract RollupRegistry is Ownable2Step {
         bool active;
     }
 
-    /// @notice The publisher's services that sign messages. Append, never reorder.
+    /// @notice The network's shared services that sign Kafka records. Append new values, and never reorder them.
     enum PublisherRole {
         SlotService,
         XtQueueService,
@@ -89,7 +89,7 @@ contract RollupRegistry is Ownable2Step {
     mapping(uint256 chainId => Rollup) private _rollups;
     mapping(PublisherRole role => EnumerableSet.AddressSet) private _publisherKeys;
 
-    /// @notice While this is true the publisher starts no cross-chain transaction.
+    /// @notice The emergency stop: while it is true, the network starts no xT.
     bool public xtsHalted;
 
     /// @notice The Unix time until which a key was a rollup's sequencer key: 0 if never, and the maximum if it still
@@ -189,8 +189,8 @@ contract RollupRegistry is Ownable2Step {
         _record(RollupDeactivated.selector, abi.encode(chainId));
     }
 
-    /// @notice Sets whether a rollup's blocks are accepted without re-execution. With a waiver other rollups must trust
-    /// its state. Call it before `register`, so that the rollup's first block need not wait.
+    /// @notice Sets whether a rollup's blocks are accepted without re-execution. If so, other rollups must trust its
+    /// state. Call it before `register`, so that the rollup's first block need not wait for a verifying client.
     function waiveVerification(uint256 chainId, bool waived) external onlyOwner {
         verificationWaived[chainId] = waived;
         emit VerificationWaived(chainId, waived);
@@ -217,7 +217,7 @@ contract RollupRegistry is Ownable2Step {
         _record(PublisherKeyRemoved.selector, abi.encode(role, key));
     }
 
-    /// @notice A page of all changes to rollups, waivers and keys, oldest first.
+    /// @notice Returns a page of the registry's changes to rollups, re-execution exemptions and keys, oldest first.
     /// @return head the block of this call, which shows whether the node lags
     /// @return page up to `most` changes, after the first `skipped` ones
     function changes(uint256 skipped, uint256 most) external view returns (uint256 head, Change[] memory page) {
@@ -241,7 +241,7 @@ contract RollupRegistry is Ownable2Step {
         return _rollups[chainId];
     }
 
-    /// @notice Every key that may sign now, by role.
+    /// @notice Returns the current signing keys of the network's shared services, ordered by service role.
     function publisherKeys() external view returns (PublisherKey[] memory all) {
         uint256 roles = uint256(type(PublisherRole).max) + 1;
         uint256 count = 0;

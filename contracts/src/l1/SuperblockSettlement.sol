@@ -23,7 +23,7 @@ contract SuperblockSettlement is Ownable2Step {
         bytes32 xtsHash;
     }
 
-    /// @notice A rollup's block, with its sequencer's EIP-712 signature of the first five fields.
+    /// @notice A rollup's block, with its sequencer's EIP-712 signature of all fields except `r` and `vs`.
     /// @param mailboxRoots keccak256 of the words (peer, inboxRoot, outboxRoot), by ascending peer, of each registered
     /// peer whose roots are not both zero. It is zero if the sequencer's client could not provide them
     /// @param rewinds how often the sequencer had abandoned blocks that it had sent
@@ -38,7 +38,7 @@ contract SuperblockSettlement is Ownable2Step {
         bytes32 vs;
     }
 
-    /// @notice The arguments of one call of `publish`.
+    /// @notice A superblock to publish: its header, and the rollups' signed head blocks.
     struct Publication {
         Header header;
         SignedHead[] heads;
@@ -72,8 +72,8 @@ contract SuperblockSettlement is Ownable2Step {
         bytes32 xtsHash
     );
 
-    /// @notice The superblock holds this head, and the rollup's sequencer has signed it. The events of a
-    /// superblock's heads come before its SuperblockPublished.
+    /// @notice A superblock settles a rollup up to this block, which the rollup's sequencer has signed. Emitted before
+    /// that superblock's SuperblockPublished.
     event HeadSettled(
         uint64 indexed superblock,
         uint256 indexed chainId,
@@ -103,8 +103,8 @@ contract SuperblockSettlement is Ownable2Step {
     /// @notice For how long after its publication a superblock can be rolled back.
     uint256 public constant ROLLBACK_WINDOW = 3 days;
 
-    /// @notice For how long a sequencer's key still settles heads after it was replaced, or its rollup left.
-    /// It exceeds ROLLBACK_WINDOW, because old heads are published again after a rollback.
+    /// @notice How long L1 accepts blocks signed by a sequencer key after it was replaced, or its rollup left. It
+    /// exceeds ROLLBACK_WINDOW, because old blocks are published again after a superblock rollback.
     uint256 public constant KEY_GRACE = 7 days;
 
     bytes32 private constant HEAD_TYPE =
@@ -125,7 +125,7 @@ contract SuperblockSettlement is Ownable2Step {
     /// @notice The highest slot ever published. A rollback does not lower it: slots only increase.
     uint64 public lastSlot;
 
-    /// @notice How many rollbacks there were.
+    /// @notice How often the chain of superblocks was rolled back.
     uint64 public rollBackCount;
 
     /// @dev The published superblocks. Entries above the latest valid number were rolled back, and are ignored.
@@ -163,9 +163,9 @@ contract SuperblockSettlement is Ownable2Step {
         }
     }
 
-    /// @notice Appends a superblock to the head.
-    /// @param heads the leaves of the header's blocks root, by ascending leaf hash. The caller sorts them, because
-    /// rollups could choose their hashes to make a sort here expensive
+    /// @notice Appends a superblock to the chain of superblocks on L1.
+    /// @param heads the rollups' signed head blocks, the Merkle leaves of `blocksRoot`, by ascending leaf hash. The
+    /// caller sorts them, because rollups could choose their hashes to make a sort here expensive
     function publish(Header calldata header, SignedHead[] calldata heads) public {
         require(msg.sender == publisher, NotPublisher(msg.sender));
         uint64 next = _headNumber + 1;
@@ -189,7 +189,7 @@ contract SuperblockSettlement is Ownable2Step {
 
     /// @notice Rolls back all superblocks after `lastValidNumber`, which must have been published within
     /// ROLLBACK_WINDOW. Once the latest superblock is older than that, `lastValidNumber` may be its own number. That
-    /// removes nothing on L1, but tells a halted publisher to drop the superblocks that it could not publish.
+    /// removes nothing on L1, but tells a halted network to drop the superblocks that it could not publish.
     function rollBack(uint64 lastValidNumber) external onlyOwner {
         uint64 previous = _headNumber;
         if (lastValidNumber < previous) {
@@ -234,10 +234,10 @@ contract SuperblockSettlement is Ownable2Step {
         return _superblocks[number].publishedAt + ROLLBACK_WINDOW;
     }
 
-    /// @notice Whether the superblock holds this L2 block; false when it is unknown or rolled back, or
-    /// the head's key had expired.
-    /// @param proof siblings from the leaf to the root, as of OpenZeppelin's standard Merkle tree over
-    /// (uint256 chainId, uint256 blockNumber, bytes32 blockHash)
+    /// @notice Whether the superblock holds this L2 block; false when it is unknown or rolled back, or the sequencer
+    /// key that signed the block had expired.
+    /// @param proof siblings from the leaf to the root, as of OpenZeppelin's standard Merkle tree over (uint256
+    /// chainId, uint256 blockNumber, bytes32 blockHash)
     function verifyL2Block(
         uint64 number,
         uint256 chainId,
@@ -269,8 +269,8 @@ contract SuperblockSettlement is Ownable2Step {
         );
     }
 
-    /// @dev Settles one rollup's head block. Reverts only if the signer was never the rollup's key, so a later key
-    /// change cannot block the publication of other rollups' heads.
+    /// @dev Settles one rollup's head block. Reverts only if the signer was never the rollup's sequencer key, so a
+    /// later key change cannot block the publication of other rollups' heads.
     function _settle(uint64 number, bytes32 hash, SignedHead calldata signed) private {
         address signer = signerOf(signed);
         uint256 until = registry.sequencerUntil(signed.chainId, signer);

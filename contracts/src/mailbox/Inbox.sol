@@ -42,7 +42,7 @@ library Inbox {
         }
     }
 
-    /// @dev Packs a message at `offset`, and returns the next free offset.
+    /// @dev Writes a mailbox message into a buffer at `offset`, and returns the next free offset.
     function put(bytes memory packed, uint256 offset, bytes32 key, bytes calldata data)
         internal
         pure
@@ -62,7 +62,7 @@ library Inbox {
         return abi.encodePacked(packed, bytes24(key), uint16(data.length), data);
     }
 
-    /// @dev Returns the data of the first message with this key.
+    /// @dev Finds the first mailbox message with this key in a packed buffer, and returns its data.
     function find(bytes memory packed, bytes32 key) internal pure returns (bool found, bytes memory data) {
         uint256 offset = 0;
         while (offset < packed.length) {

@@ -26,28 +26,29 @@ contract Mailbox is IMailbox {
     /// @notice The messages of one xT exceed what the mailbox can hold. A sequencer refuses such an xT earlier.
     error DeliveryTooLarge(uint256 size);
 
-    /// @notice begin() was called in another block than the one that it was built for.
+    /// @notice The call that opens the mailbox for an xT ran in a different block than it was built for.
     error WrongBlock(uint256 named, uint256 current);
 
-    /// @notice begin() was called with a zero gas price, like an L1 deposit. Simulations must also set a gas price.
+    /// @notice The mailbox cannot be opened at a zero gas price, which marks an L1 deposit. Simulations must set one
+    /// too.
     error NoGasPrice();
 
-    /// @notice The chain ids passed to begin() must be unique and ascending.
+    /// @notice The chain ids of the xT's other rollups, as passed to begin(), must be unique and ascending.
     error PartnersOutOfOrder();
 
     /// @notice The mailbox has an admin already.
     error AlreadyActive(address admin);
 
-    /// @notice The permit is not the owner's signature over this chain's id and the caller.
+    /// @notice Activating the mailbox needs the network owner's signature over this chain's id and the caller.
     error NotPermitted(address caller);
 
-    /// @notice Only the rollup's admin changes keys and resets roots.
+    /// @notice Only the rollup's admin may change the mailbox's keys or reset its inbox and outbox roots.
     error NotAdmin(address caller);
 
     /// @notice The admin has not named the caller as its successor.
     error NotPendingAdmin(address caller);
 
-    /// @notice Roots cannot be reset between begin() and end().
+    /// @notice The inbox and outbox roots cannot be reset while the mailbox is open for xTs.
     error XtRunning();
 
     event AdminTransferStarted(address indexed next);
@@ -71,9 +72,9 @@ contract Mailbox is IMailbox {
     /// closed, even if end() was never called. Storage slot 0, the next 5 bytes.
     uint40 private _lastBlock;
 
-    /// @dev The number of begin() calls in `_lastBlock`. The block store reads it from a storage proof to verify,
-    /// without receipts, that nothing opened the mailbox after the top. It also makes begin() always change this slot,
-    /// and so always cost the same. Storage slot 0, the next 2 bytes.
+    /// @dev How often begin() opened the mailbox for an xT, in the last block in which it ran. The block store reads it
+    /// from a storage proof to verify, without receipts, that nothing opened the mailbox after the top. It also makes
+    /// begin() always change this slot, and so always cost the same. Storage slot 0, the next 2 bytes.
     uint16 private _begins;
 
     /// @dev True while the mailbox is open for xTs, from begin() to end(). Storage slot 0, the next byte.
@@ -110,7 +111,7 @@ contract Mailbox is IMailbox {
     /// rollup.
     address public immutable owner;
 
-    /// @dev The transient slot with the length, in words, of this transaction's log of writes. The log follows it.
+    /// @dev The transient slot with the size, in words, of this transaction's outgoing messages, which follow it.
     uint256 private constant WRITES = 0x100000000;
 
     /// @dev The fee recipient of every OP Stack block: the predeploy SequencerFeeVault.
@@ -157,8 +158,8 @@ contract Mailbox is IMailbox {
     /// previous xT are discarded.
     /// @param blockNumber the only block in which this call succeeds: a client may return the transactions of a reorged
     /// block to its mempool
-    /// @param partners the xT's other rollups, ascending. The xT's id is hashed into the roots for each, so they differ
-    /// from the partner's if only one of the two runs the xT, even an xT without messages.
+    /// @param partners the xT's other rollups, ascending. The xT's id is hashed into the inbox and outbox roots for
+    /// each, so they differ from the partner's if only one of the two runs the xT, even an xT without messages.
     function begin(uint256 blockNumber, bytes32 xtId, uint256[] calldata partners, Message[] calldata messages)
         external
         onlyCoordinator
@@ -247,7 +248,8 @@ contract Mailbox is IMailbox {
         _setAdmin(msg.sender);
     }
 
-    /// @notice Zeroes the inbox and outbox roots for a partner. Suspended xTs resume once both rollups have done so.
+    /// @notice Zeroes the mailbox's inbox and outbox roots for another rollup. If a root mismatch has suspended xTs
+    /// between the two rollups, they resume once both have done so.
     function resetRoots(uint256 partner) external onlyAdmin {
         require(!_isOpen || _lastBlock != block.number, XtRunning());
         _requireOtherChain(partner);
@@ -263,7 +265,7 @@ contract Mailbox is IMailbox {
         return keccak256(abi.encodePacked("\x19Ethereum Signed Message:\n32", content));
     }
 
-    /// @notice The key of a message, from its six header fields.
+    /// @notice Returns the hash that identifies a mailbox message, computed from its six header fields.
     function messageKey(
         uint256 chainMessageSender,
         uint256 chainMessageRecipient,
@@ -279,8 +281,9 @@ contract Mailbox is IMailbox {
         );
     }
 
-    /// @dev Detects an OP Stack deposit by its zero gas price: a leaked key could force one past the sequencer. Without
-    /// a base fee any transaction may be free, as in forge's tests, so the check then applies only on an OP chain.
+    /// @dev Detects an OP Stack deposit by its zero gas price: a leaked coordinator key could use one to bypass the
+    /// sequencer. Without a base fee any transaction may be free, as in forge's tests, so the check then applies only
+    /// on an OP chain.
     function _mayBeDeposit() private view returns (bool) {
         return tx.gasprice == 0 && (block.basefee != 0 || block.coinbase == OP_FEE_VAULT);
     }

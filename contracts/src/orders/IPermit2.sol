@@ -8,6 +8,7 @@ interface IPermit2 {
         uint256 amount;
     }
 
+    /// @notice A Permit2 permit for one token transfer.
     /// @param nonce any number that the owner has not used yet
     /// @param deadline in seconds since 1970
     struct PermitTransferFrom {

@@ -14,9 +14,9 @@ import {CallRouter} from "../calls/CallRouter.sol";
 import {IMailbox} from "../mailbox/IMailbox.sol";
 import {IPermit2} from "./IPermit2.sol";
 
-/// @title Runs an app for a user who has signed one Permit2 message and needs no ether.
-/// @notice The user signs a maximum input on this rollup, a call of an app, and a minimum output on any rollup.
-/// The contract has the same address on every rollup, has no owner and never holds tokens. See docs/apps/orders.md.
+/// @title Calls an app contract for a user who has signed one Permit2 message and needs no ether.
+/// @notice The user signs a maximum to spend on this rollup, the call, and a minimum to receive on any rollup. The
+/// contract has the same address on every rollup, has no owner and never holds tokens. See docs/apps/orders.md.
 contract Orders is ReentrancyGuardTransient {
     /// @notice The witness of Permit2's `PermitWitnessTransferFrom` is the user's address, followed by these fields.
     /// @param app gets an allowance for the permitted amount less the fee, and is called with `data`
@@ -44,17 +44,18 @@ contract Orders is ReentrancyGuardTransient {
     /// an unrelated payment and have it count toward the user's minimum output.
     error CallersDiffer(uint256 first, uint256 other);
 
-    /// @notice The fee is a part of the permitted amount, so it cannot be more.
+    /// @notice The relayer's fee exceeds the order's Permit2 amount, from which it is paid.
     error FeeAboveAmount(uint256 fee, uint256 amount);
 
     /// @notice The token returned false from `transfer` or `approve`.
     error TokenRefused(address token);
 
-    /// @notice An order's approval may only be the user's `permit` for Permit2.
+    /// @notice The `approval` calldata sent with an order must be a token `permit` from its user to Permit2.
     error NotAPermit();
 
+    /// @notice A user's signed order was executed.
     /// @param nonce the Permit2 nonce of the order
-    /// @param result the app's return data
+    /// @param result the return data of the contract that the order called
     event OrderExecuted(address indexed user, uint256 indexed nonce, address indexed app, bytes result);
 
     IPermit2 public constant PERMIT2 = IPermit2(0x000000000022D473030F116dDEE9F6B43aC78BA3);
@@ -79,7 +80,8 @@ contract Orders is ReentrancyGuardTransient {
         _mailbox = router_.mailbox();
     }
 
-    /// @notice Pulls the permitted tokens, pays the fee, calls the app and refunds the remainder. Anybody may send it.
+    /// @notice Executes a signed order: pulls the user's tokens, pays the relayer's fee, calls the order's target
+    /// contract and refunds the remainder. Anybody may call this.
     /// @param signature the user's, by ECDSA or ERC-1271. Permit2 checks it, with the nonce and the deadline.
     /// @param approval empty, or a call of the token's `permit` for Permit2, as in ERC-2612 or as DAI has it
     function execute(
@@ -133,9 +135,9 @@ contract Orders is ReentrancyGuardTransient {
         _mailbox.read(origin, address(this), END, "");
     }
 
-    /// @notice Returns the address that apps see as `msg.sender`. Only this user's orders control it.
-    /// The first call creates it, so read it with `eth_call`.
-    /// @dev This contract is Permit2's spender. If it called apps itself, an order could spend other users' permits.
+    /// @notice Returns the per-user contract from which orders call apps. Only this user's orders control it. The first
+    /// call deploys it, so read it with `eth_call`.
+    /// @dev `Orders` is Permit2's spender. If it called apps itself, an order could spend other users' permits.
     function executorOf(address user) public returns (address) {
         return RelayedCall.getRelayer(_salt(user));
     }
@@ -182,8 +184,8 @@ contract Orders is ReentrancyGuardTransient {
         );
     }
 
-    /// @dev Calls the order's app from the user's executor contract. The app may spend only this order's amount,
-    /// because that contract may also hold tokens from the user's earlier orders.
+    /// @dev Calls an order's target contract from the user's own executor contract. The target may spend only this
+    /// order's amount, because the executor may also hold tokens from the user's earlier orders.
     function _callApp(address user, IPermit2.TokenPermissions calldata permitted, Order calldata order)
         private
         returns (bytes memory result)
@@ -193,7 +195,8 @@ contract Orders is ReentrancyGuardTransient {
         _setAllowance(user, permitted.token, order.app, 0);
     }
 
-    /// @dev USDT changes an allowance only from or to zero. BNB rejects approving zero, so needless calls are skipped.
+    /// @dev Sets an ERC-20 allowance. Resets it to zero first, as USDT requires, but only if it is non-zero, because
+    /// BNB rejects approving zero.
     function _setAllowance(address user, address token, address app, uint256 amount) private {
         if (IERC20(token).allowance(executorOf(user), app) > 0) {
             _callToken(user, token, abi.encodeCall(IERC20.approve, (app, 0)));
@@ -201,7 +204,7 @@ contract Orders is ReentrancyGuardTransient {
         if (amount > 0) _callToken(user, token, abi.encodeCall(IERC20.approve, (app, amount)));
     }
 
-    /// @dev Some tokens, such as USDT, return nothing.
+    /// @dev Calls an ERC-20 function for a user. Accepts an empty result, since tokens such as USDT return nothing.
     function _callToken(address user, address token, bytes memory data) private {
         bytes memory response = _callAs(user, token, data);
         // slither-disable-next-line incorrect-equality: ERC-20 returns exactly `true`.

@@ -174,7 +174,7 @@ export type SuperblockActions = {
 };
 
 /**
- * Adds the actions to a viem client.
+ * Adds the SDK's methods for xTs and orders to a viem client.
  *
  * @param network The network, such as `devnet`.
  * @returns the argument for `client.extend`.

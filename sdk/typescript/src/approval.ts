@@ -72,7 +72,7 @@ async function askWallet(wallet: Client, rollup: PublicClient, need: Need): Prom
   return undefined;
 }
 
-/** Lists the values to approve, one after the other. USDT changes an allowance only from or to zero. */
+/** Lists the amounts of the ERC-20 `approve` calls to send. USDT needs a reset to zero before a new allowance. */
 async function approvalsFor(rollup: PublicClient, need: Need): Promise<bigint[]> {
   const old = await allowanceOf(rollup, need);
   if (old >= need.amount) return [];

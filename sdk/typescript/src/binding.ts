@@ -41,7 +41,7 @@ export function bindingHash(networkId: string, deadline: number, transactions: r
   ]));
 }
 
-/** Returns the transaction as its sender signs it. */
+/** Returns the transaction to sign, with the xT's binding and deadline in its access list. */
 export function bound(transaction: XtTransaction, binding: Binding, mailbox: Address) {
   const storageKeys = [binding.hash, word(binding.deadline)];
   return { ...body(transaction), accessList: [{ address: mailbox, storageKeys }] };

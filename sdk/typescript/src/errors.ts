@@ -43,7 +43,7 @@ export class XtFailedError extends BaseError {
 export class RequestFailedError extends BaseError {
   /** The HTTP status; absent if there was no response. */
   readonly status?: number;
-  /** The last part of the problem's type, such as `fee-too-low`. */
+  /** The last segment of the HTTP error's problem type (RFC 9457), such as `fee-too-low`. */
   readonly problem?: string;
   readonly reason?: Reason;
   /** The seconds that the header `Retry-After` asks you to wait. */

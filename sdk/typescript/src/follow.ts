@@ -42,7 +42,7 @@ export type XtState = {
   status: XtStatus;
   /** The legs' receipts. They arrive with the commit, and a `CORRECTED` event replaces them. */
   results?: LegResult[];
-  /** True once a `CORRECTED` event has replaced the results. */
+  /** True once a `CORRECTED` event has replaced the legs' receipts that were reported at the commit. */
   corrected: boolean;
   /** Why the xT, or its last attempt, has failed. */
   reason?: Reason;
@@ -89,8 +89,8 @@ export function watchXt(network: Network, { xtId, onChange, onError }: WatchXtPa
 }
 
 /**
- * Yields an xT's states. Fetches the report first, also after each reconnect, because the event stream alone would
- * replay outdated results.
+ * Yields an xT's states. Fetches the current state first, also after each reconnect, because the event stream alone
+ * would replay outdated results.
  */
 async function* states(network: Network, xtId: Hash, signal: AbortSignal): AsyncGenerator<XtState> {
   let seen = -1;

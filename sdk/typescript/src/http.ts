@@ -138,7 +138,7 @@ export async function limited<T>(
 export class BackOff {
   private spread = FIRST_SPREAD_MILLIS;
 
-  /** Waits for the failure's `Retry-After` plus jitter. Throws that failure if the signal fires. */
+  /** Sleeps for a failed request's `Retry-After` plus jitter. Rethrows its error if aborted. */
   async pause(signal: AbortSignal, failure?: unknown): Promise<void> {
     const asked = failure instanceof RequestFailedError ? failure.retryAfter ?? 0 : 0;
     const millis = asked * 1000 + Math.random() * this.spread;

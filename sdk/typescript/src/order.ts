@@ -27,13 +27,13 @@ export type OrderParameters<
   abi extends Abi = Abi,
   name extends ContractFunctionName<abi, Writing> = ContractFunctionName<abi, Writing>,
 > = {
-  /** The app on the client's chain. Put the errors of all your contracts into its ABI. */
+  /** The contract that the order calls on the source rollup. Put the errors of all your contracts into its ABI. */
   address: Address;
   /** The ABI that encodes the call, and decodes its result and errors. */
   abi: abi;
-  /** The app's function that the order calls. */
+  /** The name of the contract function that the order calls. */
   functionName: name | ContractFunctionName<abi, Writing>;
-  /** The arguments of `functionName`. */
+  /** The arguments of the contract function that the order calls. */
   args: ContractFunctionArgs<abi, Writing, name>;
   /**
    * The token and the maximum amount that the called contract may take from the user. The relayer's fee is charged in
@@ -58,9 +58,11 @@ export type OrderQuote<
   abi extends Abi = Abi,
   name extends ContractFunctionName<abi, Writing> = ContractFunctionName<abi, Writing>,
 > = {
-  /** The app's decoded return value. */
+  /** The decoded return value of the contract function that the order calls. */
   result: ContractFunctionReturnType<abi, Writing, name>;
-  /** The relayer's fee for the gas plus a quarter, in the token that is spent. Give it to `sendOrder` as `maxFee`. */
+  /**
+   * The relayer's gas fee plus a 25% margin, in the token that the order spends. Pass it to `sendOrder` as `maxFee`.
+   */
   fee: bigint;
 };
 
@@ -83,12 +85,12 @@ export type SignedOrder = {
   approval?: Approval;
 };
 
-/** An order that the relayer has accepted. It gets another xT if this one ends without a commit. */
+/** An order that the relayer has accepted. If its xT ends without a commit, the order is retried in a new xT. */
 export type SentOrder = { xtId: Hash; signed: SignedOrder; abi?: Abi };
 
 /** The xT in which an order has run. */
 export type CommittedOrder = CommittedXt & {
-  /** The app's return data, for `decodeFunctionResult`. */
+  /** The return data of the contract function that the order called, for `decodeFunctionResult`. */
   returned: Hex;
 };
 
@@ -119,7 +121,7 @@ const types = {
 
 /** The accounts through which a user's orders act. They never change, and only that user controls them. */
 export type Executors = {
-  /** The account that calls the order's app, on the client's rollup. */
+  /** The `msg.sender` that the contract called by an order sees on the source rollup. */
   local: Address;
   /**
    * The account that makes the user's call on the destination rollup when an order goes through the bridge. The called
@@ -267,7 +269,7 @@ function payerOf({ account, chain }: Client, { spend }: OrderParameters) {
   return { account, chainId: chain.id, token: spend.token, forApp: spend.amount ?? 0n };
 }
 
-/** Gets the relayer's quote, or throws the refusal that the signed order would get. */
+/** Gets the relayer's quote for an order, or throws if the relayer would reject the order. */
 async function askRelayer(client: Client, network: Network, parameters: OrderParameters, signal?: AbortSignal) {
   const offer = await request(relayerOf(network), 'relayer', undefined, signal);
   if (!isAddress(offer?.address)) throw refused('its terms cannot be read');

@@ -13,25 +13,32 @@ export type RouteParameters = {
   chainId: number;
   /** The token to send, by its address on the client's rollup, and the amount in its smallest unit. */
   spend: { token: Address; amount: bigint };
-  /** The recipient of the proceeds; by default the client's account. */
+  /** The recipient of the output tokens; by default the wallet client's account. */
   receiver?: Address;
 } & ({
-  /** The reserve that exchanges the bridged token for the target's input token. Omit it if they are the same. */
+  /**
+   * The liquidity reserve that swaps the bridged token for the one the called contract takes. Omit it if they are
+   * equal.
+   */
   reserveIn?: Address;
   /** The contract to call on the destination rollup, such as a pool's router. */
   target: Address;
   /** Encodes the call to `target`, which may spend `amount` and must pay `recipient`. */
   data: (given: { amount: bigint; recipient: Address }) => Hex;
-  /** The reserve that exchanges the target's output token for `returnToken`. Omit it if they are the same. */
+  /**
+   * The liquidity reserve that swaps the called contract's output token for `returnToken`. Omit it if they are equal.
+   */
   reserveOut?: Address;
   /** The token to bridge back, by its address on its home rollup. */
   returnToken: Address;
-  /** The home rollup of `returnToken`; by default the client's. A token of the other rollup comes back wrapped. */
+  /**
+   * The chain id where `returnToken` is native; by default the source rollup. Other tokens are bridged back wrapped.
+   */
   returnHome?: number;
 } | {
   /**
-   * The reserve that exchanges the bridged token and pays the receiver on the destination rollup. No tokens are bridged
-   * back.
+   * The liquidity reserve contract that exchanges the bridged token and pays the receiver on the destination rollup. No
+   * tokens are bridged back.
    */
   reserveIn: Address;
   /** The token that the receiver must get on the destination rollup. */
@@ -43,11 +50,11 @@ type BridgeArgs = ContractFunctionArgs<typeof bridgeAbi, 'payable', 'sendAndCall
 /** One call of the bridge's `sendAndCall`. The receiver must get `minimum`, in the token's smallest unit. */
 export type Route = {
   /**
-   * The token amount available on the destination rollup, after any exchange at the reserve `reserveIn`. The target
-   * contract may spend it; without a target, the receiver gets it.
+   * The token amount that arrives on the destination rollup, after any swap at the liquidity reserve `reserveIn`. The
+   * called contract may spend it; if there is none, the receiver gets it.
    */
   arrives: bigint;
-  /** Returns the route as parameters for `quoteOrder` and `sendOrder`. */
+  /** Returns this bridge transfer as parameters for `quoteOrder` and `sendOrder`. */
   order: (minimum: bigint) => OrderParameters<typeof bridgeAbi, 'sendAndCall'>;
   /**
    * Returns this bridge transfer as a call for `quoteXt` and `sendXt`. The sender must have approved the bridge to

@@ -57,7 +57,10 @@ export type PreparedXt = {
   transactions: XtTransaction[];
   /** The binding ties the transactions to each other, to the network and to a deadline. */
   binding: Binding;
-  /** These transactions do not use the mailbox, so they could also run without the xT. Do not pay with one. */
+  /**
+   * The transactions that do not use the mailbox, so anyone could execute them without the rest of the xT. They are
+   * unsafe for payments.
+   */
   unsafeAlone: Schemas['TransactionPosition'][];
   /** Each transaction's simulated result at its rollup's latest block, in order. The SDK does not verify it. */
   results: Schemas['PreparedXt.PredictedResult'][];
@@ -77,7 +80,7 @@ export type XtQuote<calls extends readonly unknown[] = readonly unknown[]> = {
 export type SignedXt = Schemas['XtSubmission'];
 
 export type Signers = {
-  /** The keys of all senders; the client's account unless you set it. */
+  /** The accounts that sign the xT's transactions; by default the wallet client's account. */
   accounts?: readonly LocalAccount[];
   /** Set it to sign transactions that could also run without the xT. Otherwise they cause an `UnsafeAloneError`. */
   allowUnsafeAlone?: boolean;
@@ -215,8 +218,8 @@ function asJson({ from, to, data, value, nonce, gas, maxPriorityFeePerGas: tip }
 }
 
 /**
- * Merges the caller's legs with the calls that the network may add: one router `readViewResults` or `runViews` before
- * each leg, and extra legs that only serve cross-rollup views and calls.
+ * Merges the user's legs with what the network may add while preparing an xT: one call before each leg that supports
+ * cross-rollup view calls, and extra legs that only execute calls from other rollups.
  */
 function withAddedCalls(network: Network, legs: OwnCall[][], proposed: PreparedLeg[], from: Address): OwnCall[][] {
   const chains = proposed.map((leg, i) => legs[i]?.[0].chainId ?? whole(leg.chainId));
@@ -234,8 +237,8 @@ function withAddedCalls(network: Network, legs: OwnCall[][], proposed: PreparedL
 }
 
 /**
- * Decodes a helper call that the network added to the user's xT, and returns its function name. If it carries
- * cross-rollup view calls, also validates their size and the rollups that they name.
+ * Returns the function name of a system contract call that the network added while preparing the user's xT. If it
+ * carries cross-rollup view calls, also validates their size and target rollups.
  */
 function addedFunction(network: Network, { chainId, to, data }: OwnCall & { to: Address }, chains: number[]): string {
   const { router, orders } = getAddresses(network);

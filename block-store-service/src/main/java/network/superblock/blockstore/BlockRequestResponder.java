@@ -34,7 +34,7 @@ final class BlockRequestResponder implements AutoCloseable {
   private final ExecutorService executor =
       Executors.newSingleThreadExecutor(Thread.ofVirtual().name("block-requests").factory());
 
-  /** The latest request of each rollup. A sequencer requests only one block at a time. */
+  /** Each rollup's latest request for a stored block. A sequencer requests one at a time. */
   private final Map<ChainId, BlockRequest> waiting = new ConcurrentHashMap<>();
 
   BlockRequestResponder(

@@ -60,19 +60,19 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
 
   private record TopicRead(ReceivedRecord record) implements Input {}
 
-  /** The result of an effect that a rollup's validator requested. */
+  /** The result of an action, such as re-executing a block, that a block validator requested. */
   private record EffectResult(ChainId chain, ChainInput response) implements Input {}
 
   /**
-   * Delays handling the publisher's notice that a rollup is late with committed xTs, until the
-   * block topic is read up to {@code end}. An unread block may still contain the xTs.
+   * Delays handling slot-service's notice that a rollup is late with committed xTs, until the block
+   * topic is read up to {@code end}. An unread block may still contain the xTs.
    */
   private record AwaitingTopicEnd(XtsOverdue record, InputOffsets end) implements Input {}
 
-  /** A trusted node has reported its finalized block. */
+  /** A trusted node of an OP rollup has reported the rollup's finalized block. */
   private record FinalityReported(FinalityReport report) implements Input {}
 
-  /** Marks the end of the backlog: all blocks sent before the loop started have been read. */
+  /** Signals that all blocks that were in Kafka when validation started have been read. */
   private record BacklogRead() implements Input {}
 
   private record Ticked() implements Input {}
@@ -107,7 +107,7 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
       BlockMetrics metrics,
       BlockStoreProperties settings,
       InstantSource clock) {
-    // The inbox is small because blocks may be large.
+    // Keep the loop's input queue short, because each queued block may be large.
     super(new InboxOptions("blocks", /* capacity= */ 64, /* maxBatch= */ 64));
     this.archive = archive;
     this.topics = topics;
@@ -127,8 +127,8 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
   }
 
   /**
-   * Starts the readers and the timer. The slot topic determines which xTs a block must contain, so
-   * it is read to its end before any block.
+   * Starts the Kafka readers and the timer. The slot topic determines which xTs a block must
+   * contain, so it is read to its end before any block.
    */
   @Override
   protected void open() {
@@ -190,7 +190,7 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
         case FinalityReported(var report) ->
             finality(batch, report).ifPresent(each -> batch.of(each.chain(), each.response()));
         case EffectResult(var chain, var response) -> batch.of(chain, response);
-        // Queue the result in the loop's inbox instead of handling it now, so that all Kafka
+        // Tell the validator through the inbox that the topic's end was reached, so that all Kafka
         // records read so far are processed first.
         case AwaitingTopicEnd(var record, var end) when hasRead(end) ->
             postResult(record.chain(), new ReadUpTo(record));
@@ -212,7 +212,10 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
     }
   }
 
-  /** Converts a sequencer's rewind or finality report to validator input, using stored data. */
+  /**
+   * Converts a sequencer's reorg or finality report to an input for the block validator, loading
+   * the affected blocks from the database.
+   */
   private Optional<EffectResult> resolveReport(InputRouter batch, ReceivedRecord record)
       throws InterruptedException {
     if (record.message() instanceof FinalityReport report
@@ -252,8 +255,8 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
   }
 
   /**
-   * Validates the inputs collected so far and persists the verdicts, so that the next database
-   * query sees them.
+   * Validates the blocks read so far and persists their verdicts, so that the next database query
+   * sees them.
    */
   private void store(InputRouter batch) throws InterruptedException {
     finish(batch);
@@ -267,7 +270,7 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
     batch.clear();
   }
 
-  /** Continues the work of the previous leader. */
+  /** Resends the previous leader's unsent verdicts, and resumes validating pending blocks. */
   private void resume() throws InterruptedException {
     resumed = true;
     outbox.resend();
@@ -276,12 +279,12 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
 
   private void finish(List<ChainStep> steps, List<BlockRequest> requests)
       throws InterruptedException {
-    // Start the effects first, so the verifying clients run while the verdicts are persisted.
+    // Start re-executing blocks first, so that it overlaps with persisting the verdicts.
     for (var step : steps) {
       step.effects().forEach(effect -> carryOut(step.chain(), effect));
       metrics.stepped(step);
     }
-    // Flush before serving block requests: a requested block may still be in the outbox.
+    // Persist pending verdicts and blocks first: a sequencer may be requesting one of those blocks.
     if (!requests.isEmpty() || !outbox.mayDeferFlush(chains)) {
       outbox.flush(chains, position, clock.instant());
       responder.respond(requests);

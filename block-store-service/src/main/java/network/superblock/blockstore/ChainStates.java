@@ -13,8 +13,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Step;
 
 /**
- * Holds each rollup's chain state and advances it with the rollup's validator. Persists and sends
- * nothing. Confined to the loop's thread.
+ * Holds each rollup's validation state in memory, and passes inputs to its block validator.
+ * Persists and sends nothing. Confined to the validation loop's thread.
  */
 final class ChainStates {
 
@@ -43,7 +43,7 @@ final class ChainStates {
     return states.get(chain) instanceof ChainState.Executing(_, ChainInput.BlockSent _, _, _);
   }
 
-  /** Resumes the validation that the previous leader left unfinished. */
+  /** Resumes the block validation that the block store's previous leader left unfinished. */
   List<ChainStep> resume() {
     return apply(
         states.values().stream()

@@ -51,8 +51,8 @@ final class ChainValidatorFactory {
   }
 
   ChainValidator of(ChainId chain) {
-    // Look up the rollup first: its verification waiver is registered before the rollup, so a
-    // registry view that has the rollup also has the waiver.
+    // Look up the rollup before asking whether it needs a verifying client. An exemption is
+    // registered on L1 before its rollup, so a registry view with the rollup has both.
     var isRegistered = registered(chain).isPresent();
     var checkedBy = clients.isRequiredFor(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
     return new ChainValidator(
@@ -64,14 +64,14 @@ final class ChainValidatorFactory {
   }
 
   /**
-   * Returns the rollup's kind. The default for an unregistered rollup does no harm, because the
-   * check of its blocks fails anyway.
+   * Returns whether the rollup is standalone or OP Stack. The default for an unregistered rollup is
+   * harmless, because none of its blocks can be accepted.
    */
   private RollupKind kindOf(ChainId chain) {
     return registered(chain).map(RegisteredRollup::kind).orElse(RollupKind.STANDALONE);
   }
 
-  /** Checks each block against the registry's current state. */
+  /** Validates each block with the mailbox address and code hash from the L1 registry. */
   private final class RegisteredCheck implements BlockCheck {
 
     @Override
@@ -99,7 +99,7 @@ final class ChainValidatorFactory {
   }
 
   private Optional<RegisteredRollup> registered(ChainId chain) {
-    // Refresh the registry: the slot service may have seen a newer L1 block.
+    // Reread the L1 registry for an unknown rollup: slot-service may have seen a newer block.
     if (registry.finalized().rollup(chain).isEmpty()) {
       registry.refresh();
     }

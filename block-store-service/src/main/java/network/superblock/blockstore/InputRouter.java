@@ -45,7 +45,7 @@ final class InputRouter {
   private LogPosition position;
 
   /**
-   * Creates a router for one batch of Kafka records.
+   * Creates a router that splits one batch of Kafka records by rollup.
    *
    * @param from the topic offsets at which the batch starts
    * @param known the rollups that the block store already tracks
@@ -56,7 +56,7 @@ final class InputRouter {
     this.now = now;
   }
 
-  /** Returns the batch's validator inputs, grouped by rollup and in arrival order. */
+  /** Returns the block validators' inputs from this Kafka batch, by rollup in arrival order. */
   SortedMap<ChainId, List<ChainInput>> inputs() {
     return inputs;
   }
@@ -128,7 +128,7 @@ final class InputRouter {
     return all;
   }
 
-  /** Moves past a record without acting on it. */
+  /** Advances the consumed Kafka offset past a record without processing the record. */
   void skip(ReceivedRecord record) {
     position = position.after(record);
   }

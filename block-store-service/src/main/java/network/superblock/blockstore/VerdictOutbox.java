@@ -48,7 +48,7 @@ final class VerdictOutbox {
   private final List<SettlementChange> settlements = new ArrayList<>();
   private boolean isStoringDue;
 
-  /** Creates an empty outbox. {@code stored} is the persisted state at the start of the lease. */
+  /** Creates an empty verdict outbox. {@code stored} holds the persisted chain states. */
   VerdictOutbox(
       ChainStore store,
       TopicPositions.Lease lease,
@@ -79,7 +79,7 @@ final class VerdictOutbox {
             });
   }
 
-  /** Adds a verdict that has no new block to store, such as a rewind or a finalization. */
+  /** Queues a verdict that has no new block to store, such as a rewind or a finalization. */
   void add(BlockVerdict verdict) {
     verdicts.add(verdict);
   }
@@ -92,15 +92,15 @@ final class VerdictOutbox {
     settlements.add(settlement);
   }
 
-  /** Forces the next flush to persist chain states and offsets, even without a verdict. */
+  /** Makes the outbox's next flush persist validator state and offsets, even without a verdict. */
   void requireStoring() {
     isStoringDue = true;
   }
 
   /**
-   * Returns true if the flush may wait for more verdicts. After an outage a verifying client
-   * catches up block by block, and one database transaction per block would be slow. The next tick
-   * flushes any remaining verdicts.
+   * Returns true if persisting the pending verdicts may wait for more of them. After an outage a
+   * verifying client catches up block by block, and one database transaction per block would be
+   * slow. A periodic timer flushes any remaining verdicts.
    */
   boolean mayDeferFlush(ChainStates chains) {
     return !isStoringDue
@@ -113,7 +113,7 @@ final class VerdictOutbox {
                 each.verdict() instanceof Accepted && chains.isCatchingUp(each.block().chain()));
   }
 
-  /** Persists the outbox in one transaction, then sends the verdicts. */
+  /** Persists the pending verdicts in one transaction, then sends them to Kafka. */
   void flush(ChainStates chains, LogPosition position, Instant now) throws InterruptedException {
     if (isStoringDue || !verdicts.isEmpty() || !settlements.isEmpty()) {
       store.save(
@@ -142,7 +142,7 @@ final class VerdictOutbox {
     isStoringDue = false;
   }
 
-  /** Finds the verdict that accepted a duplicate block, to resend instead of a rejection. */
+  /** Finds the original acceptance of a block that was sent twice, to resend that verdict. */
   private Optional<BlockVerdict> acceptedBefore(BlockVerdict verdict) {
     if (!(verdict instanceof Rejected rejected) || !rejected.hasReason(BlockFault.HEIGHT_TAKEN)) {
       return Optional.empty();

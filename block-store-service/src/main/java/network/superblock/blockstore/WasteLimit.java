@@ -13,8 +13,9 @@ import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.RewindReport;
 
 /**
- * Rate-limits wasted work: ignores a rollup's blocks and reports while too many recent ones were
- * useless. Confined to the loop's thread. See docs/policy/budgets.md, "Limits for each rollup".
+ * Ignores a sequencer's records while it sends too many rejected or discarded blocks, or too many
+ * reorg and finality reports. Not thread-safe. See docs/policy/budgets.md, "Limits for each
+ * rollup".
  */
 final class WasteLimit {
 
@@ -39,8 +40,8 @@ final class WasteLimit {
   }
 
   /**
-   * Returns true if the message is within its rollup's rate limit. Every admitted rewind or
-   * finality report counts against that limit.
+   * Returns true if a sequencer's Kafka record is within its rollup's rate limit. Every admitted
+   * rewind or finality report counts against that limit.
    */
   boolean admits(ProtocolMessage message) {
     return !isOn

@@ -105,7 +105,7 @@ public record ConsoleProperties(
     return all;
   }
 
-  /** Returns the services plus the relayer, which emits no events and is ignored for readiness. */
+  /** Returns every configured service that the console proxies, including the relayer. */
   List<Upstream> routed() {
     var all = new ArrayList<>(services());
     if (relayerService != null) {

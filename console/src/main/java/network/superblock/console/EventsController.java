@@ -109,11 +109,11 @@ class EventsController implements DeclaresProblems {
   }
 
   /**
-   * Wraps an event in a frame, whose id lists the last event of each service: {@code
+   * Builds a server-sent event whose id lists the last event id of each service: {@code
    * name=12,other=7}.
    */
   private static ServerSentEvent<Event> frame(Event event, Map<String, String> ids) {
-    // Ignore malformed ids from a third-party sequencer: clients could not resume from them.
+    // Ignore a third-party sequencer's malformed SSE ids: clients could not resume from them.
     if (event.id() != null && event.id().matches("\\d{1,18}")) {
       ids.put(event.service(), event.id());
     }
@@ -137,7 +137,7 @@ class EventsController implements DeclaresProblems {
     return ids;
   }
 
-  /** Ends the streams, so that a graceful shutdown does not wait for them. */
+  /** Ends the clients' event streams, so that a graceful shutdown does not wait for them. */
   @EventListener(ContextClosedEvent.class)
   void close() {
     closed.tryEmitEmpty();

@@ -17,8 +17,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Collects the live page's data on the newest xTs. Reads the queue's API without a key, so it sees
- * only public data. Thread-safe.
+ * Collects the newest xTs for the console's live page. Reads the queue's API without an API key, so
+ * it sees only public data. Thread-safe.
  */
 @Component
 final class LiveXts {
@@ -37,7 +37,7 @@ final class LiveXts {
   private static final int PARALLEL_READS = 4;
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-  /** The xTs, newest first, and the self-reported metadata of their tokens. */
+  /** The live page's xTs, newest first, and the symbols and decimals of their tokens. */
   record Response(List<Row> xts, List<TokenNames.Name> tokens) {}
 
   /**
@@ -50,8 +50,8 @@ final class LiveXts {
   record Row(JsonNode report, @Nullable JsonNode legs) {
 
     /**
-     * Returns whether all of this xT's details were fetched, so that they can be cached. The cache
-     * key, the xT's summary, does not change when results arrive late or a fetch fails.
+     * Returns whether all of this xT's details were fetched. Incomplete details must not be cached,
+     * because neither late receipts nor a failed fetch invalidate the cache.
      */
     private boolean isComplete() {
       return legs != null || (report.has("timeline") && report.path("final").asBoolean(false));
@@ -62,7 +62,7 @@ final class LiveXts {
   private final WebClient client;
   private final TokenNames names;
 
-  /** Caches each displayed xT's details by its summary, so a changed summary causes a refetch. */
+  /** Caches each displayed xT's details until its entry in the queue's list of xTs changes. */
   private volatile Map<JsonNode, Row> known = Map.of();
 
   LiveXts(ConsoleProperties properties, WebClient client, TokenNames names) {

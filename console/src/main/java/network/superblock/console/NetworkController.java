@@ -18,7 +18,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Serves the pages, and says which services the network has and whether they are ready. */
+/** Serves the console's web pages, the list of the network's services, and their readiness. */
 @RestController
 class NetworkController {
 

@@ -60,7 +60,7 @@ class OpenApiController {
         .map(this::appsFirst);
   }
 
-  /** Moves the operations that an app needs to the front, and gives them tags and examples. */
+  /** Lists the OpenAPI operations for app developers first, and gives them tags and examples. */
   private JsonNode appsFirst(JsonNode whole) {
     var paths = whole.withObjectProperty("paths");
     var sorted = paths.objectNode();
@@ -90,7 +90,7 @@ class OpenApiController {
     }
   }
 
-  /** Fetches an OpenAPI document. Prefixes its operation ids with the tag to make them unique. */
+  /** Fetches a service's OpenAPI document, and prefixes its operation ids to be unique. */
   private Mono<ObjectNode> read(String tag, URI url) {
     return client
         .get()
@@ -107,7 +107,7 @@ class OpenApiController {
         });
   }
 
-  /** Rewrites a service's OpenAPI paths to the console's routes for all services of its kind. */
+  /** Rewrites a service's OpenAPI paths to the paths under which the console proxies them. */
   private ObjectNode routed(Upstream service, ObjectNode part) {
     var alike = upstreams.routed().stream().filter(each -> each.kind() == service.kind()).toList();
     var paths = part.objectNode();
@@ -129,7 +129,7 @@ class OpenApiController {
     return part.set("paths", paths);
   }
 
-  /** Adds a path parameter, and returns its empty enum array for the caller to fill. */
+  /** Adds an OpenAPI path parameter, and returns its empty list of allowed values. */
   private static ArrayNode addParameter(JsonNode item, String name, String type) {
     return item.withArrayProperty("parameters")
         .addObject()
@@ -142,8 +142,8 @@ class OpenApiController {
   }
 
   /**
-   * Adds missing paths, schemas and responses to the merged document. A schema or response has the
-   * same name in every service that uses it.
+   * Adds missing paths, schemas and responses to the merged OpenAPI document. A schema or response
+   * has the same name in every service that uses it.
    */
   private static void add(JsonNode whole, JsonNode part) {
     for (var section : List.of("/paths", "/components/schemas", "/components/responses")) {

@@ -100,8 +100,8 @@ class Routes {
   }
 
   /**
-   * Refuses a WebSocket outside {@code /rpc}. The gateway would relay a WebSocket to any service
-   * itself, without our limits.
+   * Refuses a WebSocket outside {@code /rpc}. Spring Cloud Gateway would otherwise relay it to any
+   * service, bypassing the console's limits.
    */
   @Bean
   WebFilter socketsOnlyForJsonRpc() {
@@ -151,8 +151,8 @@ class Routes {
   }
 
   /**
-   * Adds X-Forwarded-For for the services' rate limits; the gateway's own filter does so only for
-   * known proxies. Removes Origin, because the console has already applied CORS.
+   * Adds X-Forwarded-For for the services' rate limits; Spring Cloud Gateway does so only for known
+   * proxies. Removes Origin, because the console has already applied CORS.
    */
   @Bean
   HttpHeadersFilter callerHeaders() {

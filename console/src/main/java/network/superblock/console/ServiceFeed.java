@@ -33,7 +33,7 @@ final class ServiceFeed {
    */
   private static final Duration LINGER = Duration.ofMinutes(1);
 
-  /** Capacity of the event history, in characters. */
+  /** The capacity, in characters, of the buffer of a service's recent events. */
   private static final int HISTORY = 1 << 20;
 
   private static final ParameterizedTypeReference<ServerSentEvent<JsonNode>> FRAME =
@@ -60,8 +60,8 @@ final class ServiceFeed {
   }
 
   /**
-   * Emits whether the service is reachable, then its events after the given event id. If that id is
-   * unknown, only new events follow.
+   * Emits whether the upstream service is reachable, then its events after the given event id. If
+   * that id is unknown, only new events follow.
    */
   Flux<Event> after(@Nullable String id) {
     return Flux.defer(() -> {
@@ -69,7 +69,7 @@ final class ServiceFeed {
       var greeting = begin(id, read);
       var unread =
           Flux.<Event>generate(sink -> next(read).ifPresentOrElse(sink::next, sink::complete));
-      // Subscribe to notifications before the first read, so that no event is lost.
+      // Subscribe to new-event signals before reading the event buffer, so that none is lost.
       return Flux.merge(notifications, Mono.just(true))
           .onBackpressureLatest()
           .concatMap(_ -> unread)
@@ -139,7 +139,7 @@ final class ServiceFeed {
           if (frame.id() != null) {
             last.set(frame.id());
           }
-          // Every service opens its stream with an SSE comment, which signals the connection.
+          // Every service opens its event stream with an SSE comment, so treat that as connected.
           if (indexed.index() == 0) {
             sink.next(connected);
           } else if (frame.event() != null) {

@@ -13,8 +13,8 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Fetches and caches token symbols and decimals for all live pages. Tokens and third-party rollups
- * are untrusted, so every count, size and wait is bounded. Thread-safe.
+ * Fetches and caches token symbols and decimals for the console's live page. Tokens and third-party
+ * rollups are untrusted, so every count, size and wait is bounded. Thread-safe.
  */
 @Component
 final class TokenNames {
@@ -39,7 +39,7 @@ final class TokenNames {
    */
   private static final Duration MAX_WAIT = Duration.ofMillis(500);
 
-  /** A token's metadata as raw hex return data. The page validates it. */
+  /** A token's symbol and decimals as raw hex return data, which the browser validates. */
   record Name(String chain, String address, String symbol, String decimals) {}
 
   private record Token(long chain, String address) {}

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Upstream(Kind kind, String name, @Nullable Long chainId, URI url) {
 
-  /** Returns the paths that are the same at the console and at the service. */
+  /** Returns the URL patterns that the console proxies to this service without rewriting. */
   List<String> paths() {
     var resources =
         switch (kind) {

@@ -47,12 +47,12 @@ final class Upstreams implements AutoCloseable {
     this.events = events;
   }
 
-  /** Lists the services that have events. */
+  /** Lists the proxied services that have an event stream: all except the relayer. */
   List<Upstream> services() {
     return Stream.concat(properties.services().stream(), registered.stream()).toList();
   }
 
-  /** Returns {@link #services} plus the relayer. */
+  /** Returns every service that the console proxies, including the relayer. */
   List<Upstream> routed() {
     return Stream.concat(properties.routed().stream(), registered.stream()).toList();
   }

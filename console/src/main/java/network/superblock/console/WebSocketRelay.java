@@ -22,13 +22,16 @@ import reactor.netty.http.websocket.WebsocketInbound;
 import reactor.netty.http.websocket.WebsocketOutbound;
 
 /**
- * Proxies a caller's WebSocket to a sequencer. The gateway's own filter aggregates messages and
- * buffers up to 128. This relay forwards responses frame by frame with backpressure, so they can
- * have any size and a slow reader costs little memory.
+ * Proxies a caller's WebSocket to a sequencer. Spring Cloud Gateway's own filter aggregates
+ * messages and buffers up to 128. This relay forwards responses frame by frame with backpressure,
+ * so they can have any size and a slow reader costs little memory.
  */
 final class WebSocketRelay {
 
-  /** A sequencer's maximum request size. It splits its responses into smaller frames. */
+  /**
+   * The WebSocket frame limit: a sequencer's maximum request size. Its responses are split into
+   * smaller frames.
+   */
   private static final int LARGEST_FRAME = 1 << 20;
 
   private final HandshakeWebSocketService handshakes =
@@ -44,9 +47,9 @@ final class WebSocketRelay {
   }
 
   /**
-   * Upgrades the request, and relays until one side closes.
+   * Upgrades a request to a WebSocket, and relays it to the sequencer until one side closes.
    *
-   * @param forwardedFor is the only header of the caller that the sequencer gets
+   * @param forwardedFor the X-Forwarded-For value, the only header that is passed on
    */
   Mono<Void> relay(ServerWebExchange exchange, String forwardedFor) {
     var upstream =
@@ -78,7 +81,8 @@ final class WebSocketRelay {
   private static Mono<Void> responses(WebsocketInbound from, WebSocketSession caller) {
     var frames =
         from.receiveFrames()
-            // Copy the frame, because Reactor Netty releases it when this operator returns.
+            // Copy the WebSocket frame, because Reactor Netty releases it when this operator
+            // returns.
             .map(frame -> frame.replace(Unpooled.wrappedBuffer(bytesOf(frame))))
             .concatMap(frame -> caller.send(Mono.just(message(caller, frame))), 0)
             .then(from.receiveCloseStatus())
@@ -88,8 +92,8 @@ final class WebSocketRelay {
   }
 
   /**
-   * Wraps a frame without copying it. Spring sends a message's native frame as it is, whatever its
-   * type and payload say.
+   * Wraps a Netty WebSocket frame in a Spring message without copying it. Spring sends the wrapped
+   * frame unchanged, and ignores the message's own type and payload.
    */
   private static WebSocketMessage message(WebSocketSession caller, WebSocketFrame frame) {
     return new WebSocketMessage(
@@ -101,8 +105,8 @@ final class WebSocketRelay {
   }
 
   /**
-   * Converts a close status, with "server error" in place of a code that may not be sent (RFC 6455,
-   * section 7.4.1).
+   * Converts a WebSocket close status, with "server error" in place of a code that may not be sent
+   * (RFC 6455, section 7.4.1).
    */
   private static CloseStatus closeStatus(WebSocketCloseStatus status) {
     return WebSocketCloseStatus.isValidStatusCode(status.code())

@@ -46,7 +46,10 @@ final class GatewayHealth implements HealthIndicator {
         .build();
   }
 
-  /** Returns whether the peer speaks the chain's protocol, or has not listed its protocols yet. */
+  /**
+   * Returns whether a libp2p peer supports the chain's preconfirmation protocol, or has not listed
+   * its protocols yet.
+   */
   private static boolean mayServe(ConnectedPeer peer, PreconfirmationSdk chain) {
     var name = chain.config().protocols().head().name();
     return peer.description()

@@ -61,7 +61,7 @@ public final class GatewayNode implements ServiceTask {
     this.serviceStop = serviceStop;
   }
 
-  /** Adds a listener for all chains' events. It gets each chain's events in order. */
+  /** Adds a listener for all chains' preconfirmation events, delivered in order per chain. */
   public void listen(BiConsumer<ChainId, SdkEvent> listener) {
     listeners.add(listener);
   }

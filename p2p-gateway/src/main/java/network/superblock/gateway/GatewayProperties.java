@@ -82,9 +82,7 @@ public record GatewayProperties(
       }
     }
 
-    /**
-     * Returns the schedule of each slot's signer: a fixed one, or one kept up to date from a URL.
-     */
+    /** Returns who may sign preconfirmations in each slot: a fixed rotation, or one from a URL. */
     Lookahead lookahead() {
       return schedule == null ? fixed() : FollowedLookahead.follow(ScheduleSource.at(schedule));
     }

@@ -9,13 +9,13 @@ import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.S
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Turns the node's observations into spans, if a collector's endpoint is set. */
+/** Exports the gossip node's tracing spans, if a trace collector is configured. */
 @Configuration(proxyBeanMethods = false)
 class GatewayTracing {
 
   /**
-   * Makes the node's metrics and traces. The node gets its own registry, because Spring's would
-   * trace every HTTP request too.
+   * Creates the gossip node's metrics and tracing. It gets its own observation registry, because
+   * Spring's would trace every HTTP request too.
    */
   @Bean
   SdkMetrics sdkMetrics(MeterRegistry meters, Tracer tracer, SpanExporters exporters) {

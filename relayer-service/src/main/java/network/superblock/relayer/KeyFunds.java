@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class KeyFunds {
 
-  /** A rollup's balances are dropped when a read fails, so stale data hides no drained key. */
+  /** The relayer keys' balances. A failed read evicts the rollup's entry, so none goes stale. */
   private final Map<ChainId, Map<Address, Wei>> balances = new ConcurrentHashMap<>();
 
   private final List<Address> keys;
@@ -60,7 +60,7 @@ final class KeyFunds {
     }
   }
 
-  /** Reads all keys' balances on a rollup. Blocks, and throws if the rollup does not respond. */
+  /** Fetches the relayer keys' balances on a rollup. Blocks, and throws if it does not respond. */
   void read(ChainId chain) {
     try {
       var amounts = reading.apply(chain, keys);

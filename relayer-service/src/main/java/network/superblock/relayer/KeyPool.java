@@ -20,18 +20,18 @@ import network.superblock.relayer.postgres.OrderRepository.OpenXt;
 import org.springframework.stereotype.Component;
 
 /**
- * Lends each key to one xT at a time. The pool is in memory, and a unique index in Postgres
- * enforces the same rule. Thread-safe.
+ * Reserves each of the relayer's signing keys for one xT at a time. The pool is in memory, and a
+ * unique index in Postgres enforces the same rule. Thread-safe.
  */
 @Component
 public final class KeyPool {
 
-  /** Across all rollups, one caller may borrow this many relayer keys for each key still free. */
+  /** The maximum ratio of one client's reserved relayer keys, on all rollups, to the free keys. */
   private static final int IN_ALL_GROUPS = 3;
 
   /**
-   * The client that borrows a relayer key. It has separate key quotas for orders and for sponsored
-   * transactions.
+   * The HTTP client for which a relayer signing key is reserved. It has separate key quotas for
+   * orders and for sponsored transactions.
    */
   sealed interface Borrower {
     record Order(String caller) implements Borrower {}
@@ -44,9 +44,9 @@ public final class KeyPool {
   }
 
   /**
-   * The current holder of a key.
+   * The client for which a relayer signing key is reserved.
    *
-   * @param group the rollups of the order, as far as they are known
+   * @param group the rollups of its order, as far as they are known
    */
   private record Holder(Borrower borrower, Set<ChainId> group) {}
 
@@ -65,7 +65,7 @@ public final class KeyPool {
    */
   private final boolean hasOneGroup;
 
-  /** The keys that requests in progress have borrowed. */
+  /** The relayer's signing keys that are reserved by requests in progress. */
   private final Map<Address, Holder> lent = new HashMap<>();
 
   private final Map<Address, Holder> stored = new HashMap<>();
@@ -85,7 +85,7 @@ public final class KeyPool {
     this.addresses = List.copyOf(keys.keySet());
   }
 
-  /** Lists the keys' addresses in the order of the settings. */
+  /** Lists the addresses of the relayer's signing keys, in their configured order. */
   public List<Address> addresses() {
     return addresses;
   }
@@ -121,9 +121,9 @@ public final class KeyPool {
   }
 
   /**
-   * Returns whether a caller may borrow another relayer key. Its keys for these rollups, plus one
-   * for each other caller using the same rollups, must be fewer than the free keys. So neither a
-   * few callers nor a failing rollup can occupy all keys.
+   * Returns whether an HTTP client may reserve another of the relayer's signing keys. Its keys for
+   * the order's rollups, plus one per other client on the same rollups, must be fewer than the free
+   * keys. So neither a few clients nor a failing rollup can occupy all keys.
    */
   private boolean hasShare(Holder holder, int free) {
     var all = busy().values();
@@ -158,15 +158,15 @@ public final class KeyPool {
         .toList();
   }
 
-  /** Keeps a key busy until its stored xT ends. */
+  /** Reserves a relayer signing key until the xT that it signed ends. */
   synchronized void keep(Address key, Borrower borrower, Set<ChainId> chains) {
     stored.put(key, holder(borrower, chains));
     justStored.put(key, holder(borrower, chains));
   }
 
   /**
-   * Reads which keys carry xTs, and returns those xTs. This repairs the pool after a restart or a
-   * lost response from Postgres. Only one thread may call it.
+   * Reloads the relayer's in-flight xTs, and marks their signing keys as busy. This repairs the key
+   * pool after a restart or a lost response from Postgres. Only one thread may call it.
    */
   List<OpenXt> refresh(Supplier<List<OpenXt>> reading) {
     synchronized (this) {
@@ -175,15 +175,15 @@ public final class KeyPool {
     var open = reading.get();
     synchronized (this) {
       stored.keySet().retainAll(Set.copyOf(open.stream().map(OpenXt::sender).toList()));
-      // The rollups of an xT from before a restart are unknown, so its key counts against no rollup
-      // group's quota. That is harmless, because such xTs end soon.
+      // After a restart, a pending xT's rollups are unknown, so it does not count against the limit
+      // on relayer keys per set of rollups. That is harmless, because such xTs end soon.
       open.forEach(xt -> stored.putIfAbsent(xt.sender(), holder(Borrower.of(xt), Set.of())));
       stored.putAll(justStored);
     }
     return open;
   }
 
-  /** Finds a key, unless the operator has removed it. */
+  /** Returns the relayer's signing key for an address, unless the operator has removed it. */
   synchronized Optional<SigningKey> find(Address address) {
     return Optional.ofNullable(keys.get(address));
   }
@@ -192,10 +192,7 @@ public final class KeyPool {
     lent.remove(key.address());
   }
 
-  /**
-   * Frees a relayer key whose xT has ended or that cannot send, and moves it to the end of the
-   * lending order.
-   */
+  /** Frees a relayer signing key whose xT has ended or that cannot send. It is reused last. */
   synchronized void useLast(Address address) {
     stored.remove(address);
     justStored.remove(address);

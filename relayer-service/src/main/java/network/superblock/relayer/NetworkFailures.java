@@ -16,15 +16,15 @@ final class NetworkFailures implements FailureClassifier {
       Set.of("sequencer-unresponsive", "sequencer-declined", "planning-node-unavailable");
 
   /**
-   * Treats every failed API call as an outage, so the order is retried. Expected rejections are
-   * handled earlier.
+   * Classifies a failed API or node call as an outage, so that the relayer retries the order.
+   * Callers must handle expected rejections themselves.
    */
   @Override
   public boolean isOutage(Throwable failure) {
     return failure instanceof ApiException || failure instanceof NodeException;
   }
 
-  /** Returns the error details if the request itself was at fault, and rethrows otherwise. */
+  /** Returns the details of an API rejection. Rethrows transient and authentication errors. */
   static Problem ofRequest(ApiException.Refused refusal) {
     if (refusal.isTemporary() || AUTH_FAILURES.contains(refusal.problem().status())) {
       throw refusal;
@@ -32,7 +32,10 @@ final class NetworkFailures implements FailureClassifier {
     return refusal.problem();
   }
 
-  /** Maps a rejected prepare request to the order's result, or throws like {@link #ofRequest}. */
+  /**
+   * Converts the queue's refusal to prepare an order's xT into the response for the user. Rethrows
+   * authentication errors and unrecognized transient errors.
+   */
   static RelayResult ofPreparation(ApiException.Refused refusal) {
     if (refusal.is("overloaded")) {
       return new RelayResult.Overloaded(refusal.problem().detail());

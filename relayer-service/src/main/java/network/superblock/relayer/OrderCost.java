@@ -22,7 +22,7 @@ record OrderCost(Wei now, Map<ChainId, Wei> maxByChain) {
 
   private static final BigInteger ETHER = BigInteger.TEN.pow(18);
 
-  /** Sums the costs of prepared legs. Throws IllegalArgumentException for out-of-range values. */
+  /** Sums the gas and L1 fees of an xT's legs. Throws IllegalArgumentException if out of range. */
   static OrderCost of(List<PreparedLeg> legs) {
     var cost = new OrderCost(Wei.ZERO, Map.of());
     for (var leg : legs) {
@@ -34,8 +34,8 @@ record OrderCost(Wei now, Map<ChainId, Wei> maxByChain) {
   }
 
   /**
-   * Adds a transaction with this gas limit, and with the prices and the L1 fee of the leg's
-   * transaction at {@code index}.
+   * Adds {@code gas} to the xT's cost, at the gas prices of the leg's transaction at {@code index},
+   * plus that transaction's L1 fee.
    */
   OrderCost plus(PreparedLeg leg, int index, long gas) {
     var l1Fee = l1FeeOf(leg, index);
@@ -68,7 +68,7 @@ record OrderCost(Wei now, Map<ChainId, Wei> maxByChain) {
     return maxByChain.values().stream().reduce(Wei.ZERO, Wei::plus);
   }
 
-  /** Converts the current cost ({@link #now}) into a token's smallest units, rounding up. */
+  /** Converts the xT's cost at current gas prices into a token's smallest units, rounding up. */
   BigInteger feeAt(BigInteger perEther) {
     return now.amount().multiply(perEther).add(ETHER).subtract(BigInteger.ONE).divide(ETHER);
   }

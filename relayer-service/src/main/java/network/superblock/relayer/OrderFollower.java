@@ -28,7 +28,7 @@ final class OrderFollower implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(OrderFollower.class);
 
-  /** The status polling interval. It delays only the reuse of a key, not any user. */
+  /** How often the relayer polls its xTs' statuses. It delays only signing key reuse, not users. */
   private static final Duration POLL = Duration.ofMillis(500);
 
   private static final Duration BALANCE_INTERVAL = Duration.ofSeconds(5);
@@ -120,10 +120,7 @@ final class OrderFollower implements ServiceTask {
         .then();
   }
 
-  /**
-   * Runs the work again and again, with a pause in between. After a failure it runs again within
-   * seconds, however long its usual pause is.
-   */
+  /** Runs a task periodically. A failed run is retried within seconds, whatever the interval. */
   private void repeat(String what, Duration pause, Supplier<Mono<?>> work) {
     var outage = new OutageLog(log, what + " works again");
     var afterFailure = pause.compareTo(OrderRelay.RETRY_DELAY) < 0 ? pause : OrderRelay.RETRY_DELAY;

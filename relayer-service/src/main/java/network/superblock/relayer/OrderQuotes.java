@@ -54,7 +54,7 @@ public final class OrderQuotes {
     this.network = network;
   }
 
-  /** Yields a quote, or the refusal that the signed order would get. */
+  /** Returns a fee quote for an unsigned order, or the reason why the relayer would reject it. */
   public Mono<RelayResult> quote(String caller, UnsignedOrder order) {
     return Mono.fromFuture(() ->
             CompletableFuture.supplyAsync(
@@ -98,7 +98,7 @@ public final class OrderQuotes {
   }
 
   private RelayResult price(UnsignedOrder order, List<PreparedLeg> legs) {
-    // A gas limit is 1.5 times the gas used.
+    // Add 50% to the gas of the order's signature check, as for every estimated gas limit.
     var atHome = GAS_AT_HOME + Objects.requireNonNullElse(order.signatureGas(), 0L) * 3 / 2;
     var cost = OrderCost.of(legs);
     for (var leg : legs) {
@@ -118,7 +118,7 @@ public final class OrderQuotes {
         .orElse(new RelayResult.Quoted(quote));
   }
 
-  /** Checks that the user has the fee too. The simulation has moved only the app's amount. */
+  /** Checks that the user can pay the order's amount plus the fee, which the simulation omits. */
   private Optional<RelayResult> refusalForBalance(UnsignedOrder order, BigInteger fee) {
     if (fee.signum() == 0) {
       return Optional.empty();

@@ -65,12 +65,12 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public final class OrderRelay {
 
-  /** The retry delay, which lets the state change that made the last xT fail reach a block. */
+  /** The delay before retrying an order, so that the state change that failed its xT is mined. */
   static final Duration RETRY_DELAY = Duration.ofSeconds(3);
 
   /**
-   * How long a stuck or underpriced xT holds its key before the order gets a repriced xT. Unlike a
-   * cancellation, an expiry costs the user no reputation.
+   * How soon a relayer's xT expires, which frees its signing key and lets a stuck order be
+   * repriced. Unlike a cancellation, an expiry costs the user no reputation.
    */
   static final Duration XT_LIFETIME = Duration.ofSeconds(20);
 
@@ -132,8 +132,8 @@ public final class OrderRelay {
   }
 
   /**
-   * Relays an order, or returns its existing xT. The relayer does not queue: an order gets a key
-   * immediately or is rejected. Fairness among callers is left to the xT queue.
+   * Submits an xT for a user's order, or returns its existing xT. Rejects the order at once if no
+   * relayer signing key is free. Fairness among callers is left to the xT queue.
    */
   public Mono<RelayResult> relay(String caller, SignedOrder signed) {
     var id = signed.id();
@@ -144,8 +144,8 @@ public final class OrderRelay {
   }
 
   /**
-   * Fetches the statuses of all open orders' xTs, and releases the keys of committed ones. Returns
-   * the orders to {@link #follow}, whose xTs have failed or are unknown. Blocks.
+   * Fetches the statuses of all open orders' xTs, and frees the relayer keys of committed ones.
+   * Returns the orders whose xTs have failed or are unknown to the queue. Blocks.
    */
   List<Hash32> recordCommits() {
     var open =
@@ -172,7 +172,7 @@ public final class OrderRelay {
     return singleFlight(id, () -> stored(id).map(this::check).orElse(WILL_TRY_AGAIN));
   }
 
-  /** Tries a waiting order again, unless a user's request has dealt with it meanwhile. */
+  /** Retries an order whose xT failed, unless the user's resubmission has already done so. */
   Mono<RelayResult> retry(Hash32 id) {
     return singleFlight(
         id,
@@ -183,7 +183,7 @@ public final class OrderRelay {
                 .orElse(WILL_TRY_AGAIN));
   }
 
-  /** Runs an order's step on a virtual thread, or shares the result of its step in flight. */
+  /** Processes an order on a virtual thread. Concurrent calls for one order share the result. */
   private Mono<RelayResult> singleFlight(Hash32 id, Supplier<RelayResult> step) {
     return Mono.fromFuture(() -> {
       var response = new CompletableFuture<RelayResult>();
@@ -255,8 +255,8 @@ public final class OrderRelay {
   }
 
   /**
-   * Retries a waiting order after its backoff, or abandons it. A new simulation determines whether
-   * the order itself was at fault.
+   * Retries an order whose xT failed, once its backoff has passed, or abandons it. A new simulation
+   * determines whether the order itself was at fault.
    */
   private RelayResult afterWaiting(OrderRow row) {
     var now = clock.instant();
@@ -277,14 +277,14 @@ public final class OrderRelay {
     if (result instanceof Refused || result instanceof WouldFail) {
       orders.afterWaiting(row.id(), Status.REFUSED, now).block();
     }
-    // The order was already accepted, so report it as pending rather than rejected.
+    // The relayer accepted this order earlier, so report an outage as pending, not rejected.
     if (result instanceof Unavailable(var detail)) {
       return new Busy("The order waits. " + detail);
     }
     return result instanceof Overloaded ? WILL_TRY_AGAIN : result;
   }
 
-  /** Returns whether a waiting order's backoff has passed: a tenth of its age, at least 3 s. */
+  /** Returns whether an order's retry backoff has passed: a tenth of its age, at least 3 s. */
   static boolean isDue(OrderRow row, Instant now) {
     var tenth = Duration.between(row.receivedAt(), row.changedAt()).dividedBy(10);
     return !now.isBefore(row.changedAt().plus(Collections.max(List.of(RETRY_DELAY, tenth))));
@@ -304,8 +304,8 @@ public final class OrderRelay {
         return lastAbortOf(row);
       }
     }
-    // Anyone can replay an aborted order from the log under a new id, using signature malleability.
-    // That must not cost the user any reputation.
+    // Once an order has aborted, its xTs no longer count against the user's reputation: anyone
+    // could replay the order under a new id, using signature malleability.
     var namesUser = sameNonce.stream().allMatch(row -> row.aborts() == 0);
     var needs = new TreeMap<>(Map.of(signed.chainId(), ANY_ETHER));
     if (signed.order().receiveAtLeast().signum() > 0
@@ -337,8 +337,8 @@ public final class OrderRelay {
   }
 
   /**
-   * Deprioritizes a key that cannot send on a rollup, and returns the minimum balance that the next
-   * key needs there.
+   * Deprioritizes a relayer key that cannot send on a rollup. Returns its balance there plus one
+   * wei, as the minimum balance for the next key to try.
    */
   private Wei skipKey(Address key, ChainId chain) {
     keys.useLast(key);
@@ -437,7 +437,7 @@ public final class OrderRelay {
     }
     keys.keep(sender, new Borrower.Order(attempt.caller()), xt.chains());
     Failpoints.reach("relayer.xt-stored");
-    // The simulation verified the signature, so a forged order is never attributed to a user.
+    // Attributing the xT to the user is safe, as the simulation verified the order's signature.
     var user = attempt.namesUser() ? signed.user() : null;
     return submit(attempt.caller(), user, xt.id(), body, attempt.ifNotTaken());
   }

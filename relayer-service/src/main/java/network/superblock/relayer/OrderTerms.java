@@ -42,7 +42,7 @@ record OrderTerms(RelayerProperties settings) {
     return Optional.empty();
   }
 
-  /** Checks a signed order after its simulation. */
+  /** Checks that an order's simulated gas cost is within the limit and covered by its fee. */
   Optional<Refused> refusalOf(SignedOrder signed, OrderCost cost) {
     var fee = feeFor(signed.chainId(), signed.permit().permitted().token(), cost);
     return refusalOf(cost)
@@ -74,7 +74,7 @@ record OrderTerms(RelayerProperties settings) {
     return Optional.empty();
   }
 
-  /** Returns the fee in a token that the relayer accepts. */
+  /** Converts an order's gas cost into a fee in {@code token}, which the relayer must accept. */
   BigInteger feeFor(ChainId chain, Address token, OrderCost cost) {
     return cost.feeAt(settings.rateOf(chain, token).orElseThrow());
   }

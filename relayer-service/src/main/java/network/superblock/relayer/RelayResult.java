@@ -13,13 +13,13 @@ public sealed interface RelayResult {
   /** The relayer would accept the order now. Returned only for quote requests. */
   record Quoted(OrderQuote quote) implements RelayResult {}
 
-  /** The order would revert. The reason is the network's: docs/apps/submit.md, "Reasons". */
+  /** The user's order would revert. See docs/apps/submit.md, "Reasons". */
   record WouldFail(XtReason reason) implements RelayResult {}
 
-  /** The relayer sends no further xT for the order, unless it is posted again. */
+  /** The relayer rejected the order, and does not retry it unless the user resubmits it. */
   record Refused(Refusal refusal, String detail) implements RelayResult {}
 
-  /** The relayer has no result yet, and may still relay the order. */
+  /** The order's outcome is not known yet: the relayer may still submit an xT for it. */
   record Busy(String detail) implements RelayResult {}
 
   /** The order is rejected for overload, without a penalty, and may be retried after a delay. */

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpMethod;
 
-/** Relays orders and wallets' transactions. The network does not need it, and does not trust it. */
+/** Runs the relayer, an optional, untrusted service that submits xTs on behalf of users. */
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableConfigurationProperties({RelayerProperties.class, SponsorProperties.class})
 public class RelayerApplication {
@@ -26,7 +26,7 @@ public class RelayerApplication {
   @Bean
   AccessRules relayerAccessRules() {
     return AccessRules.of(
-        // Only a cross-rollup call needs the submit role.
+        // Wallet JSON-RPC is open. Its handler checks the API key's role for cross-rollup calls.
         AccessRule.open(HttpMethod.POST, "/wallet/*"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/orders"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/orders/quote"));

@@ -59,9 +59,7 @@ public record RelayerProperties(
       @NotNull @Pattern(regexp = ADDRESS) String token,
       @NotNull @PositiveOrZero BigInteger perEther) {}
 
-  /**
-   * Returns the fee for gas worth one ether, or nothing if the relayer does not accept the token.
-   */
+  /** Returns the token units that the relayer charges per ether of gas; empty if not accepted. */
   Optional<BigInteger> rateOf(ChainId chain, Address token) {
     return fees.stream()
         .filter(fee -> fee.chain == chain.value() && fee.token.equalsIgnoreCase(token.toString()))
@@ -74,7 +72,7 @@ public record RelayerProperties(
     return keys.stream().map(hex -> SigningKey.fromHex(hex.strip())).toList();
   }
 
-  /** Omits the private keys and the API key. */
+  /** Describes the relayer's settings without revealing its private keys or API key. */
   @Override
   public String toString() {
     return "the relayer's settings for " + network;

@@ -53,7 +53,10 @@ final class Sponsor {
   /** The JSON-RPC error code for a revert, whose data wallets decode. */
   private static final int REVERTED = 3;
 
-  /** Limits concurrent quotes, so that a hung xT queue cannot block single-rollup calls. */
+  /**
+   * Limits concurrent cross-rollup simulations, so that a hung xT queue cannot block wallets'
+   * ordinary JSON-RPC calls.
+   */
   private final Semaphore quoting = new Semaphore(WalletRpc.CONCURRENCY / 2);
 
   /** A signed xT that wraps a sponsored transaction, and the key that pays for it. */
@@ -105,7 +108,7 @@ final class Sponsor {
         && body.gasLimit() <= SponsoredTxGas.HIGHEST;
   }
 
-  /** Refuses a transaction that no xT of this sponsor could carry. */
+  /** Rejects a wallet's transaction that the relayer cannot or does not sponsor in an xT. */
   void requireSponsored(Transaction body) {
     if (!SponsoredTxForm.mayBeSponsored(body, mailbox)) {
       throw JsonRpcException.refused(
@@ -122,10 +125,10 @@ final class Sponsor {
   }
 
   /**
-   * Wraps a sponsored transaction whose nonce is next in a signed xT.
+   * Builds and signs an xT around a sponsored transaction, which has its sender's next nonce.
    *
    * @param balance the balance of the transaction's sender
-   * @param store persists the xT while the key is reserved; the key stays busy if it returns true
+   * @param store persists the xT; if it returns true, the relayer's signing key stays reserved
    * @return the xT, if it was stored
    */
   Optional<Wrapped> wrap(
@@ -224,8 +227,8 @@ final class Sponsor {
   }
 
   /**
-   * Signs a sponsored xT and verifies its format. Trusts the network only for nonces, gas, fees and
-   * the router's calldata.
+   * Signs the xT that wraps a sponsored transaction, and verifies its format. Trusts the queue's
+   * response only for nonces, gas, fees and the calldata for {@code CallRouter}.
    */
   private Wrapped sign(PreparedXt prepared, SignedTransaction sponsoredTx, SigningKey key) {
     var legs = requireNonNull(prepared.legs());
@@ -235,7 +238,7 @@ final class Sponsor {
     var first = home.transactions().getFirst();
     var baseFee = Wei.of((first.maxFeePerGas() - first.maxPriorityFeePerGas()) / 2);
     if (sponsoredTx.body().feeCap().compareTo(baseFee) < 0) {
-      // An xT below the base fee would wait, and tie up a relayer key at no cost to the sender.
+      // Reject a fee cap below the base fee: the xT would wait and tie up a relayer key for free.
       throw JsonRpcException.limitExceeded("max fee per gas less than block base fee: " + baseFee);
     }
     // The user's transaction may tip almost nothing, so the sponsor's transaction in the same leg
@@ -262,7 +265,7 @@ final class Sponsor {
         long estimate = requireNonNull(each.gas());
         var body = bodyOf(each, gas, each.maxPriorityFeePerGas());
         xt.add(leg.chainId(), key, body);
-        // Scale the L1 fee, since it includes the OP operator fee, which grows with the gas.
+        // Scale the L1 fee estimate to the gas limit, as it includes OP's per-gas operator fee.
         var l1Fee = OrderCost.l1FeeOf(leg, i).times(Math.ceilDiv(gas, estimate));
         costs.merge(leg.chainId(), body.maxCost().plus(l1Fee), Wei::plus);
       }

@@ -19,7 +19,7 @@ import network.superblock.protocol.scp.LegBudget;
  */
 record SponsoredTxGas(long min, long recommended, long max) {
 
-  /** The highest sponsored gas limit. Reserves gas for the relayer's {@code serve([])} call. */
+  /** A sponsored transaction's maximum gas limit, leaving gas for the relayer's call in the leg. */
   static final long HIGHEST = LegBudget.GAS_LIMITS - 100_000;
 
   /**
@@ -43,12 +43,12 @@ record SponsoredTxGas(long min, long recommended, long max) {
     return new SponsoredTxGas(min, recommended, max);
   }
 
-  /** Returns a gas estimate that {@link #require} accepts, or throws if there is none. */
+  /** Returns a valid gas limit for the sponsored transaction, or throws if there is none. */
   long estimate() {
     return require(Math.min(Math.max(recommended, min), max));
   }
 
-  /** Returns the gas limit if in range, or throws a {@link JsonRpcException} with advice. */
+  /** Returns the gas limit if valid for the sponsored transaction, or throws a JSON-RPC error. */
   long require(long limit) {
     if (min > max) {
       throw JsonRpcException.refused(

@@ -54,7 +54,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 final class SponsoredTxRelay {
 
-  /** After this time, a sponsored transaction gets no new xT and goes to the mempool. */
+  /** How long the relayer retries a sponsored transaction in xTs before using the mempool. */
   private static final Duration TIME_TO_CROSS = Duration.ofMinutes(1);
 
   private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
@@ -64,7 +64,7 @@ final class SponsoredTxRelay {
 
   private record Nonce(ChainId chain, Address account, long value) {}
 
-  /** A transaction and its replacement share a lock. */
+  /** One lock per account nonce, so that a transaction and its replacement cannot race. */
   private final LoadingCache<Nonce, ReentrantLock> locks =
       Caffeine.newBuilder().weakValues().build(_ -> new ReentrantLock());
 
@@ -94,20 +94,21 @@ final class SponsoredTxRelay {
   }
 
   /**
-   * Returns once the mempool or Postgres has the transaction, or throws a {@link JsonRpcException}.
+   * Forwards a wallet's transaction to the mempool or stores it for sponsoring in an xT. Throws a
+   * {@link JsonRpcException} if it is rejected.
    */
   void send(Caller caller, ChainId chain, SignedTransaction signed) {
     alone(new Nonce(chain, signed.sender(), signed.nonce()), () -> take(caller, chain, signed));
   }
 
-  /** Advances a pending sponsored transaction by one step. */
+  /** Performs the next state transition of a sponsored transaction pending in the relayer. */
   void follow(SponsoredTxNonce due) {
     alone(
         new Nonce(due.chain(), due.account(), due.nonce()),
         () -> held(due.hash()).ifPresent(this::advance));
   }
 
-  /** Finds a transaction that the relayer holds. */
+  /** Finds a sponsored transaction that is pending in the relayer. */
   Optional<SignedTransaction> find(ChainId chain, Hash32 hash) {
     return held(hash).filter(row -> row.chain().equals(chain)).map(SponsoredTxRelay::decode);
   }
@@ -117,7 +118,8 @@ final class SponsoredTxRelay {
    * those queued after them in the mempool.
    */
   long pendingNonce(ChainId chain, Address account, LongSupplier ofNode) {
-    // Read Postgres before the node, so a transaction moving between them is not overlooked.
+    // Read the relayer's stored transactions before the node's pending nonce, so that a transaction
+    // forwarded to the mempool in between is not missed.
     var first = sponsoredTxs.from(chain, account, 0).filter(SponsoredTxNonce::isHeld).blockFirst();
     var next = ofNode.getAsLong();
     if (first != null && first.nonce() <= next) {
@@ -141,7 +143,8 @@ final class SponsoredTxRelay {
   }
 
   private void take(Caller caller, ChainId chain, SignedTransaction signed) {
-    // Read the nonce before simulating, or a token approval could be mined in between.
+    // Read the sender's nonce before simulating. Otherwise a transaction could fail for lack of an
+    // earlier token approval, which the nonce then shows as mined.
     var mined = nodes.minedNonce(chain, signed.sender());
     var known = sponsoredTxs.from(chain, signed.sender(), mined).toStream().toList();
     var same = known.stream().filter(it -> it.hash().equals(signed.hash())).findFirst();
@@ -154,7 +157,7 @@ final class SponsoredTxRelay {
             .flatMap(it -> held(it.hash()).stream())
             .toList();
     conflicts.forEach(it -> requireOutbid(it, signed.body()));
-    // Wallets rebroadcast even cancelled transactions, so an ended one is never sponsored again.
+    // Never sponsor a known transaction again, because wallets rebroadcast even cancelled ones.
     var alone =
         same.isPresent() || signed.nonce() < mined
             ? LocalOutcome.SUCCEEDS
@@ -207,7 +210,11 @@ final class SponsoredTxRelay {
     return price.compareTo(old) > 0 && price.amount().compareTo(least) >= 0;
   }
 
-  /** Runs the usual mempool checks, and stores a transaction with a nonce gap of {@code gap}. */
+  /**
+   * Validates a wallet's transaction as a mempool would, and stores it for sponsoring.
+   *
+   * @param gap how far its nonce is ahead of the account's
+   */
   private Optional<Sponsor.Wrapped> hold(
       String caller, ChainId chain, SignedTransaction signed, long gap) {
     var body = signed.body();
@@ -220,7 +227,7 @@ final class SponsoredTxRelay {
     require(!body.tipCap().equals(Wei.ZERO), "transaction underpriced: a mempool wants a tip");
     var balance = nodes.balance(chain, signed.sender());
     Sponsor.requireFunds(balance, body.maxCost());
-    // Transactions after a nonce gap cost their senders nothing, so they get half the capacity.
+    // Transactions after a nonce gap are free to send, so they get half the relayer's capacity.
     if (!sponsoredTxs
         .hasCapacityFor(caller, gap > 0 ? CAPACITY / 2 : CAPACITY)
         .blockOptional()
@@ -252,8 +259,8 @@ final class SponsoredTxRelay {
   }
 
   /**
-   * Wraps a transaction in an xT. {@code add} runs only after the xT is signed, so a rejected
-   * transaction is never stored.
+   * Wraps a sponsored transaction in an xT. The database insert {@code add} runs only after the xT
+   * is signed, so a rejected transaction is never stored.
    */
   private Optional<Sponsor.Wrapped> wrap(
       String caller, ChainId chain, SignedTransaction sponsoredTx, Wei balance, Mono<Void> add) {
@@ -347,7 +354,7 @@ final class SponsoredTxRelay {
     }
   }
 
-  /** Wraps a transaction whose nonce is next in an xT, or forwards it to the mempool. */
+  /** Routes a wallet's transaction once its nonce is due: into a sponsored xT or to the mempool. */
   private void route(SponsoredTxRow row) {
     var signed = decode(row);
     var isLate =
@@ -410,7 +417,7 @@ final class SponsoredTxRelay {
             clock.instant()));
   }
 
-  /** Persists a status change, and releases the relayer key if the transaction held one. */
+  /** Persists a sponsored transaction's new status, and frees its xT's relayer key, if any. */
   private void change(SponsoredTxRow row, Mono<Void> update) {
     update.block();
     if (row.status() == Status.RELAYING) {

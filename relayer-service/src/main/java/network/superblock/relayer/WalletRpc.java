@@ -47,7 +47,7 @@ public final class WalletRpc {
     this.sponsoredTxs = sponsoredTxs;
   }
 
-  /** Returns the methods for one of the relayer's rollups. */
+  /** Returns the JSON-RPC methods that the relayer serves to wallets for one rollup. */
   public JsonRpcMethods on(ChainId chain) {
     // Each rollup has its own concurrency limit, so a hung rollup cannot block the others.
     var limiter =
@@ -96,7 +96,10 @@ public final class WalletRpc {
     };
   }
 
-  /** Sends a transaction and returns its hash. Empty if undecodable; the node then validates it. */
+  /**
+   * Handles {@code eth_sendRawTransaction}, and returns the hash. Returns empty for an undecodable
+   * transaction, which is then forwarded to the rollup's node.
+   */
   private Optional<JsonNode> send(Caller caller, ChainId chain, Bytes raw) {
     if (!(new TransactionDecoder(chain).decode(raw)
         instanceof TransactionDecoding.Decoded(var signed))) {
@@ -107,8 +110,8 @@ public final class WalletRpc {
   }
 
   /**
-   * Returns the node's response, or a cross-rollup simulation's if the node hit the closed mailbox.
-   * If the simulation fails, a successful node response is kept.
+   * Returns the node's response to a wallet's call. If the call used the mailbox, which works only
+   * in xTs, simulates it across rollups. If that fails, a successful node response is kept.
    */
   private static JsonNode crossing(Supplier<JsonNode> node, Supplier<Optional<JsonNode>> quote) {
     JsonNode local;

@@ -14,7 +14,7 @@ public interface BlockPreconfirmer {
    */
   void read(ProtocolMessage message);
 
-  /** Called before the topics are replayed, at startup and after a mode change. */
+  /** Called before the sequencer replays Kafka, at startup or when its operating mode changes. */
   default void catchingUp() {}
 
   /** Called once the topics are read to their ends, so all earlier preconfirmations are known. */

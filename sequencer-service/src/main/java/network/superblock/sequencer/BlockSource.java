@@ -9,12 +9,12 @@ import network.superblock.sequencer.domain.api.SequencerInput;
 import network.superblock.sequencer.domain.client.CommandResponse.HeadIs;
 
 /**
- * Tells one run of the sequencer when blocks are due and what their attributes are. The source is a
- * timer on a standalone rollup, and op-node otherwise. Only {@link #writeNote} may block.
+ * Tells the sequencer when blocks are due and what their attributes are. The source is a timer on a
+ * standalone rollup, and op-node otherwise. Only {@link #writeNote} may block.
  */
 public interface BlockSource {
 
-  /** Called when the sequencer starts at this head. {@code inputs} schedules an input. */
+  /** Called when the sequencer starts. {@code inputs} delivers an event to it at a given time. */
   void begin(HeadIs head, BiConsumer<Instant, SequencerInput> inputs);
 
   void headMoved(BlockRef head, Instant timestamp, Instant now);
@@ -36,9 +36,9 @@ public interface BlockSource {
   /** Called when a sequencer that was asked to leave has no pending votes or xTs left. */
   void mayLeave();
 
-  /** Called when another process has taken over the rollup. This run is inactive afterwards. */
+  /** Called when another process has taken over as the sequencer. This one is then inactive. */
   void replaced(SequencerAlert.Replaced alarm);
 
-  /** Called when this run has failed. {@code what} starts the error message. */
+  /** Called when the sequencer has failed. {@code what} is the error message's prefix. */
   void failed(String what, Throwable cause);
 }

@@ -29,7 +29,10 @@ class PublicClientConfiguration {
 
   private static final String SECOND_CLIENT = "superblock.sequencer.second-client.node";
 
-  /** Geth keeps working after a disconnect, so a user's call holds its permit until it returns. */
+  /**
+   * A long timeout: geth keeps working after a disconnect, so a user's call must count against the
+   * concurrency limit until geth responds.
+   */
   private static final Duration GETH_RESPONSE_TIMEOUT = Duration.ofSeconds(40);
 
   private final SequencerProperties settings;
@@ -46,8 +49,8 @@ class PublicClientConfiguration {
   }
 
   /**
-   * Chooses the execution clients that serve users. Anvil mines trial blocks onto its chain, so all
-   * calls to it must go through the block builder's client object.
+   * Chooses the execution clients that serve users. Anvil temporarily mines candidate blocks onto
+   * its chain, so users' calls to it must share the block builder's connection.
    */
   @Bean
   PublicClient publicClient(ExecutionClient builders, Optional<SecondClient> second) {
@@ -90,7 +93,7 @@ class PublicClientConfiguration {
         new JsonRpcClient(node, timeout, largest, guards.create(name))
             .withOwnConnections()
             .withForwardTimeout(timeout.plus(GETH_RESPONSE_TIMEOUT));
-    // A simulation needs the OP Stack's base fee and L1 fees.
+    // OP rollups need the OP-specific client, so that simulations get its base fee and L1 fees.
     return settings.opStack() == null
         ? new GethClient(engineRpc, rpc, chain)
         : new OpClient(engineRpc, rpc, chain);

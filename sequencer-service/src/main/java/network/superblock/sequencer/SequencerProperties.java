@@ -96,7 +96,7 @@ public record SequencerProperties(
     var _ = new BlockClock(blockTime, mailbox);
   }
 
-  /** Returns the operator's rules for new legs, without a batcher's throttle. */
+  /** Returns the configured tip and gas rules for legs, ignoring op-batcher's throttling. */
   LegPolicy policy() {
     return new LegPolicy(requireTips, Wei.of(minTip), blockShare, LegPolicy.Throttle.NONE);
   }

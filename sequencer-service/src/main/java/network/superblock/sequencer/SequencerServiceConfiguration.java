@@ -91,7 +91,7 @@ class SequencerServiceConfiguration {
 
   /**
    * Creates a standalone rollup's sequencer. Spring stops it even if startup fails later. An OP
-   * rollup has no such bean, because its mode decides when the sequencer runs.
+   * rollup has no such bean, because its operator switches the sequencer on and off at runtime.
    */
   @Bean(destroyMethod = "stop")
   @ConditionalOnMissingBean(EngineProxy.class)
@@ -145,8 +145,8 @@ class SequencerServiceConfiguration {
   }
 
   /**
-   * Opens JSON-RPC to everybody, and lets only operators change the mode. Wallets have no API keys.
-   * They sign what they send, and each address has a rate limit.
+   * Opens JSON-RPC to everybody, and lets only operators change the sequencer's operating mode.
+   * Wallets have no API keys. They sign what they send, and each address has a rate limit.
    */
   @Bean
   AccessRules sequencerAccessRules() {
@@ -160,7 +160,9 @@ class SequencerServiceConfiguration {
     return new DataDirectory(sequencer.dataDir());
   }
 
-  /** Supplies the current leg policy. Only the batcher's throttle changes it at runtime. */
+  /**
+   * Supplies the rollup's limits for legs. Only op-batcher's throttling changes them at runtime.
+   */
   @Bean
   Supplier<LegPolicy> legPolicy(SequencerProperties sequencer, Optional<EngineProxy> proxy) {
     var own = sequencer.policy();

@@ -36,8 +36,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Starts runs of the sequencer. A run begins as soon as the execution client responds, and produces
- * blocks even while Kafka is down. Only the file of recently sent heads outlives a run.
+ * Starts or restarts the sequencer. It begins as soon as the execution client responds, and
+ * produces blocks even while Kafka is down. Only the file of recently sent block hashes carries
+ * over a restart.
  */
 @Component
 public final class SequencerStarter {
@@ -86,7 +87,7 @@ public final class SequencerStarter {
     this.monitor = monitor;
   }
 
-  /** One run of the sequencer, with its threads. */
+  /** A handle to a started sequencer, which owns its threads and resources. */
   public static final class Run implements AutoCloseable {
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
@@ -113,7 +114,7 @@ public final class SequencerStarter {
       }
     }
 
-    /** Ends the run and waits for its threads, so none of them may call this. */
+    /** Stops the sequencer and joins its threads. Must not be called from one of them. */
     @Override
     public void close() {
       Threads.stop(starter);
@@ -128,7 +129,7 @@ public final class SequencerStarter {
     }
   }
 
-  /** Starts a run in the background, and returns at once. */
+  /** Starts the sequencer in the background, and returns a handle to it at once. */
   public Run start(BlockSource source) {
     // Drain timeout: the decision timeout for a pending vote, plus one block to include its xT.
     var run = new Run(it -> begin(it, source), rules.schedule().scpTimer().plus(blockTime));
@@ -156,7 +157,7 @@ public final class SequencerStarter {
                   (number, response) ->
                       inbox.at(
                           clock.instant(), new SequencerInput.ClientResponded(number, response))));
-      // The inbox closes before the writer and the client threads, which its last step still uses.
+      // The event loop must close before the Kafka writer and execution client threads it uses.
       run.opened(inbox);
       var sequencer = new Sequencer(rules, head.head(), head.timestamp(), recent.stored());
       loop.complete(
@@ -196,8 +197,7 @@ public final class SequencerStarter {
           } catch (UnavailableException e) {
             var reason = String.valueOf(e.getMessage());
             monitor.waiting(reason);
-            // Raise the wrong-client alert on every retry, so that it stays active until an
-            // operator acts.
+            // Alert about an unsuitable execution client on every retry, so the alert stays active.
             if (e instanceof WrongClientException) {
               monitor.alarmed(new SequencerAlert.ClientFailed(reason), clock.instant());
             }

@@ -19,14 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds the publisher one input at a time and runs its effects. Appends are asynchronous; records
- * produced during one form the next batch. Confined to the inbox's thread.
+ * Feeds the publisher one input at a time and runs its effects. Kafka writes are asynchronous;
+ * records produced during a write form the next batch. Confined to the inbox's thread.
  */
 final class PublisherLoop {
 
   private static final Logger log = LoggerFactory.getLogger(PublisherLoop.class);
 
-  /** Schedules an input for the loop at the given time. Never blocks. */
+  /** Schedules an input for the publisher's event loop at the given time. Never blocks. */
   interface InputScheduler {
     void at(Instant instant, SlotInput input);
   }
@@ -122,7 +122,7 @@ final class PublisherLoop {
         });
   }
 
-  /** Reports the result of a log append to the publisher once it completes. */
+  /** Notifies the publisher when a write to Kafka succeeds or fails. */
   private void appendResult(Term term, CompletableFuture<?> appended, Supplier<SlotInput> success) {
     var _ =
         appended.whenComplete((_, failure) -> {

@@ -7,13 +7,13 @@ import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.slot.domain.PublisherInput;
 
-/** An input in the replica's inbox. */
+/** An input to a publisher replica's event loop, such as a Kafka record or a timer. */
 public sealed interface SlotInput {
 
   /** A record from the current leader was read from the slot topic. */
   record EntryRead(SlotEntry entry) implements SlotInput {}
 
-  /** The leader's records were acknowledged after {@code took}. */
+  /** Kafka acknowledged the leader's slot topic records, with latency {@code took}. */
   record Acknowledged(List<SlotRecord> records, Duration took) implements SlotInput {}
 
   /** The timer scheduled for {@code at} has fired. */

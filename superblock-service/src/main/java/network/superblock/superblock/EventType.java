@@ -2,7 +2,7 @@ package network.superblock.superblock;
 
 import java.util.Arrays;
 
-/** The types of events. Their names are part of the API. */
+/** The types of superblock and rollback events. Their names are part of the REST API. */
 public enum EventType {
   QUEUED("superblock-queued"),
   REFUSED("superblock-refused"),
@@ -22,12 +22,12 @@ public enum EventType {
     this.typeName = typeName;
   }
 
-  /** Returns the type's name in the event stream and in the database. */
+  /** Returns the event type's name as used in server-sent events and in the database. */
   public String typeName() {
     return typeName;
   }
 
-  /** Finds a type by its name, or throws an {@link IllegalArgumentException}. */
+  /** Returns the event type with this name, or throws {@link IllegalArgumentException}. */
   public static EventType named(String typeName) {
     return Arrays.stream(values())
         .filter(type -> type.typeName.equals(typeName))

@@ -55,9 +55,9 @@ final class PublicationSender {
   }
 
   /**
-   * Executes a publishing action.
+   * Sends or resends an L1 transaction with superblocks, or waits for lower fees.
    *
-   * @param stored the last transaction with the account's next nonce
+   * @param stored the last transaction signed with the publisher account's next nonce
    * @return the status if publishing is stuck; empty on success
    */
   Optional<PublishingStatus> carryOut(
@@ -127,7 +127,8 @@ final class PublicationSender {
           publish.ordinal() == 1 ? SendOutcome.FIRST : SendOutcome.REPLACEMENT,
           view);
     }
-    // Retry with only the first superblock, so that a failing later one does not block it.
+    // The batch cannot be published. Try its first superblock alone, in case a later one is at
+    // fault.
     if (batch.size() > 1) {
       return publish(lease, publish, batch.subList(0, 1), view);
     }

@@ -67,7 +67,7 @@ public record PublishingProperties(
   }
 
   /**
-   * Returns the account that publishes.
+   * Returns the signer of the L1 account that publishes superblocks.
    *
    * @throws IllegalArgumentException if the key is malformed or cannot be read
    */

@@ -16,7 +16,7 @@ public sealed interface PublishingStatus {
    */
   record Working(SuperblockNumber published, int missing) implements PublishingStatus {}
 
-  /** A settlement rollback was seen and is not final: nothing is published. */
+  /** Publishing is paused until a rollback of superblocks is finalized on L1. */
   record Held(long rollBack) implements PublishingStatus {}
 
   /** L1 holds superblocks that were not read from the slot topic yet. */

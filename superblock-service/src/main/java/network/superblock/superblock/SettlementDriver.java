@@ -88,7 +88,7 @@ final class SettlementDriver {
     pollsToSkip = 0;
   }
 
-  /** Polls L1 and acts on the result, retrying during outages. */
+  /** Polls L1, stores its changes and publishes waiting superblocks. Retries during outages. */
   void poll(Lease lease) throws InterruptedException {
     retry.run(() -> {
       try {
@@ -101,8 +101,8 @@ final class SettlementDriver {
   }
 
   /**
-   * Reports that publishing has stopped, so that an alert fires if Postgres keeps this replica from
-   * leading again. Call it after the last poll has ended.
+   * Marks L1 publishing as unavailable after leadership is lost, so that an alert fires if a
+   * Postgres outage prevents re-election. Call it after the last L1 poll has ended.
    */
   void leadershipEnded() {
     report(
@@ -122,7 +122,7 @@ final class SettlementDriver {
     }
   }
 
-  /** Returns true if there is nothing to send and L1 is unchanged. Makes at most one RPC call. */
+  /** Returns true if all superblocks are published and L1 is unchanged. Calls L1 at most once. */
   private boolean isIdle() {
     if (!(health.status() instanceof Working working) || working.missing() > 0) {
       return false;
@@ -182,7 +182,7 @@ final class SettlementDriver {
       }
     }
     apply(lease, changes);
-    // A rollback changes the stored state, so L1 must be compared with it again.
+    // After storing a rollback of superblocks, compare the database with L1 again.
     if (!rollBacks.isEmpty()) {
       compare(lease);
       return;
@@ -236,7 +236,7 @@ final class SettlementDriver {
     return store.lastAttempt(nonce).blockOptional();
   }
 
-  /** Reports a nonce that was spent by a transaction that published nothing. */
+  /** Reports if the publisher's L1 account used up a nonce without publishing a superblock. */
   private void reportSpent(L1View before, L1View now) {
     var nonce = before.nonce();
     if (now.nonce().compareTo(nonce) <= 0
@@ -308,7 +308,7 @@ final class SettlementDriver {
       }
     }
     metrics.status(now);
-    // Update the health status last, so that the metrics already reflect its cause.
+    // Update the metrics before the health status, so that they never lag behind it.
     health.status(now);
   }
 

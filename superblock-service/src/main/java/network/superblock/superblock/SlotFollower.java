@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Persists each slot's outcome during one leader term. Saves the log position before the latest
- * slot opening, from which the next leader recovers the settlement state. Confined to one thread.
+ * Persists each slot's outcome during one leader term. Also saves the Kafka offset of the latest
+ * slot's start, from which the next leader recovers the settlement state. Confined to one thread.
  */
 final class SlotFollower {
 
@@ -41,9 +41,9 @@ final class SlotFollower {
             : ClosedSlotChecker.resuming();
   }
 
-  /** Processes the next record. Returns true if it closes a slot with a superblock. */
+  /** Processes a slot topic record. Returns true if it ends a slot and yields a superblock. */
   boolean read(SlotEntry entry) {
-    // Skip records that the reader has redelivered.
+    // Skip Kafka records that were already processed.
     if (entry.offset() < position.next()) {
       return false;
     }

@@ -102,7 +102,7 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
 
   @Override
   protected void open() {
-    // Send any announcements that the previous leader left in the outbox.
+    // Send any superblock status messages that the previous leader did not write to Kafka.
     storeChanged();
     var slots =
         new SlotReceiver() {
@@ -136,7 +136,7 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
             settlementInbox.at(Instant.EPOCH, WorkerInput.SUPERBLOCK_STORED);
           }
         }
-        // Start polling L1 only after catching up, because L1 is compared with the whole slot log.
+        // Poll L1 only once caught up with the slot topic, or L1 would show unknown superblocks.
         case CaughtUp _ -> {
           isCaughtUp = true;
           settlementInbox.at(Instant.EPOCH, WorkerInput.POLL_DUE);

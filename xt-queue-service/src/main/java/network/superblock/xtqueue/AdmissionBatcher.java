@@ -87,7 +87,7 @@ public final class AdmissionBatcher implements AutoCloseable {
         .doOnNext(meters::recordAdmission);
   }
 
-  /** Completes the pending requests and stops accepting new ones. */
+  /** Completes the pending xT submissions, and stops accepting new ones. */
   @Override
   public void close() {
     inbox.close();

@@ -19,7 +19,7 @@ final class BrokenXtsHealth implements ReactiveHealthIndicator {
   private final Mono<Health> health;
 
   BrokenXtsHealth(ReportRepository reports) {
-    // The endpoint is public, so the result is cached. The "postgres" check reports outages.
+    // Cached, as anyone may call the health endpoint. Another check reports Postgres outages.
     this.health =
         reports
             .countBroken()

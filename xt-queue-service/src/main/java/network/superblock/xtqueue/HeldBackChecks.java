@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
 @Component
 final class HeldBackChecks {
 
-  /** The batch size and pause bound the load from xTs whose nonce gaps never close. */
+  /** How many nonce-blocked xTs are rechecked at once, which bounds the load that they cause. */
   private static final int PER_ROUND = 128;
 
   private static final Duration PAUSE = Duration.ofMillis(100);

@@ -53,10 +53,11 @@ final class OfferWriter {
   private final AtomicBoolean hasWriteFailed = new AtomicBoolean();
 
   /**
-   * Creates a writer that calls {@code aborted} for each xT that fails its solo simulation.
+   * Creates the adapter between the bundle scheduler, Postgres and Kafka.
    *
-   * @param work the kinds of work that may be pending in the store; the writer queries only these,
+   * @param work the kinds of work that may be pending in Postgres; the adapter queries only these,
    *     and updates the set
+   * @param aborted called for each xT that is aborted because it failed when simulated alone
    */
   OfferWriter(
       OfferRepository rows,
@@ -101,7 +102,7 @@ final class OfferWriter {
     scheduler.refill(haltSwitch.traffic(), now);
   }
 
-  /** Returns the tasks that must start now. Each needs one call of {@link #ended}. */
+  /** Returns the scheduler's due I/O tasks. Report each completion once to {@link #ended}. */
   List<PlanningTask> takeTasks() {
     return scheduler.takeTasks();
   }
@@ -114,12 +115,12 @@ final class OfferWriter {
     return scheduler.neededNodes();
   }
 
-  /** Returns the overloaded rollup groups, as of the last {@link #writeDue}. */
+  /** Returns the overloaded sets of rollups, as of the bundle scheduler's last run. */
   Overload overload(Instant now) {
     return new Overload(now, scheduler.chains(), scheduler.backlogs(now));
   }
 
-  /** Returns when {@link #writeDue} must run again, even without an input. */
+  /** Returns when the bundle scheduler must next run, even if no event arrives. */
   Optional<Instant> wakeAt() {
     return scheduler.wakeAt();
   }

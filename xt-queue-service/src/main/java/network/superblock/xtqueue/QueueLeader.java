@@ -63,7 +63,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
    */
   private record Rebuilt(TopicReader reader) implements Input {}
 
-  /** Signals that the slot topic has been read up to its end at the time of the takeover. */
+  /** Signals that a new queue leader has caught up with the Kafka slot topic. */
   private record BacklogRead() implements Input {}
 
   private record Notified(StoredWork kind) implements Input {}
@@ -96,7 +96,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private boolean isChecking;
   private int planningTasks;
   private LogPosition position;
-  // Buffers execution results until their decision, so one transaction persists both.
+  // Buffers legs' execution results until the bundle's decision, to persist both at once.
   private RecordBatch batch = new RecordBatch();
   private List<SlotRecord> slotRecords = new ArrayList<>();
   private Instant wakeAt = Instant.MAX;
@@ -338,7 +338,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     inbox().at(tickAt, new Ticked(tickAt));
   }
 
-  /** Reports an xT that failed its solo simulation, and triggers a refill of the window. */
+  /** Logs an xT that failed when simulated alone, and has the scheduler load more xTs. */
   private void failedSoloSimulation(XtTransition transition) {
     report(transition);
     notice(StoredWork.WAITING);
@@ -346,7 +346,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private void report(XtTransition transition) {
     meters.recordTransition(transition);
-    // Log ordinary transitions at DEBUG: a busy queue has thousands per second.
+    // Log ordinary xT status changes at DEBUG: a busy queue has thousands per second.
     log.atLevel(XtReasons.of(transition).isPresent() ? Level.INFO : Level.DEBUG)
         .log("{} {} {}", transition.name(), transition.xt().id(), transition.xt().status());
   }

@@ -73,7 +73,7 @@ public final class QueueMeters {
     meters.counter("superblock.queue.offers", "covered", String.valueOf(covered)).increment();
   }
 
-  /** Counts one solo simulation of an xT, by result. */
+  /** Counts a simulation of a single xT outside any bundle, by result. */
   public void soloSimulationEnded(String result) {
     meters.counter("superblock.queue.solo.simulations", "result", result).increment();
   }
@@ -84,7 +84,7 @@ public final class QueueMeters {
     meters.timer("superblock.queue.plans", "result", result).record(time);
   }
 
-  /** Counts a bundle simulation that the planning node completed or rejected as a whole. */
+  /** Counts a bundle simulation that an execution client completed or rejected. */
   public void roundRan(ChainId chain, boolean responded, Duration took) {
     var isSlow = took.compareTo(SLOW_ROUND) > 0;
     var result = isSlow ? "slow" : responded ? "responded" : "refused";
@@ -93,7 +93,7 @@ public final class QueueMeters {
         .increment();
   }
 
-  /** Counts what the rollups' votes have said about a plan: confirmed, stale or contradicted. */
+  /** Counts whether votes confirmed a bundle's simulation, found it stale or contradicted it. */
   void decided(Decision decision) {
     switch (decision) {
       case Decision.Commit(var votes) -> votes.keySet().forEach(chain -> voted(chain, "confirmed"));
@@ -114,7 +114,7 @@ public final class QueueMeters {
         .increment();
   }
 
-  /** Counts a lookup of one xT's accounts on a chain. */
+  /** Counts a lookup of the nonces and balances of one xT's signers on a rollup. */
   public void accountsRead(ChainId chain, boolean responded) {
     var result = responded ? "responded" : "no_response";
     meters
@@ -122,7 +122,7 @@ public final class QueueMeters {
         .increment();
   }
 
-  /** Counts a call to a planning node, by result. */
+  /** Counts a call to the node that simulates a rollup's legs, by result. */
   public void recordPlanningCall(ChainId chain, String result) {
     meters
         .counter("superblock.queue.planning.calls", "chain", chain.toString(), "result", result)

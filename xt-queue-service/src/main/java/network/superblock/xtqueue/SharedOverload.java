@@ -22,8 +22,8 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Lets every replica know the leader's {@link Overload}. No method waits for Postgres, and a read
- * or write that fails is simply made again a second later. Thread-safe.
+ * Shares the queue leader's list of overloaded rollups with all replicas through Postgres. Never
+ * blocks; a failed read or write is retried a second later. Thread-safe.
  */
 @Component
 public final class SharedOverload {
@@ -32,7 +32,10 @@ public final class SharedOverload {
 
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  /** An overload snapshot's TTL: one period to be written, one to be read, and one in use. */
+  /**
+   * How long the queue leader's list of overloaded rollups stays valid: one polling period each for
+   * storing it, for other replicas to read it, and for its use.
+   */
   private static final Duration LIFETIME = PERIOD.multipliedBy(3);
 
   /** A Jackson mix-in that uses a caller's text form as a map key. */
@@ -64,7 +67,7 @@ public final class SharedOverload {
     this.clock = clock;
   }
 
-  /** Returns the latest overload snapshot. Without a recent one, nothing counts as overloaded. */
+  /** Returns which rollups are overloaded, or none if the queue leader's report is stale. */
   public Overload current() {
     if (!election.isLeader()) {
       exchangeIfDue(
@@ -74,7 +77,7 @@ public final class SharedOverload {
     return isWithin(LIFETIME, known.at()) ? known : Overload.NONE;
   }
 
-  /** Updates the leader's overload snapshot. Persists it only while rollups are overloaded. */
+  /** Sets the queue leader's list of overloaded rollups, and persists it unless it is empty. */
   void publish(Overload overload) {
     newest = overload;
     if (!overload.backlogs().isEmpty()) {

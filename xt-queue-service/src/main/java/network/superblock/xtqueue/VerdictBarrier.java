@@ -50,10 +50,10 @@ final class VerdictBarrier {
   }
 
   /**
-   * Waits up to about a second for the verdicts on which these records' commits are based. Also
-   * returns at the verdict topic's end, since a previous leader may have consumed them.
+   * Waits up to about a second until the verdicts behind these commit decisions are read from
+   * Kafka. Also returns at the verdict topic's end, as a previous queue leader may have read them.
    *
-   * @param verdictsRead supplies the delivered offsets of the verdict topic
+   * @param verdictsRead supplies the offsets read so far in the verdict topic
    */
   void await(List<? extends SlotRecord> records, Supplier<InputOffsets> verdictsRead)
       throws InterruptedException {

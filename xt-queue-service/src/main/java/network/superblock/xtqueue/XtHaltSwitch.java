@@ -8,6 +8,6 @@ import network.superblock.protocol.queue.XtTraffic;
  */
 public interface XtHaltSwitch {
 
-  /** Returns the halt switch's state, as last read from the latest L1 block. */
+  /** Returns whether the L1 registry has halted all xTs, as of the last poll. */
   XtTraffic traffic();
 }

@@ -52,7 +52,10 @@ public final class XtRebuilder implements ServiceTask {
   @Override
   public void stop() {}
 
-  /** Starts reading the unapplied part of the log. Close the reader once it has caught up. */
+  /**
+   * Reads the Kafka slot topic from the stored offset, to recover xTs that Postgres has lost. Close
+   * the reader once it has caught up.
+   */
   TopicReader open() {
     return topics.readSlots(
         "lost-xts", store.position().slot(), entries -> entries.forEach(this::rebuild));

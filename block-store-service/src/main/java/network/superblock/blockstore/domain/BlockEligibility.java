@@ -17,7 +17,7 @@ sealed interface BlockEligibility {
   /** The block extends the accepted head and can be validated now. */
   record Due() implements BlockEligibility {}
 
-  /** The block must wait for an earlier block, or for a record that was not read yet. */
+  /** The block's validation must wait for an earlier block or an unread slot topic record. */
   record Early() implements BlockEligibility {}
 
   record Refused(BlockFault fault, String detail) implements BlockEligibility {}

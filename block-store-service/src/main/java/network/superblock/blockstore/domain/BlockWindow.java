@@ -23,7 +23,10 @@ final class BlockWindow {
 
   private BlockWindow() {}
 
-  /** Evicts waiting blocks until within the limits. Never evicts the block being executed. */
+  /**
+   * Evicts blocks that await a verdict until the rollup is within its count and size limits. Never
+   * evicts the block that is being re-executed.
+   */
   static Step<ChainState, ChainEffect> enforce(ChainState state) {
     var effects = new ArrayList<ChainEffect>();
     var rest = state;
@@ -71,7 +74,10 @@ final class BlockWindow {
         + block.broken().stream().mapToLong(xt -> xt.detail().length()).sum();
   }
 
-  /** Chooses the waiting block to evict: one at an already accepted height, or else the oldest. */
+  /**
+   * Chooses which block to evict from a full validation queue: one at an already accepted height,
+   * or else the oldest.
+   */
   private static Sent leastNeeded(ChainState state) {
     var queued = state instanceof Executing s ? s.known().waiting() : state.waiting();
     var blocks = queued.stream().filter(BlockSent.class::isInstance).toList();

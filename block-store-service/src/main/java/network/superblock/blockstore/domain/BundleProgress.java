@@ -32,7 +32,7 @@ public sealed interface BundleProgress {
     Hash32 ranIn();
   }
 
-  /** The bundle was committed based on this candidate block. */
+  /** A committed bundle, with the candidate block that the rollup voted with. */
   record Committed(Bundle bundle, Candidate candidate) implements Owed {
 
     @Override
@@ -54,7 +54,7 @@ public sealed interface BundleProgress {
     }
   }
 
-  /** A rewind has dropped the block that held the bundle. */
+  /** The bundle must be included again, because a rewind has dropped its block. */
   record Lost(Bundle bundle, Digests digests, Hash32 ranIn) implements Owed {}
 
   /** An accepted candidate block and the messages that the bundle exchanges in it. */

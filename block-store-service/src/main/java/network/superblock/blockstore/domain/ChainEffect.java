@@ -4,7 +4,7 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.SlotRecord;
 
-/** An action that the validator requests from the block store. Effects run in order. */
+/** A side effect that the block validator asks the block store to run. Effects run in order. */
 public sealed interface ChainEffect {
 
   /**
@@ -26,7 +26,7 @@ public sealed interface ChainEffect {
   /** Drops a block without a verdict, because too many of the rollup's blocks are waiting. */
   record Discard(L2Block block) implements ChainEffect {}
 
-  /** Persists a block's undo data atomically with the verdict that accepts the block. */
+  /** Persists the data needed to undo a block in a reorg, atomically with its verdict. */
   record StorePlacement(Placement placement) implements ChainEffect {}
 
   /** Makes the accepted block the verifying client's head. */

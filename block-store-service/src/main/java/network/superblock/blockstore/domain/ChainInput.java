@@ -9,19 +9,19 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.RewindReport;
 import network.superblock.protocol.message.SlotRecord;
 
-/** The block store's inputs for one rollup. */
+/** An event that the block store passes to one rollup's block validator. */
 public sealed interface ChainInput {
 
-  /** A slot log record from the current leader. Records arrive in order and without gaps. */
+  /** A slot topic record from slot-service's leader. These arrive in order and without gaps. */
   record LogRead(SlotRecord record) implements ChainInput {}
 
-  /** A process became the rollup's sequencer, so records with a lower term no longer count. */
+  /** A new process became the rollup's sequencer, so records of earlier terms are ignored. */
   record SequencerClaimed(Term term) implements ChainInput {}
 
   /** A block or a candidate block of the rollup, signed by its sequencer, in the topic's order. */
   sealed interface Sent extends ChainInput {
 
-    /** Returns the term of the sequencer that sent the block. */
+    /** Returns the leadership term of the sequencer process that sent the block. */
     Term term();
 
     L2Block block();
@@ -49,8 +49,8 @@ public sealed interface ChainInput {
   /**
    * The sequencer reports a rewind.
    *
-   * @param history the result of the report's {@link RewindHistory.Query}; must reflect all of the
-   *     validator's earlier effects
+   * @param history the stored undo data of the dropped blocks, loaded after all earlier verdicts
+   *     were persisted
    */
   record RewindRead(Term term, RewindReport report, RewindHistory history) implements ChainInput {}
 

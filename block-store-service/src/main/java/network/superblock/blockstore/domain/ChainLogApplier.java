@@ -40,9 +40,9 @@ final class ChainLogApplier {
   private ChainLogApplier() {}
 
   /**
-   * Returns true if the block store must reinitialize a rollup's state from the publisher's ledger:
-   * the rollup is new, has registered a later starting block, or the store has lost accepted
-   * blocks.
+   * Returns true if the block store must reinitialize a rollup's state from slot-service's list of
+   * rollup heads: the rollup is new, has registered a later starting block, or the store has lost
+   * accepted blocks.
    */
   static boolean needsReset(ChainState state, SlotOpening opening) {
     return switch (state) {
@@ -50,8 +50,8 @@ final class ChainLogApplier {
       case Executing s -> needsReset(s.known(), opening);
       case Known s -> {
         var rollup = opening.ledger().rollups().get(s.chain());
-        // Ignore the publisher's view of the rollup if it predates the block store's last rewind,
-        // because that rewind dropped the head that the publisher lists.
+        // Ignore the rollup head that slot-service lists if it predates the block store's last
+        // rewind, because that rewind dropped it.
         yield rollup != null
             && (rollup.rewinds().count() == s.rewinds()
                 ? rollup.head().number().compareTo(s.head().number()) > 0
@@ -61,7 +61,7 @@ final class ChainLogApplier {
   }
 
   /**
-   * Starts tracking a rollup at the last accepted block that the publisher lists. Waits for a later
+   * Starts tracking a rollup at the last accepted block that slot-service lists. Waits for a later
    * slot if the rollup must still include a committed xT whose content the block store has not
    * read.
    */

@@ -35,8 +35,8 @@ final class ChainRewinder {
     // switched back to the old fork and finalized it. In that case drop only the unfinalized
     // blocks.
     var isTooDeep = !base.equals(common.number());
-    // After a database restore, the block store resumes from the head that the publisher lists and
-    // rereads old rewind reports. Do not reject those for being too deep.
+    // After a database restore, the block store resumes from the rollup head that slot-service
+    // lists and rereads old rewind reports. Do not reject those for reorging finalized blocks.
     var isReplay = chain.rewinds() > 0 && chain.head().number().equals(chain.since());
     if (isTooDeep && !isReplay) {
       effects.add(refusal(report, BlockFault.BELOW_FINALIZED, "block " + base + " is finalized"));
@@ -75,8 +75,8 @@ final class ChainRewinder {
     if (!history.isComplete()) {
       disturbed.addAll(now.pairs().keySet());
     }
-    // List the restored mailbox roots of every peer rollup, even if zero. Consumers of the verdict
-    // would keep their stale roots for an omitted peer.
+    // A rewind's verdict must list the restored mailbox roots for every peer rollup, even if zero.
+    // Its consumers would keep their stale roots for an omitted peer.
     var before = history.placements().isEmpty() ? now : history.placements().getFirst().before();
     var roots = new TreeMap<>(now.pairs());
     roots.replaceAll((peer, _) -> before.towards(peer));

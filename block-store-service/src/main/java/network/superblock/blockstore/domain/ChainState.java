@@ -23,7 +23,7 @@ public sealed interface ChainState {
 
   ChainId chain();
 
-  /** Returns the term of the rollup's latest sequencer. */
+  /** Returns the leadership term of the rollup's newest sequencer process. */
   Term term();
 
   /** Returns the blocks and candidate blocks that await a verdict, in arrival order. */
@@ -54,7 +54,7 @@ public sealed interface ChainState {
   }
 
   /**
-   * The chain is known up to its last accepted block.
+   * The validation state of a rollup that the block store tracks.
    *
    * @param since the block at which tracking began; only later blocks are validated
    * @param head the last accepted block, with all of its mailbox roots
@@ -91,7 +91,9 @@ public sealed interface ChainState {
       return owed;
     }
 
-    /** Returns true if a vote awaits its decision, which determines the next block's content. */
+    /**
+     * Returns true if the rollup has voted on an undecided bundle, which may enter its next block.
+     */
     boolean hasOpenVote() {
       return xts.values().stream().anyMatch(VotedOn.class::isInstance);
     }

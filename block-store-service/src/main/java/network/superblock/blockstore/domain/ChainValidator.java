@@ -97,7 +97,7 @@ public final class ChainValidator {
     };
   }
 
-  /** Continues from the stored state after a restart. */
+  /** Resumes validating a rollup's blocks from the persisted state after a restart. */
   public Step<ChainState, ChainEffect> resume(ChainState kept) {
     return validateWaiting(kept instanceof Executing executing ? executing.interrupted() : kept);
   }
@@ -179,7 +179,7 @@ public final class ChainValidator {
     return new Step<>(now, effects);
   }
 
-  /** Handles the first waiting block that can be validated now. */
+  /** Validates the first of the rollup's queued blocks that is ready for a verdict. */
   private Optional<Step<ChainState, ChainEffect>> validateNext(ChainState state) {
     if (!(state instanceof Known chain)) {
       return Optional.empty();
@@ -277,8 +277,8 @@ public final class ChainValidator {
   }
 
   /**
-   * Accepts a valid block. First announces any committed xTs that it leaves broken, so that the
-   * affected rollup pairs are suspended before the block can settle.
+   * Accepts a valid block. First announces the committed xTs that it permanently skips, so that xTs
+   * between the affected rollups are suspended before the block can settle.
    */
   private Step<ChainState, ChainEffect> acceptBlock(
       Known chain, L2Block block, Valid valid, Delivery delivery) {

@@ -20,10 +20,11 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BrokenXt;
 
 /**
- * Which of a rollup's outstanding committed xTs a block includes, and which it abandons.
+ * Splits a rollup's pending committed xTs into those that a block includes, and those that it skips
+ * and the rollup will therefore never execute.
  *
  * @param held the xTs that the block must include, with their messages
- * @param broken the verdicts on the abandoned xTs
+ * @param broken the verdicts on the skipped xTs
  */
 record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdict.Broken> broken) {
   private static final String SKIPPED = "the rollup went on without it";

@@ -28,12 +28,15 @@ final class LegResults {
   /** The byte budget for one xT's logs, split equally among its legs. */
   private static final int MAX_LOG_BYTES_PER_XT = 32 << 10;
 
-  /** The byte budget for a verdict's logs, split equally among legs. Fits one Kafka record. */
+  /**
+   * The byte budget for the event logs in a verdict, so that it fits one Kafka record. It is split
+   * equally among the legs.
+   */
   private static final int MAX_LOG_BYTES_PER_VERDICT = 1 << 20;
 
   private LegResults() {}
 
-  /** Returns the leg results of the bundle under vote in a candidate block. */
+  /** Returns the gas and logs of each leg of the bundle that a candidate block votes on. */
   static List<LegResult> ofCandidate(
       ChainState.Known chain, L2Block block, InstanceId instance, Bundle bundle) {
     var top = new TreeMap<>(Delivery.ofAll(chain, block).bundles());
@@ -107,7 +110,8 @@ final class LegResults {
 
   /**
    * Reads the gas and logs of a leg's transactions from their receipts, and truncates the logs to
-   * {@code maxBytes} bytes. The first receipt belongs to the leg's {@code begin} call.
+   * {@code maxBytes} bytes. The first receipt belongs to the call that opens the mailbox for the
+   * leg.
    */
   private static List<TransactionResult> results(
       List<Bytes> leg, List<Bytes> receipts, int maxBytes) throws MalformedRlpException {

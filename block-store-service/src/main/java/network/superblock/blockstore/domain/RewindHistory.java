@@ -10,11 +10,12 @@ import network.superblock.protocol.message.settlement.Rewinds;
 /**
  * The stored data that the validator needs for a rewind. Loaded on demand because of its size.
  *
- * @param isRepeated whether the report's last block was already dropped and not accepted again
+ * @param isRepeated whether the last block that the sequencer reports as abandoned was already
+ *     dropped and not accepted again
  * @param base the accepted block at {@link Query#base()}, whose mailbox is ignored; empty if the
  *     blocks above it are no longer stored
  * @param placements the undo data of the blocks above the base, oldest first
- * @param isComplete false if later placements were omitted because of the query's limits
+ * @param isComplete false if the undo data of later blocks was omitted because of size limits
  */
 public record RewindHistory(
     boolean isRepeated, Optional<ChainHead> base, List<Placement> placements, boolean isComplete) {

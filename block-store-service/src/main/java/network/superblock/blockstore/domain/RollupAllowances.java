@@ -10,8 +10,8 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * Limits one kind of work that the block store does for each rollup. Confined to one thread. See
- * docs/policy/budgets.md, "Limits for each rollup".
+ * A per-rollup rate limiter in the block store, for block requests or for useless records. Confined
+ * to one thread. See docs/policy/budgets.md, "Limits for each rollup".
  */
 public final class RollupAllowances {
 
@@ -29,8 +29,8 @@ public final class RollupAllowances {
 
   /**
    * Rate-limits records that do not extend a rollup's chain to 4 MiB or 16 records per second. An
-   * honest rollup stays below that: it resends at most one window of blocks per slot (spec rule
-   * Q10).
+   * honest rollup stays below that: it resends its limited number of unacknowledged blocks at most
+   * once per slot (spec rule Q10).
    */
   public static RollupAllowances forWaste() {
     return new RollupAllowances(new ByteAllowance.Rate(4 << 20, 128 << 20, 256 << 10));
@@ -40,7 +40,7 @@ public final class RollupAllowances {
     return of(chain).isUsedUp(now);
   }
 
-  /** Charges one operation to a rollup's rate limit, by the size of its block, if any. */
+  /** Counts an operation against a rollup's rate limit, weighted by its block's size, if any. */
   public void charge(ChainId chain, Optional<L2Block> block, Instant now) {
     of(chain).charge(block.map(it -> it.size() + BlockWindow.extraBytesOf(it)).orElse(0L), now);
   }

@@ -52,12 +52,12 @@ public final class TrustedNodes implements HealthIndicator {
         nodes.keySet());
   }
 
-  /** Returns true if the rollup has a trusted node, which overrides its sequencer on finality. */
+  /** Returns true if a trusted node, not the sequencer, reports the rollup's finalized block. */
   public boolean has(ChainId chain) {
     return nodes.containsKey(chain);
   }
 
-  /** Polls each node's finalized block in the background until the result is disposed. */
+  /** Polls each OP rollup's trusted node for its finalized block, until the result is disposed. */
   public Disposable watch(Consumer<FinalityReport> finalized) {
     var threads =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("trusted-node").factory());
@@ -96,7 +96,7 @@ public final class TrustedNodes implements HealthIndicator {
     }
   }
 
-  /** Reports each node's state. Health is always UP: a node outage delays only finality. */
+  /** Reports on the nodes polled for finality. Always UP: their outage only delays finality. */
   @Override
   public Health health() {
     var health = Health.up();

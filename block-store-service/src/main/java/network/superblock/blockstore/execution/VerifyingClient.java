@@ -70,8 +70,8 @@ final class VerifyingClient implements AutoCloseable {
   }
 
   /**
-   * Executes the block asynchronously. Replaces any pending request, so that a rollup cannot flood
-   * the task queue.
+   * Re-executes a block asynchronously on the verifying client. Replaces any block that is still
+   * queued, so that a rollup cannot flood the task queue.
    */
   void execute(L2Block block, Consumer<ChainInput> callback) {
     if (newest.getAndSet(new ExecutionRequest(block, callback)) == null) {
@@ -97,7 +97,7 @@ final class VerifyingClient implements AutoCloseable {
     });
   }
 
-  /** Retries a call until the client responds. Returns empty if the client is closed first. */
+  /** Retries an Engine API call until the execution client responds. Empty on shutdown. */
   private Optional<PayloadStatus> callWithRetry(
       L2Block block, Function<Payload, PayloadStatus> request) {
     try {
@@ -107,7 +107,7 @@ final class VerifyingClient implements AutoCloseable {
               _ -> !tasks.isShutdown(),
               () -> call(block, request)));
     } catch (InterruptedException | RuntimeException _) {
-      // The retries end only when this client is closed.
+      // Calls to the execution client are retried forever, so this happens only on shutdown.
       return Optional.empty();
     }
   }

@@ -84,8 +84,9 @@ public final class VerifyingClients implements HealthIndicator, AutoCloseable {
   }
 
   /**
-   * Executes a block and invokes the callback on another thread. Retries while the client is down
-   * or syncing. Never invokes the callback if a required client is not configured.
+   * Executes a block on its rollup's verifying execution client, and invokes the callback on
+   * another thread. Retries while the client is down or syncing. Never invokes the callback if the
+   * rollup requires such a client and none is configured.
    */
   public void execute(L2Block block, Consumer<ChainInput> callback) {
     var client = clients.get(block.chain());

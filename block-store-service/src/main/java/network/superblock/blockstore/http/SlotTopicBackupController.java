@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Serves the copy of the slot topic to {@code superblock restore-log}. */
+/** Serves the backup of the Kafka slot topic to the command {@code superblock restore-log}. */
 @RestController
 @RequestMapping("/api/v1/slot-log")
 class SlotTopicBackupController {
@@ -34,8 +34,8 @@ class SlotTopicBackupController {
   }
 
   /**
-   * Lists the copied records from an offset on. This is a POST so that it needs an API key: the
-   * records hold the legs of undecided xTs.
+   * Lists the backed-up slot topic records from an offset on. This is a POST so that it needs an
+   * API key: the records hold the legs of undecided xTs.
    */
   @PostMapping("/records")
   @Operation(summary = "Copied records of the slot topic, in order")

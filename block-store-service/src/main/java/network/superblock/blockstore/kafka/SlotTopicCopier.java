@@ -76,7 +76,7 @@ final class SlotTopicCopier implements ServiceTask {
     }
   }
 
-  /** Waits for records and copies them. Fails if the backup is ahead of the topic. */
+  /** Backs up the slot topic's next records. Fails if the backup is ahead of the topic. */
   private int copyNext() {
     try {
       if (topic == null) {

@@ -8,7 +8,7 @@ import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Mono;
 
-/** The statements that add, settle and delete accepted blocks. {@link BlockQueries} reads them. */
+/** SQL that adds, settles and deletes accepted blocks. See {@link BlockQueries} for reads. */
 interface BlockRepository extends Repository<BlockRow, Hash32> {
 
   /**
@@ -35,8 +35,8 @@ interface BlockRepository extends Repository<BlockRow, Hash32> {
   Mono<Void> add(JsonRows rows);
 
   /**
-   * Records the heads that superblocks settle, and adds their events. If a rewind dropped a head,
-   * the superblock settles only the surviving blocks.
+   * Records up to which block each superblock settles each rollup, and inserts the API events. If a
+   * rewind dropped that block, the superblock settles only its surviving ancestors.
    */
   @Query(
       """

@@ -12,7 +12,7 @@ import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
 import network.superblock.protocol.message.L2Block;
 
-/** A row of the table {@code block}. */
+/** An accepted L2 block, as a row of the table {@code block}. */
 record BlockRow(
     ChainId chainId,
     BlockNumber number,

@@ -73,8 +73,8 @@ public final class ChainChanges {
   }
 
   /**
-   * Returns the state in its persisted form. An execution in progress is not persisted, so the
-   * verifying client repeats it after a restart.
+   * Returns a rollup's validation state as it is persisted: a block that is being re-executed
+   * counts as queued, so it is executed again after a restart.
    */
   private static ChainState durable(ChainState state) {
     return state instanceof Executing executing ? executing.interrupted() : state;

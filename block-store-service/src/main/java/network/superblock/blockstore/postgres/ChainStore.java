@@ -38,9 +38,9 @@ import reactor.core.publisher.Mono;
 public final class ChainStore {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
-  // A block may take 18 MiB as hex, and a jsonb value holds at most 256 MiB.
+  // Limits an INSERT's size: a block may take 18 MiB as hex, and jsonb holds at most 256 MiB.
   private static final int BLOCKS_PER_STATEMENT = 4;
-  // A verdict that includes xT results may take 12 MiB as hex.
+  // Limits an INSERT's size: a verdict that includes xT results may take 12 MiB as hex.
   private static final int VERDICTS_PER_STATEMENT = 16;
 
   private record SettledRow(
@@ -89,9 +89,9 @@ public final class ChainStore {
   }
 
   /**
-   * Persists the effects of a batch of records and the new offsets in one transaction. The previous
-   * call's verdicts must already be in Kafka. A rewind must not drop a block that the same call
-   * adds.
+   * Persists a batch's validation results and consumed Kafka offsets in one transaction. The
+   * previous call's verdicts must already be in Kafka. A rewind must not drop a block that the same
+   * call adds.
    */
   public void save(
       Lease lease,

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * A row of the table {@code placement}, which records the xTs in each block. The data is encoded as
- * verdicts, because the wire format has no placement message.
+ * A row of the table {@code placement}, which records each block's xTs for undoing a reorg. The
+ * data is serialized as verdicts, because it has no protobuf message of its own.
  */
 @Table("placement")
 record PlacementRow(
@@ -72,7 +72,7 @@ record PlacementRow(
     return rows;
   }
 
-  /** Rebuilds a block's {@link Placement} from its rows, which must be sorted by position. */
+  /** Rebuilds a block's undo data for reorgs from its rows, which must be sorted by position. */
   static Placement placement(List<PlacementRow> rows) {
     var block = (BlockVerdict.Accepted) rows.getFirst().verdict;
     var xts = new TreeMap<InstanceId, BundleProgress.Lost>();

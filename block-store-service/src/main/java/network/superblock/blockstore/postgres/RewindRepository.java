@@ -13,7 +13,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The statements that prepare and carry out the rewinds of OP rollups. */
+/** The SQL statements that load undo data and drop blocks when an OP rollup reorgs. */
 interface RewindRepository extends Repository<PlacementRow, Long> {
 
   /**

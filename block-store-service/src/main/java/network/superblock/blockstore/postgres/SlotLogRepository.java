@@ -37,8 +37,8 @@ public interface SlotLogRepository extends Repository<CopiedRecord, Long> {
   Mono<Void> add(JsonRows records);
 
   /**
-   * Deletes records more than {@code seconds} older than the newest record. Ignores the wall clock,
-   * so the backup survives an outage of any length.
+   * Deletes backed-up slot topic records more than {@code seconds} older than the newest one.
+   * Ignores the wall clock, so the backup survives an outage of any length.
    */
   @Query(
       """

@@ -12,12 +12,12 @@ import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads and writes the API's records outside the services. */
+/** The JSON mapper with which clients of the REST API read and write its records. */
 public final class ApiJson {
 
   /**
-   * Ignores unknown fields, for forward compatibility. Fails if a required field is missing or
-   * null, so that a renamed field never reads as a default.
+   * A JSON mapper that ignores unknown fields, for forward compatibility. Fails if a required field
+   * is missing or null, so that a renamed field never reads as a default.
    */
   public static final JsonMapper MAPPER =
       JsonMapper.builder()

@@ -11,12 +11,12 @@ import java.time.Duration;
  */
 public final class ApiLimits {
 
-  /** Timeout of the queue's own simulations. */
+  /** The timeout of xT simulations that the queue starts itself, not at a user's request. */
   public static final Duration SIMULATION = Duration.ofSeconds(10);
 
   /**
-   * Simulations that users request get this multiple of the normal timeout, because several of them
-   * run interleaved.
+   * The factor by which user-requested xT simulations get a longer timeout than the queue's own,
+   * because several of them run interleaved.
    */
   public static final int USER_TIME_FACTOR = 2;
 
@@ -53,7 +53,7 @@ public final class ApiLimits {
 
   private ApiLimits() {}
 
-  /** Returns a stream's idle timeout, which tolerates one lost keep-alive and a late one. */
+  /** Returns an event stream's idle timeout, which tolerates one lost and one late keep-alive. */
   public static Duration streamIdleTimeout(Duration keepAlive) {
     return keepAlive.multipliedBy(5).dividedBy(2);
   }

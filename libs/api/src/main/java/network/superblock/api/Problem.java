@@ -27,7 +27,7 @@ public record Problem(
 
   public static final String TYPE_PREFIX = "urn:superblock:problem:";
 
-  /** Returns the type without its prefix, such as {@code not-found}. */
+  /** Returns the error's RFC 9457 type without its URN prefix, such as {@code not-found}. */
   public String name() {
     return type.replace(TYPE_PREFIX, "");
   }

@@ -30,7 +30,10 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
-/** Writes the protocol's byte strings as 0x-hex and its numbers as numbers. */
+/**
+ * A Jackson module that maps the protocol's byte strings to 0x-hex, and its integer types to JSON
+ * numbers.
+ */
 public final class ProtocolJson extends SimpleModule {
 
   private static final String AMOUNT = "[0-9]{1,78}";
@@ -64,12 +67,12 @@ public final class ProtocolJson extends SimpleModule {
         });
   }
 
-  /** Returns the types that are JSON strings, each with the regular expression of its values. */
+  /** Returns the Java types that are serialized as JSON strings, each with its values' regex. */
   public Map<Class<?>, String> strings() {
     return Map.copyOf(strings);
   }
 
-  /** Returns the types that are JSON numbers. Their values are whole, and fit 63 bits. */
+  /** Returns the Java types that are serialized as JSON integers, which all fit in 63 bits. */
   public Set<Class<?>> numbers() {
     return Set.copyOf(numbers);
   }

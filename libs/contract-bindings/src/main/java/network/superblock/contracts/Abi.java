@@ -28,7 +28,7 @@ import org.web3j.abi.datatypes.generated.Bytes32;
 import org.web3j.abi.datatypes.generated.Uint256;
 import org.web3j.crypto.ContractUtils;
 
-/** Encodes the protocol's values with web3j, whose signatures have raw types. */
+/** ABI-encodes the protocol's values with web3j, whose API uses raw generic types. */
 @SuppressWarnings({"rawtypes", "unchecked"})
 final class Abi {
 
@@ -59,8 +59,8 @@ final class Abi {
   }
 
   /**
-   * Converts one of our values to web3j's ABI type. All static values fill one word, so the width
-   * that the function declares does not matter.
+   * Converts a Java value to web3j's ABI type. All static values fill one word, so the declared
+   * width of the Solidity parameter does not matter.
    */
   private static Type typeOf(Object value) {
     return switch (value) {
@@ -137,7 +137,7 @@ final class Abi {
           new StaticStruct(typed(number.value(), slot.value(), parent, blocks, xts));
       case Publication(var header, var heads) -> new DynamicStruct(typed(header, heads));
       case Publication.SignedHead(var chain, var block, var head) -> {
-        // Pad a missing signature with zeros, which the contract rejects with its usual error.
+        // Encode a missing sequencer signature as zeros, which the settlement contract rejects.
         var signature = Arrays.copyOf(head.signature().toArray(), 2 * AbiWord.SIZE);
         yield new StaticStruct(
             typed(

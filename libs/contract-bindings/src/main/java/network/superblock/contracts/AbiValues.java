@@ -34,7 +34,7 @@ final class AbiValues {
     this(Collections.emptyIterator(), encoded);
   }
 
-  /** Reads an event's indexed values first, and then the others. */
+  /** Creates a reader over an event log: first its indexed arguments, then those in its data. */
   AbiValues(ContractLog log) {
     this(log.topics().stream().skip(1).iterator(), log.data());
   }

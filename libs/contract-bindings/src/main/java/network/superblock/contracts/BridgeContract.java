@@ -55,7 +55,7 @@ public final class BridgeContract {
     }
   }
 
-  /** A scheduled increase of an hourly limit, effective from the block timestamp {@code at}. */
+  /** A scheduled increase of a bridged token's hourly limit, effective at timestamp {@code at}. */
   public record Raise(BigInteger limit, Instant at) {}
 
   /** The hourly limit that the bridge reports for an unlimited token. */
@@ -63,7 +63,7 @@ public final class BridgeContract {
 
   private BridgeContract() {}
 
-  /** Returns the contract's address on every rollup of the network that has this mailbox. */
+  /** Returns the token bridge's address, the same on every rollup that has this mailbox. */
   public static Address address(Address mailbox) {
     return Create2Deployer.addressOf(creation(mailbox));
   }
@@ -87,7 +87,7 @@ public final class BridgeContract {
     return TOKEN_BRIDGE.query(AbiValues::address, "executorOf", chain, sender);
   }
 
-  /** Reads how much of a token is locked to back its wrapper on the peer rollup. */
+  /** Reads how much of a token the bridge has locked to back its wrapped token on a rollup. */
   public static ContractCall<BigInteger> locked(ChainId peer, Address token) {
     return TOKEN_BRIDGE.query(AbiValues::integer, "locked", peer, token);
   }
@@ -113,7 +113,10 @@ public final class BridgeContract {
     return TOKEN_BRIDGE.query(BridgeContract::book, "bookOf", peer, token);
   }
 
-  /** Reads a page of token balances and limits, oldest first. Empty if no bridge is deployed. */
+  /**
+   * Reads a page of the bridge's per-token balances and hourly limits for one peer rollup, oldest
+   * first. Empty if no bridge is deployed.
+   */
   public static ContractCall<List<Book>> books(ChainId peer, long first, long count) {
     return new ContractCall<>(
         TOKEN_BRIDGE.call("books", peer, first, count),

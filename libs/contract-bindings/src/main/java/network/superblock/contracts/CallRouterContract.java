@@ -14,13 +14,16 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
 
-/** Calls of the router, which carries ordinary calls between rollups. See docs/apps/calls.md. */
+/**
+ * Encodes calls of the router contract, which carries ordinary contract calls between rollups. See
+ * docs/apps/calls.md.
+ */
 public final class CallRouterContract {
 
-  /** The maximum number of remote view requests per xT. */
+  /** The maximum number of view function calls to other rollups per xT. */
   public static final int MAX_VIEW_REQUESTS = 8;
 
-  /** Caches router addresses: each xT needs one, and deriving it hashes the router's code. */
+  /** Caches the call router's address by mailbox, because deriving it hashes the bytecode. */
   private static final Map<Address, Address> BY_MAILBOX = new ConcurrentHashMap<>();
 
   /**
@@ -36,17 +39,17 @@ public final class CallRouterContract {
 
   private CallRouterContract() {}
 
-  /** Returns the router's address on every rollup of the network that has this mailbox. */
+  /** Returns the call router's address, the same on every rollup that has this mailbox. */
   public static Address address(Address mailbox) {
     return BY_MAILBOX.computeIfAbsent(mailbox, it -> Create2Deployer.addressOf(creation(it)));
   }
 
-  /** Returns the address of the ERC-7786 adapter that uses this router. */
+  /** Returns the address of the network's ERC-7786 cross-chain messaging adapter. */
   public static Address adapter(Address mailbox) {
     return Create2Deployer.addressOf(ERC7786_ADAPTER.creation(address(mailbox)));
   }
 
-  /** Encodes a call that executes one incoming call from each listed rollup, in order. */
+  /** Encodes a router call that executes one cross-rollup call from each listed rollup. */
   public static Bytes serve(List<ChainId> callers) {
     return CALL_ROUTER.call("serve", callers);
   }
@@ -60,34 +63,35 @@ public final class CallRouterContract {
     return CALL_ROUTER.isCallOf("serve", input);
   }
 
-  /** Encodes a call that runs the requested views and sends their results to {@code home}. */
+  /** Encodes a call that runs view functions for rollup {@code home} and sends it the results. */
   public static Bytes runViews(ChainId home, List<ViewRequest> requests) {
     return CALL_ROUTER.call("runViews", home, requests.stream().map(ViewRequest::encoded).toList());
   }
 
-  /** Encodes a call that reads and caches remote view results for the following transactions. */
+  /** Encodes the router call that caches the results of other rollups' view functions. */
   public static Bytes readViewResults(List<ViewRequest> requests) {
     return CALL_ROUTER.call(
         "readViewResults", requests.stream().map(ViewRequest::encoded).toList());
   }
 
-  /** Returns true if the input is a router call that runs remote views or reads their results. */
+  /** Returns true if the calldata runs view functions for another rollup or reads such results. */
   public static boolean fetchesViews(Bytes input) {
     return CALL_ROUTER.isCallOf("runViews", input)
         || CALL_ROUTER.isCallOf("readViewResults", input);
   }
 
   /**
-   * Returns how far a router transaction's gas limit must exceed its gas use. Running views for
-   * another rollup needs this headroom, because each view must be offered a fixed amount of gas.
+   * Returns how far the gas limit of a call to the router contract must exceed its gas use. Each
+   * view function that it runs for another rollup must be offered a fixed amount of gas.
    */
   public static long gasHeadroomOf(Bytes input) {
     return CALL_ROUTER.isCallOf("runViews", input) ? 310_000 : 0;
   }
 
   /**
-   * Finds each {@code ViewMissing} error in return or revert data. Scans every offset, because a
-   * contract such as Multicall3 embeds failures in its own result.
+   * Finds the {@code ViewMissing} errors, which request another rollup's view function results, in
+   * return or revert data. Scans every offset, because a contract such as Multicall3 embeds
+   * failures in its own result.
    */
   public static List<ViewRequest> missingViewsIn(Bytes data) {
     var head = Abi.selector("ViewMissing(bytes)").concat(Abi.encode((long) AbiWord.SIZE));

@@ -16,7 +16,7 @@ import network.superblock.ethereum.block.ContractLog;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The compiled contracts. All signatures come from their ABIs. */
+/** The compiled Solidity contracts, whose ABIs supply all function and event signatures. */
 @SuppressWarnings(
     "ImmutableEnumChecker") // The enum's fields are never modified after construction.
 enum ContractArtifact {
@@ -33,7 +33,7 @@ enum ContractArtifact {
   REGISTRY("RollupRegistry"),
   SETTLEMENT("SuperblockSettlement");
 
-  /** Permit2's errors, which cause most order failures. Permit2 is not compiled here. */
+  /** The ABI of Permit2's errors, which cause most order failures. We do not compile Permit2. */
   private static final JsonNode PERMIT2_ERRORS =
       JsonMapper.shared()
           .readTree(
@@ -104,7 +104,7 @@ enum ContractArtifact {
     return log.topics().isEmpty() ? "" : events.getOrDefault(log.topics().getFirst(), "");
   }
 
-  /** Returns the first topic of the event's logs. */
+  /** Returns the named event's signature hash, which is topic 0 of its logs. */
   Hash32 topic(String event) {
     return events.entrySet().stream()
         .filter(each -> each.getValue().equals(event))

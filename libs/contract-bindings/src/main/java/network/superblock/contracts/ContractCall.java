@@ -7,7 +7,7 @@ import network.superblock.ethereum.Bytes;
 public record ContractCall<R>(Bytes input, Function<Bytes, R> decoder) {
 
   /**
-   * Decodes the result.
+   * Decodes the contract call's return data.
    *
    * @throws AbiMismatchException if it is malformed, as when the address has no contract
    */

@@ -26,7 +26,7 @@ public final class Create2Deployer {
     return salt.bytes().concat(initCode);
   }
 
-  /** Returns the address of one of our own contracts, which all have the salt 0. */
+  /** Returns the CREATE2 address of one of this project's contracts, which all use salt 0. */
   static Address addressOf(Bytes initCode) {
     return addressOf(Hash32.ZERO, initCode);
   }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import network.superblock.ethereum.Bytes;
 
-/** Reads other projects' code, which contracts/scripts/external.mjs takes from their packages. */
+/** Loads third-party contract bytecode, which contracts/scripts/external.mjs extracts. */
 final class ExternalCode {
 
   private ExternalCode() {}

@@ -32,7 +32,7 @@ public record HeadSettled(
         List.of(Optional.of(SETTLEMENT.topic("RolledBack"))));
   }
 
-  /** Reads a log entry of the settlement contract; empty if it is another event. */
+  /** Decodes the settlement contract's {@code HeadSettled} event; empty for other logs. */
   public static Optional<HeadSettled> of(ContractLog log) {
     if (!SETTLEMENT.eventName(log).equals("HeadSettled")) {
       return Optional.empty();

@@ -10,7 +10,7 @@ import network.superblock.protocol.NetworkId;
 public record L1Deployment(Address registry, Address settlement) {
 
   /**
-   * Computes the contracts' addresses.
+   * Predicts the L1 addresses of the registry and the settlement contract.
    *
    * @param deployer an account that has sent no transaction on L1 yet
    */

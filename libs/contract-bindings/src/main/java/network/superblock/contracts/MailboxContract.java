@@ -28,7 +28,7 @@ public final class MailboxContract {
 
   private MailboxContract() {}
 
-  /** Returns the mailbox's init code, whose only argument is the owner. It starts closed. */
+  /** Returns the mailbox's init code, whose only constructor argument is the network's owner. */
   public static Bytes creation(Address owner) {
     return MAILBOX.creation(owner);
   }
@@ -51,7 +51,7 @@ public final class MailboxContract {
     return MAILBOX.code(owner);
   }
 
-  /** Returns the hash of {@link #code}, which an account proof of the mailbox must show. */
+  /** Returns the mailbox's code hash, which its account proof must show. */
   public static Hash32 codeHash(Address owner) {
     return Keccak256.hash(code(owner));
   }
@@ -64,10 +64,10 @@ public final class MailboxContract {
   }
 
   /**
-   * Makes the sender the mailbox's admin and names the first coordinator. It succeeds once.
+   * Makes the sender the mailbox's admin and names the first coordinator. It succeeds only once.
    *
-   * @param permit the owner's signature (EIP-2098) of {@link #permitHash}; may be empty if the
-   *     owner is the sender
+   * @param permit the network owner's signature (EIP-2098) of {@link #permitHash}; may be empty if
+   *     the owner is the sender
    */
   public static Bytes activate(Address coordinator, Bytes permit) {
     return MAILBOX.call("activate", coordinator, permit);
@@ -111,7 +111,7 @@ public final class MailboxContract {
    */
   public static Bytes beginAgain(BlockNumber block, Bytes input) {
     var patched = ByteBuffer.wrap(input.toArray());
-    // The block number is the call's first argument, right after the four-byte selector.
+    // Overwrite the block number: the first argument of the mailbox's `begin`, after the selector.
     patched.putLong(4 + 32 - Long.BYTES, block.value());
     return Bytes.of(patched.array());
   }

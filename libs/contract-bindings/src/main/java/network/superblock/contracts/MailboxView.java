@@ -22,13 +22,16 @@ import network.superblock.protocol.mailbox.MailboxMessage;
  */
 public record MailboxView(ChainId chain, Address mailbox) {
 
-  /** The selector of {@code read}. */
+  /** The function selector of the mailbox's {@code read}. */
   public static final Bytes READ = ContractArtifact.MAILBOX.selector("read");
 
-  /** The selector of {@code write}. */
+  /** The function selector of the mailbox's {@code write}. */
   public static final Bytes WRITE = ContractArtifact.MAILBOX.selector("write");
 
-  /** The index of {@code writtenBefore} among the arguments of {@code MessageNotFound}. */
+  /**
+   * The index of the argument of the mailbox's {@code MessageNotFound} error that lists the
+   * transaction's earlier writes.
+   */
   private static final int WRITTEN_BEFORE = 6;
 
   /**
@@ -67,7 +70,7 @@ public record MailboxView(ChainId chain, Address mailbox) {
     }
   }
 
-  /** Parses a packed list of writes, whose format IMailbox.sol describes. */
+  /** Parses the outgoing messages that a mailbox {@code MessageNotFound} error lists. */
   private Optional<List<MailboxMessage>> writesIn(Bytes list) {
     var writes = new ArrayList<MailboxMessage>();
     for (var at = 0; at < list.size(); ) {
@@ -88,7 +91,7 @@ public record MailboxView(ChainId chain, Address mailbox) {
     return Optional.of(writes);
   }
 
-  /** Returns the message if the input is a well-formed call of {@code write}. */
+  /** Decodes the message from calldata of the mailbox's {@code write}; empty for other input. */
   Optional<MailboxMessage> writtenBy(Bytes input, Address caller) {
     var selector = input.slice(0, Math.min(Abi.SELECTOR_SIZE, input.size()));
     if (!selector.equals(WRITE)) {

@@ -3,7 +3,7 @@ package network.superblock.contracts;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 
-/** Wallets and wagmi batch their reads through this contract. OP chains have it from genesis. */
+/** Multicall3, through which wallets and wagmi batch reads. OP chains have it from genesis. */
 public final class Multicall3 {
 
   public static final Address ADDRESS =
@@ -11,7 +11,7 @@ public final class Multicall3 {
 
   private Multicall3() {}
 
-  /** Returns the deployed code, for a genesis. */
+  /** Returns Multicall3's runtime bytecode, to predeploy it in a genesis file. */
   public static Bytes code() {
     return ExternalCode.read("Multicall3");
   }

@@ -51,10 +51,7 @@ public final class OpStackContracts {
     }
   }
 
-  /**
-   * Returns the arguments of the constructor of {@code OptimismPortal2}: the delays of a
-   * withdrawal.
-   */
+  /** Encodes the constructor arguments of {@code OptimismPortal2}: its two withdrawal delays. */
   public static Bytes portalArguments() {
     return Abi.encode(WEEK, WEEK / 2);
   }

@@ -10,11 +10,14 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.ContractLog;
 
-/** Calls of the contract that runs an app for one Permit2 signature. See docs/apps/orders.md. */
+/**
+ * Encodes calls of the {@code Orders} contract, which executes gasless orders that users sign with
+ * Permit2. See docs/apps/orders.md.
+ */
 public final class OrdersContract {
 
   /**
-   * A user's instructions for the permitted tokens, signed as the permit's witness.
+   * An order: what to do with a user's tokens, signed as the witness of a Permit2 permit.
    *
    * @param app the contract to call; it may spend the permitted amount less the fee
    * @param data the calldata for {@code app}
@@ -39,7 +42,8 @@ public final class OrdersContract {
   private OrdersContract() {}
 
   /**
-   * Takes the permitted tokens and calls the app. Anybody may send it.
+   * Encodes the call that executes a signed order: it pulls the user's tokens through Permit2 and
+   * calls the order's target contract. Anybody may send it.
    *
    * @param approval empty, or the result of {@link Permit2#approval} or {@link Permit2#daiApproval}
    */
@@ -57,12 +61,15 @@ public final class OrdersContract {
     return ORDERS.isCallOf("serve", input);
   }
 
-  /** Returns the contract's address on every rollup of the network that has this mailbox. */
+  /** Returns the {@code Orders} contract's address, the same on every rollup of a network. */
   public static Address address(Address mailbox) {
     return Create2Deployer.addressOf(creation(mailbox));
   }
 
-  /** Executes an order's incoming calls on the receiving rollup, and checks its minimum output. */
+  /**
+   * Encodes the call that executes an order's cross-rollup calls on the receiving rollup, and
+   * checks that the receiver got the user's minimum amount.
+   */
   public static Bytes serve(ChainId origin, List<ChainId> callers) {
     return ORDERS.call("serve", origin, callers);
   }
@@ -75,7 +82,7 @@ public final class OrdersContract {
     return addressInTopic(1, log);
   }
 
-  /** Returns the app of an {@code OrderExecuted} event; empty for other logs. */
+  /** Returns the contract that an order called, if the log is an {@code OrderExecuted} event. */
   public static Optional<Address> appOf(ContractLog log) {
     return addressInTopic(3, log);
   }

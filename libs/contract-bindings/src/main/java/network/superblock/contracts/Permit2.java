@@ -11,7 +11,7 @@ public final class Permit2 {
   public static final Address ADDRESS =
       Address.fromHex("0x000000000022d473030f116ddee9f6b43ac78ba3");
 
-  /** With this salt the {@link Create2Deployer} puts {@link #creation} at {@link #ADDRESS}. */
+  /** The CREATE2 salt that deploys Permit2 at its canonical address. */
   static final Hash32 SALT =
       Hash32.fromHex("0x0000000000000000000000000000000000000000d3af2663da51c10215000000");
 
@@ -55,7 +55,7 @@ public final class Permit2 {
         .concat(asArguments(signature));
   }
 
-  /** Encodes v, r and s. Some wallets give v as 0 or 1, and tokens want 27 or 28. */
+  /** Encodes a signature as v, r and s. Maps a v of 0 or 1 to 27 or 28, as tokens require. */
   private static Bytes asArguments(Bytes signature) {
     long v = signature.get(64) & 0xff;
     return Abi.encode(v < 2 ? v + 27 : v).concat(signature.slice(0, 64));

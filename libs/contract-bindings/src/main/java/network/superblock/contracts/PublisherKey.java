@@ -2,7 +2,9 @@ package network.superblock.contracts;
 
 import network.superblock.ethereum.Address;
 
-/** A key that may sign for a role; a role may have several, for rotation and replicas. */
+/**
+ * A signing key of one of the shared services. Each may have several, for rotation and replicas.
+ */
 public record PublisherKey(PublisherRole role, Address key) {
 
   static PublisherKey of(AbiValues values) {

@@ -1,6 +1,6 @@
 package network.superblock.contracts;
 
-/** The publisher's services that sign messages, numbered as RollupRegistry.sol numbers them. */
+/** The shared services that sign Kafka records, numbered as in RollupRegistry.sol. */
 public enum PublisherRole {
   SLOT_SERVICE(0),
   XT_QUEUE_SERVICE(1),

@@ -26,13 +26,14 @@ public final class RegistryContract {
   /** A page of registry changes, oldest first, and the L1 block number at which it was read. */
   public record ChangePage(long head, List<Change> changes) {}
 
-  /** Creates a registry that its owner deploys. */
+  /** Returns the registry contract's creation code, for a deployer that is also its owner. */
   public static Bytes creation(Address owner) {
     return creation(owner, MailboxContract.codeHash(owner));
   }
 
   /**
-   * Creates a registry. {@code mailboxCode} is {@link MailboxContract#codeHash} of the deployer.
+   * Returns the registry contract's creation code. {@code mailboxCode} must be the {@link
+   * MailboxContract#codeHash} of a mailbox that the registry's deployer owns.
    */
   public static Bytes creation(Address owner, Hash32 mailboxCode) {
     return REGISTRY.creation(owner, mailboxCode);
@@ -62,7 +63,7 @@ public final class RegistryContract {
   }
 
   /**
-   * Registers or reactivates a rollup, with a new anchor block.
+   * Registers or reactivates a rollup, with a new starting (anchor) block.
    *
    * @param rollup its {@code active} is ignored: the rollup becomes active
    */
@@ -70,7 +71,7 @@ public final class RegistryContract {
     return REGISTRY.call("register", rollup);
   }
 
-  /** Changes an active rollup's keys. Only its admin may. */
+  /** Encodes a change of an active rollup's keys in the registry. Only its admin may send it. */
   public static Bytes setKeys(ChainId chain, Address sequencer, Address coordinator) {
     return REGISTRY.call("setKeys", chain, sequencer, coordinator);
   }
@@ -134,7 +135,7 @@ public final class RegistryContract {
     return REGISTRY.query(v -> v.list(each -> RegisteredRollup.of(each.nested())), "rollups");
   }
 
-  /** Reads every key that may sign now, by role. */
+  /** Reads from the L1 registry the keys that the network's services may sign with, by role. */
   public static ContractCall<List<PublisherKey>> publisherKeys() {
     return REGISTRY.query(v -> v.list(PublisherKey::of), "publisherKeys");
   }

@@ -10,15 +10,15 @@ public sealed interface RegistryLog {
 
   record RollupRegistered(RegisteredRollup rollup) implements RegistryLog {}
 
-  /** The keys or the endpoint have changed; {@code rollup} is the whole new entry. */
+  /** A rollup's keys or endpoint changed in the L1 registry; {@code rollup} is its new entry. */
   record RollupUpdated(RegisteredRollup rollup) implements RegistryLog {}
 
   record RollupDeactivated(ChainId chain) implements RegistryLog {}
 
-  /** The owner has changed whether a rollup's blocks are accepted without re-execution. */
+  /** The registry's owner changed whether a rollup's blocks are accepted without re-execution. */
   record VerificationWaived(ChainId chain, boolean waived) implements RegistryLog {}
 
-  /** The registry was deployed. Every rollup's mailbox must have the code with this hash. */
+  /** The L1 registry's deployment event, which fixes the code hash of every rollup's mailbox. */
   record MailboxCodeNamed(Hash32 codeHash) implements RegistryLog {}
 
   record PublisherKeyAdded(PublisherKey key) implements RegistryLog {}

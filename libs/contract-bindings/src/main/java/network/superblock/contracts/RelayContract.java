@@ -8,9 +8,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 
-/**
- * Calls of the demo contract Relay: message hops between two chains, or unpaired reads and writes.
- */
+/** Encodes calls of the demo contract Relay, which writes and reads mailbox messages. */
 public final class RelayContract {
 
   private RelayContract() {}
@@ -19,17 +17,17 @@ public final class RelayContract {
     return RELAY.creation(mailbox);
   }
 
-  /** Encodes the demo call that starts an exchange of messages, alternately writing and reading. */
+  /** Encodes the demo call that starts a ping-pong of mailbox messages with another rollup. */
   public static Bytes lead(ChainId chain, Address peer, Hash32 session, int hops, Bytes data) {
     return RELAY.call("relay", chain, peer, session, (long) hops, true, data);
   }
 
-  /** Encodes the demo call that joins an exchange of messages, alternately reading and writing. */
+  /** Encodes the demo call that responds in a ping-pong of mailbox messages: it reads first. */
   public static Bytes follow(ChainId chain, Address peer, Hash32 session, int hops) {
     return RELAY.call("relay", chain, peer, session, (long) hops, false, Bytes.EMPTY);
   }
 
-  /** Encodes a demo call that writes one mailbox message per label, and awaits no response. */
+  /** Encodes a demo call that only writes mailbox messages, one for each given message label. */
   public static Bytes send(
       ChainId chain, Address peer, Hash32 session, List<Bytes> labels, Bytes data) {
     return RELAY.call("send", chain, peer, session, labels, data);

@@ -9,22 +9,22 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.ContractLog;
 
 /**
- * Calls of a reserve. The zero address stands for ether, and amounts are in a token's smallest
- * unit. See docs/apps/reserves.md.
+ * Encodes calls of a reserve contract, which swaps a bridged token 1:1 with a local one. The zero
+ * address stands for ether, and amounts are in a token's smallest unit. See docs/apps/reserves.md.
  */
 public final class ReserveContract {
 
   /** A reserve contract's balances of its two tokens. */
   public record Stock(BigInteger wrapper, BigInteger local) {}
 
-  /** The event of a reserve contract exchanging one of its tokens for the other. */
+  /** The event that a token reserve contract emits when it swaps one token for another. */
   public record Exchanged(Address paidToken, Address to, BigInteger taken, BigInteger paid) {
 
     /** The event's signature hash, which is the first topic of its logs. */
     public static final Hash32 TOPIC = RESERVE.topic("Exchanged");
 
     /**
-     * Decodes a log that has the {@link #TOPIC}.
+     * Decodes the reserve contract's {@code Exchanged} event from a log.
      *
      * @throws AbiMismatchException if it is malformed
      */
@@ -37,7 +37,8 @@ public final class ReserveContract {
   private ReserveContract() {}
 
   /**
-   * Returns the init code of an empty reserve. The wrapped token must be deployed.
+   * Returns the init code of a reserve contract, which swaps a bridged token for a local one. The
+   * bridged token must already be deployed.
    *
    * @param fee in millionths
    */

@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 /** The reason for a revert, decoded from the return data. */
 public sealed interface Revert {
 
-  /** Returns a short description that is safe to display, whatever the contract returned. */
+  /** Describes the revert in a short text that is safe to display, whatever the revert data. */
   String text();
 
   /** The mailbox has no message with this header. */

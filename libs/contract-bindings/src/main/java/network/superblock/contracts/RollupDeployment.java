@@ -7,8 +7,8 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 
 /**
- * The mailbox and the demo contracts of a rollup that the network's owner sets up itself. Each has
- * the same address on every rollup.
+ * The addresses of the mailbox and the demo contracts, as deployed by the network's owner. They are
+ * the same on every rollup.
  */
 public record RollupDeployment(
     Address owner, Address mailbox, Address pingPong, Address token, Address relay) {
@@ -21,7 +21,7 @@ public record RollupDeployment(
   public record Step(Optional<Address> to, Bytes data) {}
 
   /**
-   * Computes the contracts' addresses.
+   * Computes the addresses at which the mailbox and the demo contracts will be deployed.
    *
    * @param owner the network's owner, who has sent no transaction on the rollup yet
    */
@@ -35,10 +35,10 @@ public record RollupDeployment(
   }
 
   /**
-   * Returns the owner's transactions, for its nonces 0 to 4. They make the owner the mailbox's
-   * admin. The rollup must have the {@link Create2Deployer}.
+   * Returns the network owner's transactions (nonces 0 to 4) that deploy a rollup's mailbox and
+   * demo contracts, with the owner as mailbox admin. Requires the {@link Create2Deployer}.
    *
-   * @param supply the owner gets this much of the demo token, which has no peers yet
+   * @param supply the owner's initial balance of the demo token, not yet linked to other rollups
    */
   public List<Step> steps(Address coordinator, BigInteger supply) {
     var tokenCreation = TokenContract.creation("Superblock Demo", "SBD", mailbox, owner, supply);

@@ -41,8 +41,8 @@ public final class RollupGenesis {
   }
 
   /**
-   * Loads the template of a genesis. The file has the forks, and the contracts that they call:
-   * EIP-4788, 2935, 7002 and 7251.
+   * Loads the genesis template, with the fork schedule and the system contracts of EIP-4788, 2935,
+   * 7002 and 7251.
    */
   private static ObjectNode osaka() {
     try (var file = RollupGenesis.class.getResourceAsStream("/genesis/osaka.json")) {

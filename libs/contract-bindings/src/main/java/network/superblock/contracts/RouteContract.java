@@ -6,15 +6,19 @@ import java.math.BigInteger;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 
-/** Calls of Route, which swaps bridged tokens before and after a call. See docs/apps/routes.md. */
+/**
+ * Encodes calls of the Route contract, which swaps bridged tokens for local ones, calls an app, and
+ * swaps the proceeds back. See docs/apps/routes.md.
+ */
 public final class RouteContract {
 
   /** The Route contract's address, which is the same on every rollup of every network. */
   public static final Address ADDRESS = Create2Deployer.addressOf(creation());
 
   /**
-   * Exchanges the caller's tokens, calls a target, and exchanges the proceeds. All addresses are on
-   * the target's rollup. The zero address stands for ether, or for no reserve.
+   * The arguments of the Route contract, which swaps the caller's tokens at a reserve contract,
+   * calls a target, and swaps the proceeds. All addresses are on the target's rollup. A zero token
+   * address means ether, and a zero reserve means no swap.
    *
    * @param minimum of {@code returnToken}, in its smallest unit
    */
@@ -34,7 +38,10 @@ public final class RouteContract {
     return ROUTE.call("run", call);
   }
 
-  /** Reads the executor contract that makes calls and receives payments for this caller. */
+  /**
+   * Reads the address of the per-caller helper contract through which the Route contract makes this
+   * caller's calls and receives payments.
+   */
   public static ContractCall<Address> executorOf(Address caller) {
     return ROUTE.query(AbiValues::address, "executorOf", caller);
   }

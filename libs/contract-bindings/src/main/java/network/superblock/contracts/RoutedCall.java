@@ -9,12 +9,12 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * A call that the router carries to another rollup. CallRouter.sol and TokenBridge.sol describe the
- * layouts.
+ * A cross-rollup contract call, decoded from a mailbox message of the CallRouter contract.
+ * CallRouter.sol and TokenBridge.sol describe the encodings.
  *
- * @param target the contract that the router calls
- * @param app the contract to which the bridge, Route or the adapter passes the call, or else the
- *     target
+ * @param target the contract that CallRouter calls
+ * @param app the final recipient if the target only forwards the call, as the token bridge does;
+ *     otherwise the target
  * @param selector the first bytes of the app's input, four at most
  */
 public record RoutedCall(Address target, Address app, Bytes selector) {
@@ -26,9 +26,7 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
   private static final int RECIPIENT_END = 100;
   private static final Bytes RECEIVE_MESSAGE = ContractArtifact.TOKEN.selector("receiveMessage");
 
-  /**
-   * Decodes a cross-rollup call (Call or Post) from a mailbox message; empty for other messages.
-   */
+  /** Decodes a cross-rollup contract call from a mailbox message; empty for other messages. */
   public static Optional<RoutedCall> of(
       MailboxMessage message, Address router, Address bridge, Address adapter) {
     var data = message.data();
@@ -61,15 +59,16 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
   }
 
   /**
-   * Whether this is the bridge's {@code createWrapper}, which it sends ahead of a token's first
-   * transfer.
+   * Returns true for the token bridge's {@code createWrapper} call, which deploys a wrapped token
+   * on the destination rollup before that token's first transfer.
    */
   public boolean createsWrapper() {
     return selector.equals(TOKEN_BRIDGE.selector("createWrapper"));
   }
 
   /**
-   * Decodes which app the Route contract will call. Returns this call unchanged for other input.
+   * Finds the real target of a cross-rollup call that goes through the forwarding contract Route.
+   * Returns any other call unchanged.
    */
   private RoutedCall unwrapRoute(Bytes input) {
     if (!ContractArtifact.ROUTE.isCallOf("run", input)) {
@@ -77,7 +76,7 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
     }
     try {
       var values = new AbiValues(input.slice(Abi.SELECTOR_SIZE, input.size())).nested();
-      // Skip the ABI fields before the target contract's address: token, amount and input reserve.
+      // Skip the three ABI fields that precede the target contract's address.
       for (var skipped = 0; skipped < 3; skipped++) {
         var _ = values.word();
       }

@@ -25,10 +25,10 @@ import network.superblock.protocol.superblock.SuperblockHeader;
  */
 public final class SettlementContract {
 
-  /** A superblock as the contract knows it; number 0 is genesis, in slot 0. */
+  /** A superblock as the L1 settlement contract records it; number 0 is genesis, in slot 0. */
   public record Head(SuperblockNumber number, Hash32 hash, Slot slot) {}
 
-  /** The contract stores these fields of each superblock. */
+  /** The fields that the L1 settlement contract stores for each superblock. */
   public record StoredFields(Hash32 hash, Hash32 blocksRoot, Slot slot) {}
 
   /** The log topics for published superblocks, rollbacks and changes of the publisher. */
@@ -41,7 +41,7 @@ public final class SettlementContract {
   private SettlementContract() {}
 
   /**
-   * Creates the contract with genesis as its head.
+   * Returns the init code of the L1 settlement contract, which starts at superblock 0.
    *
    * @param publisher may publish
    * @param authority may roll back and replace the publisher
@@ -58,12 +58,12 @@ public final class SettlementContract {
     return SETTLEMENT.creation(publisher, authority, genesisHash, registry, network.value());
   }
 
-  /** Appends a superblock. Only the publisher may. */
+  /** Encodes the L1 call that appends a superblock. Only the publisher account may send it. */
   public static Bytes publish(Publication superblock) {
     return SETTLEMENT.call("publish", superblock.header(), superblock.heads());
   }
 
-  /** Appends superblocks atomically, in order. Uses a cheaper call for a single superblock. */
+  /** Encodes one L1 call that appends these superblocks in order; a cheaper one for just one. */
   public static Bytes publish(List<Publication> superblocks) {
     if (superblocks.size() == 1) {
       return publish(superblocks.getFirst());
@@ -73,7 +73,8 @@ public final class SettlementContract {
   }
 
   /**
-   * Rolls back to {@code lastValid}. Only the settlement authority may, within the rollback window.
+   * Encodes the L1 call that rolls back all superblocks after {@code lastValid}. Only the
+   * settlement contract's authority account may send it, within the rollback window.
    */
   public static Bytes rollBack(SuperblockNumber lastValid) {
     return SETTLEMENT.call("rollBack", lastValid.value());
@@ -84,7 +85,7 @@ public final class SettlementContract {
     return SETTLEMENT.query(v -> new Head(v.superblockNumber(), v.word(), v.slot()), "head");
   }
 
-  /** Reads a superblock that is not rolled back; the call reverts for any other. */
+  /** Reads a published superblock from L1. The call reverts if it is unknown or rolled back. */
   public static ContractCall<StoredFields> superblock(SuperblockNumber number) {
     return SETTLEMENT.query(
         v -> new StoredFields(v.word(), v.word(), v.slot()), "superblock", number.value());
@@ -114,9 +115,10 @@ public final class SettlementContract {
   }
 
   /**
-   * Whether the superblock holds the block; false too when it is unknown or rolled back.
+   * Asks the settlement contract whether a superblock includes a rollup's block. Returns false if
+   * the superblock is unknown or rolled back.
    *
-   * @param proof siblings from the leaf to the root
+   * @param proof the Merkle siblings from the leaf to the root
    */
   public static ContractCall<Boolean> verifyL2Block(
       SuperblockNumber number, ChainId chain, BlockRef block, List<Hash32> proof) {
@@ -131,8 +133,8 @@ public final class SettlementContract {
   }
 
   /**
-   * Reads a log entry; empty when it is no event of this contract. The caller compares {@link
-   * ContractLog#contract()} with the settlement contract's address.
+   * Decodes a settlement contract event; empty for other logs. The caller must check that {@link
+   * ContractLog#contract()} is the settlement contract's address.
    */
   public static Optional<SettlementLog> event(ContractLog log) {
     var v = new AbiValues(log);

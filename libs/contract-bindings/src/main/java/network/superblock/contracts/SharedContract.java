@@ -19,11 +19,11 @@ import network.superblock.ethereum.Hash32;
  */
 public record SharedContract(String name, Hash32 salt, Bytes initCode, long gas, int children) {
 
-  /** All deployments together use less gas than this. */
+  /** An upper bound for the gas to deploy all standard app contracts on one rollup. */
   public static final long TOTAL_GAS =
       of(Create2Deployer.ADDRESS).stream().mapToLong(SharedContract::gas).sum();
 
-  /** Lists a network's shared contracts in the order of their deployment. */
+  /** Lists the app contracts that have the same address on every rollup, in deployment order. */
   public static List<SharedContract> of(Address mailbox) {
     return List.of(
         new SharedContract(
@@ -55,7 +55,7 @@ public record SharedContract(String name, Hash32 salt, Bytes initCode, long gas,
         .toList();
   }
 
-  /** Returns the input of the transaction to the {@link Create2Deployer}. */
+  /** Returns the calldata that makes the {@link Create2Deployer} deploy this contract. */
   public Bytes deployment() {
     return Create2Deployer.input(salt, initCode);
   }

@@ -13,9 +13,9 @@ public final class TokenContract {
   private TokenContract() {}
 
   /**
-   * Creates a token that uses the adapter of the network that has this mailbox.
+   * Returns the init code of a cross-rollup token for the network that uses this mailbox.
    *
-   * @param owner names the peers, and gets the supply
+   * @param owner links the token to its contracts on other rollups, and gets the supply
    */
   public static Bytes creation(
       String name, String symbol, Address mailbox, Address owner, BigInteger supply) {
@@ -35,7 +35,8 @@ public final class TokenContract {
   }
 
   /**
-   * Burns the caller's tokens. The destination's leg must execute the incoming call to mint them.
+   * Encodes a cross-rollup token transfer, which burns the caller's tokens. The xT's leg on the
+   * destination rollup must execute the resulting call to mint them.
    */
   public static Bytes crosschainTransfer(ChainId destination, Address to, BigInteger amount) {
     return TOKEN.call("crosschainTransfer", erc7930(destination, to), amount);

@@ -15,7 +15,7 @@ public record Address(Bytes bytes) implements Comparable<Address> {
     return new Address(Bytes.of(value));
   }
 
-  /** Reads hex. Spring looks for a method of this name when it binds a setting. */
+  /** Parses a hex address. Spring looks for a method of this name when it binds a setting. */
   public static Address valueOf(String hex) {
     return fromHex(hex);
   }

@@ -3,10 +3,10 @@ package network.superblock.jsonrpc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Decides how often a call is tried, and what is thrown if the node does not respond. */
+/** The retry policy for JSON-RPC calls, which also picks the exception for a lack of response. */
 public interface CallGuard {
 
-  /** Makes one attempt, and throws an {@link UncheckedIOException} if the node does not respond. */
+  /** Never retries an RPC call. Throws {@link UncheckedIOException} if there is no response. */
   CallGuard NONE =
       new CallGuard() {
         @Override

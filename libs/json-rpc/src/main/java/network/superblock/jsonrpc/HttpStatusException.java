@@ -9,7 +9,7 @@ import okhttp3.Response;
 /** A node returned an HTTP error. The message includes the start of the response body. */
 public final class HttpStatusException extends IOException {
 
-  /** How many bytes of the response body are used for the error message. */
+  /** How many bytes of an HTTP error's body are read for the exception's message. */
   public static final int BYTES_READ = 1_024;
 
   private static final long serialVersionUID = 1;

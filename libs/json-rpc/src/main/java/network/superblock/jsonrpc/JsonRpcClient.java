@@ -162,7 +162,7 @@ public final class JsonRpcClient {
     var result = call(typed.getMethod(), typed.getParams().toArray());
     try {
       var response = JSON.createObjectNode().set("result", result);
-      // Use web3j's shared ObjectReader, because it creates a new ObjectMapper on each request.
+      // Use web3j's shared ObjectReader, because asking for its ObjectMapper creates a new one.
       return ObjectMapperFactory.getObjectReader().treeToValue(response, typed.getResponseType());
     } catch (JacksonException _) {
       throw malformed(typed.getMethod(), "a result of another type");
@@ -287,7 +287,7 @@ public final class JsonRpcClient {
     }
     var bytes = source.readByteArray();
     var body = parse(bytes);
-    // Some nodes send their own error with a status of 4xx.
+    // Some nodes send a valid JSON-RPC error with an HTTP status of 4xx.
     if (!response.isSuccessful() && (response.code() >= 500 || !body.path("error").isObject())) {
       throw new HttpStatusException(response, bytes);
     }

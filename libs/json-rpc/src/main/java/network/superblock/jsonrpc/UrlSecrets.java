@@ -13,7 +13,7 @@ import okhttp3.HttpUrl;
 import okhttp3.Interceptor;
 import okhttp3.Response;
 
-/** Deals with the password or the API key that a provider's URL holds. */
+/** Handles credentials in an RPC provider's URL: sends basic auth, and redacts errors. */
 final class UrlSecrets {
 
   private static final int SHORTEST_KEY = 8;
@@ -35,8 +35,8 @@ final class UrlSecrets {
   }
 
   /**
-   * Hides the parts of the URL that may be secret in a text. Health is public, and a provider's
-   * error may repeat any part of its URL, encoded or not.
+   * Redacts an RPC URL's password and API key, encoded or not, from an error message. A provider's
+   * error may quote its URL, and our public health endpoint shows such errors.
    */
   static String removedFrom(String message, HttpUrl url) {
     var keys = new ArrayList<>(url.pathSegments());

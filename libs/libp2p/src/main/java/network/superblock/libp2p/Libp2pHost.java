@@ -56,7 +56,7 @@ public final class Libp2pHost implements AutoCloseable {
   }
 
   /**
-   * Listens, and begins to dial the static peers.
+   * Starts the libp2p host: binds its addresses, and begins to dial the configured peers.
    *
    * @throws java.util.concurrent.CompletionException when an address cannot be bound
    */
@@ -119,13 +119,13 @@ public final class Libp2pHost implements AutoCloseable {
     return ping.ping(peer);
   }
 
-  /** Starts serving the protocol, and announces it to the connected peers. */
+  /** Starts serving a libp2p request/response protocol, and announces it to connected peers. */
   public void serve(RequestProtocol protocol, Responder responder) {
     swarm.handle(protocol.name(), new RequestServer(protocol, responder, handlers));
     identify.push();
   }
 
-  /** Stops serving the protocol, and notifies the connected peers. */
+  /** Stops serving a libp2p request/response protocol, and notifies the connected peers. */
   public void unserve(RequestProtocol protocol) {
     swarm.unhandle(protocol.name());
     identify.push();

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 
-/** A sender's role. All roles but the sequencer are services of the publisher. */
+/** The kind of service that wrote a Kafka record. */
 public enum Role {
   SLOT_SERVICE("slot-service"),
   XT_QUEUE_SERVICE("xt-queue-service"),

@@ -3,7 +3,7 @@ package network.superblock.messages;
 import java.util.regex.Pattern;
 import network.superblock.ethereum.ChainId;
 
-/** The writer of a message. Its wire form is {@code role/name}. */
+/** The service that wrote a Kafka record, encoded as {@code role/name}. */
 public sealed interface Sender {
 
   Role role();
@@ -34,7 +34,7 @@ public sealed interface Sender {
   }
 
   /**
-   * One replica of a publisher service.
+   * A Kafka record's sender that is a replica of any service other than a sequencer.
    *
    * @param name 1 to 64 letters, digits, dots, hyphens and underscores; also used in leader claims
    */
@@ -58,7 +58,7 @@ public sealed interface Sender {
   }
 
   /**
-   * Reads a sender id.
+   * Parses the {@code role/name} id of a Kafka record's sender.
    *
    * @throws IllegalArgumentException if {@code id} is not a canonical sender id
    */

@@ -25,7 +25,7 @@ import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Feeds events to {@link CatchUp} and carries out its effects. */
+/** Does the I/O for {@link CatchUp}, which syncs missed preconfirmations from peers. */
 final class CatchUpDriver {
 
   private static final Logger log = LoggerFactory.getLogger(CatchUpDriver.class);
@@ -81,8 +81,8 @@ final class CatchUpDriver {
   }
 
   /**
-   * Tells the catch-up that a commitment's parent is missing. The rate is limited, because a peer
-   * can invent missing parents.
+   * Tells the sync state machine that a preconfirmation's parent is unknown. Rate-limited, because
+   * a peer can invent missing parents.
    */
   synchronized void parentMissing() {
     var now = System.nanoTime();
@@ -93,7 +93,7 @@ final class CatchUpDriver {
     post(CatchUpEvent.ParentMissing::new);
   }
 
-  /** Notifies catch-up of a new local head. Calls are coalesced into one queued event. */
+  /** Notifies the sync state machine of a new preconfirmed head. Calls are coalesced. */
   void headMoved() {
     if (!isHeadEventQueued.compareAndSet(false, true)) {
       return;
@@ -203,8 +203,8 @@ final class CatchUpDriver {
   private Supplier<CatchUpEvent> requestPage(PeerId peer, UInt256 start) {
     try {
       var size = config.maxCommitmentsPerPage();
-      // Raise the first requested block until the page extends beyond our own head. Otherwise the
-      // response could contain only blocks that we already have.
+      // Start the requested range of preconfirmations high enough that it extends beyond our head.
+      // Otherwise the response could contain only blocks that we already have.
       var first = start.max(storage.confirmedNumber().next()).max(local().next().minus(size - 1));
       var page = requests.commitments(peer, new CommitmentsRequest(first, size)).join();
       var hasNewBlocks = validator.importPage(peer, page);

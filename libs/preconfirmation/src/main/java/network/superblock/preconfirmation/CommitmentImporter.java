@@ -25,14 +25,13 @@ import network.superblock.preconfirmation.storage.KnownCommitment;
 import network.superblock.preconfirmation.storage.PendingCommitment;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import network.superblock.preconfirmation.validation.CommitmentRules;
-import network.superblock.preconfirmation.validation.TxListRules;
 import network.superblock.preconfirmation.validation.ValidationOutcome;
 import network.superblock.preconfirmation.validation.ValidationOutcome.Status;
 import network.superblock.preconfirmation.validation.ValidationReason;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Validates and stores commitments and transaction lists. Runs only on the writer thread. */
+/** Validates and stores preconfirmations and transaction lists, on the writer thread only. */
 final class CommitmentImporter {
 
   private static final Logger log = LoggerFactory.getLogger(CommitmentImporter.class);
@@ -63,7 +62,7 @@ final class CommitmentImporter {
     this.pendingTtl = pendingTtl;
   }
 
-  /** Imports a well-formed commitment, and then the children that waited for it. */
+  /** Validates and stores a preconfirmation, and then its buffered descendants. */
   ValidationOutcome commitment(
       SignerRecovery.Signed recovered, Optional<PeerId> from, Origin origin) {
     var known = KnownCommitment.of(recovered.signer(), recovered.canonical());
@@ -97,8 +96,8 @@ final class CommitmentImporter {
   }
 
   /**
-   * Stores a locally published commitment and its transaction list if all peers would accept them.
-   * A late commitment is stored too, because the next one needs it as its parent.
+   * Stores a locally published preconfirmation and its transaction list if peers would accept them.
+   * Stores it even if its slot has ended, because the next one needs it as its parent.
    */
   ValidationOutcome publish(SignerRecovery.Signed recovered, Optional<RawTxList> list) {
     if (recovered.malleated()) {
@@ -135,7 +134,7 @@ final class CommitmentImporter {
     return rules.validate(known, parent, storage.confirmedTip());
   }
 
-  /** Stores a transaction list that passed {@link TxListRules}. */
+  /** Stores a block's transaction list whose size and hash were already validated. */
   ValidationOutcome txList(RawTxList list, Origin origin) {
     return switch (storage.storeTxList(list, clock.instant())) {
       case STORED -> {
@@ -155,7 +154,7 @@ final class CommitmentImporter {
   }
 
   /**
-   * Revalidates all commitments from block {@code first} onwards after an L1 reorg.
+   * Revalidates all preconfirmations from block {@code first} onwards after an L1 reorg.
    *
    * @return the highest block that is still valid
    */
@@ -167,7 +166,7 @@ final class CommitmentImporter {
     return rewind.head();
   }
 
-  /** Prunes old data and retries pending commitments. After a failure, the next run retries. */
+  /** Prunes storage and revalidates pending preconfirmations. Tolerates storage outages. */
   void housekeep() {
     try {
       prune();
@@ -291,8 +290,8 @@ final class CommitmentImporter {
   }
 
   /**
-   * Revalidates a pending commitment, and returns whether it is now stored as valid. A storage
-   * failure leaves the commitment pending.
+   * Revalidates a preconfirmation that waited for its parent or the signer schedule. Returns
+   * whether it is now stored as valid; after a storage failure it stays pending.
    */
   private boolean tryImport(PendingCommitment pending) {
     var known = pending.commitment();

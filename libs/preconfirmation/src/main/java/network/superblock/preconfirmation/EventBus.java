@@ -22,7 +22,7 @@ final class EventBus {
     return subscription;
   }
 
-  /** Adds a listener that runs on the publishing thread, and so misses no event. */
+  /** Adds an event listener that is called synchronously, so it never misses an event. */
   void listen(Consumer<SdkEvent> quick) {
     listeners.add(quick);
   }

@@ -17,10 +17,10 @@ import network.superblock.preconfirmation.api.SdkConfig;
 /** Schedules requests for missing transaction lists, retrying indefinitely with back-off. */
 final class FetchSchedule {
 
-  /** The maximum number of missing transaction lists tracked at a time. */
+  /** The maximum number of transaction lists waiting to be fetched from peers. */
   static final int MAX_TRACKED = 4096;
 
-  /** Orders by fewest attempts, so that unavailable transaction lists do not starve the others. */
+  /** Orders fetches by fewest attempts, so unavailable transaction lists starve no others. */
   private static final Comparator<FetchAttempt> BY_TRIES =
       Comparator.comparingInt(FetchAttempt::count).thenComparingLong(FetchAttempt::number);
 
@@ -36,15 +36,13 @@ final class FetchSchedule {
   private boolean wasFull;
 
   /**
-   * The number of requests made for a transaction list, and the time of the next one.
+   * The retry state for fetching one preconfirmed block's transaction list from peers.
    *
    * @param number the order in which the list was found to be missing
    */
   private record FetchAttempt(Hash32 hash, long number, int count, Instant next, boolean running) {}
 
-  /**
-   * A missing transaction list to request now. {@code attempt}, from 0, selects the peer to ask.
-   */
+  /** A block's transaction list to fetch now. The attempt number, from 0, selects the peer. */
   record DueList(Hash32 hash, int attempt) {}
 
   FetchSchedule(SdkConfig.Timeouts timeouts) {
@@ -52,7 +50,7 @@ final class FetchSchedule {
   }
 
   /**
-   * Replaces the set of missing transaction lists.
+   * Replaces the set of preconfirmed blocks' transaction lists to fetch from peers.
    *
    * @param timeout the delay before the first request, during which gossip may deliver the list
    */
@@ -72,10 +70,7 @@ final class FetchSchedule {
     wasFull = missing.size() >= MAX_TRACKED;
   }
 
-  /**
-   * Returns the transaction lists to request now, keeping up to {@code maxInFlight} requests in
-   * flight.
-   */
+  /** Returns the missing transaction lists to fetch from peers now, within the request limit. */
   synchronized List<DueList> due(Instant now, int maxInFlight) {
     while (!waiting.isEmpty() && !now.isBefore(waiting.first().next())) {
       ready.add(waiting.removeFirst());

@@ -26,8 +26,8 @@ import network.superblock.preconfirmation.validation.ValidationOutcome;
 import network.superblock.preconfirmation.validation.ValidationReason;
 
 /**
- * Validates and stores a message before it sends it, so the node cannot contradict itself even
- * after a crash. A message that reached no peer stays stored.
+ * Gossips preconfirmations and transaction lists after validating and storing them, so the node
+ * cannot equivocate even after a crash. They stay stored if they reach no peer.
  */
 final class GossipPublisher {
 
@@ -89,7 +89,7 @@ final class GossipPublisher {
         reason == ValidationReason.TOO_LATE ? "kept, but its slot is over" : "not published");
   }
 
-  /** Sends the transaction list before its commitment, so that peers need not request the list. */
+  /** Gossips a block's transactions before its preconfirmation, so peers need not fetch them. */
   private CompletableFuture<PublishReceipt> send(
       Optional<SignedCommitment> signed, Optional<RawTxList> list) {
     var topics = config.protocols();
@@ -114,7 +114,7 @@ final class GossipPublisher {
             .waitDuration(config.timeouts().publishRetry())
             .retryOnResult(sent -> sent.recipients().isEmpty())
             .retryOnException(_ -> false);
-    // resilience4j loses an exception that a later attempt throws, so return a failed future.
+    // resilience4j swallows exceptions thrown during a retry, so return a failed future.
     Supplier<CompletionStage<PublishResult>> attempt =
         () -> completedFuture(message).thenCompose(it -> sendOnce(it, signed));
     // Retry on the common pool: the node's own scheduler would drop a pending retry on close.

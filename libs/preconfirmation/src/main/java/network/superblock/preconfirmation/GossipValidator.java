@@ -94,8 +94,8 @@ final class GossipValidator {
   }
 
   /**
-   * Checks a commitment's format and signature on the calling thread. The returned supplier submits
-   * the remaining validation to the writer thread.
+   * Checks a preconfirmation's format and signature on the calling thread. The returned supplier
+   * submits the remaining validation to the writer thread.
    */
   Supplier<CompletableFuture<ValidationOutcome>> prepare(
       SignedCommitment signed, Function<SignerRecovery.Signed, ValidationOutcome> rest) {
@@ -110,7 +110,7 @@ final class GossipValidator {
     };
   }
 
-  /** Recovers signers in parallel and imports commitments in order. Returns true if any is new. */
+  /** Imports a peer's page of preconfirmations in order. Returns true if any is new. */
   boolean importPage(PeerId peer, CommitmentsPage page) {
     var from = Optional.of(peer);
     var prepared =
@@ -198,7 +198,7 @@ final class GossipValidator {
   }
 
   private CompletableFuture<ValidationOutcome> readTxList(ByteString data, MessageId id) {
-    // The message holds a 32-byte hash and a 4-byte SSZ offset before the list.
+    // The gossip message has a 32-byte hash and a 4-byte SSZ offset before the transactions.
     if (data.size() > 32 + 4 + RawTxList.MAX_TXLIST) {
       return completedFuture(invalid(ValidationReason.TXLIST_TOO_LARGE));
     }

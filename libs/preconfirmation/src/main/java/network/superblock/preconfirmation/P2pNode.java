@@ -21,7 +21,10 @@ import network.superblock.preconfirmation.api.SdkException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A libp2p host with peer scoring and bans, shared by many chains. Close their SDKs first. */
+/**
+ * A libp2p host with peer scoring and bans, shared by many chains. Close each chain's {@link
+ * PreconfirmationSdk} before closing the host.
+ */
 public final class P2pNode implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(P2pNode.class);
@@ -48,9 +51,9 @@ public final class P2pNode implements AutoCloseable {
   }
 
   /**
-   * Listens, and begins to dial the static peers.
+   * Starts a libp2p host, and begins to dial the static peers.
    *
-   * @param banned how long a ban lasts
+   * @param banned how long a misbehaving peer stays banned
    * @throws SdkException.Network when an address cannot be bound
    */
   public static P2pNode start(

@@ -98,9 +98,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("catch-up").daemon().factory(), new DiscardPolicy());
 
-  /**
-   * Joins the chain's gossip network. {@code links} holds the rollup's parent-child block rules.
-   */
+  /** Joins a rollup's gossip network. {@code links} checks each block against its parent. */
   public PreconfirmationSdk(
       P2pNode node,
       SdkConfig config,
@@ -143,7 +141,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     var _ = ticker.scheduleWithFixedDelay(this::tick, 0, TICK.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** Executes a command. The methods below are shortcuts for it. */
+  /** Executes a command on the gossip node, such as publishing a block or querying a peer. */
   @SuppressWarnings("unchecked")
   public <R> CompletableFuture<R> execute(SdkCommand<R> command) {
     return (CompletableFuture<R>)
@@ -167,9 +165,10 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   /**
-   * Publishes a commitment alone, on {@code /taiko/<chainId>/0/preconfirmationCommitments}. Use it
-   * for one that only signals end of preconfirmation (EOP), or whose list is already published. The
-   * class comment lists the failures.
+   * Gossips a preconfirmation without its transaction list, on {@code
+   * /taiko/<chainId>/0/preconfirmationCommitments}. Use it for one that only signals end of
+   * preconfirmation (EOP), or whose list is already published. The class comment lists the
+   * failures.
    *
    * @param commitment must be signed by the signer of its slot. Its {@code timestamp} and {@code
    *     submissionWindowEnd} are seconds since 1970.
@@ -193,8 +192,8 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   /**
-   * Publishes a block: first its list, then its commitment. It sends neither if one of them is
-   * wrong. The class comment lists the failures.
+   * Gossips a block's transaction list, then its preconfirmation. It sends neither if one of them
+   * is wrong. The class comment lists the failures.
    *
    * @param commitment as for {@link #publish(SignedCommitment)}
    * @param txList as for {@link #publish(RawTxList)}. Its hash must be the commitment's {@code
@@ -217,9 +216,10 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   /**
-   * Asks a peer for commitments, by {@code /taiko/<chainId>/preconf/1/get_commitments_by_number}.
-   * It checks their count and order, but not their signatures or parents: {@link #startCatchUp}
-   * does that for the blocks that it fetches. The class comment lists the failures.
+   * Asks a peer for preconfirmation commitments, by {@code
+   * /taiko/<chainId>/preconf/1/get_commitments_by_number}. It checks their count and order, but not
+   * their signatures or parents: {@link #startCatchUp} does that for the blocks that it fetches.
+   * The class comment lists the failures.
    *
    * @param request names the first block, which is included, and the most commitments wanted
    * @return at most 256 commitments with rising block numbers. The page may be short, empty or have
@@ -247,10 +247,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     return execute(new SdkCommand.UpdateHead(tip));
   }
 
-  /**
-   * Starts to fetch the commitments that this node lacks from its peers. Call it once the execution
-   * node is in sync with its chain.
-   */
+  /** Starts fetching missed preconfirmations. Call it once the execution client is in sync. */
   public CompletableFuture<HeadSyncStatus> startCatchUp() {
     return execute(new SdkCommand.StartCatchUp());
   }
@@ -271,7 +268,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     return config;
   }
 
-  /** Returns the events from now on, read with {@link EventSubscription#nextEvent}. */
+  /** Subscribes to the gossip node's future events; see {@link EventSubscription#nextEvent}. */
   public EventSubscription subscribe() {
     return events.subscribe();
   }
@@ -287,7 +284,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
     }
   }
 
-  /** Completes only if an error ends the writer thread. Close the node then and start another. */
+  /** Returns a future that completes on a fatal error. Then close and replace this node. */
   public CompletableFuture<SdkException.Join> broken() {
     return writer.broken();
   }

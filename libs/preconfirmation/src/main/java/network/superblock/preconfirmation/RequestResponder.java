@@ -24,7 +24,7 @@ import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves peers' requests from storage. The host has already applied size and rate limits. */
+/** Serves peers' preconfirmation requests. libp2p has already applied size and rate limits. */
 final class RequestResponder {
 
   private static final Logger log = LoggerFactory.getLogger(RequestResponder.class);

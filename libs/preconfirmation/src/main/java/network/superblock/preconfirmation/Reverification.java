@@ -18,7 +18,7 @@ import network.superblock.preconfirmation.storage.ReorgChanges;
 import network.superblock.preconfirmation.validation.CommitmentRules;
 import network.superblock.preconfirmation.validation.ValidationReason;
 
-/** Revalidates stored commitments after a reorg, and returns the changes without applying them. */
+/** Revalidates stored preconfirmations after an L1 reorg, without changing the storage. */
 final class Reverification {
 
   private final CommitmentRules rules;
@@ -34,7 +34,7 @@ final class Reverification {
     this.tip = storage.confirmedTip();
   }
 
-  /** Revalidates commitments from block {@code first} onwards, except those confirmed on L1. */
+  /** Revalidates preconfirmations from block {@code first} on, except those confirmed on L1. */
   ReorgChanges from(UInt256 first, Instant now) {
     var lowest =
         tip.map(decided -> decided.blockNumber().next())

@@ -46,9 +46,7 @@ final class TxListFetcher {
     this.clock = clock;
   }
 
-  /**
-   * Requests missing transaction lists: immediately for old blocks, else after waiting for gossip.
-   */
+  /** Fetches missing transaction lists from peers. For new blocks it first waits for gossip. */
   void fetch(boolean isOld) {
     if (peers.get().isEmpty()) {
       return;

@@ -57,7 +57,7 @@ final class WriterThread implements AutoCloseable {
     });
   }
 
-  /** Completes when the worker ends abnormally, and never otherwise. */
+  /** Returns a future that completes only if a fatal error ends the writer thread. */
   CompletableFuture<SdkException.Join> broken() {
     return broken.copy();
   }
@@ -85,7 +85,7 @@ final class WriterThread implements AutoCloseable {
         }
       }
     } catch (InterruptedException _) {
-      // The interrupt means that the node is closing.
+      // The writer thread is interrupted when the gossip node shuts down.
     }
     stopped = true;
     for (var left = tasks.poll(); left != null; left = tasks.poll()) {

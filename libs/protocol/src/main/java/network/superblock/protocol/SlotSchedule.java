@@ -40,8 +40,8 @@ public record SlotSchedule(
   }
 
   /**
-   * Returns the slot that accepts xTs at {@code now}: the first whose cutover has not passed. In
-   * the slot log, each slot opens at the previous slot's cutover.
+   * Returns the slot that accepts xTs at {@code now}. Each slot stops accepting them at a fixed
+   * cutover time, and the next slot then opens.
    */
   public Slot openAt(Instant now) {
     var slot = slotAt(now);

@@ -37,13 +37,13 @@ public final class UntrustedText {
     return cleaned.toString();
   }
 
-  /** Formats the leading bytes as text if they are printable ASCII, and as hex otherwise. */
+  /** Truncates untrusted bytes, and formats them as ASCII if printable and otherwise as hex. */
   public static String wordOrHex(Bytes bytes) {
     var word = new String(start(bytes).toArray(), US_ASCII);
     return word.matches("\\p{Graph}+") ? word + ellipsis(bytes) : hex(bytes);
   }
 
-  /** Formats the leading bytes as hex. */
+  /** Formats untrusted bytes as hex, truncated with an ellipsis if they are long. */
   public static String hex(Bytes bytes) {
     return start(bytes) + ellipsis(bytes);
   }

@@ -6,7 +6,7 @@ package network.superblock.protocol;
  */
 public record VoteNumber(int value) implements Comparable<VoteNumber> {
 
-  /** The value before a rollup's first vote. */
+  /** The vote number of a rollup that has not voted on the bundle yet. */
   public static final VoteNumber NONE = new VoteNumber(0);
 
   public VoteNumber {

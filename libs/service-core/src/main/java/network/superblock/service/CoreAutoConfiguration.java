@@ -14,7 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
-/** Gives every service a clock, common meters and the parts that need no settings. */
+/** Gives every service a clock, common metrics, inboxes and a check for unknown settings. */
 @AutoConfiguration
 @Import({Inboxes.class, UnknownSettings.class})
 public class CoreAutoConfiguration {

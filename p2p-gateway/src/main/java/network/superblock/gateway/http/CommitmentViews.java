@@ -4,7 +4,7 @@ import network.superblock.api.gateway.CommitmentView;
 import network.superblock.ethereum.Bytes;
 import network.superblock.preconfirmation.storage.KnownCommitment;
 
-/** Turns stored commitments into the records of the API. */
+/** Converts stored preconfirmation commitments into REST API responses. */
 final class CommitmentViews {
 
   private CommitmentViews() {}

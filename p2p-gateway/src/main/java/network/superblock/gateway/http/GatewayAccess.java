@@ -7,7 +7,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpMethod;
 
-/** Requires an API key for publishing. */
+/** Requires an API key for publishing preconfirmations through the gateway's REST API. */
 @Configuration(proxyBeanMethods = false)
 class GatewayAccess {
 

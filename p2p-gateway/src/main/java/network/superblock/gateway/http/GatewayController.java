@@ -43,7 +43,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Serves peers, heads, commitments and lists, and publishes preconfirmations. */
+/** Serves the gateway's REST API, which lists peers, and reads and publishes preconfirmations. */
 @RestController
 @RequestMapping("/api/v1")
 class GatewayController implements DeclaresProblems {

@@ -13,7 +13,7 @@ import network.superblock.service.http.StreamEvent;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Buffers the recent events of all chains for server-sent event streams. */
+/** Buffers the gateway's recent gossip events of all chains for server-sent event streams. */
 @Component
 final class GatewayEvents {
 
@@ -23,7 +23,7 @@ final class GatewayEvents {
   private final NewEventSignal signal = new NewEventSignal();
   private final AtomicLong last;
 
-  // Seeds event ids from the clock, since a client may reconnect with an id from before a restart.
+  // Seeds SSE event ids from the clock, since a client may resume with an id from before a restart.
   GatewayEvents(GatewayNode gateway, InstantSource clock) {
     this.last = new AtomicLong(clock.millis() * 1000);
     gateway.listen(this::add);
@@ -38,7 +38,7 @@ final class GatewayEvents {
   }
 
   private synchronized void add(ChainId chain, SdkEvent event) {
-    // Do not stream an event for each request served to a peer, or peers could flood the buffer.
+    // Emit no SSE event for requests served to libp2p peers, who could flood the event buffer.
     if (event instanceof SdkEvent.RequestServed) {
       return;
     }

@@ -32,8 +32,8 @@ import network.superblock.service.lifecycle.Outage;
 import network.superblock.service.lifecycle.ServiceStop;
 
 /**
- * Writes each accepted commitment and transaction list of one chain to Kafka once. After an outage
- * or a crash, it backfills from the preconfirmation storage.
+ * Writes each accepted preconfirmation and transaction list of one chain to Kafka once. After an
+ * outage or a crash, it backfills from the gateway's storage.
  */
 final class GossipToKafka {
 
@@ -80,7 +80,7 @@ final class GossipToKafka {
         writeNext(events);
       }
     } catch (InterruptedException | SdkException.Shutdown _) {
-      // The gateway is stopping.
+      // The gateway is shutting down, so stop copying gossip to Kafka.
     } catch (RuntimeException e) {
       if (!Thread.currentThread().isInterrupted()) {
         serviceStop.because("Chain " + chain + " cannot be written to Kafka", e);
@@ -135,7 +135,7 @@ final class GossipToKafka {
     }
   }
 
-  /** Writes one batch of the records missing from Kafka. Returns true if none remain. */
+  /** Writes a batch of the gossiped messages that Kafka lacks. Returns true if none remain. */
   private boolean appendBatch(Set<Hash32> ids, Map<Hash32, SignedCommitment> commitments)
       throws Exception {
     if (known.unknown(ids).isEmpty()) {

@@ -135,8 +135,8 @@ final class KafkaToGossip {
   }
 
   /**
-   * Waits for a publish and returns its outcome as a metric label. Commitments that were late or
-   * reached no peer remain available on request.
+   * Waits until a message is gossiped, and returns the outcome as a metric label. Peers can still
+   * request a preconfirmation that was too late to gossip or reached nobody.
    */
   private String outcomeOf(String item, Future<?> publishing) throws InterruptedException {
     try {

@@ -18,7 +18,7 @@ import network.superblock.libp2p.wire.LruMap;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.service.postgres.JsonRows;
 
-/** Tracks which of a chain's commitments and transaction lists are in Kafka. Methods block. */
+/** Tracks which of a chain's preconfirmations and transaction lists are in Kafka. Blocking. */
 final class KnownRecords {
 
   private final ChainId chain;
@@ -43,14 +43,14 @@ final class KnownRecords {
   }
 
   /**
-   * Returns a commitment's id. It covers the signature, so that a forged copy cannot hide the real
-   * commitment.
+   * Returns a preconfirmation's deduplication id. It covers the signature, so that a forged copy
+   * cannot suppress the real one.
    */
   static Hash32 idOf(SignedCommitment signed) {
     return Hash32.of(Keccak256.hash(signed.encode().toByteArray()));
   }
 
-  /** Notes that Kafka has the records with these ids. {@link #save} persists the ids later. */
+  /** Marks preconfirmations or transaction lists as present in Kafka, in memory until saved. */
   synchronized void add(Collection<Hash32> ids) {
     if (table.isPresent()) {
       unsaved.addAll(uncached(ids));
@@ -73,7 +73,7 @@ final class KnownRecords {
     nextPruning = now.plus(Duration.ofMinutes(1));
   }
 
-  /** Returns the ids that are not known to be in Kafka, preserving their order. */
+  /** Returns the ids of the gossiped messages that are not known to be in Kafka, in order. */
   synchronized List<Hash32> unknown(Collection<Hash32> ids) {
     var unknown = new ArrayList<>(uncached(ids));
     if (unknown.isEmpty() || table.isEmpty()) {

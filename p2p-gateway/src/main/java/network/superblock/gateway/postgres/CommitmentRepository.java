@@ -18,7 +18,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Stores valid commitments, the records for detecting equivocation, and each chain's head. */
+/** Stores valid preconfirmations, data for detecting equivocation, and each chain's head. */
 interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
 
   record InsertRow(SignedCommitment boundTo, boolean added, boolean raised, boolean lacksList) {}
@@ -57,8 +57,8 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
   Mono<Void> setTip(ChainId chain, UInt256 number, @Nullable Hash32 hash);
 
   /**
-   * Stores a commitment and its transaction list, unless the signer has signed a conflicting one.
-   * An empty {@code body} means no list.
+   * Stores a preconfirmation and its transaction list, unless the signer has signed a conflicting
+   * one. An empty {@code body} means no list.
    */
   @Query(
       """
@@ -108,8 +108,8 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
       Bytes body);
 
   /**
-   * Removes preconfirmations after a reorg. Those whose row names a {@code missing} parent or
-   * signer schedule move to the pending table, to be validated again later.
+   * Removes preconfirmations after a reorg. Those that only lack their parent or signer schedule
+   * move to the {@code pending} table, to be validated again later.
    */
   @Query(
       """

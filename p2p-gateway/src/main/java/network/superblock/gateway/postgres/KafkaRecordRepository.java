@@ -9,7 +9,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Stores the ids of the commitments and transaction lists that are in Kafka. */
+/** Stores the ids of the preconfirmations and transaction lists that Kafka already has. */
 public interface KafkaRecordRepository extends Repository<KafkaRecordRepository.IdRow, Hash32> {
 
   record IdRow(Hash32 id) {}

@@ -51,7 +51,8 @@ public final class PostgresStorage implements PreconfirmationStorage {
   private static final int MAX_SEEN = 20_000;
 
   /**
-   * The batch size for persisting seen message ids. Ids lost in a restart only cause revalidation.
+   * How many ids of seen gossip messages are persisted at once. Losing some in a restart only makes
+   * the gateway validate those messages again.
    */
   static final int SEEN_PER_STATEMENT = 16;
 
@@ -64,7 +65,7 @@ public final class PostgresStorage implements PreconfirmationStorage {
   private final Map<Hash32, CommitmentRepository.SeenRow> unsavedSeen = new HashMap<>();
   private volatile @Nullable ChainCache cache;
 
-  /** The cached state of the chain, guarded by the storage's lock. */
+  /** Caches a chain's preconfirmed head and storage usage. Guarded by the storage's lock. */
   private final class ChainCache {
     final CommitmentRepository.NodeStateRow loaded = one(commitments.state(chain));
     PreconfHead head = loaded.head();
@@ -76,10 +77,7 @@ public final class PostgresStorage implements PreconfirmationStorage {
     Hash32 storedList = Hash32.ZERO;
   }
 
-  /**
-   * Opens one chain's storage. {@code repositories} finds the gateway's repositories. The schema
-   * must be migrated.
-   */
+  /** Opens one chain's preconfirmation storage. The Postgres schema must already be migrated. */
   public PostgresStorage(BeanFactory repositories, ChainId chain, SdkConfig.Caches limits) {
     this.commitments = repositories.getBean(CommitmentRepository.class);
     this.lists = repositories.getBean(TxListRepository.class);

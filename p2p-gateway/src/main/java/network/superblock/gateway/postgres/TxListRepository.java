@@ -12,7 +12,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Holds transaction lists. A row without a body stands for a missing list. */
+/** Stores preconfirmations' transaction lists. A row without a body marks a missing list. */
 interface TxListRepository extends Repository<TxListRepository.TxListRow, Hash32> {
 
   @Table("txlist")
@@ -52,7 +52,7 @@ interface TxListRepository extends Repository<TxListRepository.TxListRow, Hash32
   @Query(TOTALS + "txlist WHERE chain_id = :chain AND refs = 0")
   Mono<ListTotals> unreferenced(ChainId chain);
 
-  /** Deletes transaction lists whose commitments were pruned, and expired unreferenced lists. */
+  /** Deletes transaction lists whose preconfirmations were pruned, and old unreferenced lists. */
   @Query(
       """
       WITH gone AS (

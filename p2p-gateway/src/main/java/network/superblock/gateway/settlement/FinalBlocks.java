@@ -23,7 +23,7 @@ final class FinalBlocks {
   /** A change of the blocks that are finalized on L1. */
   sealed interface FinalityChange {
 
-    /** Returns the last finalized block of each affected chain. */
+    /** Returns the last L1-finalized block of each rollup that this finality change affects. */
     SortedMap<ChainId, BlockNumber> heads();
 
     /**
@@ -34,7 +34,7 @@ final class FinalBlocks {
     record Advanced(SortedMap<ChainId, BlockNumber> heads, LogPosition position)
         implements FinalityChange {}
 
-    /** Superblocks were rolled back, so the blocks after these heads are not final. */
+    /** Superblocks were rolled back, so the rollup blocks after {@code heads} are not final. */
     record RolledBack(SortedMap<ChainId, BlockNumber> heads) implements FinalityChange {}
   }
 
@@ -55,7 +55,7 @@ final class FinalBlocks {
       }
       case SlotRecord.RollBackAndStartSlot start -> {
         var ledger = start.opening().ledger();
-        // New superblocks will reuse the numbers of the rolled-back ones.
+        // Forget the rolled-back superblocks, because new ones will reuse their numbers.
         waiting.tailMap(ledger.number().value(), false).clear();
         var settled = new TreeMap<ChainId, ChainHead>();
         ledger.rollups().forEach((chain, rollup) -> settled.put(chain, rollup.settled()));

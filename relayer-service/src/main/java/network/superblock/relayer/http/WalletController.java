@@ -25,7 +25,7 @@ import reactor.core.publisher.Mono;
 @RestController
 class WalletController {
 
-  /** The request size limit, equal to a sequencer's: contract creations are larger than orders. */
+  /** The JSON-RPC body size limit: the same as a sequencer's, so that contract creations fit. */
   private static final int MAX_BODY = 1 << 20;
 
   private final Map<Long, JsonRpcServer> servers = new TreeMap<>();

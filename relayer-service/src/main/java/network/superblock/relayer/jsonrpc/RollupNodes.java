@@ -89,7 +89,7 @@ public final class RollupNodes {
     return call.proceed(request.build());
   }
 
-  /** Returns whether hex data contains the mailbox-closed revert reason, possibly wrapped. */
+  /** Returns whether revert data contains the error for using the mailbox outside an xT. */
   public static boolean isMailboxClosedError(@Nullable String hex) {
     return hex != null && hex.contains(CLOSED);
   }

@@ -1,2 +1,2 @@
-/** Calls the rollups' own JSON-RPC for wallets, and writes transactions in its forms. */
+/** Forwards wallets' JSON-RPC calls to the rollups, and encodes transactions as JSON. */
 package network.superblock.relayer.jsonrpc;

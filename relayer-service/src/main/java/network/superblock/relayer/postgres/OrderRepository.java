@@ -21,7 +21,7 @@ import reactor.core.publisher.Mono;
  */
 public interface OrderRepository extends Repository<OrderRepository.OrderRow, Hash32> {
 
-  /** An order returns from {@code WAITING} to {@code RELAYING} with each new xT. */
+  /** An order's status in the relayer. Each retry with a new xT resets it to {@code RELAYING}. */
   enum Status {
     /** The order's xT is signed, and may be in the queue. */
     RELAYING,
@@ -54,7 +54,7 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
   Flux<OrderRow> findTop1000ByStatusAndChangedAtBeforeOrderByChangedAt(
       Status status, Instant before);
 
-  /** Returns the in-flight xTs of both orders and sponsored transactions, which share the keys. */
+  /** Returns the relayer's in-flight xTs, for both orders and sponsored transactions. */
   @Query(
       """
       SELECT id, caller, sender, xt, false AS sponsored FROM relayed_order WHERE status = 'RELAYING'
@@ -62,7 +62,10 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       """)
   Flux<OpenXt> openXts();
 
-  /** Finds an order, the order that holds its nonce, and one with that nonce that has aborted. */
+  /**
+   * Finds up to three of a user's orders with the same Permit2 nonce, preferring the order {@code
+   * id}, then one that was not rejected, then those with the most aborts.
+   */
   @Query(
       """
       SELECT * FROM relayed_order WHERE chain = :chain AND account = :account AND nonce = :nonce
@@ -106,7 +109,7 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
       """)
   Flux<OpenXt> end(JsonRows xts, Status status, int aborts, Instant now);
 
-  /** Abandons a waiting order, or restarts its backoff. */
+  /** Marks an order that awaits a retry as rejected, or restarts its retry backoff. */
   @Modifying
   @Query(
       "UPDATE relayed_order SET status = :status, changed_at = :now,"

@@ -23,13 +23,13 @@ public interface SponsoredTxRepository
 
   /** A sponsored transaction's status. It is pending at the relayer until {@code ENDED}. */
   enum Status {
-    /** The sponsored transaction has no xT that could commit. */
+    /** The sponsored transaction is waiting for the relayer to wrap it in a new xT. */
     WAITING,
     /** The sponsored transaction's xT is signed, and may be in the queue. */
     RELAYING,
     /** The sponsored transaction's xT has committed, but is not in a block yet. */
     COMMITTED,
-    /** The transaction was replaced or forwarded to the mempool, or its nonce is used. */
+    /** The sponsored transaction was replaced or sent to the mempool, or its nonce is used. */
     ENDED
   }
 
@@ -62,7 +62,7 @@ public interface SponsoredTxRepository
 
   Mono<SponsoredTxRow> findById(Hash32 hash);
 
-  /** Returns an account's transactions starting at a nonce, pending ones first. */
+  /** Returns an account's sponsored transactions from a nonce onwards, pending ones first. */
   @Query(
       """
       SELECT hash, chain, account, nonce, status FROM sponsored_transaction
@@ -98,8 +98,8 @@ public interface SponsoredTxRepository
       Instant now);
 
   /**
-   * Claims a rollup's pending transactions that are due for a check. A waiting transaction is due
-   * again after a tenth of its age, at most 30 s.
+   * Claims a rollup's pending sponsored transactions that are due for processing. One that is
+   * waiting for an xT is due again after a tenth of its age, at most 30 s.
    */
   @Query(
       """
@@ -111,7 +111,7 @@ public interface SponsoredTxRepository
       """)
   Flux<SponsoredTxNonce> takeDue(ChainId chain, Instant now);
 
-  /** Stores a transaction's next xT. Returns false unless the transaction was waiting. */
+  /** Stores a sponsored transaction's new xT. Returns false unless it was waiting for one. */
   @Modifying
   @Query(
       """
@@ -134,8 +134,8 @@ public interface SponsoredTxRepository
   Mono<Void> committed(Hash32 hash);
 
   /**
-   * Records why sponsoring failed, and returns the transaction to waiting. A revert reason is not
-   * overwritten until the next xT.
+   * Records why sponsoring a transaction failed, and marks it for a retry. A stored revert reason
+   * is kept until the transaction gets a new xT.
    */
   @Query(
       """
@@ -169,7 +169,10 @@ public interface SponsoredTxRepository
       """)
   Mono<Boolean> spend(JsonRows costs, BigDecimal budget, Instant now);
 
-  /** Deletes costs over an hour old, and ended transactions received before {@code before}. */
+  /**
+   * Deletes sponsorship costs over an hour old, and finished sponsored transactions received before
+   * {@code before}.
+   */
   @Query(
       """
       WITH costs AS (DELETE FROM sponsored_cost WHERE spent_at + interval '1 hour' < :now)

@@ -11,7 +11,7 @@ import org.springframework.web.service.annotation.HttpExchange;
 @HttpExchange("/actuator")
 public interface ActuatorApi {
 
-  /** Returns a check or a group of checks, such as {@code readiness}, whether it is up or down. */
+  /** Returns a health check or group, such as {@code readiness}, even if it is failing. */
   @GetExchange("/health/{name}")
   HealthReport health(@PathVariable String name);
 

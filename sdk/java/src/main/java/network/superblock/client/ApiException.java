@@ -36,7 +36,7 @@ public abstract sealed class ApiException extends RuntimeException {
       return retryAfter;
     }
 
-    /** Returns whether the problem has this name, such as {@code not-found}. */
+    /** Returns whether the API error is of this problem type, such as {@code not-found}. */
     public boolean is(String name) {
       return problem.name().equals(name);
     }
@@ -77,7 +77,7 @@ public abstract sealed class ApiException extends RuntimeException {
     }
   }
 
-  /** Sanitizes a message that quotes a server, truncating it well above a normal error's length. */
+  /** Sanitizes and truncates an error message that contains untrusted text from a server. */
   static String printable(String message) {
     return UntrustedText.clean(message, 2_000);
   }

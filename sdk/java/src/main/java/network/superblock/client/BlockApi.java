@@ -17,15 +17,15 @@ import org.springframework.web.service.annotation.PostExchange;
 @HttpExchange("/api/v1")
 public interface BlockApi {
 
-  /** Returns an accepted block by its number, its 0x-hash or {@code latest}. */
+  /** Returns a rollup block that the block store accepted, by number, hash or {@code latest}. */
   @GetExchange("/chains/{chain}/blocks/{block}")
   BlockReport get(@PathVariable ChainId chain, @PathVariable String block);
 
-  /** Returns the RLP of the block that {@link #get} reports on. */
+  /** Returns the RLP encoding of a rollup block that the block store has accepted. */
   @GetExchange(url = "/chains/{chain}/blocks/{block}", accept = "application/octet-stream")
   byte[] rlp(@PathVariable ChainId chain, @PathVariable String block);
 
-  /** Looks for a block as {@link #get} does, on every rollup in the order of the chain ids. */
+  /** Searches all rollups, in chain id order, for a block by number, hash or {@code latest}. */
   @GetExchange("/blocks/{block}")
   Page<BlockReport> search(
       @PathVariable String block,

@@ -25,7 +25,7 @@ public interface GatewayApi {
   @GetExchange("/peers")
   List<PeerView> peers();
 
-  /** Returns the highest block of a rollup that the gateway knows. */
+  /** Returns the head of a rollup's preconfirmed chain, as far as the gateway knows it. */
   @GetExchange("/chains/{chain}/head")
   HeadView head(@PathVariable ChainId chain);
 
@@ -41,7 +41,7 @@ public interface GatewayApi {
   @GetExchange("/chains/{chain}/commitments/{hash}")
   CommitmentView commitment(@PathVariable ChainId chain, @PathVariable Hash32 hash);
 
-  /** Returns a transaction list by its hash, as it is gossiped. */
+  /** Returns a preconfirmation's transaction list by its hash, in the gossip encoding. */
   @GetExchange(url = "/chains/{chain}/txlists/{hash}", accept = "application/octet-stream")
   byte[] txList(@PathVariable ChainId chain, @PathVariable Hash32 hash);
 

@@ -40,8 +40,8 @@ import reactor.netty.transport.ProxyProvider;
 import tools.jackson.core.JacksonException;
 
 /**
- * Executes the calls of the HTTP interfaces. Limits each response's time and size, and maps each
- * failure to an {@link ApiException}.
+ * Executes the SDK's REST requests. Limits each response's time and size, and maps each failure to
+ * an {@link ApiException}.
  */
 final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
 
@@ -53,7 +53,8 @@ final class HttpExchanges extends ReactorHttpExchangeAdapterDecorator {
       HttpClient.create(
               ConnectionProvider.builder("superblock-client")
                   .maxConnections(10_000)
-                  // Evict idle connections early: after a failover, each dead one fails a call.
+                  // Evict idle HTTP connections early: after a failover, each dead one would fail a
+                  // request.
                   .maxIdleTime(Duration.ofSeconds(5))
                   .build())
           .runOn(

@@ -18,11 +18,11 @@ import org.springframework.web.service.annotation.PostExchange;
 @HttpExchange("/api/v1")
 public interface RelayerApi {
 
-  /** Returns the relayer's addresses and rates. */
+  /** Returns the relayer's addresses and the fee rates of the tokens that it accepts. */
   @GetExchange("/relayer")
   RelayerTerms terms();
 
-  /** Quotes an order's result and fee, or rejects the order as {@link #relay} would. */
+  /** Predicts an unsigned order's result and fee, or fails if the relayer would reject it. */
   @PostExchange("/orders/quote")
   OrderQuote quote(@RequestBody UnsignedOrder order);
 
@@ -33,7 +33,7 @@ public interface RelayerApi {
   @PostExchange("/orders")
   ResponseEntity<RelayedOrder> relay(@RequestBody SignedOrder order);
 
-  /** Reports on a transaction that a wallet has sent through the relayer. */
+  /** Returns the status of a transaction that a wallet has sent through the relayer. */
   @GetExchange("/relayer/transactions/{hash}")
   SponsoredTxReport transaction(@PathVariable Hash32 hash);
 }

@@ -12,7 +12,7 @@ final class Retries {
 
   private Retries() {}
 
-  /** Retries a call during overload; see {@link SuperblockClient#withBackOff}. */
+  /** Retries an API call with backoff while it is rejected as overloaded or rate-limited. */
   static <T> T whileOverloaded(Supplier<T> call, Duration limit) {
     var start = System.nanoTime();
     for (var spread = FIRST_SPREAD_MILLIS; ; spread = Math.min(2 * spread, WIDEST_SPREAD_MILLIS)) {

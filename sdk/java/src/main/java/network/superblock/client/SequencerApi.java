@@ -16,11 +16,17 @@ public interface SequencerApi {
   @GetExchange
   SequencerReport report();
 
-  /** Returns the sequencer's mode. Fails with {@code not-found} on a rollup without op-node. */
+  /**
+   * Returns the mode of the sequencer's Engine API proxy: off, observe or on. Fails with {@code
+   * not-found} on a rollup without op-node.
+   */
   @GetExchange("/mode")
   ModeReport mode();
 
-  /** Requests a mode switch. Needs an operator's API key, and thus the sequencer's direct URL. */
+  /**
+   * Requests that the sequencer's Engine API proxy switch to the mode off, observe or on. Needs an
+   * operator's API key, and thus the sequencer's direct URL.
+   */
   @PostExchange("/mode")
   ModeReport switchMode(@RequestBody ModeRequest request);
 }

@@ -13,7 +13,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 
-/** Calls the publisher, which knows the last slots and the registered rollups. */
+/** The REST client for slot-service, which reports recent slots and the registered rollups. */
 @HttpExchange("/api/v1")
 public interface SlotApi {
 
@@ -21,7 +21,7 @@ public interface SlotApi {
   @GetExchange("/slots/current")
   CurrentSlot current();
 
-  /** Returns one of the last slots. */
+  /** Returns slot-service's report on a recent slot. */
   @GetExchange("/slots/{slot}")
   SlotReport get(@PathVariable Slot slot);
 

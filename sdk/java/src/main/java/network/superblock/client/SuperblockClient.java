@@ -175,12 +175,12 @@ public final class SuperblockClient {
     return api(GatewayApi.class);
   }
 
-  /** Returns the API of the sequencer at this client's URL. See {@link #service}. */
+  /** Returns the sequencer API. This client must point at a sequencer; see {@link #service}. */
   public SequencerApi sequencer() {
     return api(SequencerApi.class);
   }
 
-  /** Returns the health and metrics API at this client's URL. See {@link #service}. */
+  /** Returns the health and metrics API of the {@link #service} that this client points at. */
   public ActuatorApi actuator() {
     return api(ActuatorApi.class);
   }
@@ -199,7 +199,8 @@ public final class SuperblockClient {
   }
 
   /**
-   * Has the network prepare calls, signs them, and submits the xT. It does not wait for a decision.
+   * Has the queue fill in nonces, gas and fees for unsigned calls, then signs and submits them as
+   * an xT. Does not wait for it to commit or abort.
    *
    * @throws XtException as {@link XtSigner#sign} does
    */
@@ -272,7 +273,10 @@ public final class SuperblockClient {
     return Flux.defer(() -> follower(xt).events());
   }
 
-  /** Checks for contract code. An EIP-7702 account is excluded: its key works on every rollup. */
+  /**
+   * Returns whether an account is a contract. EIP-7702 accounts do not count, because their private
+   * key works on every rollup.
+   */
   private boolean isContract(ChainId chain, Address account) {
     var code = rollup(chain).codeAt(account);
     return !code.isEmpty() && !code.toHex().startsWith("ef0100");

@@ -61,7 +61,7 @@ public interface XtApi {
       @RequestBody UnsignedXt calls);
 
   /**
-   * Submits an xT as a relayer; see {@link #prepareFor}.
+   * Submits an xT as a relayer, on behalf of another HTTP caller.
    *
    * @param user the account whose reputation and penalties apply to the xT, or null for none
    */
@@ -80,11 +80,11 @@ public interface XtApi {
   @GetExchange("/xts/statuses")
   List<StatusResponse> statuses(@RequestParam String ids);
 
-  /** Reports on an xT, with its timeline. */
+  /** Returns an xT's details and status history. */
   @GetExchange("/xts/{xt}")
   XtReport get(@PathVariable XtId xt);
 
-  /** Lists the calls of a committed xT, or the failed call of an aborted one. */
+  /** Lists the contract calls of a committed xT, or the failed call of an aborted one. */
   @GetExchange("/xts/{xt}/calls")
   List<LegCalls> calls(@PathVariable XtId xt);
 
@@ -101,14 +101,14 @@ public interface XtApi {
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor);
 
-  /** Lists the xTs that an account has signed, or that ran its order or called it. */
+  /** Lists the xTs in which an account is a signer, an order's user or the target of a call. */
   @GetExchange("/xts")
   Page<XtReport> ofAccount(
       @RequestParam Address address,
       @RequestParam(required = false) @Nullable Integer limit,
       @RequestParam(required = false) @Nullable String cursor);
 
-  /** Lists as {@link #ofAccount} does, but only the xTs with a leg on one rollup. */
+  /** Lists the xTs that involve an account and have a leg on the given rollup. */
   @GetExchange("/xts")
   Page<XtReport> ofAccountOn(
       @RequestParam Address address,

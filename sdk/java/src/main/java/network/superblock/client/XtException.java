@@ -30,20 +30,22 @@ public abstract sealed class XtException extends RuntimeException {
     }
   }
 
-  /** The {@link XtSigner} refuses what the network has prepared. */
+  /** The SDK refused to sign an xT that the network prepared, because a safety check failed. */
   public static final class NotSigned extends XtException {
 
-    /** The check that a prepared xT failed before signing. */
+    /** The SDK's safety check that an xT prepared by the queue failed before signing. */
     public enum Objection {
-      /** The response does not match the requested calls, or adds a call that is unsafe to sign. */
+      /** The prepared xT differs from the requested calls, or adds one that is unsafe to sign. */
       WRONG_RESPONSE,
-      /** The network's mailbox address differs from the signer's trusted one. */
+      /** The network's mailbox address differs from the one that the SDK is configured to trust. */
       OTHER_MAILBOX,
-      /** The deadline is over an hour away by the signer's clock. */
+      /** The xT to be signed has a deadline over an hour ahead of the local clock. */
       FAR_DEADLINE,
       /** The xT's maximum gas cost exceeds the signer's fee limit. */
       FEE_TOO_HIGH,
-      /** A transaction could also run without the rest of the xT. */
+      /**
+       * One of the xT's transactions could also execute on its own, which would break atomicity.
+       */
       UNSAFE_ALONE
     }
 
@@ -83,7 +85,7 @@ public abstract sealed class XtException extends RuntimeException {
     }
   }
 
-  /** The wait timed out. The xT is unaffected, and may still commit. */
+  /** Waiting for an xT's status timed out. The xT is unaffected, and may still commit. */
   public static final class TimedOut extends XtException {
 
     TimedOut(XtId xt, Duration timeout, String lastState) {

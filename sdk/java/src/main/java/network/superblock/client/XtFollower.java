@@ -70,8 +70,8 @@ final class XtFollower {
   }
 
   /**
-   * Returns the first report with a wanted status. The stream replays past events, which a rollback
-   * may have undone, so an event only triggers a fetch of the report.
+   * Waits for the xT to reach a wanted status, and returns its state. The event stream replays past
+   * events, which a rollback may have undone, so an event only triggers a fetch of the state.
    */
   XtReport until(Predicate<StatusName> wanted, Duration timeout, Consumer<EventReport> onEvent) {
     return events()
@@ -87,7 +87,7 @@ final class XtFollower {
         .orElseThrow(() -> new XtException.TimedOut(xt, timeout, describeState()));
   }
 
-  /** Describes the current outage, or else the xT's last known status. */
+  /** Returns the last API error if the network is unavailable, or else the xT's last status. */
   String describeState() {
     return requireNonNullElse(outage, lastState);
   }

@@ -91,7 +91,7 @@ public final class XtSigner {
     this.mayRunAlone = mayRunAlone;
   }
 
-  /** Returns a signer that lets the gas of all transactions of an xT cost this much together. */
+  /** Returns a copy of this signer with a new limit on an xT's total gas cost. */
   public XtSigner withMaxFee(Wei limit) {
     return new XtSigner(contracts, keys, clock, limit, mayRunAlone);
   }
@@ -152,7 +152,7 @@ public final class XtSigner {
     return xt.sign();
   }
 
-  /** Returns the caller's legs, and then those that the network adds for the called rollups. */
+  /** Returns the user's legs, plus one for each further rollup that their contracts call. */
   private List<UnsignedLeg> withAddedLegs(UnsignedXt calls, List<PreparedLeg> responses) {
     var chains = responses.stream().map(PreparedLeg::chainId).distinct().count();
     if (chains != responses.size() || chains < Math.max(2, calls.legs().size())) {

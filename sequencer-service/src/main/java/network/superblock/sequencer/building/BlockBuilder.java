@@ -78,8 +78,8 @@ public final class BlockBuilder {
   }
 
   /**
-   * Executes any command except a trial build. Failures are returned rather than thrown, so that
-   * block production continues.
+   * Executes any command on the execution client, except building a candidate block. Failures are
+   * returned rather than thrown, so that block production continues.
    */
   public CommandResponse run(ClientCommand command) {
     try {
@@ -112,7 +112,7 @@ public final class BlockBuilder {
     return new Failed("an internal error; see the sequencer's log");
   }
 
-  /** Cleans up and prefetches after a command, so that this work does not delay its response. */
+  /** Cleans up or prefetches once an execution client command has returned its response. */
   void followUp(ClientCommand command) {
     try {
       switch (command) {
@@ -129,15 +129,15 @@ public final class BlockBuilder {
     }
   }
 
-  /** Returns the client's head, from which the sequencer begins. */
+  /** Returns the execution client's head block, on which the sequencer starts building. */
   public HeadIs head() {
     return headIs(client.head());
   }
 
   /**
-   * Builds the block, and passes it to {@code next} unless the client refuses.
+   * Builds the block, and passes it to {@code next} unless the execution client rejects it.
    *
-   * @param top the command's {@link #signedTop}
+   * @param top the signed transactions of the block's top
    */
   CommandResponse build(
       ClientCommand.Build command, List<Bytes> top, Function<Payload, CommandResponse> next) {
@@ -217,7 +217,7 @@ public final class BlockBuilder {
         : new Failed("a committed xT fails in block " + payload.header().ref());
   }
 
-  /** Throws an {@link UnavailableException} unless the client has executed its own block. */
+  /** Throws an {@link UnavailableException} unless the Engine API payload status is VALID. */
   public static void requireValid(PayloadStatus status) {
     switch (status) {
       case PayloadStatus.Valid _ -> {}
@@ -228,7 +228,7 @@ public final class BlockBuilder {
     }
   }
 
-  /** Returns an executed block whose top succeeded, with the receipts and proofs that show it. */
+  /** Returns an executed block with the receipts and storage proofs that show its xTs succeeded. */
   CommandResponse proven(
       ClientCommand.Build command,
       Payload payload,
@@ -258,7 +258,7 @@ public final class BlockBuilder {
     return new Built(block, results, logs);
   }
 
-  /** Returns a trial block without receipts or proofs, because no vote will use it. */
+  /** Wraps a built block without fetching receipts or proofs, because no vote will use it. */
   static CommandResponse unproven(
       Payload payload, List<SimulationResult> results, List<LogsDigest> logs) {
     return new Built(block(payload, BlockEvidence.NONE), results, logs);
@@ -326,8 +326,8 @@ public final class BlockBuilder {
   }
 
   /**
-   * Adds the refused transaction to a refusal, if its sender has only one in the leg. The client
-   * names only the sender.
+   * Adds the rejected transaction to the reason for an abort vote. The execution client reports
+   * only the sender, so this works only if that sender has one transaction in the leg.
    */
   private static VoteRefusal naming(VoteRefusal refusal, Leg leg, Address sender) {
     var all = leg.transactions();
@@ -381,8 +381,8 @@ public final class BlockBuilder {
   }
 
   /**
-   * Caches an adopted block as the next parent. An empty block does not change the coordinator's
-   * nonce, which saves a request to the client.
+   * Caches the new head's header and coordinator nonce for the next build. An empty block does not
+   * change the nonce, which saves a request to the execution client.
    */
   private void noteParent(Payload adopted) {
     var header = adopted.header();

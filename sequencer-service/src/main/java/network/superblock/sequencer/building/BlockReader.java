@@ -30,7 +30,7 @@ final class BlockReader {
     this.evidence = new EvidenceReader(client, coordinator.mailbox());
   }
 
-  /** Returns an adopted block with its xTs and their evidence. */
+  /** Returns a canonical block with its xTs, and the receipts and proofs that validate them. */
   CommandResponse read(Payload block) {
     if (!block.header().mayHaveLog(coordinator.mailbox(), MailboxEvent.BEGUN)) {
       return new BlockRead(BlockBuilder.block(block, evidence.withoutTop(block)));

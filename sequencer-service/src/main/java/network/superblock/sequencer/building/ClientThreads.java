@@ -21,7 +21,8 @@ public final class ClientThreads implements AutoCloseable {
   private volatile long newest;
 
   /**
-   * Creates the threads, which pass each command's number and response to {@code onResponse}.
+   * Creates the threads that call the execution client. They pass each command's number and
+   * response to {@code onResponse}.
    *
    * @param isConcurrent false for a client that holds only one block at a time, such as anvil
    */
@@ -36,7 +37,7 @@ public final class ClientThreads implements AutoCloseable {
     this.trials = isConcurrent ? threads(2, "execution-client-trials") : blocks;
   }
 
-  /** Submits a command that supersedes all earlier commands. Call from one thread only. */
+  /** Submits an execution client command, superseding earlier ones. Call from one thread only. */
   public void submit(long number, ClientCommand command) {
     newest = number;
     if (command instanceof ClientCommand.Build trial && trial.isTrial()) {

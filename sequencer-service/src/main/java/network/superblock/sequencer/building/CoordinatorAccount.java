@@ -36,13 +36,13 @@ import network.superblock.sequencer.domain.voting.VotingTime;
 import org.springframework.stereotype.Component;
 
 /**
- * The account that opens and closes the rollup's mailbox. It pays the base fee and no tip. See
- * docs/spec/mailbox.md, "The mailbox".
+ * The coordinator account, which signs the mailbox's {@code begin} and {@code end} calls around the
+ * legs. It pays the base fee and no tip. See docs/spec/mailbox.md, "The mailbox".
  */
 @Component
 public final class CoordinatorAccount {
 
-  // Larger calls are not cached: users choose the size of messages, and could fill the heap.
+  // Larger signed mailbox calls are not cached, or users' messages could fill the heap.
   private static final int MAX_CACHED_BYTES = 4096;
 
   private final Signer key;
@@ -52,7 +52,9 @@ public final class CoordinatorAccount {
   /** The sequencer casts no vote for a block within this time before its timestamp. */
   private final Duration margin;
 
-  /** Caches signed calls: signing is slow, and later builds of a block repeat most calls. */
+  /**
+   * Caches the coordinator's signed calls: signing is slow, and rebuilding a block repeats most.
+   */
   private final Map<Transaction, Bytes> signed = Collections.synchronizedMap(new LruMap<>(1024));
 
   public CoordinatorAccount(SequencerProperties sequencer, ChainId chain) {
@@ -76,7 +78,9 @@ public final class CoordinatorAccount {
     return chain;
   }
 
-  /** Describes the next block to a planner, which simulates this account's calls in it. */
+  /**
+   * Returns the next block's attributes, fees and limits, which the queue needs to plan bundles.
+   */
   public AnnouncedBlock announce(
       BlockAttributes next, long gasLimit, BlockStart prices, LegPolicy policy, Instant now) {
     return new AnnouncedBlock(
@@ -123,9 +127,9 @@ public final class CoordinatorAccount {
   }
 
   /**
-   * Signs the transactions of a block's top.
+   * Returns a block's top: the legs, and the coordinator's signed mailbox calls around them.
    *
-   * @param nonce this account's nonce in the block's parent
+   * @param nonce the coordinator's nonce after the parent block
    */
   List<Bytes> top(BlockAttributes block, List<TopXt> xts, long nonce, Wei baseFee) {
     var transactions = new ArrayList<Bytes>();
@@ -172,8 +176,8 @@ public final class CoordinatorAccount {
   }
 
   /**
-   * Counts the block's deposits that this account has sent. An operator may fund this account from
-   * L1 with the same key, and that uses up a nonce.
+   * Counts the block's L1 deposits that the coordinator account sent. An operator may fund it from
+   * L1 with the same key, and each such deposit uses up a nonce.
    */
   private long ownDeposits(BlockAttributes block) {
     return block.op().stream().flatMap(op -> op.deposits().stream()).filter(this::sent).count();

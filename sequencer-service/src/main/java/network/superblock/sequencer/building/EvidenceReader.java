@@ -24,7 +24,7 @@ import network.superblock.protocol.message.block.BlockEvidence;
  */
 record EvidenceReader(ExecutionClient client, Address mailbox) {
 
-  /** Returns proof that a block without a top has not opened the mailbox. */
+  /** Returns proof that a block without xTs has not called the mailbox's {@code begin}. */
   BlockEvidence withoutTop(Payload block) {
     var receipts = mayReset(block) ? client.receipts(block) : List.<Bytes>of();
     var shown = resetsEnd(block, receipts);
@@ -40,18 +40,19 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
       var proof = client.prove(block, mailbox, List.of(MailboxLayout.BEGINS));
       return new BlockEvidence(List.of(), proof.account(), proof.slots());
     } catch (JsonRpcException _) {
-      // Fall back to receipts: anvil prunes an old block's state, but keeps its receipts.
+      // Use receipts instead of a storage proof: anvil prunes old state, but keeps receipts.
       return new BlockEvidence(client.receipts(block), List.of(), List.of());
     }
   }
 
   /**
-   * Returns proof of the top's effects, and that no later transaction opened the mailbox. If the
-   * client returns no storage proofs, all receipts are included instead.
+   * Returns the receipts and storage proofs that show the xTs' effects, and that no later
+   * transaction called the mailbox's {@code begin}. If the execution client returns no storage
+   * proofs, all receipts are included instead.
    *
    * @param receipts all receipts of the block
    * @param topEnd the number of transactions in the deposits and the top
-   * @param roots the storage slots of the mailbox's roots for the xTs' other rollups
+   * @param roots the storage slots of the mailbox's message roots for the xTs' other rollups
    */
   BlockEvidence withTop(Payload block, List<Bytes> receipts, int topEnd, Collection<Hash32> roots) {
     var shown = Math.max(topEnd, resetsEnd(block, receipts));

@@ -23,7 +23,10 @@ public final class HeadSigner {
   private final Signer signer;
   private final Optional<MailboxRootsReader> roots;
 
-  /** Without the L1 registry the peers are unknown, so signed heads omit the mailbox roots. */
+  /**
+   * Creates the block signer. Without the L1 registry the other rollups are unknown, so signatures
+   * do not cover the mailbox's per-rollup message roots.
+   */
   HeadSigner(
       NetworkId network,
       Signer signer,
@@ -41,8 +44,8 @@ public final class HeadSigner {
   }
 
   /**
-   * Returns the messages, with the head of each block signed. It waits for the execution client and
-   * for a remote signer, so the sequencer's loop must not call it.
+   * Signs the blocks among these outgoing Kafka messages. It waits for the execution client and for
+   * a remote signer, so the sequencer's loop must not call it.
    *
    * @throws network.superblock.service.lifecycle.UnavailableException if a remote signer is down
    */

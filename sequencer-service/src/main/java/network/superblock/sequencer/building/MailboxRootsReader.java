@@ -42,7 +42,7 @@ public final class MailboxRootsReader {
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /** The cache size: several times the number of blocks that may await a verdict. */
+  /** How many blocks' mailbox roots are cached: several times as many as may await a verdict. */
   private static final int REMEMBERED_BLOCKS = 512;
 
   /**
@@ -62,8 +62,9 @@ public final class MailboxRootsReader {
   private Future<Hash32> lastRead = CompletableFuture.completedFuture(Hash32.ZERO);
 
   /**
-   * Creates a reader. {@code peers} lists every rollup that L1's registry has ever had. It may
-   * throw.
+   * Creates a reader of the mailbox's message roots.
+   *
+   * @param peers supplies every rollup ever registered on L1, and may throw
    */
   public MailboxRootsReader(
       ExecutionClient client, Address mailbox, Supplier<List<ChainId>> peers) {
@@ -73,8 +74,8 @@ public final class MailboxRootsReader {
   }
 
   /**
-   * Returns {@link MailboxRoots#hash()} after an adopted block; empty if the client is down or has
-   * pruned the block's state.
+   * Returns the hash of the mailbox's message roots after a canonical block; empty if the execution
+   * client is down or has pruned the block's state.
    */
   public synchronized Optional<Hash32> after(BlockHeader block) {
     var hash = block.hash();
@@ -88,8 +89,8 @@ public final class MailboxRootsReader {
   }
 
   /**
-   * Returns whether the block's bloom filter shows a {@code begin} or a reset. Without one of them
-   * the roots cannot change.
+   * Returns whether the block's logs bloom matches the mailbox's begin or reset event. Without one,
+   * the mailbox's message roots cannot change.
    */
   private boolean mayChangeRoots(BlockHeader block) {
     return block.mayHaveLog(mailbox, MailboxEvent.BEGUN)

@@ -52,7 +52,7 @@ final class OpCommands {
     for (var i = 0; i < all.size(); i++) {
       var index = deposits + i;
       var each = all.get(i);
-      // Skip the top's end call, which belongs neither to an xT nor to the mempool section.
+      // Skip the coordinator's mailbox end call, which is neither an xT's nor a user's.
       if (top.filter(it -> it.end() == index + 1).isEmpty()) {
         named.add(
             new Footprint(
@@ -127,8 +127,8 @@ final class OpCommands {
     var drafted = base.includedXts().size();
     forced.addAll(signedAgain(command, first, drafted == 0 ? 0 : drafted + 1));
     var built = client.build(command.attributes(), forced);
-    // If the xTs in doubt merely do not fit into this test block, report success: after a commit
-    // they would get a block of their own.
+    // A full block does not mean that the in-doubt xTs would fail, so report success: after a
+    // commit they would get a block of their own.
     return isFull(built)
         ? BlockBuilder.unproven(before, List.of(), List.of())
         : compared(
@@ -182,8 +182,8 @@ final class OpCommands {
   }
 
   /**
-   * Returns the xT for which the client has refused the block, or else reports a failure. If the
-   * coordinator cannot pay, an operator can still save the xTs, so none is blamed.
+   * Blames the xT that made the execution client reject the block, or else reports a failure. No xT
+   * is blamed if the coordinator cannot pay for gas, since an operator can still fund it.
    */
   private CommandResponse blame(List<ExecutedTop.Run> first, BuildResult.Refused refused) {
     return first.stream()
@@ -202,7 +202,10 @@ final class OpCommands {
             && refused.sender().equals(TransactionSender.of(transaction));
   }
 
-  /** Re-signs the top to follow {@code earlierCalls} coordinator calls in the same block. */
+  /**
+   * Returns the xTs' transactions with the coordinator's calls re-signed, skipping the {@code
+   * earlierCalls} nonces that the block has already used.
+   */
   private List<Bytes> signedAgain(Repeat command, List<ExecutedTop.Run> runs, int earlierCalls) {
     if (runs.isEmpty()) {
       return List.of();

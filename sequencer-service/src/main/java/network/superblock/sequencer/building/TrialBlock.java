@@ -60,12 +60,12 @@ final class TrialBlock {
     return receipts.size();
   }
 
-  /** Returns the index of the first failed transaction in a range, which excludes {@code to}. */
+  /** Returns the index of the block's first failed transaction in {@code [from, to)}. */
   OptionalInt firstFailed(int from, int to) {
     return IntStream.range(from, to).filter(i -> !receipts.get(i).succeeded()).findFirst();
   }
 
-  /** Returns the gas of each transaction in a range. */
+  /** Returns the gas used by each of the block's transactions in the index range. */
   List<Long> gasUsed(int from, int to) {
     return IntStream.range(from, to).mapToObj(i -> gasBefore(i + 1) - gasBefore(i)).toList();
   }
@@ -74,7 +74,7 @@ final class TrialBlock {
     return index == 0 ? 0 : receipts.get(index - 1).cumulativeGasUsed();
   }
 
-  /** Returns the logs of all transactions in a range. */
+  /** Returns the logs of the block's transactions with an index in {@code [from, to)}. */
   List<ContractLog> logs(int from, int to) {
     return receipts.subList(from, to).stream().flatMap(it -> it.logs().stream()).toList();
   }

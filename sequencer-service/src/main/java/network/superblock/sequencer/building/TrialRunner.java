@@ -52,7 +52,7 @@ public final class TrialRunner {
   private final MailboxView mailbox;
   private final InstantSource clock;
 
-  /** A leg of the running bundle, whose {@code begin} has this index in the block. */
+  /** A leg being voted on, and the block index of the mailbox {@code begin} call before it. */
   private record IndexedLeg(TopXt xt, int begin) {
     int end() {
       return begin + 1 + xt.leg().transactions().size();
@@ -100,8 +100,8 @@ public final class TrialRunner {
   }
 
   /**
-   * Checks the bundle, but not the draft, against the rollup's leg policy. No xT is blamed, because
-   * the policy may have changed since planning.
+   * Checks the new bundle against the rollup's limits for legs. No xT is blamed for a violation,
+   * because the limits may have changed since the queue planned the bundle.
    */
   private Optional<CommandResponse> refuseByPolicy(Build trial, List<IndexedLeg> bundle) {
     var rules = policy.get();
@@ -164,13 +164,13 @@ public final class TrialRunner {
         || client.runsWithin(attributes, top, left.dividedBy(RUNS_WITH_DRY_RUN));
   }
 
-  /** Refuses a trial whose header alone shows that it has used too much gas. */
+  /** Rejects a candidate block whose header already shows that its xTs used too much gas. */
   private Optional<CommandResponse> refuseForGas(
       Build trial, List<IndexedLeg> bundle, Payload block) {
     var header = block.header();
     var gasUsed = gasOfTop(trial, block);
     if (trial.top().size() > 1) {
-      // The xTs' share of a block also applies to an OP rollup's DA footprint.
+      // The cap on the xTs' share of block gas also applies to an OP rollup's DA footprint.
       return Math.max(gasUsed, header.blobGasUsed()) > policy.get().gasOfXts(header.gasLimit())
           ? Optional.of(
               BlockBuilder.full(
@@ -195,7 +195,7 @@ public final class TrialRunner {
   private CommandResponse examine(
       Build trial, List<IndexedLeg> bundle, Payload payload, BooleanSupplier hasTime) {
     var block = TrialBlock.imported(client, payload, hasTime);
-    // Check only the draft's transactions: deposits are allowed to fail.
+    // The already committed xTs must succeed, but the L1 deposits before them may fail.
     if (block
         .firstFailed(trial.attributes().depositCount(), bundle.getFirst().begin())
         .isPresent()) {
@@ -240,7 +240,7 @@ public final class TrialRunner {
             () -> new SimulationResult.Succeeded(mailbox.accessesOf(block.logs(first, leg.end()))));
   }
 
-  /** Describes a leg whose first failed transaction has this index in the block. */
+  /** Returns a leg's failure result, given the block index of its first failed transaction. */
   private SimulationResult failure(IndexedLeg leg, TrialBlock block, int failed) {
     var first = leg.begin() + 1;
     var refusal = block.refusal(EXECUTION_FAILED, failed);

@@ -9,8 +9,8 @@ import network.superblock.libp2p.wire.LruMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tracks which reads returned a large response. The size is unknown in advance, but creating a
- * large receipt or block costs gas, so only repeated reads are free to an attacker. Thread-safe.
+ * Remembers which JSON-RPC requests returned a large response, so that repeats can be limited.
+ * Creating a large receipt or block costs an attacker gas, but rereading it is free. Thread-safe.
  */
 final class LargeResponses {
 
@@ -24,10 +24,10 @@ final class LargeResponses {
   private static final int LONGEST_KEY = 200;
   static final int LIMIT_EXCEEDED = -32_005;
 
-  /** An LRU set, because a frequency-based cache might not admit a new entry. */
+  /** The requests that had large responses. LRU, since an LFU cache might reject a new entry. */
   private final Set<String> large = Collections.newSetFromMap(new LruMap<>(REMEMBERED));
 
-  /** Returns a read's cache key, in lower case because clients accept hex in any case. */
+  /** Returns a JSON-RPC request's cache key, in lower case because hex is case-insensitive. */
   static String key(String method, JsonNode parameters) {
     return method + parameters.toString().toLowerCase(Locale.ROOT);
   }

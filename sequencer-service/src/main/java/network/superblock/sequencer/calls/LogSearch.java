@@ -101,7 +101,10 @@ final class LogSearch {
     return tooLarge("the search is too large; ask for fewer blocks", from, (from + reached) / 2);
   }
 
-  /** Suggests a smaller range in the format of RPC providers, which indexers like Ponder parse. */
+  /**
+   * Returns an {@code eth_getLogs} error that suggests a smaller block range, in the wording that
+   * indexers like Ponder parse.
+   */
   private static JsonRpcException tooLarge(String why, long from, long to) {
     return JsonRpcException.limitExceeded(
         "%s. Try with this block range [%s, %s].".formatted(why, Hex.of(from), Hex.of(to)));

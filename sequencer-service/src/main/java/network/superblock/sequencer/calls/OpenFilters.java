@@ -59,7 +59,7 @@ final class OpenFilters {
     return filter != null && (filter.criteria().isObject() || filter.criteria().asBoolean(false));
   }
 
-  /** Finds a log filter's criteria. */
+  /** Returns the criteria (addresses, topics) with which a user created this log filter. */
   synchronized Optional<JsonNode> criteriaOf(JsonNode id) {
     return Optional.ofNullable(filters.get(id.toString()))
         .map(Filter::criteria)

@@ -62,30 +62,32 @@ public final class PublicCalls {
     this.logs = new LogSearch(clock, timeout);
   }
 
-  /** Runs cheap work on the client that has the mempool. */
+  /** Runs a user's cheap read on the primary execution client, which has the mempool. */
   public <T> Mono<T> read(Caller caller, Function<ExecutionClient, T> work) {
     return run(reads, caller, () -> work.apply(clients.forReads()));
   }
 
-  /** Runs a read with a user-controlled response size on the client that has the mempool. */
+  /** Runs a user's read, whose response may be large, on the primary execution client. */
   public <T> Mono<T> lookUp(Caller caller, Function<ExecutionClient, T> work) {
     return run(lookups, caller, () -> work.apply(clients.forReads()));
   }
 
-  /** Runs work that executes EVM code. The xT queue's solo simulations never wait for users. */
+  /**
+   * Runs a call that executes EVM code. The queue's pre-offer simulations never wait behind users.
+   */
   public <T> Mono<T> execute(Caller caller, Callable<T> work) {
     var isBeforeOffer = caller.name().equals(SimulationPurpose.OFFER.callerName());
     return run(isBeforeOffer ? offerSimulations : executions, caller, work);
   }
 
-  /** Runs a bundle-planning simulation, which waits neither for users nor for solo simulations. */
+  /** Runs a bundle-planning simulation in its own queue, so it never waits behind other calls. */
   public <T> Mono<T> plan(Caller caller, Callable<T> work) {
     return run(plans, caller, work);
   }
 
   /**
-   * Runs work on a fair queue, with a timeout. A call that times out fails for its caller, but
-   * holds its permit while the client is still working on it.
+   * Runs a user's call through a queue that is fair among callers. After a timeout the call fails,
+   * but counts against the concurrency limit until the execution client finishes it.
    */
   private <T> Mono<T> run(FairCalls queue, Caller caller, Callable<T> work) {
     var started = Sinks.<Boolean>one();
@@ -230,7 +232,7 @@ public final class PublicCalls {
       throw JsonRpcException.invalidParams("invalid argument 0: a call is an object");
     }
     if (WorkLimits.isAbsent(WorkLimits.field(call, "gas"))) {
-      // Estimate without the nonce, which may follow transactions that are still pending.
+      // Estimate gas without the nonce, which is too high while earlier transactions are pending.
       var estimate = call.arrayNode().add(call.deepCopy().without("nonce"));
       WorkLimits.apply("eth_estimateGas", estimate);
       call.set("gas", client.read("eth_estimateGas", estimate.get(0)));

@@ -13,7 +13,7 @@ public final class PublicClient {
   private final Optional<SecondClient> second;
 
   /**
-   * Combines the clients.
+   * Creates the set of execution clients that serve users.
    *
    * @param first the client that builds the blocks
    * @param second the operator's optional second client
@@ -23,7 +23,7 @@ public final class PublicClient {
     this.second = second;
   }
 
-  /** Returns the client that has the mempool and the filters. It also serves cheap reads. */
+  /** Returns the primary execution client, which serves the mempool, filters and cheap reads. */
   public ExecutionClient forReads() {
     return first;
   }

@@ -29,20 +29,21 @@ public final class SecondClient {
   }
 
   /**
-   * Gives the second client every block up to the first client's head.
+   * Syncs the secondary execution client up to the primary's head.
    *
-   * @throws UnavailableException if a client does not respond, or the second one refuses a block
+   * @throws UnavailableException if a client does not respond, or the secondary rejects a block
    */
   public void catchUp() {
     var head = first.head();
     while (!Thread.currentThread().isInterrupted() && copyNext(head) > 0) {
-      // The lock is released between blocks, so users' calls fail fast while the client lags.
+      // Unlock between blocks, so users' calls fail fast while the secondary client catches up.
     }
   }
 
   /**
-   * Brings the second client up to the first one's head and returns it, or throws if it is far
-   * behind. A wallet that has seen a receipt must find its effects in the next {@code eth_call}.
+   * Syncs the secondary execution client to the primary's head and returns it, or throws if it is
+   * far behind. A wallet that has seen a receipt must find its effects in the next {@code
+   * eth_call}.
    */
   ExecutionClient atHead() {
     var head = first.head();
@@ -54,7 +55,7 @@ public final class SecondClient {
     return second;
   }
 
-  /** Copies one block towards {@code head}, and returns how many are left. */
+  /** Copies the next block to the secondary execution client, and returns its remaining lag. */
   private long copyNext(BlockHeader head) {
     copying.lock();
     try {
@@ -79,8 +80,8 @@ public final class SecondClient {
   }
 
   /**
-   * Finds the highest block up to {@code from} that both clients have. The rollup may have replaced
-   * its newest blocks.
+   * Finds the highest block up to {@code from} on which the primary and secondary execution clients
+   * agree. They may differ after a reorg.
    */
   private long lastShared(long from) {
     if (isShared(from)) {

@@ -12,8 +12,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Keeps the second client in sync between users' calls, and reports its health. Not a {@code
- * Dependency}, because the sequencer starts and produces blocks without that client.
+ * Syncs the secondary execution client in the background, and reports its health. It is not a
+ * required {@code Dependency}: the sequencer starts and produces blocks without it.
  */
 public final class SecondClientFeed implements HealthIndicator, AutoCloseable {
 
@@ -25,7 +25,7 @@ public final class SecondClientFeed implements HealthIndicator, AutoCloseable {
           Thread.ofPlatform().daemon().name("second-client").factory());
   private volatile @Nullable String fault = "it is catching up";
 
-  /** Starts to copy blocks, with a pause of {@code interval} whenever it has reached the head. */
+  /** Starts copying new blocks to the secondary execution client, polling at {@code interval}. */
   public SecondClientFeed(SecondClient client, Duration interval) {
     this.client = client;
     var _ =

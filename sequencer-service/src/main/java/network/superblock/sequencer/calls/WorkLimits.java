@@ -18,10 +18,12 @@ final class WorkLimits {
   private static final int PROOF_KEYS = 1_024;
   private static final int HISTORY = 1_024;
 
-  /** A lower block limit for fee percentiles, which load each block's body and receipts. */
+  /**
+   * The block limit for {@code eth_feeHistory} with percentiles, which loads bodies and receipts.
+   */
   private static final int HISTORY_WITH_PERCENTILES = 32;
 
-  /** This is geth's limit for a search's addresses, and for the topics of each position. */
+  /** Geth's limit on the addresses of a log filter, and on its topics per position. */
   private static final int SEARCHED = 1_000;
 
   /** Limits a filter's addresses and topics, because slow log matching delays geth's blocks. */
@@ -67,7 +69,7 @@ final class WorkLimits {
         isAbsent(field(parameters.path(3), "number")), "a call cannot override a block's number");
   }
 
-  /** Refuses a call with blobs, because no gas pays for their proofs. */
+  /** Rejects a JSON-RPC call with blobs, because no gas limit bounds the work on their proofs. */
   private static void requireNoBlobs(JsonNode call) {
     require(isAbsent(field(call, "blobs")), "this rollup takes no blobs");
   }
@@ -82,7 +84,7 @@ final class WorkLimits {
     parameters.set(0, Hex.of(Math.min(Long.decode(text), most)));
   }
 
-  /** Counts the addresses and topics in the lists of a search or a filter. */
+  /** Counts the entries in a log filter's address and topic lists. */
   static int alternativesIn(JsonNode criteria) {
     return listSizes(criteria).sum();
   }
@@ -111,7 +113,7 @@ final class WorkLimits {
     }
   }
 
-  /** Returns 0 if the call names no gas. */
+  /** Returns the JSON-RPC call's {@code gas} field, or 0 if it is absent. */
   private static long gasOf(ObjectNode call) {
     var gas = field(call, "gas");
     if (isAbsent(gas)) {

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.util.Optional;
 import network.superblock.api.sequencer.Mode;
 
-/** Persists the mode (off, observe or on) as one word in a file. */
+/** Persists an OP sequencer's operating mode (off, observe or on) as one word in a file. */
 public record ModeFile(DataDirectory directory) {
 
   private static final String NAME = "mode";
 
   /**
-   * Reads the mode; empty if the sequencer is new, or has lost its disk.
+   * Reads the stored operating mode; empty if the sequencer is new, or has lost its disk.
    *
    * @throws IllegalArgumentException if the file cannot be read or holds something else
    */

@@ -11,8 +11,8 @@ import network.superblock.sequencer.domain.api.RecentHeads;
 import network.superblock.service.lifecycle.UnavailableException;
 
 /**
- * Persists the {@link RecentHeads} across restarts. The first line has the count of rewinds, and
- * each further line a block's number and hash. Thread-safe.
+ * Persists the hashes of the blocks that the sequencer last sent. The first line has its reorg
+ * counter, and each further line a block's number and hash. Thread-safe.
  */
 public final class RecentHeadsFile {
 
@@ -22,7 +22,8 @@ public final class RecentHeadsFile {
   private RecentHeads stored;
 
   /**
-   * Reads the file. Creates it if missing, which checks that the directory is writable.
+   * Reads the file of recently sent block hashes. Creates it if missing, which checks that the
+   * directory is writable.
    *
    * @throws IllegalArgumentException if the file is malformed, or the folder cannot be used
    */

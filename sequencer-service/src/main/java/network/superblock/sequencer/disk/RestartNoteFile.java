@@ -15,11 +15,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Persists the {@link RestartNote}, which tells a restarted sequencer whether a vote may be
- * pending. The file contains {@code open}, or {@code closed} and the note's block hashes.
- * Thread-safe.
+ * pending. The file contains {@code open} if so, or else {@code closed} and the hashes of the
+ * sequencer's last blocks. Thread-safe.
  *
- * <p>Only opening is fsynced. If any other change is lost, the next process finds a note that is
- * open or names an older block, and merely replays the slot log first.
+ * <p>Only {@code open} is fsynced. If any other write is lost, the next process merely replays
+ * Kafka before it produces blocks.
  */
 public final class RestartNoteFile {
 
@@ -33,7 +33,7 @@ public final class RestartNoteFile {
   private final OutageLog outage = new OutageLog(log, "the restart note can be written again");
   private RestartNote note = RestartNote.OPEN;
 
-  /** The text of the restart note as it is on disk; empty if unknown. */
+  /** The file's current content, cached to skip redundant writes; empty if unknown. */
   private String stored = "";
 
   public RestartNoteFile(DataDirectory directory) {
@@ -54,7 +54,7 @@ public final class RestartNoteFile {
   }
 
   /**
-   * Durably marks the restart note as open, meaning that a vote may be pending.
+   * Durably records that a vote may be pending, in case the sequencer restarts.
    *
    * @throws UncheckedIOException if the write fails; no vote may be sent then
    */
@@ -68,7 +68,9 @@ public final class RestartNoteFile {
     note = opened;
   }
 
-  /** Applies a change that no vote depends on, so a write failure is only logged. */
+  /**
+   * Updates the crash recovery file. No vote depends on this write, so a failure is only logged.
+   */
   public synchronized void change(UnaryOperator<RestartNote> change) {
     note = change.apply(note);
     try {
@@ -99,8 +101,8 @@ public final class RestartNoteFile {
   }
 
   /**
-   * Writes an open restart note, or deletes the file if that fails. Deleting works on a full disk,
-   * and a missing file counts as open.
+   * Records in a file that a vote may be pending. If the write fails, deletes the file: that works
+   * on a full disk, and a missing file means the same after a restart.
    */
   private void storeOpen() throws IOException {
     try {

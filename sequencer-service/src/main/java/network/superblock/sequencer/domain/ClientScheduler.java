@@ -47,23 +47,21 @@ final class ClientScheduler {
     this.effects = effects;
   }
 
-  /**
-   * Advances block production as far as {@code state} allows, and issues the most urgent command.
-   */
+  /** Advances block production, and sends the execution client the most urgent command. */
   void advance(SequencerState state, Instant now) {
     blocks.advance(state, now);
     var wanted = blocks.command(state, now).or(() -> trial(state, now));
     current.issue(wanted, now).ifPresent(effects);
   }
 
-  /** Abandons a trial build that is still running when the voting time ends. */
+  /** Abandons a candidate block that is still being built when the voting window closes. */
   Optional<TrialTimedOut> expire(Instant now) {
     var expired = timeout().filter(it -> !now.isBefore(it.time().end()));
     expired.ifPresent(_ -> current.abandon());
     return expired;
   }
 
-  /** Returns the timeout event for the running trial build, if there is one. */
+  /** Returns the timeout event for the candidate block that is being built, if any. */
   private Optional<TrialTimedOut> timeout() {
     return current.command().orElse(null) instanceof Build build && build.isTrial()
         ? blocks.next().votingTime().map(time -> new TrialTimedOut(build, current.issuedAt(), time))
@@ -83,16 +81,14 @@ final class ClientScheduler {
                 : onBlockResponse(command, response, now));
   }
 
-  /**
-   * Returns the times at which {@link #advance} may have something new to do. Some may have passed.
-   */
+  /** Returns when the timers for block production, retries and voting expire, even if past. */
   Stream<Instant> wakeTimes() {
     var endOfTrial = timeout().map(it -> it.time().end());
     return Stream.of(blocks.wakeTimes(), Stream.of(current.pausedUntil()), endOfTrial.stream())
         .flatMap(wakeTimes -> wakeTimes);
   }
 
-  /** Q2: returns the trial build for the running bundle, if it fits before the next block. */
+  /** Q2: returns the command to build the bundle's candidate block, if there is time for it. */
   private Optional<Build> trial(SequencerState state, Instant now) {
     if (!(state instanceof BuildingLocked(Unvoted(var legs, _)))
         || legs.haveSucceeded()
@@ -125,8 +121,8 @@ final class ClientScheduler {
   }
 
   /**
-   * Rejects a trial build in which the mailbox itself failed, and alerts unless the previous trial
-   * failed too. No user can make {@code begin} fail, so the vote blames no xT.
+   * Rejects a candidate block in which the coordinator's mailbox call failed, and alerts on the
+   * first of consecutive failures. No user can cause this, so the vote blames no xT.
    */
   private SequencerEvent mailboxFailed(Build trial, VoteRefusal why) {
     if (!hasTrialFailed) {
@@ -150,7 +146,8 @@ final class ClientScheduler {
       return Optional.empty();
     }
     var head = blocks.head();
-    // No alert if the client lost only sent blocks: the same blocks are imported again.
+    // No alert if the execution client lost only blocks that were sent to the block store: they are
+    // reimported unchanged.
     var comesBack = blocks.isJoined() && blocks.outbox().sent().equals(before);
     if (!comesBack && !head.equals(before) && head.number().compareTo(before.number()) <= 0) {
       effects.accept(new Report(new SequencerAlert.BlocksReplaced(before, head)));

@@ -31,7 +31,7 @@ final class CurrentCommand {
     return command.map(given -> new IssueCommand(++number, given));
   }
 
-  /** Returns the command that the response belongs to; empty if it was superseded. */
+  /** Returns the command that the execution client responded to; empty if it was superseded. */
   Optional<ClientCommand> completed(ClientResponded response) {
     if (response.command() != number) {
       return Optional.empty();

@@ -54,7 +54,7 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Taken;
  */
 public final class Sequencer {
 
-  /** Grace period beyond one slot without a record before the publisher is unresponsive. */
+  /** The publisher counts as unresponsive after one slot plus this long without a record. */
   private static final Duration PUBLISHER_GRACE = Duration.ofSeconds(3);
 
   private final SequencerRules rules;
@@ -95,7 +95,7 @@ public final class Sequencer {
     this.client = new ClientScheduler(blocks, effects::add);
   }
 
-  /** Processes an input and returns the effects in execution order. */
+  /** Processes a sequencer input, and returns the effects for the service to execute in order. */
   public List<SequencerEffect> on(SequencerInput input, Instant now) {
     if (recovery.isReplaced()) {
       return List.of();
@@ -108,15 +108,15 @@ public final class Sequencer {
     return todo;
   }
 
-  /** Returns when the next {@link SequencerInput.Ticked} is needed, if at all. */
+  /** Returns when the sequencer needs its next timer tick, if at all. */
   public Optional<Instant> wakeAt() {
     return wakeAt;
   }
 
   /**
-   * Returns whether the process may stop or leave mode {@code on}: no vote awaits a decision, and
-   * all committed xTs are in accepted blocks. A process that has not claimed the sequencer role has
-   * not voted, so it only checks that its predecessors left no xT outstanding.
+   * Returns whether the sequencer has drained and may stop: no vote awaits a decision, and all
+   * committed xTs are in accepted blocks. A process that has not claimed the sequencer role has not
+   * voted, so it only checks that its predecessors left no xT outstanding.
    */
   public boolean mayLeave() {
     if (recovery.isReading()) {
@@ -139,7 +139,7 @@ public final class Sequencer {
   }
 
   public SequencerStatus status(Instant now) {
-    // Only op-conductor's leader sends blocks, so a follower reports none as withheld.
+    // Only op-conductor's leader sends blocks, so a follower reports no backlog of unsent ones.
     var isFollowing = shownState().equals(new Waiting(SequencerState.WaitReason.FOLLOWING));
     var whyHeld = opNode.flatMap(op -> op.whyHeld(table.state(), now));
     return new SequencerStatus(
@@ -200,7 +200,7 @@ public final class Sequencer {
     }
   }
 
-  /** Runs the work that is due after any input, and returns the next wake-up time. */
+  /** Advances recovery, voting and block production, and returns when the next timer expires. */
   private Optional<Instant> advance(Instant now) {
     // Under op-conductor, only the process whose op-node leads may claim the sequencer role.
     if (hasReadHistory && isSequencing()) {
@@ -213,7 +213,7 @@ public final class Sequencer {
     }
     table.on(new Ticked(), now);
     client.advance(table.state(), now);
-    // Persist the restart note first, before any vote of this step is sent.
+    // Record on disk that a vote may be pending before any vote is sent.
     opNode.flatMap(op -> op.noteToWrite(table.state())).ifPresent(effects::addFirst);
     return Stream.concat(table.wakeTimes(), client.wakeTimes())
         .filter(time -> time.isAfter(now))

@@ -45,7 +45,7 @@ final class SequencerElection {
     this.rules = rules;
   }
 
-  /** Returns the highest claimed term, which is this process's own once it has claimed. */
+  /** Returns the highest sequencer election term: this process's own once it has claimed one. */
   Term term() {
     return term;
   }
@@ -68,19 +68,22 @@ final class SequencerElection {
     return phase == Phase.LOST;
   }
 
-  /** Returns whether blocks of this term are valid, i.e. no later claim has fenced them. */
+  /**
+   * Returns whether the sequencer process elected in this term is not yet fenced from writing
+   * blocks.
+   */
   boolean countsBlocksOf(Term writer) {
     return writer.compareTo(termOfBlocks) >= 0;
   }
 
-  /** Tracks the highest term seen while replaying the rollup's records. */
+  /** Tracks the highest sequencer election term seen while replaying Kafka at startup. */
   void observeTerm(Term writer) {
     if (phase == Phase.READING && writer.compareTo(term) > 0) {
       term = writer;
     }
   }
 
-  /** Returns the claim that this process must send before it may act as the sequencer, if any. */
+  /** Returns the Kafka record with which this process must claim the sequencer role, if any. */
   Optional<Claim> claim(Instant now) {
     if (phase == Phase.DOUBTED) {
       phase = Phase.CONFIRMING;
@@ -90,8 +93,8 @@ final class SequencerElection {
   }
 
   /**
-   * Claims a term above all that were read. The term is also above the time in milliseconds, and so
-   * above the terms of records that were too old to be read.
+   * Claims the sequencer role with an election term above all those read from Kafka. The term also
+   * exceeds the Unix time in milliseconds, and thus the terms of older, unread records.
    */
   private Claim claimNextTerm(Instant now) {
     phase = Phase.CLAIMING_VOTES;
@@ -99,7 +102,10 @@ final class SequencerElection {
     return claimIn(OwnTopic.VOTES);
   }
 
-  /** Resends a pending claim, which readers drop as long as the rollup is not registered. */
+  /**
+   * Resends a pending claim to the sequencer role, because Kafka readers drop the rollup's records
+   * until it is registered on L1.
+   */
   Optional<Claim> repeat() {
     return switch (phase) {
       case CLAIMING_VOTES, CONFIRMING -> Optional.of(claimIn(OwnTopic.VOTES));
@@ -126,7 +132,7 @@ final class SequencerElection {
         term = claim.term();
         yield Optional.empty();
       }
-      // Another process claimed first. It may be dead by now, so claim a higher term.
+      // Another process claimed the sequencer role first. It may be dead, so claim a higher term.
       case CLAIMING_VOTES -> {
         term = claim.term();
         yield Optional.of(claimNextTerm(now));

@@ -46,7 +46,6 @@ final class SequencerRecovery {
   private final EarlierVotes votes = new EarlierVotes();
   private Optional<SlotOpening> opening = Optional.empty();
 
-  /** Recovers state into {@code blocks} and {@code outstanding}. */
   SequencerRecovery(
       SequencerRules rules,
       RollupBlocks blocks,
@@ -60,7 +59,10 @@ final class SequencerRecovery {
     this.election = new SequencerElection(rules);
   }
 
-  /** Returns whether the election is undecided. Until then, log records are only replayed. */
+  /**
+   * Returns whether this process has neither won nor lost the sequencer election. Until then, it
+   * only replays Kafka records.
+   */
   boolean isReading() {
     return !election.isHeld() && !election.isLost();
   }
@@ -80,13 +82,13 @@ final class SequencerRecovery {
         && opening.flatMap(slot -> slot.headOf(chain)).isPresent();
   }
 
-  /** Returns whether the replayed log shows an undecided bundle or an outstanding xT. */
+  /** Returns whether Kafka shows an undecided bundle, or a committed xT in no accepted block. */
   boolean mayOweXts() {
     return !outstanding.ids().isEmpty()
         || opening.flatMap(slot -> votes.running(slot.slot())).isPresent();
   }
 
-  /** Returns the term under which this process writes. */
+  /** Returns the sequencer election term with which this process tags its Kafka records. */
   Term term() {
     return election.term();
   }
@@ -99,7 +101,7 @@ final class SequencerRecovery {
     }
   }
 
-  /** Replays a record of the slot log. Call only while {@link #isReading()}. */
+  /** Replays a record of the slot topic. Call only during startup recovery. */
   void read(SlotRecord record) {
     switch (record) {
       case Opens r -> {
@@ -119,7 +121,7 @@ final class SequencerRecovery {
     }
   }
 
-  /** Replays a vote or block of an earlier process. Does nothing after the election. */
+  /** Replays a previous sequencer process's vote or block. Does nothing after startup recovery. */
   void read(OwnRecordRead own) {
     if (!isReading()) {
       return;
@@ -137,7 +139,10 @@ final class SequencerRecovery {
     }
   }
 
-  /** Handles any process's claim. Returns an event once, when this process wins the election. */
+  /**
+   * Handles a claim to the sequencer role read from Kafka. Returns an event only when this process
+   * wins the election.
+   */
   Optional<Recovered> read(ClaimRead claim, Instant now) {
     var wasReading = isReading();
     election.read(claim, now).ifPresent(effects);

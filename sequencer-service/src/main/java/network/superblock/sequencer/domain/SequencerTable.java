@@ -90,7 +90,7 @@ final class SequencerTable {
   /** The highest instance in which this process has voted to commit. */
   private Optional<InstanceId> highestVoted = Optional.empty();
 
-  /** The last executed trial build, on which the next vote is based. */
+  /** The last executed candidate block, on which the next vote is based. */
   private Optional<TrialExecuted> lastTrial = Optional.empty();
 
   private SequencerState state = new Waiting(WaitReason.READING);
@@ -114,7 +114,7 @@ final class SequencerTable {
     return state;
   }
 
-  /** Returns the times at which the state needs a {@link Ticked}. Some may have passed. */
+  /** Returns when the state machine's timers expire. Some may have expired already. */
   Stream<Instant> wakeTimes() {
     return switch (state) {
       case BuildingLocked(Withdrawn p) -> Stream.of(p.until());
@@ -164,7 +164,7 @@ final class SequencerTable {
           refuseForNow(p, now);
       case When(BuildingLocked(Unvoted p), Ticked _) when !barred(p, now).isEmpty() ->
           blameBarred(p, now);
-      // Q3: vote to commit, if that was not possible right after the trial build
+      // Q3: vote to commit, if voting was not possible when the legs finished executing
       case When(BuildingLocked(Unvoted p), Ticked _) when p.legs().haveSucceeded() ->
           voteIfDone(p, now);
 
@@ -193,17 +193,17 @@ final class SequencerTable {
       case When(BuildingLocked(Unvoted p), NewHead _) -> executeAgain(p);
       case When(BuildingLocked(Voted p), NewHead _) -> new BuildingLocked(voting.withdraw(p, now));
 
-      // Q7, Q8: the publisher confirms the vote withdrawal. Until then, blocks are withheld.
+      // Q7, Q8: the publisher confirms our vote withdrawal, so blocks may be sent again.
       case When(BuildingLocked(Withdrawn p), SlotRecordRead(VoteReleased r)) when releases(p, r) ->
           executeAgain(p);
 
-      // Submission: the publisher seals the slot
+      // Submission phase: the publisher asks the rollups to finish the current slot
       case When(_, SlotRecordRead(RequestSeal r)) -> seal(r);
 
       // Q9, Q10: apply the block store's verdict. Any state change follows on the next tick.
       case When(_, VerdictRead(var verdict)) -> read(verdict);
 
-      // Q1b, Q9, and the conditions under which an OP rollup refuses xTs
+      // Q1b, Q9: recheck whether the rollup can accept xTs, e.g. when draining or near a hard fork
       case When(_, LeavingChanged(var isLeaving)) -> leave(isLeaving);
       case When(_, ForkAhead(var isAhead)) -> expectFork(isAhead);
       case When(Ready _, Ticked _) -> readiness.idle(now);
@@ -228,8 +228,6 @@ final class SequencerTable {
           state;
     };
   }
-
-  // The following methods are the conditions of the state machine's transitions.
 
   private static boolean isOf(BundleParticipation participation, InstanceId instance) {
     return participation.instance().equals(instance);
@@ -296,7 +294,7 @@ final class SequencerTable {
     return unvoted.legs().barredFrom(blocks.next().earliestTimestamp(), now);
   }
 
-  // Transition actions, in table order. Each returns the next state.
+  // The state machine's transition actions follow. Each returns the next state.
 
   private SequencerState resume(Recovered recovered, Instant now) {
     recovered.opening().ifPresent(readiness::open);
@@ -360,8 +358,8 @@ final class SequencerTable {
    * next block is almost due.
    */
   private SequencerState voteIfDone(Unvoted unvoted, Instant now) {
-    // The last trial block is still on the current head: a new head would have cleared the legs'
-    // results, and this method would not run.
+    // The last candidate block still extends the head, because a new head would have cleared the
+    // legs' results and prevented this vote.
     var executed = lastTrial.orElseThrow();
     if (!blocks.canVote() || !blocks.next().acceptsVotes(now)) {
       return new BuildingLocked(unvoted);

@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
 
-/** Shows and switches the mode of a sequencer behind op-node. */
+/** REST endpoints that show and switch an OP Stack sequencer's mode: off, observe or on. */
 @RestController
 @RequestMapping("/api/v1/sequencer/mode")
 class ModeController implements DeclaresProblems {
@@ -54,7 +54,7 @@ class ModeController implements DeclaresProblems {
 
   private static Mode modeOf(ModeRequest request) {
     try {
-      // The mode is null if the request omits it.
+      // A request without a mode field yields "null", which is rejected as invalid.
       return Mode.of(String.valueOf(request.mode()));
     } catch (IllegalArgumentException e) {
       throw ProblemType.INVALID_PARAMETER.exception(String.valueOf(e.getMessage()));

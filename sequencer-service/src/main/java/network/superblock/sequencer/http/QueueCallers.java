@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Component;
 
-/** Recognises the queue by a token that one of its registered keys has signed. */
+/** Authenticates the xT queue's requests by a token signed with a key registered on L1. */
 @Component
 final class QueueCallers implements ServiceCallers {
 
@@ -39,8 +39,8 @@ final class QueueCallers implements ServiceCallers {
   }
 
   /**
-   * Returns a simulation's caller name for fair queuing: its user if any, or else its purpose. With
-   * one shared name, all users of the xT queue would wait for the slowest.
+   * Returns the fair-queuing key of a simulation request: the end user if any, or else the
+   * request's purpose. With one shared key, a slow user would delay all users of the xT queue.
    */
   private static CallerName nameOf(SimulationPurpose purpose, @Nullable String user) {
     return purpose == SimulationPurpose.USER && user != null
@@ -53,7 +53,7 @@ final class QueueCallers implements ServiceCallers {
       var registered = keys.since(Long.MAX_VALUE).keysOf(token.sender());
       return token.signer(network, chain, clock.instant()).filter(registered::contains).isPresent();
     } catch (UnavailableException _) {
-      // The registry has not been read yet.
+      // The queue's token cannot be verified until the L1 key registry has been read.
       return false;
     }
   }

@@ -38,7 +38,8 @@ class RpcController {
       HttpProperties http) {
     this.server = new JsonRpcServer(methods::call);
     this.maxBody = Math.toIntExact(http.maxBody().toBytes());
-    // Use the proxy's head: an OP chain also grows in modes in which our sequencer is not running.
+    // On an OP rollup, take the chain head from the Engine API proxy, which sees new blocks even
+    // while xT sequencing is off.
     Supplier<?> head = proxy.isPresent() ? proxy.get()::head : () -> monitor.report().head();
     this.sockets = new JsonRpcSockets(server, head, http.maxBody());
   }

@@ -125,8 +125,8 @@ final class RpcMethods {
         && SettledTags.NAMES.contains(given.at("/0/toBlock").asString(""))) {
       throw JsonRpcException.invalidParams("a filter cannot end at this tag; use eth_getLogs");
     }
-    // Resolve safe and finalized here, since the client may not follow L1. Text replacement is
-    // safe, because no other value looks like a tag.
+    // Replace the block tags safe and finalized with numbers, since the execution client may not
+    // follow L1. Text replacement works because no other parameter looks like a tag.
     var text = Mono.just(given.toString());
     for (var tag : SettledTags.NAMES) {
       text = text.flatMap(json -> resolve(caller, tag, json));
@@ -146,7 +146,7 @@ final class RpcMethods {
         .map(number -> quoted.replaceAll(Hex.of(number.value())));
   }
 
-  /** Returns the client's pending nonce, advanced past those of xT legs and queued transactions. */
+  /** Returns an account's next free nonce, skipping those of xT legs and queued transactions. */
   private Mono<JsonNode> pendingNonce(Caller caller, ArrayNode given) {
     var account = parsed(() -> new Address(bytes(given)));
     return forward(caller, "eth_getTransactionCount", given)
@@ -188,7 +188,7 @@ final class RpcMethods {
   }
 
   private JsonNode send(ExecutionClient client, Bytes transaction) {
-    // Reject what we cannot decode: the client might accept it, bypassing the binding check.
+    // Reject undecodable transactions: one could be an xT's leg, which must not run alone.
     var accessList =
         TransactionDecoder.accessListOf(transaction)
             .orElseThrow(() -> JsonRpcException.refused(whyUnreadable(transaction)));

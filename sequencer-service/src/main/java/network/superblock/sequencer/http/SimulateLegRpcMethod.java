@@ -33,8 +33,8 @@ import org.web3j.utils.Numeric;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Serves the xT queue's planner. It announces the next block, and runs simulations if the publisher
- * has no node of its own for this rollup. The caller limits concurrency.
+ * Serves the RPC calls with which the queue plans bundles: describes the next block, and runs
+ * simulations if the publisher has no node for this rollup. The caller limits concurrency.
  */
 @Component
 final class SimulateLegRpcMethod {
@@ -50,14 +50,14 @@ final class SimulateLegRpcMethod {
   private static final int MAX_POLLS = 10;
 
   /**
-   * The coordinator must be able to pay for the mailbox calls of this many legs without messages.
-   * The multiple is a margin for messages and gas limits.
+   * The coordinator's minimum balance, as a multiple of the cost of its mailbox calls for a leg
+   * without messages. The margin covers messages and gas limits.
    */
   private static final int LEGS_TO_AFFORD = 20;
 
   /**
-   * In a simulation, the gas limits of the draft's transactions may add up to this many blocks. A
-   * draft uses about half a block at most, but gas limits may far exceed the gas used.
+   * In a simulation, the gas limits of the draft's transactions may total this many block gas
+   * limits. A draft uses about half a block at most, but limits may far exceed the gas used.
    */
   private static final int BLOCKS_OF_A_DRAFT = 8;
 
@@ -107,8 +107,8 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Returns the last planned block, or throws near an unsupported fork. Without an announced block
-   * the queue starts no xT, so no other rollup waits for a vote that never comes.
+   * Returns the latest scheduled block's attributes. Throws near an unsupported hard fork, so that
+   * the queue starts no xT on which this rollup would never vote.
    */
   private static Optional<BlockAttributes> lastPlanned(SequencerMonitor monitor) {
     var unknown = monitor.unknownFork();
@@ -118,7 +118,7 @@ final class SimulateLegRpcMethod {
     return monitor.lastPlanned();
   }
 
-  /** Returns the {@link AnnouncedBlock} that follows the client's head. */
+  /** Describes the rollup's next block, so that the queue can simulate bundles in it. */
   JsonNode nextBlock(ExecutionClient client) {
     var head = client.head();
     var objection = BlockLimits.checkGasLimit(head.gasLimit());
@@ -146,8 +146,7 @@ final class SimulateLegRpcMethod {
 
   /**
    * Returns the next block's actual attributes for simulations, because an OP rollup's prevRandao
-   * changes with its L1 origin. Omits op-node's deposits, with which a fee query would have to
-   * build a block.
+   * changes with its L1 origin. Omits deposits, which would make fee estimates need a block build.
    */
   private Optional<BlockAttributes> plannedAfter(BlockHeader head) {
     for (var polls = 0; polls < MAX_POLLS && awaitsOpNode(head); polls++) {
@@ -168,8 +167,8 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Simulates a leg. If that could delay the next block on the client that builds it, it first
-   * waits for that block, at most once.
+   * Simulates a leg. If the simulation could delay building the next block, first waits for that
+   * block, at most once.
    *
    * @throws JsonRpcException if the request names another chain or an unknown parent
    * @throws network.superblock.service.lifecycle.UnavailableException if the client cannot simulate
@@ -184,8 +183,9 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Simulates a bundle, unless its gas limits exceed a block or its response is too large. Waiting
-   * for the next block makes a plan stale, so it waits only if it is already too late to vote.
+   * Simulates a bundle, unless its gas limits exceed a block or the result is too large. Waits for
+   * the next block to be built only if it is too late to vote anyway, because a new block makes the
+   * result stale.
    *
    * @throws JsonRpcException if the request names another chain or an unknown parent
    * @throws network.superblock.service.lifecycle.UnavailableException if the client cannot simulate
@@ -208,7 +208,7 @@ final class SimulateLegRpcMethod {
     return SimulationJson.fits(response) ? response : refusal;
   }
 
-  /** Waits for the next block if this much gas could delay it. */
+  /** Waits until the next block is built if simulating this much gas could delay it. */
   private void letBlockPass(BlockHeader head, long gas) {
     var left = Duration.between(clock.instant(), after(head).timestamp());
     if (!clients.hasSecondClient() && left.compareTo(LegBudget.longestExecution(gas)) < 0) {

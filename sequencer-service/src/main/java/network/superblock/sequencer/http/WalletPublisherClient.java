@@ -59,7 +59,10 @@ final class WalletPublisherClient {
         .transform(WalletPublisherClient::inTime);
   }
 
-  /** Lists an account's nonces in xTs; empty if the publisher is down, so wallets keep working. */
+  /**
+   * Lists the nonces that an account's xTs occupy; empty if the publisher's API is down, so that
+   * wallets' nonce queries still succeed.
+   */
   Mono<List<Long>> nonces(Address account, long first) {
     return http.get()
         .uri("/api/v1/xts/nonces?chain={chain}&signer={signer}&from={from}", chain, account, first)
@@ -88,7 +91,7 @@ final class WalletPublisherClient {
         });
   }
 
-  /** Formats Retry-After for the error message, as calls in a JSON-RPC batch share headers. */
+  /** Formats Retry-After as error text, since a batched JSON-RPC call has no headers of its own. */
   private static String retryAfter(ClientResponse response) {
     var seconds = response.headers().header(HttpHeaders.RETRY_AFTER);
     return seconds.isEmpty() ? "" : " (retry after " + seconds.getFirst() + " s)";

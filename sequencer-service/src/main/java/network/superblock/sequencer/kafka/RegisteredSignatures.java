@@ -21,7 +21,7 @@ import network.superblock.sequencer.domain.api.SequencerSignatures;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.springframework.stereotype.Component;
 
-/** Checks votes and heads against the sequencers' keys in the registry. Thread-safe. */
+/** Checks signatures on votes and chain heads against the L1 key registry. Thread-safe. */
 @Component
 public final class RegisteredSignatures implements SequencerSignatures {
 
@@ -46,11 +46,11 @@ public final class RegisteredSignatures implements SequencerSignatures {
   }
 
   /**
-   * Refreshes the registry if a voter's key is unknown. The other rollup may just have rotated it,
-   * and rejecting a valid commit would break atomicity. Blocks, so call it only on a Kafka reader
-   * thread.
+   * Reloads the L1 key registry if a commit contains a vote with an unknown key. Another rollup may
+   * just have rotated its key, and rejecting a valid commit would break atomicity. Blocks, so call
+   * it only on a Kafka reader thread.
    *
-   * @param l1Block the finalized L1 block that the slot names
+   * @param l1Block the finalized L1 block at which the publisher read the registry for this slot
    * @throws UnavailableException if L1 does not respond, or has not finalized that block yet
    */
   void refreshVoterKeys(InstanceId instance, List<XtId> xts, CommitProof proof, long l1Block) {
@@ -70,8 +70,8 @@ public final class RegisteredSignatures implements SequencerSignatures {
   }
 
   /**
-   * Returns whether the signer is a recent key of the rollup's sequencer. A service opens the
-   * registry before it reads any record.
+   * Returns whether the L1 registry recently listed the signer as the rollup's sequencer. The
+   * registry is always loaded before any Kafka record is read.
    */
   private boolean isKeyOf(ChainId chain, Optional<Address> signer) {
     return signer

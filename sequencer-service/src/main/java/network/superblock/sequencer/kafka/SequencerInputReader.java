@@ -46,8 +46,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the rollup's records: first the history since the last StartSlot, then the new ones. It
- * waits for Kafka on its own thread.
+ * Consumes the sequencer's Kafka topics on its own thread: first replays the records since the last
+ * slot started, then follows new ones.
  */
 public final class SequencerInputReader implements AutoCloseable {
 
@@ -147,7 +147,7 @@ public final class SequencerInputReader implements AutoCloseable {
 
     @Override
     public void receive(List<SlotEntry> entries) throws InterruptedException {
-      // Refresh keys before delivering any record, because a failure retries the whole batch.
+      // Refresh the voters' keys from L1 first, because a failure redelivers all these records.
       entries.forEach(SequencerInputReader.this::refreshVoterKeys);
       for (var entry : entries) {
         if (entry.record() instanceof SlotRecord.Opens opens) {
@@ -157,7 +157,8 @@ public final class SequencerInputReader implements AutoCloseable {
             shared.store(position, entry.after().next());
           }
         }
-        // Precompute the bindings here, off the block-building thread. Replayed bundles never run.
+        // Precompute the xTs' bindings off the block-building thread. Skip old bundles that are
+        // replayed at startup, because they are never executed.
         if (isCaughtUp
             && entry.record() instanceof SlotRecord.StartSc start
             && start.bundle().concerns(chain)) {
@@ -196,8 +197,8 @@ public final class SequencerInputReader implements AutoCloseable {
   }
 
   /**
-   * Returns whether a block's bytes match the fields of its message. The execution client would
-   * import the bytes without that check.
+   * Returns whether an encoded block matches the hashes that its Kafka message claims. The
+   * execution client would import the block without that check.
    */
   static boolean isIntact(L2Block claimed) {
     try {
@@ -216,7 +217,7 @@ public final class SequencerInputReader implements AutoCloseable {
         return true;
       }
     } catch (MalformedRlpException | IllegalArgumentException _) {
-      // Treat a block that cannot be decoded like one that does not match: warn and reject it.
+      // A block that cannot be decoded is logged and rejected below.
     }
     log.warn("the block store returned bytes that do not match block {}", claimed.ref());
     return false;

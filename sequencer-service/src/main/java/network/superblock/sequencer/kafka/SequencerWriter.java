@@ -77,8 +77,9 @@ public final class SequencerWriter implements AutoCloseable {
   }
 
   /**
-   * Passes the batch to the Kafka producer, which retries by itself. The handoff is retried while
-   * no broker's name resolves, a remote signer is down, or the sent heads cannot be persisted.
+   * Passes messages to the Kafka producer, which retries by itself. Retries the handoff while no
+   * broker's name resolves, the remote signer is down, or the outgoing blocks' hashes cannot be
+   * saved to disk.
    */
   private void write(List<OutgoingMessage> batch) throws InterruptedException {
     var messages = batch.stream().map(OutgoingMessage::message).toList();
@@ -94,7 +95,7 @@ public final class SequencerWriter implements AutoCloseable {
               throw new UnavailableException("the producer refuses it", begun.exceptionNow());
             });
     if (written.isCompletedExceptionally() && batch.size() > 1) {
-      // One oversized message must not make the others fail.
+      // Retry the batch's messages one by one, so that an oversized one fails alone.
       for (var message : batch) {
         write(List.of(message));
       }
@@ -124,7 +125,7 @@ public final class SequencerWriter implements AutoCloseable {
     }
   }
 
-  /** Returns whether readers would refuse the message, so that retrying is useless. */
+  /** Returns whether a Kafka write failed permanently: the message is invalid or too large. */
   private static boolean isPermanent(Throwable failure) {
     return failure instanceof IllegalArgumentException
         || failure.getCause() instanceof RecordTooLargeException;

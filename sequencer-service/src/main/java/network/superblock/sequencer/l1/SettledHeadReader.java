@@ -29,16 +29,19 @@ final class SettledHeadReader {
    */
   private static final long FIRST_RANGE = 64;
 
-  /** The search limit, one day of L1 blocks. An older head is unknown until the next superblock. */
+  /**
+   * How many L1 blocks (one day) to search back for the rollup's last settled block. An older one
+   * stays unknown until the rollup settles again.
+   */
   private static final long LONGEST_SEARCH = 7_200;
 
   private static final long NO_ROLLBACK = Long.MAX_VALUE;
 
   /**
-   * The rollup's heads on L1. Neither tag names a head that a rollback has voided.
+   * The rollup's blocks that are settled on L1, ignoring rolled-back superblocks.
    *
-   * @param safe the newest head in any L1 block
-   * @param finalized the newest head in a final L1 block
+   * @param safe the newest settled in any L1 block
+   * @param finalized the newest settled in a finalized L1 block
    */
   record Heads(Optional<BlockRef> safe, Optional<BlockRef> finalized) {
 
@@ -49,7 +52,7 @@ final class SettledHeadReader {
     }
   }
 
-  /** The current heads, and the heads that L1 has settled since the last read, oldest first. */
+  /** The rollup's safe and finalized blocks, and those newly settled on L1, oldest first. */
   record Reading(Heads heads, List<BlockRef> added) {}
 
   /**
@@ -178,7 +181,7 @@ final class SettledHeadReader {
     return events;
   }
 
-  /** Finds the last settled head that no rollback in or after these events has voided. */
+  /** Finds the rollup's last head in these L1 events whose superblock was not rolled back. */
   private static Optional<HeadSettled> newest(List<MinedLog> events, long lastValidSince) {
     var lastValid = lastValidSince;
     for (var event : events.reversed()) {

@@ -25,10 +25,10 @@ public final class SettledTags {
   }
 
   /**
-   * Finds a tag's block. It makes one call to the client, and none to L1.
+   * Resolves {@code safe} or {@code finalized} to a block number, without calling L1.
    *
    * @param tag one of {@link #NAMES}
-   * @param client the block-building client, the only one whose tags op-node updates
+   * @param client the block-building execution client, the only one whose tags op-node updates
    * @throws JsonRpcException if the tag has no block, or one that is not on the client's chain
    */
   public BlockNumber numberOf(String tag, ExecutionClient client) {

@@ -16,8 +16,8 @@ import org.springframework.context.annotation.Configuration;
 class SettlementConfiguration {
 
   /**
-   * Creates the follower of the rollup's settled heads. On an OP rollup there is no such bean,
-   * because op-node follows L1 for the rollup.
+   * Creates the bean that polls L1 for the rollup's settled blocks. An OP rollup has none, because
+   * op-node follows L1 for it.
    */
   @Bean
   @ConditionalOnProperty("superblock.l1.url")

@@ -22,17 +22,17 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Polls the rollup's settled heads from L1 on its own thread, and compares them with the rollup's
- * chain. Not a {@code Dependency}, because nothing else in the sequencer may wait for it.
+ * Polls L1 on its own thread for the rollup's settled blocks, and checks that the local chain has
+ * them. L1 is not a required dependency: nothing else in the sequencer may wait for it.
  */
 final class SettlementFollower implements HealthIndicator, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(SettlementFollower.class);
 
-  /** The delay before alerting, long enough for a client to recover a few lost blocks. */
+  /** How long the local chain may lack a block settled on L1 before an alert is raised. */
   private static final Duration GRACE = Duration.ofSeconds(30);
 
-  /** Bounds the settled heads that accumulate while the execution client is down. */
+  /** Caps the heads settled on L1 that await checking while the execution client is down. */
   private static final int MOST_UNCONFIRMED = 1_024;
 
   private final SettledHeadReader reader;
@@ -42,7 +42,7 @@ final class SettlementFollower implements HealthIndicator, AutoCloseable {
   private final OutageLog outage = new OutageLog(log, "settlement on L1 is followed again");
   private final Thread thread;
 
-  /** The settled heads not yet found in the client's chain, with the time first seen. */
+  /** Blocks settled on L1 but not yet found in the execution client, with the time first seen. */
   private final Map<BlockRef, Instant> unconfirmed = new LinkedHashMap<>();
 
   private volatile Heads heads = Heads.NONE;
@@ -61,7 +61,7 @@ final class SettlementFollower implements HealthIndicator, AutoCloseable {
     this.thread = Thread.ofPlatform().daemon().name("settlement").start(() -> run(poll));
   }
 
-  /** Returns the heads last read from L1. They may not be on the rollup's chain. */
+  /** Returns the rollup's settled heads as last read from L1. The local chain may lack them. */
   Heads heads() {
     return heads;
   }
@@ -97,8 +97,8 @@ final class SettlementFollower implements HealthIndicator, AutoCloseable {
   }
 
   /**
-   * Alerts if a settled head stays absent from the client's chain. The safe and finalized heads are
-   * checked on every poll, so the alert repeats while either is absent.
+   * Alerts if the execution client keeps lacking a rollup block that is settled on L1. The safe and
+   * finalized blocks are checked on every poll, so the alert repeats while either is missing.
    */
   private void compare(List<BlockRef> added) {
     var now = clock.instant();

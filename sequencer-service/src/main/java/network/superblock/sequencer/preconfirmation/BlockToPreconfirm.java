@@ -20,9 +20,9 @@ import network.superblock.protocol.message.L2Block;
 record BlockToPreconfirm(L2Block block, BlockHeader header, RawTxList txList) {
 
   /**
-   * Reads a block that this sequencer built.
+   * Extracts the header and the compressed transaction list for a block's preconfirmation.
    *
-   * @throws IllegalArgumentException if it is malformed
+   * @throws IllegalArgumentException if the block is malformed
    */
   static BlockToPreconfirm of(L2Block block) {
     try {
@@ -35,7 +35,7 @@ record BlockToPreconfirm(L2Block block, BlockHeader header, RawTxList txList) {
   }
 
   /**
-   * Builds the preconfirmation as the package's description says.
+   * Builds the block's unsigned preconfirmation from its header and transaction list hash.
    *
    * @param windowEnd the end of the block's slot
    */

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Turns preconfirmations on if a slasher is configured. */
+/** Enables preconfirmations if the slashing contract's address is configured. */
 @Configuration(proxyBeanMethods = false)
 @EnableConfigurationProperties(PreconfirmationProperties.class)
 class PreconfirmationConfiguration {

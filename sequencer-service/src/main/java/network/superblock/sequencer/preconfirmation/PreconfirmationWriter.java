@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signs a preconfirmation for each accepted block and writes it to Kafka, from which it also
- * recovers the earlier ones. Confined to the reader's thread.
+ * Signs a preconfirmation for each accepted block and writes it to Kafka. Reloads earlier ones from
+ * Kafka after a restart. Confined to the Kafka consumer's thread.
  */
 final class PreconfirmationWriter implements BlockPreconfirmer {
 
@@ -56,7 +56,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   private final Map<Hash32, L2Block> blocks = new LruMap<>(REMEMBERED);
   private final Map<Hash32, Slot> listSlots = new LruMap<>(REMEMBERED);
 
-  /** These accepted blocks are not preconfirmed yet. A verdict may be read before its block. */
+  /** Verdicts on accepted blocks not yet preconfirmed. A verdict may arrive before its block. */
   private final Map<Hash32, BlockVerdict> accepted = new LruMap<>(REMEMBERED);
 
   /** Preconfirmation hashes by block number. Each is the parent of the next preconfirmation. */
@@ -70,7 +70,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
 
   private volatile boolean isCaughtUp;
 
-  /** Recent writes, resent after a possible loss: gateways need each preconfirmation's parent. */
+  /** Recent preconfirmations, resent if any may be lost, as gateways need an unbroken chain. */
   private final Deque<Runnable> lastWrites = new ArrayDeque<>();
 
   private final AtomicBoolean mayHaveLost = new AtomicBoolean();
@@ -97,8 +97,8 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
       case CandidateBlock(_, _, var block) when block.chain().equals(chain) ->
           blocks.put(block.hash(), block);
       case BlockVerdict.Accepted verdict -> accepted.put(verdict.hash(), verdict);
-      // A block was lost (Q10), e.g. as readers rejected our key, so preconfirmations may be lost
-      // too.
+      // The block store missed one of our blocks (Q10), for example because it rejected our signing
+      // key. Consumers may then have missed our preconfirmations too.
       case BlockVerdict.Rejected verdict
           when verdict.chain().equals(chain) && verdict.hasReason(BlockFault.WRONG_PARENT) ->
           mayHaveLost.set(true);
@@ -106,7 +106,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
           note(commitment);
       default -> {}
     }
-    // Until the reader has caught up, an old preconfirmation may still be unread.
+    // Sign nothing until caught up with Kafka, or a block might be preconfirmed twice.
     if (isCaughtUp) {
       accepted.keySet().removeIf(this::preconfirm);
     }
@@ -137,13 +137,13 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
               .preconfirmation();
       made.putIfAbsent(earlier.blockNumber(), earlier.hash());
     } catch (IllegalArgumentException _) {
-      // Another writer's record is not a valid preconfirmation.
+      // Ignore a Kafka record that does not decode as a preconfirmation.
     }
   }
 
   private void preconfirm(L2Block block) {
-    // A second preconfirmation of the same number could be slashed. op-node may rewind a rollup to
-    // numbers that are too old to be remembered.
+    // Preconfirming a block number twice could be slashed. So also skip numbers that may have been
+    // evicted from the cache, which a deep reorg can reach.
     var height = block.number().value();
     highest = Math.max(highest, height);
     if (made.containsKey(UInt256.of(height)) || height < highest - REMEMBERED / 2) {
@@ -165,7 +165,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
     }
     var number = block.number();
     var list = preconfirmed.txList();
-    // All empty blocks have the same transaction list, so write each list only once per slot.
+    // Write identical transaction lists, as in empty blocks, to Kafka only once per slot.
     var isRepeated = block.slot().equals(listSlots.put(list.hash(), block.slot()));
     send(number, Optional.of(list).filter(_ -> !isRepeated), signed);
     lastWrites.add(() -> send(number, Optional.of(list), signed));

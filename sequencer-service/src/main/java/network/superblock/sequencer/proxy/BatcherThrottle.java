@@ -37,7 +37,7 @@ final class BatcherThrottle {
     return Optional.of(EngineResponse.result(call, BooleanNode.TRUE));
   }
 
-  /** The batcher sends 0 for no limit. */
+  /** Parses a data availability size limit from op-batcher, where 0 means unlimited. */
   private static int limitOf(String hex) {
     var size = Long.parseUnsignedLong(hex.substring(2), 16);
     return size <= 0 ? Integer.MAX_VALUE : Math.clamp(size, 1, Integer.MAX_VALUE);

@@ -24,19 +24,22 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Implements mode {@code observe}. For each block it runs a trial build as a vote would, and
- * compares it with the client's own block, which op-node gets unchanged. op-node waits for neither
- * step.
+ * Implements the sequencer's dry-run mode, {@code observe}. For each block it builds a test block
+ * as for a vote, and compares it with the execution client's own block, which op-node gets
+ * unchanged. op-node waits for neither step.
  *
- * <p>A trial has no mempool section, because fetching it from op-node's build job would end the job
- * early and so change the block.
+ * <p>The test block has no mempool transactions, because fetching them would end op-node's block
+ * build early and so change the real block.
  */
 final class BlockObserver implements OpNodeHandler, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(BlockObserver.class);
   private static final int DIFFERENCES_KEPT = 20;
 
-  /** Blocks due this soon get no trial build: op-node is catching up and must not be slowed. */
+  /**
+   * Observe mode builds no test block if the real one is due this soon, because op-node is then
+   * catching up and must not be slowed.
+   */
   private static final Duration TOO_SOON = Duration.ofMillis(500);
 
   /** Payload fields that depend only on the attributes and the parent, not on transactions. */
@@ -66,7 +69,7 @@ final class BlockObserver implements OpNodeHandler, AutoCloseable {
   private long same;
   private long different;
 
-  /** The latest trial build. Confined to the observer's thread. */
+  /** The result of the latest test build of a block. Confined to the observer's thread. */
   private Optional<Trial> trial = Optional.empty();
 
   private sealed interface Trial {
@@ -122,7 +125,7 @@ final class BlockObserver implements OpNodeHandler, AutoCloseable {
       trialTime.record(Duration.ofNanos(System.nanoTime() - start));
       return Optional.of(new Trial.Executed(job, payload));
     } catch (RuntimeException e) {
-      // Ignore the failure if op-node has already moved on to another build job.
+      // Ignore a failed test build if op-node has already requested another block.
       return Optional.of(job).equals(newest.get())
           ? Optional.of(new Trial.Failed(job, Failures.describe(e)))
           : Optional.empty();
@@ -153,13 +156,13 @@ final class BlockObserver implements OpNodeHandler, AutoCloseable {
     }
   }
 
-  /** Compares two results of getPayload: that of the trial, and the client's own. */
+  /** Describes the first difference between our test block and the execution client's block. */
   static Optional<String> differenceOf(JsonNode trial, JsonNode own) {
     var ours = trial.path("executionPayload");
     var theirs = own.path("executionPayload");
     var all = theirs.propertyNames().stream().filter(name -> !theirs.path(name).isNull()).toList();
     var hasPool = theirs.path("transactions").size() > ours.path("transactions").size();
-    // Check that the payload survives a round trip through our types, as blocks with xTs must.
+    // Check that decoding and re-encoding leaves the payload intact, as blocks with xTs require.
     var copy = OpJson.envelope(OpJson.payload(own)).path("executionPayload");
     return firstDifference(all, copy, theirs)
         .map(field -> "the sequencer would forward a different " + field)

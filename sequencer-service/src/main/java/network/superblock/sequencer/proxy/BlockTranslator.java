@@ -65,7 +65,7 @@ final class BlockTranslator {
     return OpJson.attributes(header(job.parent()).ref(), job.attributes(), job.isClosed());
   }
 
-  /** Returns the result of getPayload for a block that the client may never have seen. */
+  /** Encodes a block as a getPayload result, without calling the execution client. */
   static JsonNode envelope(L2Block block) {
     try {
       return OpJson.envelope(new Payload(EthereumBlock.decode(block.block()), block.requests()));
@@ -81,8 +81,9 @@ final class BlockTranslator {
   }
 
   /**
-   * Reads the result of getPayload. It recovers every signer, because a coordinator that has
-   * delegated its account (EIP-7702) can open the mailbox without naming it.
+   * Parses a getPayload result and checks whether the block uses the coordinator's key. Recovers
+   * every signer, because with EIP-7702 delegation a coordinator transaction can reach the mailbox
+   * without being addressed to it.
    */
   static ClientsBlock clientsBlock(JsonNode envelope, Address coordinator) {
     var all =
@@ -115,8 +116,8 @@ final class BlockTranslator {
   }
 
   /**
-   * Builds and executes a block of the job's deposits, and reads from it all that a vote needs. The
-   * client does not adopt it.
+   * Rehearses a vote: builds and executes a deposit-only block, and reads its receipts and mailbox
+   * proof. The execution client's head does not change.
    */
   Payload trial(Job job) {
     var attributes = attributes(job);

@@ -13,7 +13,7 @@ record Conductor(URI url) {
   private static final Logger log = LoggerFactory.getLogger(Conductor.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** Transfers leadership if this node leads. Failures are only logged, so shutdown continues. */
+  /** Hands over op-conductor leadership, if held, at shutdown. Failures are only logged. */
   void transferLeadership() {
     try {
       var rpc = JsonRpcClient.of(url, TIMEOUT);

@@ -19,7 +19,7 @@ import network.superblock.sequencer.proxy.engine.EngineForwarder;
 import network.superblock.sequencer.proxy.engine.EngineResponse;
 import network.superblock.sequencer.status.SequencerMonitor;
 
-/** Measures op-node's calls in every mode. Thread-safe. */
+/** Records latency metrics for op-node's Engine API calls. Thread-safe. */
 final class EngineMeters {
 
   private static final Duration FOR_EVER = Duration.ofDays(3650);
@@ -67,12 +67,12 @@ final class EngineMeters {
     }
   }
 
-  /** Records the delay of a block that was due at this time, once op-node's head has moved. */
+  /** Records how long after its due time a block became op-node's head. */
   void blockMade(Instant due) {
     monitor.headMoved(due, clock.instant());
   }
 
-  /** Resets the mode report's timers. The exported metrics are not reset. */
+  /** Resets the Engine API latencies that the REST API reports, but not Prometheus's. */
   void restartReport() {
     reported = newReport();
   }

@@ -25,16 +25,16 @@ import reactor.netty.http.server.HttpServerResponse;
 import reactor.netty.resources.LoopResources;
 
 /**
- * Serves the Engine API to op-node over HTTP. It shares no thread with the port for wallets, so
- * users cannot make op-node wait. A request without a valid token is refused before its body is
- * read, unless it is as short as op-batcher's throttle: the batcher cannot send a token.
+ * Serves the Engine API to op-node over HTTP, on threads that users' requests cannot occupy. A
+ * request without a valid JWT is rejected unread, unless it is small enough to be op-batcher's
+ * {@code miner_setMaxDASize}, which carries no JWT.
  */
 final class EnginePort implements AutoCloseable {
 
-  /** Twice the request limit of op-geth and op-reth, so that the client's limit applies first. */
+  /** The maximum request size: twice op-geth's and op-reth's, so that theirs applies first. */
   static final int LARGEST_REQUEST = 256 << 20;
 
-  /** Go drops an idle connection after 90 s, so op-node never writes to one that we close. */
+  /** The idle connection timeout. Exceeds op-node's 90 s, so op-node always closes first. */
   private static final Duration IDLE = Duration.ofMinutes(2);
 
   private static final Logger log = LoggerFactory.getLogger(EnginePort.class);
@@ -48,7 +48,7 @@ final class EnginePort implements AutoCloseable {
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("engine-call-", 0).factory());
   private final DisposableServer server;
 
-  /** Opens the port. {@code proxy} handles each call on its own thread, and may block. */
+  /** Starts the Engine API server. {@code proxy} gets a thread per call, and may block. */
   EnginePort(
       InetSocketAddress address,
       EngineToken token,

@@ -25,8 +25,8 @@ import network.superblock.service.lifecycle.UnavailableException;
 import okhttp3.Interceptor;
 
 /**
- * Proxies the Engine API between op-node and the execution client. It forwards every call
- * unchanged, and lets the current mode handle getPayload. It depends on no other part of the
+ * Proxies the Engine API between op-node and the execution client. Forwards every call unchanged
+ * except getPayload, for which the sequencer may supply the block. Depends on no other part of the
  * service, so it starts first. Thread-safe.
  */
 public final class EngineProxy implements AutoCloseable {
@@ -47,11 +47,11 @@ public final class EngineProxy implements AutoCloseable {
   private volatile Optional<EngineMeters> meters = Optional.empty();
 
   /**
-   * Opens the port, and forwards from then on.
+   * Starts the Engine API proxy, which immediately begins forwarding op-node's calls.
    *
-   * @param token checks op-node's calls and signs those to {@code engine}
-   * @param forkLead how long before an unknown fork the votes stop
-   * @throws IllegalArgumentException if the mode's file is malformed
+   * @param token checks the JWTs of op-node's calls and signs those to {@code engine}
+   * @param forkLead how long before an unsupported hard fork the sequencer stops voting
+   * @throws IllegalArgumentException if the file that stores the sequencer's mode is malformed
    */
   EngineProxy(
       InetSocketAddress address,
@@ -74,17 +74,20 @@ public final class EngineProxy implements AutoCloseable {
     this.port = new EnginePort(address, token, this::measured, throttle);
   }
 
-  /** Returns the interceptor through which all of our own calls to the Engine API must go. */
+  /**
+   * Returns the interceptor that serializes the sequencer's fork choice calls with op-node's. All
+   * of the sequencer's own Engine API calls must use it.
+   */
   public Interceptor forkChoiceLock() {
     return forkChoiceLock;
   }
 
-  /** Returns the mode that the file held at the start; empty if there was no file. */
+  /** Returns the sequencer's mode (off, observe or on) as persisted before startup, if any. */
   Optional<Mode> firstMode() {
     return firstMode;
   }
 
-  /** Returns the limits that op-batcher has set last. */
+  /** Returns the data availability size limits that op-batcher last set. */
   public LegPolicy.Throttle throttle() {
     return throttle.current();
   }
@@ -128,7 +131,7 @@ public final class EngineProxy implements AutoCloseable {
     return forkChoiceLock.latest();
   }
 
-  /** Discards op-node's build jobs, and holds getPayload until a new sequencer has started. */
+  /** Forgets op-node's block builds, and may delay getPayload until the sequencer has restarted. */
   void awaitNewSequencer() {
     forkChoiceLock.forgetJobs();
     setHandler(new StartingSequencer(note, this::mayPass));
@@ -151,8 +154,8 @@ public final class EngineProxy implements AutoCloseable {
   }
 
   /**
-   * Forwards newPayload. In the mode {@code on} it also writes the block to the journal, while the
-   * client executes it.
+   * Forwards newPayload to the execution client. While xTs are enabled, also saves the block to
+   * disk in parallel, in case the client loses it.
    */
   private EngineResponse newPayload(EngineCall call) {
     Failpoints.reach("sequencer.engine.payload-sent");
@@ -215,8 +218,8 @@ public final class EngineProxy implements AutoCloseable {
     if (started.isPresent() && !started.equals(job)) {
       meters.ifPresent(it -> it.jobStarted(started.get()));
     }
-    // Detect a new block build by the request's payload attributes. Comparing build jobs would miss
-    // an identical one that op-node starts while getPayload is delayed.
+    // Any fork choice with payload attributes starts a block build, even if it repeats the previous
+    // one, as op-node does when getPayload is delayed.
     if (call.json().at("/params/1").isObject()) {
       Failpoints.reach("sequencer.engine.job-started");
     }

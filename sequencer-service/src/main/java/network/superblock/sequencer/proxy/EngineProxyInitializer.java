@@ -43,7 +43,7 @@ final class EngineProxyInitializer
 
   private static EngineProxy open(Binder binder, OpStackProperties settings) {
     var engine = required(binder, "engine", URI.class);
-    // op-node and the client compare a token with the real time, whatever our clock says.
+    // Use the wall clock even in tests: op-node and the execution client use it for their JWTs.
     var token = EngineToken.of(required(binder, "jwt-secret-file", Path.class), new WallClock());
     var address =
         binder
@@ -73,7 +73,7 @@ final class EngineProxyInitializer
   }
 
   private static void register(GenericApplicationContext context, EngineProxy proxy) {
-    // Spring closes the bean at the end. A start may also fail before Spring has seen the bean.
+    // Spring closes the Engine API proxy at shutdown. Also close it if startup fails early.
     context.registerBean("engineProxy", EngineProxy.class, () -> proxy);
     context.addApplicationListener(event -> {
       if (event instanceof ApplicationFailedEvent) {

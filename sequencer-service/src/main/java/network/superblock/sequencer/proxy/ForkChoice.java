@@ -9,19 +9,19 @@ import network.superblock.sequencer.proxy.engine.EngineResponse;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The newest fork choice of op-node that the client has found valid.
+ * op-node's latest fork choice that the execution client accepted as valid.
  *
  * @param safe zero until op-node knows a safe block; so is {@code finalized}
- * @param job the newest build job on this head, which an earlier fork choice may have started
+ * @param job the latest block build on this head, which an earlier fork choice may have started
  */
 record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job) {
 
   /**
-   * A block that op-node has asked the client to build.
+   * A block that op-node has asked the execution client to build.
    *
-   * @param id the client's payload id
-   * @param attributes op-node's, whole and unchanged
-   * @param fork as of the job's start
+   * @param id the payload id
+   * @param attributes op-node's payload attributes, unchanged
+   * @param fork whether an unsupported hard fork affects the block, as known when the build started
    */
   record Job(String id, Hash32 parent, JsonNode attributes, ForkStatus fork) {
 
@@ -40,7 +40,7 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
     }
   }
 
-  /** Parses op-node's call and the client's response. Empty unless the status is VALID. */
+  /** Parses a forkchoiceUpdated call and its response. Empty unless the status is VALID. */
   static Optional<ForkChoice> of(
       EngineCall call, EngineResponse response, UnknownForkDetector forks) {
     var result = response.parseResult();
@@ -60,7 +60,7 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
             head, hash(params, "safeBlockHash"), hash(params, "finalizedBlockHash"), job));
   }
 
-  /** Reads the head that a call names; empty if the call is malformed. */
+  /** Returns the head block hash of a forkchoiceUpdated call; empty if it is malformed. */
   static Optional<Hash32> headIn(EngineCall call) {
     return call.json()
         .at("/params/0/headBlockHash")
@@ -69,7 +69,9 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
         .map(Hash32::fromHex);
   }
 
-  /** Keeps the earlier build job if this fork choice only moves the safe or finalized block. */
+  /**
+   * Carries over the running block build if this fork choice keeps the head and starts no other.
+   */
   ForkChoice after(ForkChoice earlier) {
     return job.isEmpty() && head.equals(earlier.head)
         ? new ForkChoice(head, safe, finalized, earlier.job)

@@ -19,9 +19,9 @@ import okhttp3.ResponseBody;
 import okio.Buffer;
 
 /**
- * Serializes our fork choice calls with op-node's, and drops ours unless they name op-node's head.
- * Each of our builds starts with a fork choice, and a late one would move the client back to an old
- * parent. Thread-safe.
+ * Serializes the sequencer's forkchoiceUpdated calls with op-node's, and drops those whose head is
+ * not op-node's. Every block build starts with such a call, and a late one would move the execution
+ * client back to an old block. Thread-safe.
  */
 final class ForkChoiceLock implements Interceptor {
 
@@ -42,7 +42,7 @@ final class ForkChoiceLock implements Interceptor {
     this.forks = forks;
   }
 
-  /** Forwards a fork choice of op-node under the lock, and returns the client's response. */
+  /** Forwards op-node's forkchoiceUpdated to the execution client, one such call at a time. */
   EngineResponse forwardLocked(EngineCall call, Supplier<EngineResponse> forward) {
     lock.lock();
     try {
@@ -55,7 +55,7 @@ final class ForkChoiceLock implements Interceptor {
     }
   }
 
-  /** Runs calls that may move the client's head, while no other fork choice runs. */
+  /** Runs calls that may move the execution client's head, locking out other fork choices. */
   void runLocked(Runnable calls) {
     lock.lock();
     try {
@@ -65,7 +65,7 @@ final class ForkChoiceLock implements Interceptor {
     }
   }
 
-  /** Intercepts our own Engine API calls. Only a fork choice takes the lock. */
+  /** Intercepts the sequencer's Engine API calls, to serialize its fork choices with op-node's. */
   @Override
   public Response intercept(Chain chain) throws IOException {
     var body = new Buffer();
@@ -87,14 +87,14 @@ final class ForkChoiceLock implements Interceptor {
     return latest;
   }
 
-  /** Finds one of op-node's last jobs by its payload id. */
+  /** Finds one of op-node's recent block build requests by its payload id. */
   synchronized Optional<Job> job(String id) {
     return jobs.stream().filter(job -> job.id().equals(id)).findFirst();
   }
 
   /**
-   * Forgets op-node's block build jobs, so that a restarted sequencer claims the sequencer role
-   * only once op-node starts a new build.
+   * Forgets op-node's block builds, so that a restarted sequencer declares itself the rollup's
+   * active sequencer only once op-node requests a new block.
    */
   synchronized void forgetJobs() {
     jobs.clear();
@@ -119,8 +119,8 @@ final class ForkChoiceLock implements Interceptor {
   }
 
   /**
-   * Creates the error response for a fork choice of ours that is dropped. Unlike an exception, a
-   * response is neither retried nor counted by the circuit breaker.
+   * Creates the error response for the sequencer's own forkchoiceUpdated with a stale head. Unlike
+   * an exception, a response is neither retried nor counted by the circuit breaker.
    */
   private static Response dropped(Chain chain, EngineCall call) {
     var response =

@@ -16,7 +16,7 @@ sealed interface ForkStatus {
   /** An unsupported fork is active, so op-node gets the execution client's own block. */
   record Active(String reason) implements ForkStatus {}
 
-  /** Returns why the block accepts no new xT; empty if it does accept them. */
+  /** Returns why a possible unsupported hard fork keeps new xTs out of a block, if it does. */
   default Optional<String> objection() {
     return switch (this) {
       case Supported _ -> Optional.empty();

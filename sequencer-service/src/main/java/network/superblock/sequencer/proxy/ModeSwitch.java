@@ -37,7 +37,7 @@ public final class ModeSwitch implements SmartLifecycle {
   private static final Logger log = LoggerFactory.getLogger(ModeSwitch.class);
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
-  /** A client whose head is older than this may still be syncing. */
+  /** An execution client whose head block is older than this may still be syncing. */
   private static final Duration SYNCED_AGE = Duration.ofMinutes(1);
 
   private final EngineProxy proxy;
@@ -58,17 +58,20 @@ public final class ModeSwitch implements SmartLifecycle {
   private volatile Instant since;
   private volatile boolean isRunning;
 
-  /** Whether a mode was entered since startup. Until then op-node waits as in mode {@code on}. */
+  /** Whether the sequencer's mode is chosen yet. Until then the proxy assumes xTs are enabled. */
   private boolean hasMode;
 
   private sealed interface State {
 
-    /** Nothing runs: the service starts or stops, or the sequencer has failed a moment ago. */
+    /** No sequencer runs: it is off or has just failed, or the service is starting or stopping. */
     record Idle(Mode mode) implements State {}
 
     record Observing(BlockObserver observer) implements State {}
 
-    /** The sequencer is running. It is draining if {@code wanted} is not {@code on}. */
+    /**
+     * The sequencer is running. If the operator has requested a mode other than {@code on}, it
+     * refuses new xTs and finishes the outstanding ones.
+     */
     record Sequencing(OpNodeSequencer sequencer, SequencerStarter.Run run, Mode wanted)
         implements State {}
   }
@@ -125,23 +128,25 @@ public final class ModeSwitch implements SmartLifecycle {
   }
 
   /**
-   * Requests a mode. Leaving {@code on} first drains outstanding xTs, as the report shows.
+   * Requests a sequencer mode (off, observe or on). Before leaving {@code on}, the sequencer
+   * finishes its outstanding xTs.
    *
-   * @param isForced leaves {@code on} at once, which may break committed xTs
-   * @return fails with an {@link UncheckedIOException} if the mode's file cannot be written
+   * @param isForced leaves {@code on} at once, so committed xTs may never execute on this rollup
+   * @return fails with an {@link UncheckedIOException} if the mode cannot be persisted
    */
   public CompletableFuture<ModeReport> request(Mode wanted, boolean isForced) {
     return CompletableFuture.supplyAsync(
         () -> {
           if (state instanceof State.Sequencing(var sequencer, var run, _)
               && (wanted == Mode.ON || !isForced)) {
-            // Write the mode file now, so that a disk error reaches the caller rather than the
-            // later switch.
+            // Rewrite the persisted mode now, so that a disk error fails the operator's request.
+            // The actual switch comes later, once all committed xTs are included.
             persist(Mode.ON);
             state = new State.Sequencing(sequencer, run, wanted);
             sequencer.setLeaving(wanted != Mode.ON);
           } else if (state.equals(new State.Idle(Mode.ON)) && wanted != Mode.ON && !isForced) {
-            // The sequencer has just failed, so start a new one to find and drain outstanding xTs.
+            // Restart the failed sequencer, so that it includes its committed xTs before switching
+            // off.
             startSequencer(wanted);
           } else {
             switchTo(wanted);
@@ -160,8 +165,9 @@ public final class ModeSwitch implements SmartLifecycle {
       since = clock.instant();
       engineMeters.restartReport();
       if (wanted == Mode.ON) {
-        // Set the restart note to "no vote is pending", so that op-node need not wait for startup.
-        // It has used the execution client's own blocks so far, so one more is safe.
+        // Persist that no vote is undecided, so that op-node need not wait for the sequencer to
+        // start. xTs were off until now, so it can safely keep using the execution client's own
+        // blocks.
         proxy.note().change(it -> it.withOpen(false));
       }
       enter(wanted);
@@ -177,8 +183,8 @@ public final class ModeSwitch implements SmartLifecycle {
   }
 
   /**
-   * Ends the current mode and starts the given one. For mode {@code on}, the previous handler
-   * serves op-node until the new sequencer has started.
+   * Switches the sequencer's mode (off, observe or on). When switching to {@code on}, the old mode
+   * keeps serving op-node's calls until the sequencer has started.
    */
   private void enter(Mode mode) {
     if (mode != Mode.ON) {
@@ -188,8 +194,8 @@ public final class ModeSwitch implements SmartLifecycle {
     hasMode = true;
     log.info("the mode is {}", mode.label());
     if (mode != Mode.ON) {
-      // Set the restart note to "a vote may be pending". In that state its file is not rewritten
-      // for each block, so the modes off and observe avoid those disk writes.
+      // Persist that a vote may be undecided. While that flag is set, the crash recovery file is
+      // not rewritten for each block, which saves disk writes in the modes that do not vote.
       proxy.note().change(it -> it.withOpen(true));
     }
     switch (mode) {
@@ -211,7 +217,6 @@ public final class ModeSwitch implements SmartLifecycle {
     state = new State.Sequencing(sequencer, starter.start(sequencer), wanted);
   }
 
-  /** Stops the running sequencer or observer, and becomes idle in {@code mode}. */
   private void end(Mode mode) {
     var old = state;
     switch (old) {
@@ -274,7 +279,7 @@ public final class ModeSwitch implements SmartLifecycle {
     try {
       var _ = thread.schedule(logged, delay.toMillis(), TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException _) {
-      // The service has stopped.
+      // The service has stopped, so the task no longer needs to run.
     }
   }
 
@@ -296,9 +301,9 @@ public final class ModeSwitch implements SmartLifecycle {
   }
 
   /**
-   * Chooses the mode if there is no mode file. A new rollup starts in {@code observe}. If the
-   * mailbox is deployed, the rollup joined earlier, so this sequencer has lost its disk and may
-   * have outstanding xTs. A syncing client may not have the mailbox yet, so the check is repeated.
+   * Chooses the sequencer's mode if none is persisted. A rollup without a mailbox is new, and
+   * starts in {@code observe}. Otherwise this sequencer has lost its disk and may have committed
+   * xTs to include, so it starts in {@code on}. Checks again while the execution client is syncing.
    */
   private void findMode() {
     if (!isRunning || file.read().isPresent()) {

@@ -21,7 +21,7 @@ final class NewestTask implements AutoCloseable {
             new ThreadPoolExecutor.DiscardOldestPolicy());
   }
 
-  /** Hands the task to the thread, and returns at once. After {@link #close} it does nothing. */
+  /** Runs a task in the background, replacing any queued one. Does nothing once closed. */
   void run(Runnable task) {
     thread.execute(task);
   }

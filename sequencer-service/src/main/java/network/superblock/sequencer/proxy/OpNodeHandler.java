@@ -6,18 +6,23 @@ import network.superblock.sequencer.proxy.ForkChoice.Job;
 import network.superblock.sequencer.proxy.engine.EngineCall;
 import network.superblock.sequencer.proxy.engine.EngineResponse;
 
-/** Handles op-node's calls for one mode of the proxy. op-node waits while these methods run. */
+/**
+ * Handles op-node's Engine API calls in one sequencer mode (off, observe or on). op-node waits
+ * while these methods run.
+ */
 interface OpNodeHandler {
 
-  /** The handler of mode {@code off}, which only forwards. */
+  /** Forwards op-node's calls to the execution client unchanged, while xTs are switched off. */
   OpNodeHandler FORWARDING = (_, _, forward) -> forward.get();
 
-  /** Returns whether this is mode {@code on}, which restores blocks that the client loses. */
+  /**
+   * Returns true if xTs are enabled, so blocks that the execution client loses must be restored.
+   */
   default boolean guardsXts() {
     return false;
   }
 
-  /** Called when {@link EngineProxy#forkChoice()} may have changed. Must not block. */
+  /** Called when op-node's fork choice may have changed. Must not block. */
   default void forkChosen() {}
 
   /**

@@ -32,14 +32,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects op-node to one run of the sequencer, in the mode {@code on}. It turns op-node's calls
- * into inputs, and the sequencer's decisions into responses. Thread-safe.
+ * Adapts op-node to the sequencer while xTs are enabled: turns Engine API calls into the
+ * sequencer's inputs, and its decisions into Engine API responses. Thread-safe.
  */
 final class OpNodeSequencer implements BlockSource, OpNodeHandler, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(OpNodeSequencer.class);
 
-  /** Lifecycle events of a sequencer run, to which the mode switch reacts. */
+  /** Lifecycle events of the sequencer, which may trigger a restart or a change of mode. */
   enum Event {
     BEGUN,
     MAY_LEAVE,
@@ -86,8 +86,8 @@ final class OpNodeSequencer implements BlockSource, OpNodeHandler, AutoCloseable
   }
 
   /**
-   * Feeds the fork choice to the sequencer on another thread. Reading the headers takes a call to
-   * the client, which op-node need not wait for.
+   * Passes op-node's new fork choice to the sequencer asynchronously, so that op-node does not wait
+   * while block headers are fetched from the execution client.
    */
   @Override
   public void forkChosen() {
@@ -111,8 +111,8 @@ final class OpNodeSequencer implements BlockSource, OpNodeHandler, AutoCloseable
     }
     try {
       feedForkChoice();
-      // Fetch the block that the execution client built from its mempool only if op-node may get
-      // it. A transaction could be slow in that block alone, and must not delay a committed xT.
+      // Fetch the execution client's own mempool block only if it might be returned to op-node.
+      // Otherwise a slow transaction in that unused block could delay a committed xT.
       var clients =
           needsClientsBlock ? Optional.of(forward.get()) : Optional.<EngineResponse>empty();
       return switch (decide(blocks.attributes(job.get()), clients.flatMap(blocks::clientsBlock))) {
@@ -148,8 +148,8 @@ final class OpNodeSequencer implements BlockSource, OpNodeHandler, AutoCloseable
 
   /** Passes only op-node's newest fork choice to the sequencer, to avoid a backlog during sync. */
   private synchronized void feedForkChoice() {
-    // Read the restart note before the fork choice. The note lists only our latest blocks, so a
-    // newer note could make that fork choice's head look like another sequencer's block.
+    // Read the list of our most recently built blocks before op-node's head. If read afterwards,
+    // the list might have evicted that head, which would then look like another sequencer's block.
     var note = proxy.note().note();
     var newest = proxy.forkChoice();
     if (newest.isEmpty() || newest.equals(fed)) {
@@ -177,10 +177,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeHandler, AutoCloseable
     events.accept(this, Event.BEGUN);
   }
 
-  /**
-   * Does nothing. The proxy measures the delay of blocks itself, because it must do so in every
-   * mode.
-   */
+  /** Ignores new heads, because the Engine API proxy already measures how late blocks are. */
   @Override
   public void headMoved(BlockRef head, Instant timestamp, Instant now) {}
 
@@ -209,8 +206,8 @@ final class OpNodeSequencer implements BlockSource, OpNodeHandler, AutoCloseable
   }
 
   /**
-   * Reports that another process has claimed the rollup. Under op-conductor this is an ordinary
-   * change of the leader, so it raises no alarm.
+   * Reports that another process has taken over as the rollup's sequencer. Under op-conductor this
+   * is an ordinary leader change, so it raises no alarm.
    */
   @Override
   public void replaced(SequencerAlert.Replaced alarm) {

@@ -50,7 +50,7 @@ public record OpStackProperties(
     var _ = parse(maxBlockDelay);
   }
 
-  /** Returns these settings together with the network's {@code min-l1-depth}. */
+  /** Builds an OP Stack sequencer's rules from its settings and the network's minimum L1 depth. */
   public OpRules rules(Duration minL1Depth) {
     return new OpRules(parse(maxBlockDelay), maxSafeLag, maxDoubt, maxRestore, minL1Depth);
   }

@@ -15,8 +15,8 @@ record PayloadHeader(long number, Hash32 hash, Hash32 parentHash) {
   private static final List<String> FIELDS = List.of("blockNumber", "blockHash", "parentHash");
 
   /**
-   * Finds a block's header in JSON; empty if it holds no block. It reads no further than it must,
-   * because op-node waits.
+   * Extracts the block header, if any, from an Engine API message. Stops parsing once it has the
+   * header's fields, to avoid delaying op-node.
    */
   static Optional<PayloadHeader> in(byte[] json) {
     var found = JsonMapper.shared().createObjectNode();

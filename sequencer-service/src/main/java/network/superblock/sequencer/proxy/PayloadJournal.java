@@ -31,14 +31,14 @@ final class PayloadJournal {
 
   private static final Logger log = LoggerFactory.getLogger(PayloadJournal.class);
 
-  /** The number of journaled blocks, about one gigabyte at the maximum block size. */
+  /** How many recent blocks are kept on disk for crash recovery: about one gigabyte at most. */
   private static final int BLOCKS_KEPT = 32;
 
   private final DataDirectory directory;
   private final EngineForwarder client;
   private final OutageLog outage = new OutageLog(log, "the last blocks can be stored again");
 
-  /** The stored blocks, by the names of their files. */
+  /** The headers of the blocks saved on disk for crash recovery, by file name. */
   private final Map<String, PayloadHeader> stored = new HashMap<>();
 
   private Hash32 chosen = Hash32.ZERO;
@@ -60,13 +60,13 @@ final class PayloadJournal {
   }
 
   /**
-   * Deletes all journaled blocks above op-node's new head, or all if that head is not among them.
-   * Call before forwarding the head to the client, so that a crash cannot make a rewind look like
-   * data loss.
+   * Deletes the blocks saved for crash recovery that are above op-node's new head, or all if that
+   * head is not among them. Call before forwarding the head to the execution client, so that
+   * reorged-out blocks are not restored after a crash.
    */
   synchronized void follow(Hash32 head) {
     // Ignore an unchanged head. op-node may repeat it right after newPayload, which must not delete
-    // the new block from the journal.
+    // the new block's crash recovery copy.
     if (head.equals(chosen)) {
       return;
     }
@@ -108,8 +108,8 @@ final class PayloadJournal {
   }
 
   /**
-   * Makes the client adopt the stored blocks that follow its head. No other fork choice may run
-   * meanwhile.
+   * Replays the blocks saved on disk that the execution client has lost. No other forkchoiceUpdated
+   * call may run meanwhile.
    *
    * @throws UnavailableException if the client does not respond, and so may still lack blocks
    */
@@ -148,10 +148,7 @@ final class PayloadJournal {
     return ask(call).payloadStatus().equals("VALID");
   }
 
-  /**
-   * Creates a fork choice that only moves the head. Without attributes, this version is valid in
-   * every fork.
-   */
+  /** Creates a forkchoiceUpdatedV3 call without attributes, which is valid in every hard fork. */
   private static EngineCall forkChoice(Hash32 head) {
     return EngineCall.of(
         "engine_forkchoiceUpdatedV3", ForkchoiceStateV1.of(head), EngineJson.MAPPER.nullNode());

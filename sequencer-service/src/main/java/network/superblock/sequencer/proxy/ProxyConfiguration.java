@@ -18,7 +18,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Connects the proxy, which runs already, to the rest of the service. */
+/** Wires the Engine API proxy, which starts before Spring's beans, into the service. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProperty(OpStackProperties.PORT)
 class ProxyConfiguration {

@@ -15,9 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles getPayload in the mode {@code on} while no sequencer runs: at the start, and after a
- * failure. op-node gets the client's block if {@link EngineProxy#mayPass} allows it, and else waits
- * for the sequencer, however long that takes. See docs/spec/op-stack.md, "Restarts".
+ * Handles getPayload while xTs are enabled but the sequencer is starting or restarting. op-node
+ * gets the execution client's own block if that cannot endanger an xT ({@link
+ * EngineProxy#mayPass}), and otherwise waits for the sequencer indefinitely. See
+ * docs/spec/op-stack.md, "Restarts".
  */
 final class StartingSequencer implements OpNodeHandler {
 
@@ -47,16 +48,16 @@ final class StartingSequencer implements OpNodeHandler {
       throws InterruptedException {
     var clients = forward.get();
     if (job.filter(Job::isClosed).isPresent()) {
-      // Record on disk that a vote may be pending: a block derived from L1 may come from another
-      // sequencer, which may have voted on top of it.
+      // Persist that this rollup may have an undecided vote: a block derived from L1 may come from
+      // another sequencer, which may then have voted on a bundle.
       note.change(it -> it.withOpen(true));
       return clients;
     }
     if (mayPass.test(clients)) {
       return clients;
     }
-    // This process did not see the build start, and cannot tell whether it derives a block from L1.
-    // Return an error so that op-node starts the build again.
+    // The proxy missed the start of this block's build, so it cannot tell whether the block is
+    // derived from L1. Return an error so that op-node restarts the build.
     if (job.isEmpty()) {
       return EngineResponse.unknownPayload(call);
     }

@@ -34,7 +34,10 @@ final class UnknownForkDetector {
   /** The last version seen of each Engine API method. A syncing op-node uses old ones first. */
   private final Map<EngineCall.Kind, String> versions = new ConcurrentHashMap<>();
 
-  /** An unknown transaction type. Never cleared, as only some blocks of a fork contain it. */
+  /**
+   * An unknown transaction type seen in a block, which signals an unsupported hard fork. Never
+   * cleared, because later blocks need not contain that type.
+   */
   private volatile Optional<String> unknownType = Optional.empty();
 
   private final DataDirectory directory;
@@ -43,9 +46,9 @@ final class UnknownForkDetector {
   private Optional<ForkSchedule> persisted = Optional.empty();
 
   /**
-   * Starts with the schedule that an earlier process persisted.
+   * Loads the hard fork schedule that was persisted before the last restart.
    *
-   * @param lead how long before an unknown fork the votes stop
+   * @param lead how long before an unsupported hard fork the sequencer stops voting
    */
   UnknownForkDetector(DataDirectory directory, Duration lead) {
     this.directory = directory;
@@ -66,14 +69,14 @@ final class UnknownForkDetector {
   void noteSchedule(ForkSchedule read) throws IOException {
     schedule = Optional.of(read);
     if (!persisted.equals(schedule)) {
-      // A write that fails may still have replaced the file.
+      // Treat the fork schedule on disk as unknown: even a failed write may replace the file.
       persisted = Optional.empty();
       directory.write(FILE, JsonMapper.shared().writeValueAsBytes(read));
       persisted = schedule;
     }
   }
 
-  /** Returns the fork status of a build job that starts now with these attributes. */
+  /** Returns whether an unsupported hard fork affects the block with these payload attributes. */
   ForkStatus statusOf(JsonNode attributes) {
     var sign = signFor(attributes);
     if (sign.isPresent()) {

@@ -78,7 +78,7 @@ public final class SequencerMonitor {
     this.blockTime = blocks.blockTime();
     this.registration = registration;
     this.meters = meters;
-    // Ids keep growing after a restart, because a client may reconnect with an old one.
+    // Seed event ids from the clock, so they keep increasing for subscribers across restarts.
     this.lastEventId = new AtomicLong(clock.millis() * 1000);
     this.delay =
         Timer.builder("superblock.sequencer.block.delay")
@@ -135,17 +135,17 @@ public final class SequencerMonitor {
     planned = Optional.of(next);
   }
 
-  /** Returns the block that was planned last. It may have become the head since. */
+  /** Returns the attributes of the most recently scheduled block, which may be built by now. */
   public Optional<BlockAttributes> lastPlanned() {
     return planned;
   }
 
-  /** Records why a hard fork excludes xTs from op-node's latest build job; empty if none does. */
+  /** Sets or clears the reason why an unsupported hard fork keeps xTs out of the next block. */
   public void forkObjection(Optional<String> reason) {
     unknownFork = reason;
   }
 
-  /** Raises the alarm {@code UnknownFork}, at most once a minute. */
+  /** Alerts the operator to an unsupported hard fork, at most once a minute. */
   public void forkAlarm(String reason, Instant now) {
     if (!now.isBefore(nextForkAlarm)) {
       nextForkAlarm = now.plus(ALARM_INTERVAL);
@@ -155,10 +155,7 @@ public final class SequencerMonitor {
     }
   }
 
-  /**
-   * Records a fork that will stop the xTs, or that the schedule is out of date; empty if all is
-   * well.
-   */
+  /** Sets or clears the warning about an unsupported hard fork or a stale fork schedule. */
   public void forkWarning(Optional<String> warning) {
     forkWarning = warning;
   }
@@ -167,12 +164,12 @@ public final class SequencerMonitor {
     return forkWarning;
   }
 
-  /** Returns why the rollup gets no xTs, if the gas limit of its client's head is too high. */
+  /** Returns an error message if the rollup's block gas limit is too high for it to run xTs. */
   Optional<String> gasLimitObjection() {
     return clientsHead.flatMap(head -> BlockLimits.checkGasLimit(head.gasLimit()));
   }
 
-  /** Returns why the rollup takes no xT, if an unknown fork is or may be near. */
+  /** Returns why the rollup refuses xTs, if an unsupported hard fork is or may be imminent. */
   public Optional<String> unknownFork() {
     return unknownFork;
   }
@@ -238,8 +235,8 @@ public final class SequencerMonitor {
   }
 
   /**
-   * Returns why the sequencer is out of sync. A registration fault takes priority as the root
-   * cause: an unregistered sequencer cannot even read its own election claim.
+   * Returns why the sequencer is out of sync. A fault in its L1 registration is reported as the
+   * root cause, because Kafka consumers, even its own, reject an unregistered signer's records.
    */
   private Optional<String> outOfSync(SequencerStatus now) {
     return unknownFork.or(() -> now.outOfSync().map(reason -> registration.fault().orElse(reason)));

@@ -11,7 +11,7 @@ import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.sequencer.domain.api.SequencerState;
 import network.superblock.sequencer.domain.api.SequencerStatus;
 
-/** Turns the protocol's status of a sequencer into the report of the API. */
+/** Converts a sequencer's internal status into its REST API response. */
 final class SequencerReports {
 
   private SequencerReports() {}

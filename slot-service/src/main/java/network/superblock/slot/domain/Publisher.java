@@ -104,12 +104,12 @@ public final class Publisher {
     return ordered;
   }
 
-  /** Returns this replica's role. */
+  /** Returns this replica's role in the leader election. */
   public LeadershipState leadershipState() {
     return leadershipState;
   }
 
-  /** Returns the network's state, as far as this replica knows it. */
+  /** Returns the current slot's state, including settlement, as far as this replica knows it. */
   public SlotState state() {
     return leader.map(SlotDriver::state).orElse(followed);
   }
@@ -137,7 +137,7 @@ public final class Publisher {
       l.fireDueTimers(now);
       l.takeRecords().forEach(this::write);
     });
-    // A leader with records to write needs no heartbeat.
+    // Skip the leader's heartbeat while it writes other records, which also show it is alive.
     if (!isAppending && unwritten.isEmpty()) {
       apply(new LeadershipEvent.Ticked(), now);
     }
@@ -148,8 +148,8 @@ public final class Publisher {
   }
 
   /**
-   * Queues a record for the log, and repeats the leadership claim before each slot opening.
-   * Consumers need the repeated claim once retention has deleted the original.
+   * Queues a record for the slot topic. Repeats the leadership claim before each slot starts, so
+   * that consumers can identify the leader after Kafka's retention has deleted the original.
    */
   private void write(SlotRecord record) {
     if (record instanceof SlotRecord.Opens) {

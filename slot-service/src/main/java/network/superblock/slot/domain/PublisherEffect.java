@@ -21,7 +21,10 @@ public sealed interface PublisherEffect {
     }
   }
 
-  /** Writes a heartbeat to its topic, or else to the slot log. Acknowledged like {@link Append}. */
+  /**
+   * Writes the leader's heartbeat to the heartbeat topic, falling back to the slot topic. The
+   * result must be reported to the publisher, as for {@link Append}.
+   */
   record SendHeartbeat(SlotRecord.LeaderClaim claim) implements PublisherEffect {}
 
   /**

@@ -4,7 +4,7 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
 
-/** An input of a publisher replica. */
+/** An event for the publisher's state machine, such as a Kafka record or a timer. */
 public sealed interface PublisherInput {
 
   /**
@@ -13,10 +13,7 @@ public sealed interface PublisherInput {
    */
   record LogIsWhole() implements PublisherInput {}
 
-  /**
-   * A record of the slot topic has passed the {@link
-   * network.superblock.protocol.leadership.LeaderFilter}. The replica also reads its own records.
-   */
+  /** A slot topic record was read whose writer was the leader, possibly this replica itself. */
   record LogRead(SlotRecord record) implements PublisherInput {}
 
   /**
@@ -43,10 +40,10 @@ public sealed interface PublisherInput {
   /** The new leader has read the input topics up to the end offsets seen when it took over. */
   record InputsCaughtUp(Term term) implements PublisherInput {}
 
-  /** Kafka has acknowledged the last batch. */
+  /** Kafka has acknowledged this replica's last write to the slot topic. */
   record Appended() implements PublisherInput {}
 
-  /** Kafka did not acknowledge the last batch. Some, all or none of it may be in the log. */
+  /** Kafka did not acknowledge the last write to the slot topic, but may have stored any of it. */
   record AppendFailed() implements PublisherInput {}
 
   /** A timer has fired, possibly earlier than the publisher requested. */

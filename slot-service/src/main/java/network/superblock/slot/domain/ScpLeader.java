@@ -74,7 +74,8 @@ public record ScpLeader(
   }
 
   /**
-   * Returns the decision; empty while votes or verdicts are missing, or a vote is overdue.
+   * Returns whether to commit or abort the bundle; empty while votes or verdicts are missing, or a
+   * vote is overdue.
    *
    * @param age how long ago the leader started the instance
    */
@@ -203,7 +204,7 @@ public record ScpLeader(
           withdrawn, votes, accepted, and(rejected, verdict.hash(), verdict.reason()));
     }
 
-    /** Returns the abort that the participant's current vote forces, if any. */
+    /** Returns an abort decision if a rollup's latest vote is to abort, or is an invalid commit. */
     private Optional<Decision.Abort> objection(ChainId chain, Hash32 bundle, Hash32 plan) {
       if (votes.isEmpty()) {
         return Optional.empty();
@@ -228,7 +229,9 @@ public record ScpLeader(
       };
     }
 
-    /** Returns the current vote if it is to commit, is not overdue, and its block is valid. */
+    /**
+     * Returns a rollup's latest vote if it is a timely commit vote with a valid candidate block.
+     */
     private Optional<CountedVote> counted(Duration age) {
       if (votes.isEmpty()
           || votes.sequencedValues().getLast().isOverdueAt(age)

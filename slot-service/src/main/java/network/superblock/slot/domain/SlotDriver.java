@@ -28,9 +28,9 @@ import network.superblock.slot.domain.SlotState.StartingSlot;
 import network.superblock.slot.domain.scheduling.SlotRules;
 
 /**
- * Runs {@link SlotProtocol} for one leader term. First replays the previous leader's inputs. Until
- * that is done it starts no xT and starts or ends no slot, because the blocks that it waits for may
- * already be accepted.
+ * Runs the slot state machine for one leader term. Starts no xT and starts or ends no slot until it
+ * has replayed the previous leader's inputs, which may show that blocks that seem missing were
+ * already accepted.
  */
 final class SlotDriver {
 
@@ -115,7 +115,7 @@ final class SlotDriver {
     }
   }
 
-  /** Returns when the next timer is due. Waiting for the registry needs no timer. */
+  /** Returns the leader's next deadline; {@link Instant#MAX} while it awaits the L1 registry. */
   Instant next(Instant now) {
     if (!hasReadInputs) {
       return replayDeadline;

@@ -21,7 +21,7 @@ sealed interface SlotEvent {
 
   record Received(ProtocolMessage message) implements SlotEvent {}
 
-  /** A new leader has replayed the slot's bundle offers and cancellations, in this order. */
+  /** A new leader has replayed the slot's bundle offers and cancellations, listed in order. */
   record OffersReplayed(List<ProtocolMessage> messages) implements SlotEvent {}
 
   record VotingTimedOut(InstanceId instance) implements SlotEvent {}

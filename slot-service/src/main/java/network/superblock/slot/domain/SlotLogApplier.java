@@ -33,7 +33,7 @@ public final class SlotLogApplier {
     return new StartingSlot(LedgerState.of(genesis));
   }
 
-  /** Returns the state after a slot's opening, which does not depend on earlier records. */
+  /** Builds the publisher's state from the record that starts a slot, which is a full snapshot. */
   public static SlotState startingWith(Opens opens) {
     return new Free(OpenSlotState.opened(opens.opening()));
   }

@@ -92,15 +92,15 @@ final class SlotProtocol {
           count(s, e.instance(), voting -> voting.accepted(e), now);
       case When(InSlot s, Received(Rejected e)) when s.runningOn(e.chain()).isPresent() ->
           count(s, s.runningOn(e.chain()).orElseThrow(), voting -> voting.rejected(e), now);
-      // P4: confirm a vote's withdrawal.
+      // P4: acknowledge that a sequencer has withdrawn its vote.
       case When(InSlot s, Received(VoteWithdrawn e)) when isNew(s, e) -> release(s, e);
       // P5: abort a bundle whose voting has timed out.
       case When(InSlot s, VotingTimedOut(var instance)) when s.running().containsKey(instance) ->
           startOrSeal(timeOut(s, instance, now), now);
-      // P6: stop starting bundles shortly before the slot is sealed.
+      // P6: stop starting bundles shortly before the slot's voting deadline.
       case When(Building s, CutoverNear(var slot)) when slot.equals(s.openSlot().slot()) ->
           startOrSeal(Step.to(new Sealing(s.openSlot(), s.running())), now);
-      // P7: abort the undecided bundles and seal the slot.
+      // P7: at the slot's voting deadline, abort the undecided bundles and accept no more xTs.
       case When(InSlot s, CutoverReached(var slot)) when slot.equals(s.openSlot().slot()) ->
           abortRunning(s, new AbortReason.CutOff()).then(next -> seal((InSlot) next));
       // P8: apply the block store's verdicts to the settlement ledger.
@@ -109,7 +109,7 @@ final class SlotProtocol {
           Step.to(s.with(LedgerVerdicts.rewound(s.ledger(), e, openSlotOf(s))));
       case When(SlotState s, Received(BlockVerdict.Broken e)) ->
           Step.to(s.with(LedgerVerdicts.broken(s.ledger(), e)));
-      // P10: record a finalized settlement rollback.
+      // P10: record that a rollback of superblocks has been finalized on L1.
       case When(SlotState s, Received(RollBackFinalized e)) when isNew(s.ledger(), e) ->
           Step.to(s.with(s.ledger().rolledBack(e)));
 
@@ -170,7 +170,10 @@ final class SlotProtocol {
     return startOrSeal(Step.to(s.with(s.openSlot().with(offers))), now);
   }
 
-  /** Starts all eligible bundles. If the slot is ending, seals it once all bundles are decided. */
+  /**
+   * Starts voting on every offered bundle that can run now. If the slot is ending, instead seals
+   * the slot once all running bundles are decided.
+   */
   private Step<SlotState, SlotRecord> startOrSeal(Step<SlotState, SlotRecord> step, Instant now) {
     return switch (step.state()) {
       case Building s -> {
@@ -236,7 +239,7 @@ final class SlotProtocol {
   /** Seals the slot against further xTs. All of its bundles must already be decided. */
   private Step<SlotState, SlotRecord> seal(InSlot s) {
     var slot = s.openSlot().slot();
-    // P9: close the previous slot if it is still waiting for blocks.
+    // P9: stop waiting for the previous slot's missing blocks, and decide what it settles.
     var before = s.ledger().isClosed() ? Step.<SlotState, SlotRecord>to(s) : close(Step.to(s));
     var sealed = write(before, new RequestSeal(slot, before.state().ledger().committedIn(slot)));
     var ledger = sealed.state().ledger();
@@ -284,8 +287,8 @@ final class SlotProtocol {
   }
 
   /**
-   * Returns true if the publisher has not applied this L1 rollback yet, and the event accounts for
-   * every superblock that the publisher has built so far.
+   * Returns true if the publisher has not applied this rollback of superblocks yet, and the
+   * rolled-back range reaches the publisher's newest superblock.
    */
   private static boolean isNew(LedgerState ledger, RollBackFinalized e) {
     return e.ordinal() > ledger.rollBacks() && e.last().compareTo(ledger.number()) >= 0;

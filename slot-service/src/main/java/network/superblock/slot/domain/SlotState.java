@@ -20,7 +20,7 @@ public sealed interface SlotState {
 
   SlotState with(LedgerState ledger);
 
-  /** Between one slot's seal and the next slot's start, which are usually written together. */
+  /** The publisher's usually brief state between the end of a slot's voting and the next slot. */
   record StartingSlot(LedgerState ledger) implements SlotState {
     @Override
     public StartingSlot with(LedgerState next) {

@@ -37,13 +37,13 @@ public final class KafkaPublisherInputs implements AutoCloseable {
     this.inbox = inbox;
   }
 
-  /** Switches to consuming only the leader's input topics, for the given term. */
+  /** Stops consuming heartbeats, and consumes the input topics as leader of the given term. */
   public void lead(Term term, InputOffsets from) {
     switchTo(
         "inputs", () -> clients.read("inputs", TOPICS, ReadFrom.offsets(from), new ToInbox(term)));
   }
 
-  /** Switches to consuming only the leader's heartbeats. */
+  /** Switches this replica to following: it consumes leader heartbeats instead of inputs. */
   public void follow() {
     switchTo("heartbeats", () -> clients.readHeartbeats(this::onHeartbeats));
   }

@@ -34,7 +34,7 @@ public final class SlotLogReader implements ServiceTask {
   private Optional<TopicReader> reader = Optional.empty();
   private volatile long read;
 
-  /** Makes a reader that begins with the last {@code slots} slots. */
+  /** Creates a consumer of the slot topic that starts {@code slots} slots in the past. */
   public SlotLogReader(TopicClients clients, Inbox<SlotInput> inbox, int slots) {
     this.clients = clients;
     this.inbox = inbox;

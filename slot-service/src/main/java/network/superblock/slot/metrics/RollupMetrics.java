@@ -72,7 +72,7 @@ final class RollupMetrics implements SlotObserver {
   @Override
   public void leadershipChanged(LeadershipState leadershipState) {
     votings.clear();
-    // The first leader election role signals that this replica has caught up with the log. The
+    // A replica joins the leader election only once it has caught up with the slot topic. The
     // metrics do not count the old records replayed before that.
     caughtUp = true;
   }

@@ -47,7 +47,7 @@ final class SlotMetrics implements SlotObserver {
   private boolean caughtUp;
   private Optional<TimedState> phase = Optional.empty();
 
-  /** A protocol state, and the time at which the slot entered it. */
+  /** A phase of the current slot, and the time at which it began. */
   private record TimedState(String state, Instant since) {}
 
   SlotMetrics(MeterRegistry meters, SlotSchedule schedule) {
@@ -120,7 +120,7 @@ final class SlotMetrics implements SlotObserver {
 
   @Override
   public void leadershipChanged(LeadershipState leadershipState) {
-    // A replica gets a role only after it has read the log to its end.
+    // A replica joins the leader election only once it has caught up with the slot topic.
     caughtUp = true;
     leading.set(leadershipState instanceof LeadershipState.LeaderState ? 1 : 0);
   }

@@ -42,13 +42,13 @@ final class VotesHealth implements SlotObserver, HealthIndicator {
    */
   private static final Duration FAILURE_TTL = Duration.ofMinutes(1);
 
-  /** A rollup's failures in a row, with the reason for the last one. */
+  /** A run of consecutive bundle aborts caused by a rollup, with the latest abort reason. */
   private record Streak(Instant first, Instant last, AbortReason reason) {}
 
   private final Duration tolerated;
   private final InstantSource clock;
 
-  /** The consecutive failures by rollup, or by pair of rollups whose mailbox roots differ. */
+  /** Consecutive bundle aborts, by the rollup at fault or the pair whose mailbox roots differ. */
   private final Map<List<ChainId>, Streak> streaks = new LinkedHashMap<>();
 
   VotesHealth(SlotSchedule schedule, InstantSource clock) {

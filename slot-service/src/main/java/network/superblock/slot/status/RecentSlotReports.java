@@ -55,7 +55,7 @@ public final class RecentSlotReports implements SlotObserver {
     this.schedule = schedule;
   }
 
-  /** Collects one slot's data while the log is read. */
+  /** Builds one slot's REST API report from the slot topic's records. */
   private static final class SlotReportBuilder {
     final SlotOpening opening;
     final Instant startedAt;

@@ -21,7 +21,7 @@ import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.vote.Decision;
 import network.superblock.protocol.message.vote.ReasonText;
 
-/** Turns the records of the log into the events of the API. */
+/** Converts records of Kafka's slot topic into the REST API's server-sent events. */
 final class SlotStreamEvents {
 
   private SlotStreamEvents() {}

@@ -1,2 +1,2 @@
-/** Checks a published superblock again. See docs/spec/settlement.md, "Superblocks". */
+/** Re-verifies superblocks published to L1. See docs/spec/settlement.md, "Superblocks". */
 package network.superblock.superblock.check;

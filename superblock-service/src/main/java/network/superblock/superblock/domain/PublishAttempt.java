@@ -21,7 +21,7 @@ public record PublishAttempt(
 
   /** Whether the L1 node has the transaction. */
   public enum Delivery {
-    /** The transaction is stored and may have been sent, but no response was recorded. */
+    /** The L1 transaction is stored and may have been sent, but no node has acknowledged it. */
     PREPARED,
     /** The L1 node accepted the transaction but has since dropped it. */
     DROPPED,

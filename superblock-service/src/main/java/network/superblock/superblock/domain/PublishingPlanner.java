@@ -50,7 +50,7 @@ public final class PublishingPlanner {
     var pooled = attempt.delivery() == Delivery.POOLED;
     if (isOverdue(attempt, view) || (!pooled && isBelowBaseFee(attempt, view))) {
 
-      // If the fee cannot be raised any more, at least send the transaction again.
+      // If the L1 node lacks the transaction and its fee is at the cap, resend it unchanged.
       if (pooled || replacement instanceof Publish) {
         return Optional.of(replacement);
       }

@@ -3,10 +3,10 @@ package network.superblock.superblock.domain;
 import java.util.List;
 import network.superblock.protocol.SuperblockNumber;
 
-/** The result of comparing L1 with the stored state. */
+/** The result of comparing the superblocks on L1 with those in the database. */
 public sealed interface ReviewResult {
 
-  /** These changes, in order, bring the stored state up to date with L1. */
+  /** L1 does not contradict the database, which the listed changes, in order, bring up to date. */
   record Agreed(List<L1Change> changes) implements ReviewResult {
     public Agreed {
       changes = List.copyOf(changes);

@@ -22,7 +22,7 @@ public final class SettlementReview {
 
   private SettlementReview() {}
 
-  /** Finds the changes that bring the stored state up to date with L1. */
+  /** Finds the status changes that bring the stored superblocks up to date with L1. */
   public static ReviewResult of(StoredSettlement settlement, L1View view) {
     if (view.rollBacks() < settlement.rollBacks()) {
       return new Disagreed(
@@ -80,8 +80,8 @@ public final class SettlementReview {
           ordinal > settlement.rollBacks() ? List.of(new RollBackReorgedOut(ordinal)) : List.of();
       case RollBackHold.Held(var ordinal) when counted > ordinal ->
           List.of(new RollBackSeen(counted));
-      // An L1 reorg removed only some of the pending superblock rollbacks. Report the one still
-      // pending before the removal, so that publishing stays paused throughout.
+      // An L1 reorg removed only some of the unfinalized superblock rollbacks. Report the remaining
+      // rollback first and the removed one second, so that publishing stays paused throughout.
       case RollBackHold.Held(var ordinal) when counted < ordinal ->
           List.of(new RollBackSeen(counted), new RollBackReorgedOut(ordinal));
       case RollBackHold.Held _ -> List.of();

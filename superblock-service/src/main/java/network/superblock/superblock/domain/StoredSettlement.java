@@ -37,7 +37,7 @@ public record StoredSettlement(
     }
   }
 
-  /** Returns the hash of the last finalized or a later superblock; empty for other numbers. */
+  /** Returns a superblock's hash; empty if unknown or older than the last finalized one. */
   Optional<Hash32> hashOf(SuperblockNumber number) {
     return number.equals(base.number())
         ? Optional.of(base.hash())

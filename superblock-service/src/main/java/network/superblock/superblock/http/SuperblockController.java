@@ -100,7 +100,7 @@ class SuperblockController {
                 queries
                     .events(id, limit)
                     .map(event -> new StreamEvent<>(event.id(), event.type(), event)));
-    // from=now exists because a browser cannot set Last-Event-ID on its first connection.
+    // from=now skips past events, for browsers, which cannot set Last-Event-ID at first.
     var start = from == null ? Mono.just(0L) : queries.lastEventId();
     return start
         .map(first -> EventStreams.lastEventId(lastEventId, first))

@@ -37,7 +37,7 @@ import org.web3j.utils.Numeric;
 @Component
 public final class L1Reader {
 
-  /** The maximum blocks per catch-up step. Bounds the RPC calls to repeat after a failure. */
+  /** The most L1 blocks scanned at once when catching up, so a failure repeats few RPC calls. */
   private static final long MAX_STEP_BLOCKS = 500;
 
   private final L1Client client;
@@ -72,7 +72,7 @@ public final class L1Reader {
     var at = ref(latest);
     var head = call(SettlementContract.head(), at);
     var rollBacks = call(SettlementContract.rollBackCount(), at);
-    // Skip the log queries if the contract is unchanged, however long the service was down.
+    // Skip eth_getLogs if the settlement contract's state is unchanged, even after long downtime.
     var isUnchanged = head.hash().equals(stored.base().hash()) && rollBacks == stored.rollBacks();
     var old = catchUp(isUnchanged ? at.number() : stored.followed(), finalized);
     var recent = events(old.upTo() + 1, at.number());
@@ -120,7 +120,7 @@ public final class L1Reader {
     return Numeric.decodeQuantity(client.get("eth_getBalance", publisher.toString(), byHash(at)));
   }
 
-  /** Reads a superblock from the contract at an L1 block by which it must have been published. */
+  /** Reads a superblock from the settlement contract, which must hold it at the given L1 block. */
   public SettlementContract.StoredFields superblock(SuperblockNumber number, L1BlockRef at) {
     return call(SettlementContract.superblock(number), at);
   }

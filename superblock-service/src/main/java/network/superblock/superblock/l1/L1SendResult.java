@@ -6,6 +6,6 @@ public sealed interface L1SendResult {
   /** The node accepted the transaction, or already had it. */
   record Accepted() implements L1SendResult {}
 
-  /** The node refuses the transaction with this message. */
+  /** The L1 node rejected the transaction with this error message. */
   record Refused(String reason) implements L1SendResult {}
 }

@@ -28,7 +28,7 @@ import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.methods.request.Transaction;
 import org.web3j.utils.Numeric;
 
-/** Signs and sends transactions that publish superblocks. Calls block. */
+/** Signs and sends the L1 transactions that publish superblocks. Its methods are blocking. */
 @Component
 public final class L1Writer {
 
@@ -37,8 +37,8 @@ public final class L1Writer {
   private final Signer publisher;
 
   /**
-   * Reads the key and the contract's address. A wrong key or a missing address stops the service
-   * here, at its start.
+   * Loads the publisher's L1 key and the settlement contract's address, so that a bad key or a
+   * missing address fails startup.
    */
   L1Writer(L1Client client, L1Properties l1, PublishingProperties publishing) {
     this.client = client;

@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class SuperblockMetrics {
 
-  /** The outcomes of sending a transaction. One that would revert is not sent. */
+  /** The outcomes of trying to send an L1 transaction. One that would revert is not sent. */
   public enum SendOutcome {
     FIRST,
     REPLACEMENT,

@@ -20,13 +20,13 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Turns stored events into the messages for the superblock topic. */
+/** Turns stored superblock status changes into messages for Kafka's superblock topic. */
 @Component
 public final class AnnouncementOutbox {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The Kafka message that announces the stored event with this id. */
+  /** A Kafka message about a superblock's status, with the id of its event in the database. */
   public record Announcement(long id, ProtocolMessage message) {}
 
   private final SuperblockRepository superblocks;
@@ -47,7 +47,7 @@ public final class AnnouncementOutbox {
 
   /** Lists the oldest superblock status messages that are not yet marked as written to Kafka. */
   public Flux<Announcement> unannounced(int limit) {
-    // Collect first to release the database connection: rollback events need further queries.
+    // Collect all rows first to free the database connection, as converting one may query again.
     return settlement
         .unannounced(limit)
         .collectList()
@@ -56,7 +56,7 @@ public final class AnnouncementOutbox {
         .timeout(TIMEOUT);
   }
 
-  /** Marks all announcements up to this id as written to Kafka. */
+  /** Marks all superblock status messages up to this id as written to Kafka. */
   public Mono<Void> announced(Lease lease, long id) {
     return transactions.write(lease, settlement.setAnnounced(id));
   }

@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Loads published superblocks for the auditor, and stores its findings. */
+/** Loads published superblocks for re-verification, and stores the results. */
 @Component
 public final class AuditStore {
 
@@ -26,7 +26,7 @@ public final class AuditStore {
      */
     record Nothing() implements Lookup {}
 
-    /** A superblock that is in an L1 block, or that was faulty when L1 reorged it out. */
+    /** A superblock to verify: it is on L1, or had failed verification when L1 reorged it out. */
     record Found(StoredSuperblock superblock, boolean onL1) implements Lookup {}
 
     /** The superblock's database rows are corrupt. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Stores a closed slot's superblock, its event and the topic offset in one transaction. */
+/** Atomically stores a finished slot's superblock, its status event and the Kafka offset. */
 @Component
 public final class ClosedSlotStore {
 
@@ -37,7 +37,7 @@ public final class ClosedSlotStore {
     record Refused(SuperblockNumber number, String reason, SuperblockNumber lastValid)
         implements SlotResult {}
 
-    /** The slot's superblock is void, due to a rollback that the publisher had not applied yet. */
+    /** The slot's superblock is discarded: the publisher built it unaware of a rollback on L1. */
     record Outdated(SuperblockNumber number) implements SlotResult {}
 
     /** The slot has no superblock, or was already stored. */
@@ -98,7 +98,8 @@ public final class ClosedSlotStore {
 
   private Mono<SlotResult> store(SlotCheckResult.Built slot) {
     var number = slot.superblock().number();
-    // The slot log may reflect a rollback that this service has not read from L1 yet.
+    // The publisher may have applied a superblock rollback that this service has not yet seen on
+    // L1, so mark the replaced superblocks as rolled back first.
     return superblocks
         .markRolledBack(slot.rollBacks(), number.value() - 1, clock.instant())
         .then(settlement.isRolledBack(slot.rollBacks(), number))

@@ -11,8 +11,9 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
 /**
- * Runs the stores' writes under the leader's lease, because two leaders would send from one L1
- * account. Its lock also orders all writes, so events become visible in the order of their ids.
+ * Runs database writes only while this replica holds the leader lease, so that two replicas never
+ * send from one L1 account. The lease's lock also serializes writes, so stored events become
+ * visible in id order.
  */
 @Component
 final class LeaderTransactions {
@@ -31,7 +32,7 @@ final class LeaderTransactions {
     return positions.takeOver("slots").timeout(TIMEOUT);
   }
 
-  /** Runs a transaction, which fails if another replica has taken over. */
+  /** Runs a database transaction, which fails if another replica has become the leader. */
   <T> Mono<T> write(Lease lease, Mono<T> work) {
     return transactions.transactional(positions.lock(lease).then(work)).timeout(TIMEOUT);
   }

@@ -50,8 +50,8 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
   Mono<Void> setAnnounced(long event);
 
   /**
-   * Lists the oldest events not yet announced on Kafka. Skips events that the slot topic or a
-   * finalized rollback already implies, and those meant only for operators.
+   * Lists the oldest superblock status events not yet written to Kafka. Skips those that consumers
+   * can infer from other records, and those meant only for operators.
    */
   @Query(
       """
@@ -98,7 +98,7 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
       """)
   Mono<Void> announceLastRollBack(Instant now);
 
-  /** Returns true if a rollback with an ordinal above {@code known} voids this superblock. */
+  /** Returns true if an L1 rollback after the first {@code known} ones discards this superblock. */
   @Query("SELECT EXISTS (SELECT FROM roll_back WHERE ordinal > :known AND last_valid < :number)")
   Mono<Boolean> isRolledBack(long known, SuperblockNumber number);
 

@@ -50,7 +50,7 @@ public final class SettlementStore {
       long preparedAt,
       boolean sent) {
 
-    /** Combines this stored transaction with whether the L1 node currently has it. */
+    /** Returns this L1 transaction with its delivery status, given whether the L1 node has it. */
     public PublishAttempt seenBy(boolean pooled) {
       var delivery = Delivery.of(sent, pooled);
       return new PublishAttempt(
@@ -142,8 +142,8 @@ public final class SettlementStore {
   }
 
   /**
-   * Adds the signed heads to a superblock that waits to be published. It fails with a {@code
-   * DamagedSuperblockException} if they are gone.
+   * Loads the sequencer-signed rollup heads needed to publish a superblock. Fails with a {@code
+   * DamagedSuperblockException} if the database lacks them.
    */
   public Mono<Publication> publication(SuperblockHeader header) {
     return superblocks
@@ -151,7 +151,7 @@ public final class SettlementStore {
         .map(row -> Publication.of(header, row.heads()));
   }
 
-  /** Applies the changes in order and adds their events, in one transaction. */
+  /** Stores the changes seen on L1, in order, with their status events, in one transaction. */
   public Mono<List<Applied>> apply(Lease lease, List<L1Change> changes) {
     var work = Flux.fromIterable(changes).concatMap(this::applyOne).collectList();
     return changes.isEmpty() ? work : transactions.write(lease, work);

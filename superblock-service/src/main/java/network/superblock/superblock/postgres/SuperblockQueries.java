@@ -24,7 +24,7 @@ public interface SuperblockQueries extends Repository<SuperblockQueries.Details,
 
   String DETAILS = "SELECT refusal, closed_at, included_at, finalized_at," + SuperblockRow.COLUMNS;
 
-  /** The columns of a superblock's report. */
+  /** The database columns from which the REST API describes a superblock. */
   record Details(
       SuperblockNumber number,
       Hash32 hash,
@@ -62,9 +62,7 @@ public interface SuperblockQueries extends Repository<SuperblockQueries.Details,
 
   record IncludedXt(XtId xtId) {}
 
-  /**
-   * Finds the valid superblock of a number, or else the last one that was rolled back or refused.
-   */
+  /** Finds a superblock by number: the valid one, or else the last rolled-back or invalid one. */
   @Query(
       DETAILS + "WHERE number = :number ORDER BY" + SuperblockRow.VALID + "DESC, slot DESC LIMIT 1")
   Mono<Details> byNumber(SuperblockNumber number);

@@ -13,7 +13,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Reads and writes superblocks. A statement that changes a status also adds the event for it. */
+/** Reads and writes superblocks in Postgres. Each status change also inserts an event row. */
 interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
 
   String ROWS = "SELECT" + SuperblockRow.COLUMNS;
@@ -108,7 +108,7 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
       """)
   Mono<Void> markSent(Hash32 last, Hash32 transaction, Instant now);
 
-  /** Sets the status INCLUDED or FINALIZED. */
+  /** Marks a superblock as included or finalized on L1. */
   @Query(
       """
       WITH mined AS (
@@ -146,7 +146,7 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
       """)
   Mono<Void> markReorged(Hash32 hash, Instant now);
 
-  /** Voids the superblocks above {@code lastValid} that were built before this rollback. */
+  /** Marks superblocks above {@code lastValid} as rolled back, unless built after the rollback. */
   @Query(
       """
       WITH void AS (
@@ -159,8 +159,8 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
   Mono<Void> markRolledBack(long ordinal, long lastValid, Instant now);
 
   /**
-   * Stores the result of a superblock's check. The insert sees the row as it was before the update,
-   * so only a new fault gets an event.
+   * Stores a superblock's verification result, and inserts a mismatch event if the fault is new.
+   * This works because the SQL's INSERT sees the row as it was before the UPDATE.
    */
   @Query(
       """

@@ -67,7 +67,7 @@ record SuperblockRow(
     return new UnfinalizedSuperblock(header(), ref().hash(), read(this::progress));
   }
 
-  /** Returns the record that closed the superblock's slot; empty if pruned. */
+  /** Returns the Kafka record that ended the superblock's slot; empty if pruned from Postgres. */
   Optional<SlotClosed> closed() {
     return read(() ->
         Optional.ofNullable(slotClosed)
@@ -76,8 +76,8 @@ record SuperblockRow(
   }
 
   /**
-   * Returns the rollup heads that the superblock settles. Fails if the row was pruned, which
-   * happens only to final or void superblocks.
+   * Returns the rollup heads that the superblock settles. Fails if its database row was pruned,
+   * which happens only to finalized or rolled-back superblocks.
    */
   SortedMap<ChainId, ChainHead> heads() {
     var closed = closed();

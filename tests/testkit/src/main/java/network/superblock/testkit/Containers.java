@@ -54,7 +54,7 @@ final class Containers {
     return new Port(postgres.getMappedPort(PostgreSQLContainer.POSTGRESQL_PORT));
   }
 
-  /** Returns the image of this repository with the tag that the compose file gives it. */
+  /** Returns the Docker image's name with the tag that docker-compose.yml pins. */
   private static String image(String repository) {
     var line = Pattern.compile("image: \"?(" + Pattern.quote(repository) + ":[^\\s\",]+)");
     try {

@@ -23,7 +23,7 @@ public final class CorruptedTopics {
   private final RawTopics raw;
   private final RunningService service;
   private final Set<String> positions = new HashSet<>();
-  // The dead-letter counts before the injection, by topic and reason.
+  // The dead-letter counts, by topic and reason, before the test injected invalid records.
   private final Map<String, Map<String, Double>> countedBefore = new TreeMap<>();
 
   private CorruptedTopics(RawTopics raw, RunningService service) {

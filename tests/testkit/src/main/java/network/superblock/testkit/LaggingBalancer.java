@@ -49,12 +49,12 @@ public final class LaggingBalancer implements AutoCloseable {
     staleResponses.set(0);
   }
 
-  /** From now on the requests that match get a JSON-RPC error, with HTTP status 200. */
+  /** Makes the load balancer fail matching requests with a JSON-RPC error and HTTP 200. */
   public void refuse(Predicate<String> requests) {
     refused = requests;
   }
 
-  /** From now on every request gets HTTP status 429. */
+  /** Makes the load balancer reject all further requests with HTTP 429. */
   public void exceedQuota() {
     isOverQuota = true;
   }

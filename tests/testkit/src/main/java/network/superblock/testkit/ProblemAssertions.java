@@ -36,7 +36,7 @@ public final class ProblemAssertions {
     assertProblem(response, 503, "unavailable");
   }
 
-  /** Returns a call's result, or nothing if the problem is {@code not-found}. */
+  /** Returns an API call's result; empty if it fails with the error {@code not-found}. */
   public static <T> Optional<T> ifFound(Supplier<T> call) {
     try {
       return Optional.of(call.get());

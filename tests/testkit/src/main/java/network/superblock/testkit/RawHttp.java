@@ -161,7 +161,7 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
       return ApiJson.MAPPER.readTree(bytes());
     }
 
-    /** Reads the body as one of the API's records. */
+    /** Parses the response's JSON body as the given REST API type. */
     public <T> T as(Class<T> type) {
       return ApiJson.MAPPER.readValue(bytes(), type);
     }
@@ -206,12 +206,12 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
       return headers;
     }
 
-    /** Waits for the next line, which may be a comment. */
+    /** Waits for the next line of the server-sent event stream, including comment lines. */
     public String nextLine() {
       return lines.next();
     }
 
-    /** Waits for the next event until the test times out. It fails if the stream ends first. */
+    /** Waits for the next server-sent event. Fails if the stream ends first. */
     public Event next() {
       var fields = new HashMap<String, String>();
       while (lines.hasNext()) {

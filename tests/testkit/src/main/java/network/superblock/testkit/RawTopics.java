@@ -93,7 +93,7 @@ public final class RawTopics implements AutoCloseable {
     return found;
   }
 
-  /** Returns the records of a topic that the verifier accepts, partition by partition. */
+  /** Returns a topic's validly signed records, partition by partition. */
   public List<ReceivedRecord> read(Topic topic, EnvelopeVerifier verifier) {
     var accepted = new ArrayList<ReceivedRecord>();
     for (var record : read(topic.topicName())) {

@@ -56,7 +56,7 @@ public final class RecordedMetrics {
         });
   }
 
-  /** Expects that the alert has fired at some time up to the last scrape. */
+  /** Asserts that the Prometheus alert fired at some time up to the last metrics scrape. */
   public void expectFired(String alert) {
     expectSamples(
         "group(last_over_time(ALERTS{alertstate='firing',alertname='%s'}[1h]))".formatted(alert),

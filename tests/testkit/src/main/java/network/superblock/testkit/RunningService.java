@@ -53,7 +53,7 @@ public final class RunningService {
     return raw().get("/actuator/prometheus").text();
   }
 
-  /** Returns the value of the first series of this name whose labels contain {@code label}. */
+  /** Returns a Prometheus metric's value, from its first series that contains {@code label}. */
   public OptionalDouble metric(String name, String label) {
     return prometheus()
         .lines()

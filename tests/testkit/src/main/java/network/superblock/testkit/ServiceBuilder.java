@@ -102,7 +102,7 @@ public final class ServiceBuilder {
     return network.closing(ServiceApplication.start(main, name, settings, this::registerBeans));
   }
 
-  /** Returns an application with these settings and beans, for Spring's test framework to run. */
+  /** Returns the configured service, unstarted, for Spring's test framework to run. */
   SpringApplication application() {
     var all = new HashMap<String, Object>();
     settings.forEach((setting, value) -> all.put(setting, value.toString()));

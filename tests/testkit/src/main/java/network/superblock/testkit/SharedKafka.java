@@ -24,7 +24,7 @@ public final class SharedKafka {
     this.prefix = prefix;
   }
 
-  /** Returns a handle with a unique topic prefix, which isolates a test's topics. */
+  /** Gives a test access to the shared Kafka broker, isolated by a unique topic prefix. */
   public static SharedKafka topicsOf(Class<?> test) {
     return new SharedKafka(test.getSimpleName() + "-" + USERS.incrementAndGet() + ".");
   }

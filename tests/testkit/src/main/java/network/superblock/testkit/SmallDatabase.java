@@ -16,7 +16,10 @@ public final class SmallDatabase implements AutoCloseable {
     this.admin = admin;
   }
 
-  /** Creates the database on the server of {@code other}. Skips the test if mounting fails. */
+  /**
+   * Creates a database on a small tmpfs in {@code other}'s Postgres. Skips the test if it cannot
+   * mount.
+   */
   public static SmallDatabase beside(PostgresDatabase other) {
     var disk = SmallDisk.mount(MEBIBYTES, new PostgresAdmin(other).dataDirectory());
     var admin = new PostgresAdmin(new PostgresDatabase(other.port(), NAME));

@@ -22,7 +22,7 @@ public final class TestL1 implements AutoCloseable {
 
   public static final Address OWNER = OWNER_KEY.address();
 
-  // A block is final after two more blocks are built on it.
+  // On the test L1, a block is final after two more blocks are built on it.
   private static final int TO_FINALITY = 2;
 
   private final EthereumNode node = EthereumNode.start(NodeOptions.l2(1));

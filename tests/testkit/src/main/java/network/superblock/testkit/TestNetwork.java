@@ -164,7 +164,7 @@ public final class TestNetwork implements AutoCloseable {
         block, HeadSignature.UNKNOWN_ROOTS, keyOf(new Sender.Sequencer(block.chain())));
   }
 
-  /** Returns the head signed by the rollup's sequencer. */
+  /** Signs a chain head with the test key of the rollup's sequencer. */
   public static ChainHead signed(ChainId chain, ChainHead head) {
     var key = keyOf(new Sender.Sequencer(chain));
     return head.with(HEADS.sign(chain, head.ref(), HeadSignature.UNKNOWN_ROOTS, 0, key));
@@ -225,7 +225,7 @@ public final class TestNetwork implements AutoCloseable {
     return schedule;
   }
 
-  /** Sets another schedule and moves the clock to its genesis. Call it before anything starts. */
+  /** Sets the slot schedule and moves the test clock to genesis. Call before services start. */
   public TestNetwork withSchedule(SlotSchedule other) {
     schedule = other;
     manualClock.set(other.genesis());
@@ -244,7 +244,7 @@ public final class TestNetwork implements AutoCloseable {
     return this;
   }
 
-  /** Returns a builder for a service with the sender's identity, named after its role. */
+  /** Returns a builder for a service under test that signs Kafka records as {@code sender}. */
   public ServiceBuilder service(Class<?> main, Sender sender) {
     var name = sender instanceof Sender.Sequencer ? "sequencer-service" : sender.role().wireName();
     return service(main, name, sender);
@@ -281,27 +281,27 @@ public final class TestNetwork implements AutoCloseable {
     return send(sender, topic, new Term(0), message);
   }
 
-  /** Signs and appends a message at the clock's time, and waits until Kafka has it. */
+  /** Signs a message, writes it to Kafka with the test clock's time, and waits for the ack. */
   public RecordMetadata send(Sender sender, Topic topic, Term term, ProtocolMessage message) {
     requireOpen();
     var signed = new EnvelopeSigner(ID, sender, keyOf(sender)).sign(topic, term, message);
     return raw.write(signed, clock.instant());
   }
 
-  /** Returns the records that the topic holds now, except those that readers refuse. */
+  /** Returns the topic's current records, except those whose signed envelope is invalid. */
   public List<ReceivedRecord> read(Topic topic) {
     requireOpen();
     return raw.read(topic, new EnvelopeVerifier(ID, keyRing().since(0)));
   }
 
-  /** Returns the topics as bytes: to write bad records, read dead letters or truncate a topic. */
+  /** Returns raw Kafka access, to write invalid records, read dead letters or truncate a topic. */
   public RawTopics raw() {
     return raw;
   }
 
   /**
-   * Returns a bean from a Spring context with only the sender's Kafka configuration. Use {@code
-   * beanOf(sender, TopicClients.class)} to read or write topics as services do.
+   * Returns a Kafka client bean that signs as {@code sender}, without starting a service. Use
+   * {@code beanOf(sender, TopicClients.class)} to read or write topics as services do.
    */
   public synchronized <T> T beanOf(Sender sender, Class<T> type) {
     requireOpen();

@@ -51,7 +51,7 @@ public final class TestSigner implements AutoCloseable {
     };
   }
 
-  /** Replaces the function that computes the signer's responses. */
+  /** Overrides how the fake remote signer responds to signing requests. */
   public void respondWith(UnaryOperator<String> replacement) {
     responder = replacement;
   }

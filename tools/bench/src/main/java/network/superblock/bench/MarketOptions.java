@@ -7,7 +7,7 @@ import network.superblock.bench.attacks.Attack;
 import network.superblock.market.ArrivalRate;
 import picocli.CommandLine.Option;
 
-/** Command-line options of the market benchmark and its attacks. */
+/** Command-line options of the benchmarks that simulate trading users and attackers. */
 public final class MarketOptions {
 
   @Option(
@@ -58,7 +58,7 @@ public final class MarketOptions {
       description = "honest user-signed swaps per second during an attack (${DEFAULT-VALUE})")
   private double honest = 2;
 
-  /** Returns the swap arrival rate of each market run, in run order. */
+  /** Returns the rate at which simulated users send swaps, for each benchmark run in order. */
   public List<ArrivalRate> rates() {
     return Stream.concat(
             keys.stream().filter(rate -> rate != 0).map(ArrivalRate::withKeys),

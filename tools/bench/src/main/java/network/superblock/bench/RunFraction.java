@@ -18,7 +18,7 @@ public record RunFraction(double part) {
     }
   }
 
-  /** Scales {@code full} by this fraction. The result is at least 1. */
+  /** Scales a full benchmark run's count down for a shortened run, to no less than 1. */
   public int of(int full) {
     return Math.max(1, (int) Math.round(part * full));
   }

@@ -33,12 +33,12 @@ enum Suite {
     return EnumSet.range(BASELINE, DISTANCE);
   }
 
-  /** Returns true if the benchmark uses the {@link WarmDevnet}, false if it must run alone. */
+  /** Returns true if the benchmark shares an already running devnet, false if it runs alone. */
   boolean sharesDevnet() {
     return EnumSet.range(BASELINE, STARVATION_OP_STACK).contains(this);
   }
 
-  /** Creates the benchmark. Those that compare two builds use the checkout in {@code baseline}. */
+  /** Creates the benchmark. {@code baseline} is another checkout to compare this build with. */
   Benchmark benchmark(WarmDevnet warm, Optional<Path> baseline, MarketOptions market) {
     var name = toString();
     return switch (this) {

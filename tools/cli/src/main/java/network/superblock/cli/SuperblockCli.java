@@ -59,7 +59,7 @@ public final class SuperblockCli {
   /** Builds the command line, with extra subcommands supplied by other modules. */
   public static CommandLine commandLine(Class<?>... more) {
     var program = new CommandLine(new SuperblockCli());
-    // Register the extra commands first, so that new users see them first in the help.
+    // Register other modules' commands, such as 'devnet', first, so they head the help text.
     for (var command : more) {
       program.addSubcommand(command);
     }

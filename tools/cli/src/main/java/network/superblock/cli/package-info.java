@@ -1,2 +1,2 @@
-/** Assembles the command line. Each group of commands has a package of its own. */
+/** The CLI's entry point. Each group of subcommands has a package of its own. */
 package network.superblock.cli;

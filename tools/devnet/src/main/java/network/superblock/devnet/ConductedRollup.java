@@ -55,8 +55,8 @@ public final class ConductedRollup {
     var folder = chain.directory().resolve(name + "-sequencer");
     try {
       Files.copy(mode, Files.createDirectories(folder).resolve(mode.getFileName()));
-      // Only the cluster's first leader gets the state file that tells a starting sequencer that no
-      // xT is in progress.
+      // Only op-conductor's initial leader gets the file that tells a starting sequencer that no xT
+      // is in progress.
       var note = mode.resolveSibling(Chains.NOTE_FILE);
       if (member == 0 && Files.exists(note)) {
         Files.move(note, folder.resolve(Chains.NOTE_FILE));
@@ -86,12 +86,12 @@ public final class ConductedRollup {
         .toList();
   }
 
-  /** Starts op-node and op-conductor for each member. The sequencers must already be up. */
+  /** Starts an op-node and an op-conductor for each sequencer, which must already be up. */
   void sequence() {
     cluster = Optional.of(OpCluster.start(chain, engines));
   }
 
-  /** Returns the sequencers in the order of the cluster's members. */
+  /** Returns the sequencer of each op-conductor member, in member order. */
   public List<ServiceSpec> sequencers() {
     return List.copyOf(sequencers);
   }

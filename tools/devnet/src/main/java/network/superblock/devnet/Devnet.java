@@ -97,7 +97,7 @@ public final class Devnet implements AutoCloseable {
     return start(options, new ShutdownSequence(), progress);
   }
 
-  /** Starts a network that {@code shutdown} can stop, even while it starts. */
+  /** Starts a devnet. Closing {@code shutdown} stops it, even during startup. */
   public static Devnet start(
       DevnetOptions options, ShutdownSequence shutdown, Consumer<String> progress) {
     try {

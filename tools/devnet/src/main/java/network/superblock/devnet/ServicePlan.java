@@ -54,7 +54,7 @@ public final class ServicePlan {
         withPostgres(publisher(PublisherRole.SUPERBLOCK_SERVICE))
             .with("superblock.publishing.key", Accounts.l1Publisher().privateKey()));
     services.add(queue());
-    // Gateways start before sequencers, because they do not gossip late preconfirmations.
+    // Start gateways before sequencers: a gateway does not gossip preconfirmations it reads late.
     for (var rollup : facts.rollups()) {
       services.add(gateway(rollup));
     }
@@ -115,7 +115,7 @@ public final class ServicePlan {
     var relayer = ServiceSpec.of(program.programName(), program, ports.of(Use.RELAYER_SERVICE));
     return withPostgres(withoutApiKeys(relayer))
         .with("relayer.network", ports.of(Use.CONSOLE).http())
-        // With its own API key, the relayer does not share localhost's queue quota.
+        // Give the relayer an API key, so it does not share the queue's per-IP quota with users.
         .with("relayer.api-key", "relayer")
         .with("relayer.mailbox", ChainSetup.ON_ROLLUPS.mailbox())
         .with("relayer.keys", keys.collect(joining(",")))
@@ -163,7 +163,7 @@ public final class ServicePlan {
     return withNetwork(service, program.programName() + "/devnet", Accounts.keyOf(role));
   }
 
-  /** Configures the P2P gateway that publishes for one rollup and relays for all initial ones. */
+  /** Configures a gateway that publishes one rollup's preconfirmations and relays the others'. */
   public ServiceSpec gateway(Rollup own) {
     var label = "p2p-gateway-" + own.chain();
     var others = facts.rollups().stream().filter(rollup -> !rollup.equals(own)).toList();

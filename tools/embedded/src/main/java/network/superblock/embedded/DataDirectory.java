@@ -91,7 +91,7 @@ public record DataDirectory(Optional<Path> kept) {
       }
     }
 
-    /** Returns the last lines of a log in this directory. */
+    /** Returns the last lines of a log file in the server's data directory. */
     public String tail(String log) {
       try {
         var lines = Files.readAllLines(resolve(log));

@@ -98,7 +98,7 @@ public final class ForkedJvm implements AutoCloseable {
       process.getOutputStream().close();
       Polling.until(limit, () -> !process.isAlive());
     } catch (IOException _) {
-      // The child has already exited.
+      // The child JVM has already exited.
     }
     kill();
   }

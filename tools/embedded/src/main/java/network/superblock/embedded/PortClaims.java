@@ -27,7 +27,7 @@ final class PortClaims {
     }
   }
 
-  // The channel is never closed: closing any channel of the file releases all its locks.
+  // Never close the lock file: closing any of its channels releases all of this JVM's locks on it.
   private static FileChannel open() {
     var name = "superblock-ports-" + System.getProperty("user.name");
     var file = Path.of(System.getProperty("java.io.tmpdir"), name);

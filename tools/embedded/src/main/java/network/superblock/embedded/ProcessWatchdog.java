@@ -12,7 +12,7 @@ import java.util.List;
  */
 public final class ProcessWatchdog implements AutoCloseable {
 
-  // Also sends SIGCONT, because a paused server cannot handle the stop signal.
+  // The watchdog script also sends SIGCONT, because a paused server cannot handle the stop signal.
   private static final String SCRIPT =
       """
       trap '' HUP INT TERM
@@ -28,7 +28,7 @@ public final class ProcessWatchdog implements AutoCloseable {
   }
 
   /**
-   * Watches a server until this is closed.
+   * Starts a watchdog that stops the server if this JVM dies before closing the watchdog.
    *
    * @param signal the name of the signal that stops the server cleanly, such as {@code INT}
    */
@@ -45,7 +45,7 @@ public final class ProcessWatchdog implements AutoCloseable {
     }
   }
 
-  /** Stops watching. Call it once the server has exited, because the OS reuses PIDs. */
+  /** Stops the watchdog. Call it when the server exits, or it may later kill a reused PID. */
   @Override
   public void close() {
     try (var released = watcher.outputWriter()) {

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Builds a server's command line and manages its files. */
 public interface ServerCommand {
-  /** Prepares the files for a start, which may follow a kill, and returns the command line. */
+  /** Prepares the server's files, which a crash may have damaged, and returns its command line. */
   List<String> prepare() throws IOException;
 
   /** Backs up the server's state. Called every few seconds while the server is up. */

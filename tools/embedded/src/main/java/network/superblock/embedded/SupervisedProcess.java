@@ -29,7 +29,7 @@ public class SupervisedProcess implements AutoCloseable {
   private volatile Optional<Process> process = Optional.empty();
 
   /**
-   * Configures the process without starting it.
+   * Configures a supervised server process without starting it.
    *
    * @param directory for the log and the PID file; closed together with the process
    * @param probe returns true if the program responds
@@ -113,7 +113,7 @@ public class SupervisedProcess implements AutoCloseable {
     }
   }
 
-  /** Stops the node with its stop signal. It stays down until {@link #start()}. */
+  /** Stops the supervised process, and does not restart it until {@link #start()} is called. */
   public synchronized void stop() {
     if (process.isEmpty()) {
       return;

@@ -57,7 +57,7 @@ public final class TcpProxy implements AutoCloseable {
     Thread.ofVirtual().start(this::accept);
   }
 
-  /** Opens a proxy without delay, on a free port. */
+  /** Opens a TCP proxy to the server on a free port, with no added latency. */
   public static TcpProxy to(Port server) {
     return new TcpProxy(Port.FREE, List.of(server), Duration.ZERO);
   }
@@ -74,7 +74,7 @@ public final class TcpProxy implements AutoCloseable {
     return listener.getLocalPort();
   }
 
-  /** Closes all connections and rejects new ones. */
+  /** Closes all proxied connections and rejects new ones. */
   public synchronized void cut() {
     isCut = true;
     sockets.forEach(this::drop);
@@ -88,7 +88,7 @@ public final class TcpProxy implements AutoCloseable {
     isPartitioned = true;
   }
 
-  /** Resumes forwarding after {@link #cut} or {@link #partition}. */
+  /** Makes the TCP proxy forward again after a simulated outage or network partition. */
   public void heal() {
     isCut = false;
     isPartitioned = false;
@@ -148,7 +148,7 @@ public final class TcpProxy implements AutoCloseable {
         Thread.ofVirtual().start(() -> forward(upstream, client, true));
         return;
       } catch (SocketException _) {
-        // This target is down; try the next one.
+        // This upstream server is down; try the next one.
       }
     }
     client.close();

@@ -23,15 +23,15 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
   private static final BigInteger ISSUE = BigInteger.TEN.pow(24);
 
   /**
-   * The amount of each token bridged during setup. The funder keeps most of it, so the bridge's
-   * balances never reach zero and no trade pays the extra gas of a first use.
+   * The amount of each test token bridged during setup. Most is never traded, so the bridge's
+   * balances never reach zero and no trade pays the extra gas for writing to an empty storage slot.
    */
   static final BigInteger STOCK = BigInteger.TEN.pow(23);
 
   /** The maximum size of a trade, in a token's smallest unit. */
   static final long LARGEST_TRADE = 1_000_000_000_000L;
 
-  /** The pool's liquidity. Every trade moves the price, but 100,000 move it by only 0.2 %. */
+  /** The Uniswap pool's liquidity, so deep that 100,000 trades move the price by only 0.2 %. */
   static final BigInteger LIQUIDITY = BigInteger.TEN.pow(20);
 
   private static final long FUNDS = 1_000_000 * LARGEST_TRADE;
@@ -56,7 +56,10 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     }
   }
 
-  /** Adds the contract deployments to the batches. The first xTs create the wrapped tokens. */
+  /**
+   * Adds the simulated market's contract deployments to each rollup's transaction batch. The
+   * wrapped tokens are created later, by the first bridge transfers.
+   */
   static Exchange deploy(Address mailbox, LocalBatch onA, LocalBatch onB) {
     var bridge = BridgeContract.address(mailbox);
     var gold = onA.create(MarketCode.token(ISSUE, GOLD));
@@ -166,15 +169,14 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     return new Market.LocalSale(silverOn(b), swapRouter, sale(false, 100 * LARGEST_TRADE, seller));
   }
 
-  /** Returns the executor contract that receives the swap output of this sender's bridge calls. */
+  /** Returns the proxy contract through which the bridge makes this sender's calls. */
   Address executorOf(Address sender) {
     return a.nodes().best().read(bridge, BridgeContract.executorOf(a.chain(), sender));
   }
 
   /**
-   * Returns the per-account contract through which the bridge makes calls for a user's relayed
-   * orders. It belongs not to the user, but to the contract that runs the user's orders on rollup
-   * A.
+   * Returns the proxy contract through which the bridge makes calls for a user's relayed orders. It
+   * differs from the user's own proxy, because a contract calls the bridge on the user's behalf.
    */
   Address executorOfOrders(Address orders, Address user) {
     return executorOf(a.nodes().best().read(orders, OrdersContract.executorOf(user)));

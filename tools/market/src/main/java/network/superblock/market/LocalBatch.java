@@ -28,7 +28,7 @@ final class LocalBatch {
   private final long firstNonce;
   private final List<SignedTransaction> signed = new ArrayList<>();
 
-  /** Starts at the account's pending nonce, which counts its mempool transactions. */
+  /** Starts a batch of transactions at the account's pending nonce. */
   LocalBatch(RollupNodes rollup, SigningKey key) {
     this(rollup, key, rollup.best().nextNonce(key.address()));
   }
@@ -81,12 +81,15 @@ final class LocalBatch {
     return signed.stream().allMatch(it -> rollup.offer(it.raw()));
   }
 
-  /** Waits for the last transaction, and throws {@code NodeException} if it fails or is late. */
+  /**
+   * Waits until the last transaction sent is mined. Throws {@code NodeException} if it fails or the
+   * wait times out.
+   */
   void awaitLast(Duration timeout) {
     rollup.best().awaitSuccess(signed.getLast().hash(), timeout, Duration.ofMillis(250));
   }
 
-  /** Waits for the last transaction, then checks that all transactions succeeded. */
+  /** Waits until all transactions of this batch are mined, and checks that they succeeded. */
   void awaitAll(Duration timeout) {
     if (signed.isEmpty()) {
       return;

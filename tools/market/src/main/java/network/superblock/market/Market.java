@@ -125,7 +125,7 @@ public final class Market implements AutoCloseable {
     sendAsFunder(home, UnsignedCall.of(funder, exchange.bridge(), input), bookkeeper::signed);
   }
 
-  /** Deploys the second Uniswap pool and its reserve contracts when they are first needed. */
+  /** Deploys the Uniswap pool for token-to-ether swaps when a simulated user first needs it. */
   private void openRoutedPoolFor(TraderRole role, int count) {
     if (role != TraderRole.ROUTED_SWAPPER || count == 0 || routedPool.isPresent()) {
       return;
@@ -173,7 +173,7 @@ public final class Market implements AutoCloseable {
     side.nodes().best().awaitSuccess(Keccak256.hash(xt.transactionsOn(side.chain()).getFirst()));
   }
 
-  /** Adds the pool's liquidity, and creates and funds the users. */
+  /** Adds liquidity to the Uniswap pool, and creates and funds the simulated users. */
   private void fund() {
     var onA = fundersBatch(exchange.a());
     var onB = fundersBatch(exchange.b());
@@ -240,8 +240,8 @@ public final class Market implements AutoCloseable {
    */
   public void addArrivingUsers(TraderRole role, int count) {
     openRoutedPoolFor(role, count);
-    // Simulate first-time users as ordinary swappers that are funded now. The NEWCOMER role would
-    // fund its wallet during the measurement.
+    // Fund first-time users now, and let them act as ordinary swappers. In the NEWCOMER role they
+    // would fund their wallets while the benchmark is measuring.
     var actsAs = role == TraderRole.NEWCOMER ? TraderRole.SWAPPER : role;
     for (var left = count; left > 0; left -= FUNDING_BATCH_SIZE) {
       var onA = fundersBatch(exchange.a());
@@ -303,7 +303,7 @@ public final class Market implements AutoCloseable {
     return sale;
   }
 
-  /** Starts all simulated users. May be called after {@link #stop}; the accounting continues. */
+  /** Starts all simulated users, or resumes them after {@link #stop} with their history intact. */
   public void start() {
     start(crowd);
   }
@@ -353,8 +353,8 @@ public final class Market implements AutoCloseable {
   }
 
   /**
-   * Adds a callback that runs on a simulated user's thread after its trade commits. A user who
-   * attacks its own xT by reusing the nonces does so before the callback.
+   * Adds a callback that runs on a simulated user's thread after its trade commits. A simulated
+   * attacker first tries to invalidate its committed xT by reusing the nonces.
    */
   public void onCommit(Consumer<Trade> listener) {
     listeners.add(listener);
@@ -385,9 +385,10 @@ public final class Market implements AutoCloseable {
   }
 
   /**
-   * Polls a stopped market until its accounting shows no {@link Books#faults}. Tolerates outages.
+   * Waits, after the simulated users have stopped, until their token balances and xT outcomes are
+   * consistent. Tolerates outages.
    *
-   * @throws IllegalStateException on timeout, listing the faults
+   * @throws IllegalStateException on timeout, listing the {@link Books#faults}
    */
   public Books awaitBalancedBooks(Duration timeout) {
     var last = new AtomicReference<Books>();
@@ -408,15 +409,15 @@ public final class Market implements AutoCloseable {
   }
 
   /**
-   * Returns the fraction of rollup B's blocks that contain a local trade, between the first and the
-   * last such block.
+   * Returns the fraction of rollup B's blocks that contain an ordinary (non-xT) swap, between the
+   * first and the last such block.
    */
   public double shareOfBlocksWithLocalTrades() {
     var blocks = historyOfB.blocksWithPaymentsOf(users(TraderRole.LOCAL_TRADER::equals));
     return blocks.isEmpty() ? 0 : blocks.size() / (blocks.last() - blocks.first() + 1.0);
   }
 
-  /** Interrupts the users. Their open xTs may still commit. */
+  /** Interrupts the simulated users. Their pending xTs may still commit. */
   @Override
   public void close() {
     stop.countDown();

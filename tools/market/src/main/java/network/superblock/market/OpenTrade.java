@@ -28,8 +28,8 @@ import network.superblock.protocol.queue.StatusName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives one trade to completion. A request without a response may still have taken effect, so only
- * a definitive response ends a signed trade.
+ * Drives a simulated user's trade to completion. A request that got no response may still have
+ * taken effect, so once the trade is signed, only a definitive response ends it.
  */
 final class OpenTrade {
 
@@ -135,8 +135,9 @@ final class OpenTrade {
           return end(Outcome.REFUSED);
         }
         if (receipt.isPresent()) {
-          // The sponsored transaction can have a receipt before the queue knows of the commit. So
-          // wait for the outcome in the events of the newest xT that contains the transaction.
+          // A transaction that the relayer wrapped in an xT can have a receipt before the queue
+          // knows of the commit. So wait for the outcome in the events of the newest xT containing
+          // it.
           var newest = network.xts().withHash(signed.hash(), null).items().stream().findFirst();
           return end(newest.isPresent() ? follow(newest.get().xtId()) : Outcome.FAILED);
         }

@@ -6,20 +6,20 @@ import java.util.List;
 import network.superblock.contracts.ReserveContract;
 
 /**
- * A snapshot of the two reserve contracts, which exchange wrapped and local tokens for routed
- * swaps. Amounts are in a token's smallest unit.
+ * A snapshot of the two contracts that exchange bridged tokens for rollup B's native ones in the
+ * simulated market. Amounts are in a token's smallest unit.
  *
- * @param gold the reserve that takes rollup A's wrapped gold token and pays B's own gold
- * @param ether the reserve that takes B's ether and pays A's wrapped ether
+ * @param gold the contract that takes rollup A's wrapped test token and pays B's native one
+ * @param ether the contract that takes B's ether and pays A's wrapped ether
  * @param delivered the ether that the users have received on A
  * @param unbacked the growth of the wrapped ether's supply beyond the locked ether since setup
- * @param leftBehind the sum of all four tokens held on B by the route, users and their executors
+ * @param leftBehind the sum of all four tokens left on B with users or intermediary contracts
  */
 public record ReserveBooks(
     Ledger gold, Ledger ether, BigInteger delivered, BigInteger unbacked, BigInteger leftBehind) {
 
   /**
-   * The activity of one reserve contract since its deployment.
+   * The activity, since deployment, of a contract that converts bridged and native tokens.
    *
    * @param gained the increase in its balance of the input token
    * @param lost the decrease in its balance of the output token
@@ -43,8 +43,8 @@ public record ReserveBooks(
   }
 
   /**
-   * Lists mismatches in the reserve contracts' balances. Unbacked wrapped ether is tolerated if
-   * some xT is known to have run on only one rollup.
+   * Lists mismatches in the token conversion contracts' balances. Unbacked wrapped ether is
+   * tolerated if some xT is known to have run on only one rollup.
    */
   List<String> faults(boolean anXtIsBroken) {
     var faults = new ArrayList<String>();

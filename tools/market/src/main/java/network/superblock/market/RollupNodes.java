@@ -25,9 +25,7 @@ public final class RollupNodes {
   private final ChainId chain;
   private final List<NodeClient> nodes;
 
-  /**
-   * Creates JSON-RPC clients for a rollup's nodes. {@link MarketNetwork#nodes} says which to list.
-   */
+  /** Creates a JSON-RPC client for each of a rollup's nodes. */
   public RollupNodes(ChainId chain, List<URI> addresses) {
     this.chain = chain;
     this.nodes =

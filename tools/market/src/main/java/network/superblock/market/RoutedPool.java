@@ -20,12 +20,12 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.Wei;
 
 /**
- * A second Uniswap pool that trades rollup B's own gold token for its ether, and two reserve
- * contracts that convert these from and to rollup A's wrapped tokens.
+ * A Uniswap pool that trades a test token native to rollup B for B's ether, and two "reserve"
+ * contracts that convert these from and to tokens bridged from rollup A.
  */
 final class RoutedPool {
 
-  /** Each reserve contract's initial balance of its output token, enough for a million swaps. */
+  /** Each token conversion contract's initial balance, enough for a million swaps. */
   static final BigInteger STOCK = BigInteger.TEN.pow(18);
 
   private static final Address ETHER = Address.ZERO;
@@ -41,15 +41,12 @@ final class RoutedPool {
   private final BigInteger unbackedAtOpening;
   private final Map<Address, Payees> users = new ConcurrentHashMap<>();
 
-  /**
-   * The two per-user contracts on rollup B through which a swap's tokens pass: one makes calls for
-   * the bridge, the other for the route contract.
-   */
+  /** The two per-user proxy contracts on rollup B that hold a swap's tokens in transit. */
   private record Payees(Address ofBridge, Address ofRoute) {}
 
   /**
-   * Adds transactions to the batch that deploy a Uniswap pool and its reserves on rollup B. The
-   * funding account must have bridged {@link #STOCK} wei to that rollup.
+   * Adds transactions to the batch that deploy a Uniswap pool and two token conversion contracts on
+   * rollup B. The funding account must have bridged {@link #STOCK} wei to that rollup.
    */
   RoutedPool(Exchange exchange, Address funder, LocalBatch onB) {
     this.exchange = exchange;
@@ -77,19 +74,19 @@ final class RoutedPool {
     onB.call(etherOfA, TokenContract.transfer(etherReserve, STOCK), CALL_GAS);
   }
 
-  /** Returns the amount minus a reserve contract's fee. */
+  /** Returns the amount minus the fee for converting between a bridged and a native token. */
   static long lessFee(long amount) {
     return amount - Math.ceilDiv(amount * FEE_IN_MILLIONTHS, 1_000_000);
   }
 
-  /** Registers a user and its bridge executor contract for accounting. */
+  /** Registers a user and its bridge proxy contract, so that their balances are checked. */
   void add(Address user, Address executor) {
     var ofRoute =
         exchange.b().nodes().best().read(RouteContract.ADDRESS, RouteContract.executorOf(executor));
     users.put(user, new Payees(executor, ofRoute));
   }
 
-  /** Returns the bridge calldata for a registered user's swap. */
+  /** Returns the bridge calldata for a cross-rollup swap. The user must have been registered. */
   Bytes swap(long amount, long minimum, Address user) {
     var sale =
         Words.multicall(

@@ -116,7 +116,7 @@ final class TokenHistory {
     return logs(node, head, TRANSFER, List.of(side.own(), side.wrapper()));
   }
 
-  /** Returns a reserve contract's Exchanged events up to block {@code head}. */
+  /** Returns the Exchanged events of a token conversion contract up to block {@code head}. */
   List<ReserveContract.Exchanged> exchanges(NodeClient node, long head, Address reserve) {
     return logs(node, head, ReserveContract.Exchanged.TOPIC, List.of(reserve)).values().stream()
         .flatMap(List::stream)

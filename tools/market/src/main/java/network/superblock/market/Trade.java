@@ -33,7 +33,7 @@ public record Trade(
 
   /** Says how a trade has ended. */
   public enum Outcome {
-    /** The user saw a commit. Only the {@link Books} show whether all legs then executed. */
+    /** The user was told that the xT committed, which does not prove that all legs executed. */
     COMMITTED,
     /** The queue accepted the xT, which then aborted or expired. */
     FAILED,

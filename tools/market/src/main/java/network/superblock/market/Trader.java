@@ -45,21 +45,19 @@ final class Trader {
 
   private static final Duration XT_LIFETIME = Duration.ofSeconds(30);
 
-  /** An order gets a later deadline than an xT, as the relayer rejects orders that expire soon. */
+  /** Swap orders live longer than xTs, as the relayer rejects orders that expire soon. */
   private static final Duration ORDER_LIFETIME = XT_LIFETIME.plus(ApiLimits.MIN_ORDER_LIFETIME);
 
   private static final Duration BETWEEN_LOCAL_TRADES = Duration.ofMillis(500);
   private static final Duration AFTER_A_FAILURE = Duration.ofSeconds(1);
   private static final Duration FUNDING_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Caps a local trader's pending transactions, in case the rollup stalls. */
+  /** Caps a simulated user's pending mempool transactions, in case the rollup stalls. */
   private static final int MAX_PENDING = 10;
 
   private static final int SWAPS_PER_FAILURE = 10;
 
-  /**
-   * Geth's minimum tip, so that a failing sponsored transaction is still mined and gets a receipt.
-   */
+  /** Geth's minimum tip, so that a transaction whose xT fails is still mined and gets a receipt. */
   private static final Wei SPONSORED_TIP = Wei.of(1_000_000);
 
   private final TraderRole role;
@@ -272,7 +270,10 @@ final class Trader {
     return trade;
   }
 
-  /** Funds a new wallet, and returns its bridge executor contract, or empty if funding failed. */
+  /**
+   * Funds a new wallet, and returns the proxy contract through which the bridge makes calls for it.
+   * Returns empty if funding failed.
+   */
   private Optional<Address> fund(SigningKey wallet) {
     try {
       var onA = new LocalBatch(exchange.a().nodes(), key);
@@ -300,8 +301,8 @@ final class Trader {
         batch.offer();
       }
     } catch (NodeException _) {
-      // Skip this trade, because the execution client is down. The market reports the effect as a
-      // lower share of blocks with local trades.
+      // Skip this trade, as the execution client is down. The load test's report then shows fewer
+      // blocks with single-rollup trades.
     }
   }
 
@@ -340,7 +341,7 @@ final class Trader {
     return trade;
   }
 
-  /** Derives a key, salted with the token address so that markets with the same seed differ. */
+  /** Derives a user's key, salted with a token address so that runs with one seed share no keys. */
   private SigningKey newKey() {
     return SigningKey.fromHex(Words.hash(exchange.a().own() + " " + random.nextLong()).toString());
   }

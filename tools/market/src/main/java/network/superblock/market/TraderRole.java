@@ -8,11 +8,14 @@ public enum TraderRole {
   RELAYED_SWAPPER,
   /** Bridges tokens to its own account on the other rollup, in either direction. */
   MOVER,
-  /** Funds a new wallet for each swap. */
+  /** A simulated user who funds a new wallet for each swap. */
   NEWCOMER,
-  /** Trades on the pool with two ordinary transactions a second, so each block moves the price. */
+  /** A user who sends two ordinary Uniswap swaps a second, so each block moves the price. */
   LOCAL_TRADER,
-  /** Bridges tokens, and on commit sends the mempool a transaction that reuses each leg's nonce. */
+  /**
+   * An attacker who bridges tokens, then tries to invalidate the committed xT by reusing its nonces
+   * in the mempools.
+   */
   NONCE_THIEF,
   /**
    * An attacker whose bridge transfers succeed only in the block in which each rollup tried them
@@ -20,11 +23,13 @@ public enum TraderRole {
    */
   ONE_BLOCK,
   /**
-   * A user who asks the relayer to sell tokens on rollup B and deliver ether on rollup A. The pool
-   * trades B's native tokens, so the swap passes through two reserve contracts.
+   * A user who asks the relayer to sell tokens on rollup B and deliver ether on rollup A. B's pool
+   * trades no bridged tokens, so two contracts convert them before and after the swap.
    */
   ROUTED_SWAPPER,
-  /** Swaps with a sponsored transaction via the relayer's JSON-RPC. Has ether only on rollup A. */
+  /**
+   * A user whose ordinary swap transaction the relayer wraps in an xT. Has ether only on rollup A.
+   */
   SPONSORED_SWAPPER;
 
   /** Returns whether this user's xTs are swaps. */

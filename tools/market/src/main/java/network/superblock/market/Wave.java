@@ -51,7 +51,7 @@ public final class Wave {
         return Optional.empty();
       }
     } catch (TimeoutException _) {
-      // The timeout is the normal case: the load is still running when this simulated user is due.
+      // Expected: the load generator was not stopped before this user's arrival time.
     }
     var givesUpAt = arrival.plus(RETRY_PERIOD);
     return Optional.of(

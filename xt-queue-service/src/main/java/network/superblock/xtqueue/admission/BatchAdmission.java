@@ -26,7 +26,7 @@ import network.superblock.xtqueue.domain.mempool.QueueRank;
 import network.superblock.xtqueue.domain.mempool.QueueRules;
 import network.superblock.xtqueue.domain.mempool.ReputationBook;
 
-/** Applies the queue's rules to one batch of requests, in their order of arrival. */
+/** Applies the queue's admission rules to a batch of submitted xTs, in order of arrival. */
 public final class BatchAdmission {
 
   /** A well-formed xT, with the account states that the sequencers reported. */
@@ -44,7 +44,7 @@ public final class BatchAdmission {
   public record Replacement(XtId id, XtId replacedBy) {}
 
   /**
-   * The stored state of the queue, as far as the batch needs it.
+   * The database state needed to decide on admitting a batch of submitted xTs.
    *
    * @param known the batch's xTs that the queue has seen before
    * @param waitingOfSigners how many xTs each signer in the batch has waiting
@@ -97,7 +97,7 @@ public final class BatchAdmission {
           "Chains " + pair.get() + " are suspended until both admins resume the pair");
     }
     var id = before == null ? xt.id() : before.id();
-    // Anyone can resubmit a failed xT from the log, so it affects nobody's reputation.
+    // Anyone can copy a failed xT from Kafka, so a resubmission affects no signer's reputation.
     var isResent = before != null;
     var signed = xt.signed(isResent ? List.of() : request.origin().ownersOf(xt));
     var now = xt.receivedAt();

@@ -19,7 +19,7 @@ public record Overload(Instant at, Set<ChainId> rollups, List<Backlog> backlogs)
   public static final String DETAIL =
       "Too many xTs wait for these rollups, so this request was not taken. Ask again after a pause";
 
-  /** Returns whether the caller's request for exactly these rollups is rejected for overload. */
+  /** Returns whether load shedding rejects the caller's xT or quote for exactly these rollups. */
   public boolean refuses(Set<ChainId> chains, CallerName caller, Backlog.Work work) {
     return backlogs.stream().anyMatch(it -> it.chains().equals(chains) && !it.admits(caller, work));
   }

@@ -12,7 +12,7 @@ import network.superblock.protocol.queue.CallerName;
  */
 public record XtOrigin(CallerName caller, Optional<List<Address>> namedOwners) {
 
-  /** The shared origin of xTs recovered from the log, which does not record submitters. */
+  /** The placeholder submitter of xTs recovered from Kafka, which does not record submitters. */
   public static final XtOrigin UNKNOWN =
       new XtOrigin(new CallerName.IpAddress(""), Optional.empty());
 

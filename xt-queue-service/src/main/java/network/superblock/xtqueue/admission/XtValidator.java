@@ -61,9 +61,7 @@ public final class XtValidator {
     this.clock = clock;
   }
 
-  /**
-   * Validates off the network threads. It fails as unavailable until the registry has been read.
-   */
+  /** Validates a submitted xT off the event loop. Fails until the L1 registry has been read. */
   public Mono<XtValidation> validate(XtSubmission submission) {
     return Mono.fromCallable(() -> check(submission)).subscribeOn(Schedulers.parallel());
   }
@@ -106,7 +104,8 @@ public final class XtValidator {
       for (var signed : leg.transactions()) {
         objection = objection.or(() -> neverValid(leg.chain(), signed));
       }
-      // Anyone can sponsor a transaction, so it reserves no nonce and its sender is no xT signer.
+      // Anyone can wrap another user's ordinary transaction in an xT, so such a transaction
+      // reserves no nonce, and its sender does not count as a signer of the xT.
       leg.bound().forEach(it -> nonces.add(NonceUse.of(leg.chain(), it, L1Fees.NONE)));
     }
     return new XtValidation.Passed(
@@ -129,7 +128,7 @@ public final class XtValidator {
             why -> refuse(AdmissionRefusal.GAS_TOO_HIGH, "On chain " + chain + " " + why.detail()));
   }
 
-  /** Finds what makes a transaction invalid in every block. */
+  /** Rejects a transaction with too little intrinsic gas, or with a fee cap below its tip. */
   private static Optional<Refused> neverValid(ChainId chain, SignedTransaction signed) {
     var body = signed.body();
     var minimum = body.minimumGas();

@@ -24,10 +24,10 @@ final class ProtobufSubmissionReader {
   private ProtobufSubmissionReader() {}
 
   /**
-   * Reads the body.
+   * Decodes an xT from a protobuf HTTP request body.
    *
-   * @throws network.superblock.service.http.ProblemException if it is no XTRequest in its one
-   *     canonical form
+   * @throws network.superblock.service.http.ProblemException if it is not a canonically encoded
+   *     XTRequest
    */
   static XtSubmission read(byte[] body) {
     if (body.length > MAX_BODY) {

@@ -33,7 +33,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Predicts whether a request would commit, and prepares one for signing. */
+/** The REST endpoints that predict whether an xT would commit, and prepare one for signing. */
 @RestController
 @RequestMapping("/api/v1/xts")
 class SimulationController implements DeclaresProblems {

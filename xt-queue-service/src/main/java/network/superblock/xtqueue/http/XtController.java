@@ -205,7 +205,7 @@ class XtController implements DeclaresProblems {
         return XtId.fromHex(xtId);
       }
     } catch (IllegalArgumentException _) {
-      // Invalid hex falls through to the error below.
+      // An xT id with invalid hex is rejected like any other malformed id.
     }
     throw ProblemType.INVALID_PARAMETER.exception("an xT id is 0x and 64 hex digits");
   }

@@ -26,7 +26,7 @@ import reactor.core.publisher.Mono;
 @RequestMapping(path = "/api/v1/xts", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 class XtEventController {
 
-  /** A new stream starts at the xT's last admission, to omit outcomes of earlier submissions. */
+  /** A new event stream starts at the xT's latest submission, omitting earlier outcomes. */
   private static final long FROM_ADMISSION = -1;
 
   private final ReportRepository reader;

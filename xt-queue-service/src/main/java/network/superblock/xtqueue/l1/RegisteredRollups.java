@@ -51,7 +51,9 @@ final class RegisteredRollups implements RollupDirectory, RollupMailboxes, Seque
     return registry.finalized().rollup(chain).flatMap(rollup -> httpAddress(rollup.endpoint()));
   }
 
-  /** Parses an endpoint; empty unless it is an HTTP address. The registry accepts any text. */
+  /**
+   * Parses a sequencer's URL from the L1 registry, which accepts any text; empty unless HTTP(S).
+   */
   static Optional<URI> httpAddress(String endpoint) {
     try {
       var address = new URI(endpoint);

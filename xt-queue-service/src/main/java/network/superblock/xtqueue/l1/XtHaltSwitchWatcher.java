@@ -32,7 +32,7 @@ final class XtHaltSwitchWatcher implements XtHaltSwitch, AutoCloseable {
   private volatile boolean hasWarned;
 
   XtHaltSwitchWatcher(L1Client l1, L1Properties properties) {
-    // The halt switch is for emergencies, so it is polled more often than other registry data.
+    // The L1 flag that halts all xTs is for emergencies, so poll it more often than other data.
     this.polling =
         Flux.interval(Duration.ZERO, properties.poll().dividedBy(3))
             .onBackpressureDrop()
@@ -59,7 +59,7 @@ final class XtHaltSwitchWatcher implements XtHaltSwitch, AutoCloseable {
     }
   }
 
-  /** Warns once if the halt switch has never been read. The L1 monitor reports later outages. */
+  /** Warns once if the L1 flag that halts all xTs could not be read since startup. */
   private void report(Throwable failure) {
     if (traffic == XtTraffic.NOT_READ_YET && !hasWarned) {
       log.warn(

@@ -15,7 +15,7 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.xtqueue.admission.BatchAdmission;
 import network.superblock.xtqueue.domain.mempool.NonceUse;
 
-/** The columns of an xT that enters the queue, with its rows of the other tables. */
+/** The database row of a newly admitted xT, with its nonce, leg and transaction rows. */
 record NewXtRow(
     XtId id,
     Hash32 binding,

@@ -65,9 +65,8 @@ interface NonceRepository extends Repository<XtRow, Long> {
   Mono<Void> holdBack(JsonRows seqs, Instant now);
 
   /**
-   * Schedules an immediate eligibility check of the blocked xTs that follow these xTs in nonce
-   * order. Checks two per given xT, because one commit gives a signer enough reputation for at most
-   * two more.
+   * Schedules an immediate recheck of the xTs that wait behind these xTs in nonce order. Takes two
+   * per given xT, as one commit earns a signer enough reputation to prioritize at most two more.
    */
   @Query(
       """
@@ -94,7 +93,7 @@ interface NonceRepository extends Repository<XtRow, Long> {
       """)
   Flux<HeldBackRow> due(Instant now, int limit);
 
-  /** Stores the results of nonce rechecks, for the xTs that are still blocked. */
+  /** Stores whether each xT that is blocked by an earlier nonce may now join a bundle. */
   @Query(
       """
       WITH checked AS (

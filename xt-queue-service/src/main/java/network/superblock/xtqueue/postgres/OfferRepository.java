@@ -10,12 +10,12 @@ import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 
-/** Finds and marks the xTs to offer. It does not take the queue's lock, so admission goes on. */
+/** Finds the xTs to offer and flags them in Postgres, without blocking admission of new xTs. */
 public interface OfferRepository extends Repository<XtRow, Long> {
 
   /**
-   * Selects xTs with the reputation available to each. An xT's owners contribute equal shares, so
-   * that amount is the lowest owner's reputation times the number of owners.
+   * Selects xTs with the reputation available to each. An xT's users contribute equal shares, so
+   * that amount is the lowest user's reputation times the number of users.
    */
   String OFFERS =
       """
@@ -26,10 +26,10 @@ public interface OfferRepository extends Repository<XtRow, Long> {
       """;
 
   /**
-   * An xT that has just been marked as offered.
+   * An xT that has just been flagged as offered in the database.
    *
-   * @param hasMore whether any eligible xT is left
-   * @param hasCancelled whether a previously marked xT is cancelled or replaced
+   * @param hasMore whether more xTs are ready to be offered
+   * @param hasCancelled whether an xT flagged earlier has been cancelled or replaced
    */
   record Marked(WindowXt xt, Hash32 binding, boolean hasMore, boolean hasCancelled) {}
 
@@ -44,8 +44,8 @@ public interface OfferRepository extends Repository<XtRow, Long> {
   Flux<WaitingXt> toCancel(Slot slot);
 
   /**
-   * Returns each query's best-ranked xTs whose rollups are all active in the slot and include no
-   * suspended pair.
+   * Returns the highest-priority waiting xTs of each requested rollup. Skips xTs that involve an
+   * inactive rollup or a suspended pair of rollups.
    */
   @Query(
       """
@@ -64,8 +64,8 @@ public interface OfferRepository extends Repository<XtRow, Long> {
   Flux<WaitingXt> candidates(JsonRows queries, Instant now);
 
   /**
-   * Marks the still eligible xTs as offered, and returns them. A deposed leader marks none. Skips
-   * an xT that is locked by a replacement, because waiting could deadlock.
+   * Flags those of these xTs that are still ready as offered, and returns them. A deposed leader
+   * flags none. Skips a row that is locked to replace its xT, because waiting could deadlock.
    */
   @Query(
       """

@@ -4,7 +4,7 @@ import org.springframework.data.r2dbc.repository.Query;
 import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Mono;
 
-/** Passes the leader's backlogs to the other replicas. */
+/** Stores the queue leader's list of overloaded rollups for the other replicas to read. */
 public interface OverloadRepository extends Repository<XtRow, Long> {
 
   @Query(

@@ -13,9 +13,7 @@ import org.springframework.data.repository.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/**
- * The statements of {@link QueueStore}. Each write also updates the tables that index {@code xt}.
- */
+/** The SQL that admits, updates and deletes xTs, and keeps their lookup tables in sync. */
 interface QueueRepository extends Repository<XtRow, Long> {
 
   String XTS = "SELECT" + XtRow.COLUMNS + "FROM xt ";
@@ -40,7 +38,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + " AS has_held_back FROM queue FOR UPDATE")
   Mono<QueueRow> lock();
 
-  /** Returns the kinds of {@link StoredWork} that are pending. */
+  /** Returns the kinds of work that are pending in Postgres, such as xTs to offer or expire. */
   @Query(
       """
       SELECT 'WAITING' FROM queue WHERE waiting > 0
@@ -58,8 +56,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
   Mono<Void> pause(boolean paused, Instant now);
 
   /**
-   * Reads the open slot and its next sequence number. The number comes from the event table,
-   * because resubmitting an xT clears the sequence number in its row.
+   * Reads the current slot and the sequence number of its next two-phase commit. The number comes
+   * from the event table, because resubmitting an xT clears the number in the xT's own row.
    */
   @Query(
       """
@@ -95,7 +93,10 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + XtRow.COLUMNS)
   Flux<XtRow> markReplaced(JsonRows replacements);
 
-  /** Queues new xTs and deducts their staked reputation. A resubmitted xT reuses its row. */
+  /**
+   * Inserts admitted xTs, and deducts the signer reputation reserved for them. A resubmitted xT
+   * reuses its row.
+   */
   @Query(
       """
       WITH input AS (
@@ -152,8 +153,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
   Mono<Void> enter(JsonRows xts, JsonRows reputations);
 
   /**
-   * Marks an xT as cancelled. That also locks its row, which matters because the leader marks
-   * offers without the queue's lock.
+   * Marks an xT as cancelled. The row lock stops the queue's leader from concurrently flagging it
+   * as offered, which the leader does without the queue-wide lock.
    */
   @Query("UPDATE xt SET cancelled = true WHERE id = :id RETURNING" + XtRow.COLUMNS)
   Mono<XtRow> markCancelled(XtId id);
@@ -186,7 +187,10 @@ interface QueueRepository extends Repository<XtRow, Long> {
   @Query(XTS + "WHERE offered_slot = (SELECT slot FROM queue)")
   Flux<XtRow> offered();
 
-  /** Stores changed xTs. A row keeps its attempts and last instance if the new status has none. */
+  /**
+   * Stores changed xTs. A row keeps its attempt count, slot and sequence number if the new status
+   * has none.
+   */
   @Query(
       """
       WITH changed AS (

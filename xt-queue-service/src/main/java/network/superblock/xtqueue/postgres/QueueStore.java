@@ -70,7 +70,7 @@ public final class QueueStore {
 
   private static final String READER = "queue";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  // The timeout for applying a batch, which may settle the xTs of several full slots.
+  // The timeout for applying a batch of Kafka records, which may settle several slots' xTs.
   private static final Duration APPLY_TIMEOUT = Duration.ofMinutes(1);
   // Results are written in chunks, because one leg's may take 50 KB and a statement's jsonb
   // parameter holds at most 256 MiB.
@@ -86,7 +86,7 @@ public final class QueueStore {
   private final TransactionalOperator transactions;
   private final XtQueueProperties queue;
   private final XtLifecycle lifecycle;
-  // Rollup finality changes only when the leader applies records, so it is cached.
+  // Each OP rollup's finalized block. Safe to cache, as only the queue's leader updates it.
   private final Map<ChainId, RollupFinality> finality = new ConcurrentHashMap<>();
 
   QueueStore(
@@ -116,7 +116,7 @@ public final class QueueStore {
     return rows.known(new JsonRows(List.of(binding))).filter(xt -> !xt.failed()).hasElements();
   }
 
-  /** Admits a batch in one transaction, and returns the results in request order. */
+  /** Admits submitted xTs in one database transaction, and returns their results in order. */
   public List<AdmissionResult> admit(List<BatchAdmission.Request> requests) {
     var known = rows.known(JsonRows.of(requests, each -> each.xt().binding().hash())).collectList();
     var now = requests.getLast().xt().receivedAt();
@@ -153,8 +153,8 @@ public final class QueueStore {
   }
 
   /**
-   * Aborts an xT that failed its solo simulation, if it is still queued. The caller must ensure
-   * that no offer with this xT can start.
+   * Aborts an xT that failed when simulated alone, if it is still queued. The caller must ensure
+   * that no offered bundle with this xT can still start.
    */
   public List<XtTransition> abort(XtId id, Decision.AbortReason reason, Instant now) {
     var event = new XtEvent.FailedSimulation(reason);
@@ -162,12 +162,12 @@ public final class QueueStore {
     return result(locked(work)).transitions();
   }
 
-  /** Returns the blocked xTs that are due for a nonce recheck, by rank. */
+  /** Returns the xTs blocked by an earlier nonce that are due for a recheck, by priority. */
   public Mono<List<HeldBackXt>> heldBack(Instant now, int limit) {
     return signers.due(now, limit).timeout(TIMEOUT);
   }
 
-  /** Rechecks blocked xTs: makes each eligible for bundles, or schedules its next check. */
+  /** Rechecks xTs that wait for an earlier nonce: unblocks each, or schedules another check. */
   public Mono<Void> check(List<HeldBackXt> xts, AccountStates accounts, Instant now) {
     return locked(signers.check(xts, accounts, now)).timeout(TIMEOUT);
   }
@@ -234,7 +234,7 @@ public final class QueueStore {
     return result(rows.openSlot());
   }
 
-  /** Lists the kinds of work that the leader has now. */
+  /** Lists the kinds of work pending for the queue's leader, such as xTs to offer or expire. */
   public List<StoredWork> work(Instant now) {
     return result(rows.work(now).map(StoredWork::valueOf).collectList());
   }
@@ -305,8 +305,8 @@ public final class QueueStore {
   }
 
   /**
-   * Deletes one batch of xTs past their retention, and returns the count. Also persists the log
-   * position, which skipped records may have advanced.
+   * Deletes one batch of xTs past their retention, and returns the count. Also persists the Kafka
+   * offsets, which may have advanced over irrelevant records.
    */
   public int prune(Lease lease, LogPosition position, Instant now) {
     var before = now.minus(queue.retention());
@@ -395,7 +395,7 @@ public final class QueueStore {
     return requireNonNull(work.block(TIMEOUT));
   }
 
-  /** The rows that a batch of records may change. */
+  /** The xT and superblock rows that a batch of Kafka records may change. */
   private record AffectedRows(List<XtRow> xts, List<SuperblockRow> superblocks) {}
 
   private record NewEvent(

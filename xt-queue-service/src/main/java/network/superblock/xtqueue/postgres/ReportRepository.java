@@ -44,7 +44,7 @@ public interface ReportRepository extends Repository<XtRow, Long> {
   String EVENTS =
       "SELECT e.*, x.id AS xt_id FROM event e JOIN xt x ON x.seq = e.xt WHERE e.id > :after";
 
-  /** An xT as a list shows it. Only {@link #find} reads the request and the bundles. */
+  /** An xT's row for the REST API. Only {@link #find} also loads its request and bundles. */
   record ReportRow(
       long seq,
       XtId id,
@@ -162,8 +162,8 @@ public interface ReportRepository extends Repository<XtRow, Long> {
   Flux<StatusResponse> statuses(JsonRows ids);
 
   /**
-   * Lists an account's nonces in xTs, from {@code first} on, that an ordinary transaction can
-   * safely follow.
+   * Lists an account's nonces that xTs hold, from {@code first} on. Omits xTs stuck behind a nonce
+   * gap, since an ordinary transaction must not queue after those.
    */
   @Query(
       """

@@ -22,8 +22,8 @@ interface ReputationRepository extends Repository<XtRow, Long> {
   record SignerRow(ReputationBook.Key key, Reputation reputation, int waiting) {}
 
   /**
-   * Loads the xT fields needed to update reputation. A leg with a sponsored transaction earns the
-   * sponsor no reputation, because the user's wallet paid for most of its gas.
+   * Loads the xT fields needed to update signers' reputation. A leg that wraps a user's ordinary
+   * transaction earns the xT's signer nothing, because the user paid for most of its gas.
    */
   @Query(
       """

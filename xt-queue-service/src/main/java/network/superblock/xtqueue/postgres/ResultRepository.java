@@ -33,8 +33,8 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
       List<AccountRow> accounts) {
 
     /**
-     * A leg's executions are numbered, and the highest one's result is kept. Trial executions use
-     * their 31-bit vote number, so executions in accepted blocks start above that range.
+     * The lowest version number of a leg's result from an accepted block. The highest version is
+     * kept, and results from candidate blocks use their 31-bit vote number, so accepted blocks win.
      */
     private static final long FIRST_RUN_IN_A_BLOCK = 1L << 31;
 
@@ -126,8 +126,9 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
   Flux<Long> save(JsonRows rows);
 
   /**
-   * Adds a CORRECTED event to each committed xT whose results differ from those last published.
-   * Clears the results of earlier corrections, because a rollup can rewind indefinitely.
+   * Adds a CORRECTED event to each committed xT whose execution results have changed since they
+   * were reported. Clears the results in older such events, so repeated reorgs do not accumulate
+   * them.
    */
   @Query(
       """

@@ -27,7 +27,7 @@ interface RollupRepository extends Repository<XtRow, Long> {
       """)
   Mono<Void> saveFinality(JsonRows rows);
 
-  /** Finds the published xTs in the blocks that the rollup has finalized since the last time. */
+  /** Finds the xTs whose superblock is on L1 and whose block this rollup has newly finalized. */
   @Query(
       QueueRepository.XTS
           + """

@@ -79,8 +79,8 @@ final class SignerBooks {
     var reserved =
         JsonRows.of(firstNonces.entrySet(), each -> new NonceKey(each.getKey(), each.getValue()))
             .ifAny(nonces::reserved);
-    // Load both the accounts whose reputation backs each xT, and its signers, whose number of
-    // waiting xTs is limited. They differ for a relayed order.
+    // Load each xT's users for their reputation, and its signers for their limit on waiting xTs.
+    // The two differ when the relayer signs for a user.
     var signed =
         requests.stream()
             .flatMap(each ->
@@ -140,7 +140,7 @@ final class SignerBooks {
                 }));
   }
 
-  /** Returns the blocked xTs that are due for a nonce recheck, by rank. Needs no lock. */
+  /** Returns the xTs blocked by an earlier nonce that are due for a recheck. Needs no lock. */
   Mono<List<HeldBackXt>> due(Instant now, int limit) {
     return nonces
         .due(now, limit)
@@ -154,7 +154,7 @@ final class SignerBooks {
         .collectList();
   }
 
-  /** Rechecks blocked xTs: makes each eligible for bundles, or schedules its next check. */
+  /** Rechecks xTs that wait for an earlier nonce: unblocks each, or schedules another check. */
   Mono<Void> check(List<HeldBackXt> xts, AccountStates accounts, Instant now) {
     var held =
         held(xts.stream().flatMap(xt -> xt.nonces().stream()).toList())

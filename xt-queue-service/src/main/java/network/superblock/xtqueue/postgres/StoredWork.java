@@ -13,6 +13,6 @@ public enum StoredWork {
   CANCELLED,
   /** An xT waits for a check of its nonces. */
   HELD_BACK,
-  /** The deadline of an xT without an open offer has passed. */
+  /** A queued xT is past its deadline, and is not currently offered. */
   EXPIRED
 }

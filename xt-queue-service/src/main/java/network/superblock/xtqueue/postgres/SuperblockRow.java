@@ -7,7 +7,7 @@ import network.superblock.protocol.message.SuperblockStatus;
 import network.superblock.xtqueue.domain.status.SuperblockEntry;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link SuperblockEntry} as the table {@code superblock} holds it. */
+/** The queue's database row for a superblock and its L1 status. */
 record SuperblockRow(
     Hash32 hash, SuperblockNumber number, boolean built, @Nullable SuperblockStatus onL1) {
 

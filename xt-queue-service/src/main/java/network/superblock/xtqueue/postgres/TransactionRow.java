@@ -11,7 +11,7 @@ import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.protocol.binding.BindingCheck;
 import org.jspecify.annotations.Nullable;
 
-/** A row of the table {@code xt_transaction}. */
+/** One transaction of an xT's leg, as stored in the table {@code xt_transaction}. */
 record TransactionRow(
     ChainId chain,
     int index,

@@ -15,9 +15,9 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Decides which calls of an xT are public. An aborted xT can be sent again, and its arguments may
- * hold a permit that outlives it. So it shows only the accounts and the function of the call that
- * failed, also after its deadline.
+ * Decides which calls of an xT the API reveals. For an aborted xT it reveals only the failed call's
+ * accounts and function, even after the deadline: anyone could resubmit the xT, and its arguments
+ * may hold a token permit that is valid for longer.
  */
 @Component
 public final class XtCalls {
@@ -32,7 +32,7 @@ public final class XtCalls {
     this.contracts = contracts;
   }
 
-  /** Returns one entry for each leg, by chain; empty if the xT is not known. */
+  /** Returns each leg's publicly visible calls, by chain ID; empty if the xT is unknown. */
   public Mono<List<LegCalls>> find(XtId id) {
     return reports
         .findWithoutRequest(id)

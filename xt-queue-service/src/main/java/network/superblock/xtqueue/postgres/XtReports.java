@@ -34,7 +34,7 @@ public final class XtReports {
     this.reports = reports;
   }
 
-  /** Reports on one xT, with its timeline; empty if the xT is not known. */
+  /** Returns an xT's details and status history, or empty if the xT is unknown. */
   public Mono<XtReport> find(XtId id) {
     var timeline = reports.eventsOf(id, 0, Integer.MAX_VALUE).map(EventRow::report).collectList();
     return reports.find(id).zipWhen(_ -> timeline, XtReports::report);
@@ -84,7 +84,8 @@ public final class XtReports {
 
   private static XtReport report(ReportRow row, @Nullable List<EventReport> timeline) {
     var reason = XtReasons.fromJson(row.reason());
-    // Omit the rollup that lost this xT, even if its block includes the bundle's other xTs.
+    // Omit the block of a rollup that permanently dropped this xT in a reorg, even if that block
+    // includes the bundle's other xTs.
     var brokenOn =
         reason != null && reason.kind() == XtReason.Kind.BROKEN
             ? reason.chains()

@@ -215,7 +215,7 @@ class XtRowMappers {
   }
 
   /**
-   * Returns whether the xT's owners have enough reputation for its gas limits. The column is null,
+   * Returns whether the xT's users have enough reputation to give it priority. The column is null,
    * read as false, while an already offered xT awaits a new check of its nonces.
    */
   private static boolean isCovered(Row row) {

@@ -34,14 +34,14 @@ import reactor.core.scheduler.Schedulers;
 public final class AccountReader {
 
   /**
-   * The minimum linger time between calls. A call and its database transaction have a high fixed
-   * cost, so account lookups are batched, and for longer under load.
+   * The minimum time for which nonce and balance lookups are batched before calling a sequencer.
+   * Each call and the database transaction after it have a high fixed cost.
    */
   private static final Duration MIN_LINGER = Duration.ofMillis(20);
 
   private static final Duration MAX_LINGER = Duration.ofMillis(250);
 
-  /** Milliseconds of linger time added per millisecond of extra call latency. */
+  /** How many ms longer account lookups are batched per ms of extra sequencer latency. */
   private static final int LINGER_PER_DELAY = 10;
 
   private static final int BATCH_THRESHOLD = 32;
@@ -82,13 +82,13 @@ public final class AccountReader {
         new AccountRequest(
             accounts.stream().map(Account::signer).toList(), new CompletableFuture<>());
     batchers.computeIfAbsent(chain, Batcher::new).add(request);
-    // The timeout cancels the future, so the request is left out of the next batch.
+    // A timeout cancels this account lookup, so it is left out of the next sequencer call.
     return Mono.fromFuture(request.response())
         .timeout(timeout, Mono.just(AccountStates.UNKNOWN))
         .doOnNext(states -> meters.accountsRead(chain, !states.states().isEmpty()));
   }
 
-  /** Batches the pending account requests for one rollup. */
+  /** Batches the pending nonce and balance lookups for one rollup. */
   private final class Batcher {
 
     private final ChainId chain;
@@ -127,7 +127,8 @@ public final class AccountReader {
       }
       var began = System.nanoTime();
       call(batch.stream().flatMap(each -> each.accounts().stream()).distinct().toList())
-          // Complete the requests on another thread, outside this lock.
+          // Complete the account lookups on another thread, so their callbacks run without the
+          // lock.
           .publishOn(Schedulers.parallel())
           .subscribe(states -> {
             called(System.nanoTime() - began, !states.states().isEmpty());

@@ -14,9 +14,8 @@ import network.superblock.xtqueue.xt.RollupContracts;
 import org.springframework.stereotype.Component;
 
 /**
- * Adds the targets of a leg's incoming calls to a revert that has no reason. The leg's own
- * transaction is just the router's {@code serve}, which does not help debugging. Call arguments are
- * not revealed.
+ * Helps to debug a leg that reverted without a reason, by naming the targets of its incoming
+ * cross-rollup calls, which its transaction does not show. Call arguments are not revealed.
  */
 @Component
 final class BareReverts {
@@ -35,7 +34,10 @@ final class BareReverts {
     this.contracts = contracts;
   }
 
-  /** Lists the leg's calls in the detail of a revert without a reason. The explorer parses this. */
+  /**
+   * If a leg reverted without a reason, appends its incoming cross-rollup calls to the error
+   * message. The explorer parses that text.
+   */
   SimulatedLeg explain(Round round, SimulatedLeg response) {
     if (!(response.result() instanceof SimulationResult.Failed(var refusal)) || !isBare(refusal)) {
       return response;

@@ -46,7 +46,7 @@ final class LegPreparation {
 
   private static final int GAS_TRIALS = 4;
 
-  /** The result for one leg. */
+  /** The result of preparing a leg for signing: its transactions, or why it would fail. */
   sealed interface Outcome {}
 
   /** A leg's transactions, complete except for the binding, and their simulated results. */
@@ -74,10 +74,10 @@ final class LegPreparation {
   private final boolean checksFunds;
 
   /**
-   * Starts from the leg's last simulation result.
+   * Starts preparing a leg for signing, from its last simulation result.
    *
    * @param round the request that repeats that simulation
-   * @param known the state of each of the leg's senders
+   * @param known the nonces and balance of each of the leg's senders
    * @param checksFunds whether the senders must be able to pay for the gas
    */
   LegPreparation(
@@ -95,7 +95,7 @@ final class LegPreparation {
     this.known = known;
   }
 
-  /** Prepares the leg, or fails with a {@link SimulationException}. */
+  /** Finds the leg's gas limits, fees and nonces, or fails with a {@link SimulationException}. */
   Mono<Outcome> run() {
     // A 50% gas margin covers the largest refund (EIP-3529) and a dozen nested calls (EIP-150).
     var limits =
@@ -187,8 +187,8 @@ final class LegPreparation {
   }
 
   /**
-   * Turns the calls into transactions with nonces, gas limits and fees, or refuses the leg. It
-   * throws an IllegalArgumentException for absurd prices.
+   * Turns a leg's unsigned calls into transactions with nonces, gas limits and fees, or rejects the
+   * leg. Throws an IllegalArgumentException for out-of-range gas prices.
    */
   private Outcome fill(long[] limits, SimulatedLeg response) {
     var tooMuch = LegBudget.checkGasLimits(withBindings(limits));
@@ -331,8 +331,8 @@ final class LegPreparation {
   }
 
   /**
-   * Converts a call for a simulation. That runs without the binding, so {@code gasLimit} leaves the
-   * binding's gas out.
+   * Converts a user's unsigned call to a simulation request. Simulations omit the xT's binding, so
+   * {@code gasLimit} must exclude the gas for it.
    */
   static SimulateLegRequest.Call toSimulate(UnsignedCall call, long gasLimit) {
     return new SimulateLegRequest.Call(

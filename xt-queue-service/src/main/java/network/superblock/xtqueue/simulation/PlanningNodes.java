@@ -51,16 +51,16 @@ final class PlanningNodes {
   /** The response size limit. Traces are large: they include each modified account's code. */
   private static final long MAX_RESPONSE_BYTES = 8 << 20;
 
-  /** The polling interval for a parent block, which reaches the node tens of milliseconds late. */
+  /** How often to poll a node for the block to simulate on, which arrives tens of ms late. */
   private static final Duration POLL = Duration.ofMillis(20);
 
   private static final Duration NEVER_SLOW = ChronoUnit.FOREVER.getDuration();
 
   /**
-   * One execution client. Concurrency limits leave it time to validate blocks. Each purpose has its
-   * own limit, so neither users nor solo simulations delay bundle planning.
+   * An execution client that runs simulations. Concurrency limits leave it time to validate blocks.
+   * Bundle planning has its own limit, so other simulations cannot delay it.
    *
-   * @param planning has a shorter timeout than {@code rpc}, because a late plan is useless
+   * @param planning has a shorter timeout than {@code rpc}, because a late bundle is useless
    */
   private record Node(
       JsonRpcClient rpc,
@@ -73,7 +73,7 @@ final class PlanningNodes {
 
   private record SharedBlock(AnnouncedBlock block, long untilNanos) {}
 
-  /** A poll for a parent block, whose requests and result all waiting simulations share. */
+  /** A wait for a node to import a block, shared by all simulations that build on that block. */
   private record ParentWait(BlockRef parent, AtomicBoolean hasResponded, Mono<Boolean> adopted) {}
 
   private final Map<ChainId, ParentWait> parents = new ConcurrentHashMap<>();
@@ -120,9 +120,9 @@ final class PlanningNodes {
   }
 
   /**
-   * Fetches a rollup's next block from its sequencer, and waits until the planning node has the
-   * parent, so a simulation sees every transaction whose receipt a user has read. The response is
-   * cached until the sequencer may start building that block.
+   * Fetches the attributes of a rollup's next block from its sequencer, and caches them until that
+   * block may be built. Waits until the simulating node has the parent block, so that a simulation
+   * sees every transaction whose receipt a user has read.
    */
   Mono<AnnouncedBlock> nextBlock(ChainId chain, Requester requester) {
     return Mono.defer(
@@ -149,7 +149,7 @@ final class PlanningNodes {
         });
   }
 
-  /** Waits until the rollup's planning node has the parent of an announced block. */
+  /** Waits until the node that simulates bundles has the parent of the rollup's next block. */
   Mono<Void> awaitParent(ChainId chain, AnnouncedBlock block, Requester requester) {
     return Mono.justOrEmpty(nodes.get(chain))
         .flatMap(node -> awaitParent(chain, node, block.parent(), requester))
@@ -193,7 +193,7 @@ final class PlanningNodes {
     return header.path("hash").asString("").equals(block.hash().toString());
   }
 
-  /** Simulates one leg in a block returned by {@link #nextBlock}. */
+  /** Simulates one leg in its rollup's next block. */
   Mono<SimulatedLeg> run(SimulateLegRequest request, Requester requester) {
     return ask(request, requester).map(response -> bareReverts.explain(request.round(), response));
   }
@@ -260,8 +260,8 @@ final class PlanningNodes {
   }
 
   /**
-   * Counts a node's response, and whether the mailbox failed in it. An xT whose {@code begin} fails
-   * never reaches a vote, so only this metric reveals that fault.
+   * Counts a simulation response, and whether the mailbox contract failed in it. Such an xT never
+   * reaches a vote, so only this metric reveals a faulty mailbox.
    */
   private void recordResponse(ChainId chain, List<SimulatedLeg> legs) {
     var hasMailboxFailed =
@@ -318,7 +318,7 @@ final class PlanningNodes {
 
   private <T> Mono<T> unavailable(ChainId chain, String result, String detail) {
     return Mono.error(() -> {
-      // Evict the cached parent block, which the node may have lost in a restart.
+      // Forget that the node has the block to simulate on: it may have lost it in a restart.
       parents.remove(chain);
       meters.recordPlanningCall(chain, result);
       return new SimulationException(

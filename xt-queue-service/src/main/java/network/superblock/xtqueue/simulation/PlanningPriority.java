@@ -7,14 +7,14 @@ import network.superblock.ethereum.ChainId;
 import org.springframework.stereotype.Component;
 
 /**
- * Delays users' simulations while the queue's leader needs a planning node for a block's first
+ * Delays users' simulations while the queue needs the same execution client to plan a block's first
  * bundle. A late bundle fails, whereas a delayed simulation is only slower. Thread-safe. See
  * docs/spec/queue.md, "Solo simulation".
  */
 @Component
 public final class PlanningPriority {
 
-  /** Bounds the delay, so that a stuck leader cannot block users' simulations. */
+  /** The longest that a user's simulation yields to bundle planning, in case that is stuck. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
   private final Duration longestWait;
@@ -28,7 +28,7 @@ public final class PlanningPriority {
     this.longestWait = longestWait;
   }
 
-  /** Sets the rollups whose planning nodes are reserved for the leader. */
+  /** Sets the rollups on which users' simulations must wait for bundle planning. */
   public synchronized void need(Set<ChainId> chains) {
     if (!chains.equals(needed)) {
       needed = Set.copyOf(chains);

@@ -21,29 +21,27 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Runs the queue leader's tasks, each on a virtual thread with a timeout. Only that thread uses the
- * task's planner, so a late response cannot modify it after the task has ended.
+ * Runs the bundle scheduler's simulations and sequencer calls, each on a virtual thread with a
+ * timeout. Only that thread updates the task's state, so a late response cannot modify it.
  */
 @Component
 public final class PlanningTaskRunner {
 
   private static final Logger log = LoggerFactory.getLogger(PlanningTaskRunner.class);
 
-  /** The outcome of a planning task. */
+  /** The outcome of fetching a rollup's next block, or of simulating a bundle or an xT. */
   public sealed interface Result {
     PlanningTask task();
   }
 
-  /** The sequencer announced its next block at {@code respondedAt}; the planning node is ready. */
+  /** A sequencer has described its next block, and the simulating node has that block's parent. */
   public record Announced(PlanningTask.Announce task, AnnouncedBlock block, Instant respondedAt)
       implements Result {}
 
-  /** The task's planner has completed all its simulations. */
+  /** All simulations of a bundle or a single xT have completed. */
   public record Finished(PlanningTask task) implements Result {}
 
-  /**
-   * The task got no definite result from the given rollup, which is empty for an internal error.
-   */
+  /** A simulation or sequencer call failed. Names the rollup, unless the error was internal. */
   public record Failed(PlanningTask task, Optional<ChainId> offender) implements Result {}
 
   private static final class NoResponseException extends RuntimeException {
@@ -73,7 +71,7 @@ public final class PlanningTaskRunner {
     this.timeouts = timeouts.orElse(XtSimulator.Timeouts.DEFAULT);
   }
 
-  /** Starts a task, and gives exactly one result to {@code ended} on the task's thread. */
+  /** Starts a simulation or sequencer call on a new thread, which calls {@code ended} once. */
   public void start(PlanningTask task, Consumer<Result> ended) {
     threads.newThread(() -> ended.accept(measured(task))).start();
   }
@@ -116,8 +114,8 @@ public final class PlanningTaskRunner {
   }
 
   /**
-   * Fetches a rollup's next block, and waits until the planning node has its parent. Each of the
-   * two steps has its own call timeout.
+   * Fetches the attributes of a rollup's next block, then waits until the node that simulates
+   * bundles has its parent. Each of the two calls has its own timeout.
    */
   private Result announce(PlanningTask.Announce task) {
     var chain = task.chain();
@@ -130,8 +128,8 @@ public final class PlanningTaskRunner {
   }
 
   /**
-   * Runs simulation rounds until the planner has finished. Planning blocks its rollups, so it gets
-   * only half the simulation timeout.
+   * Simulates a bundle repeatedly until its messages are known. No other bundle can use its rollups
+   * meanwhile, so it gets only half the usual simulation timeout.
    */
   private void plan(BundlePlanner planner, long start) {
     var limit = timeouts.simulation().dividedBy(2);

@@ -10,9 +10,9 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import org.springframework.stereotype.Component;
 
 /**
- * Caches the mailbox messages found by {@code prepare}. An xT signed exactly as prepared needs no
- * further solo simulation, and its plan starts from these messages. The cache is per replica, and
- * an uncached xT is only slower. Thread-safe.
+ * Caches the mailbox messages found while preparing an xT for signing. If the xT is then submitted
+ * unchanged, bundle planning starts from them without first simulating it alone. The cache is per
+ * replica, and a miss only costs time. Thread-safe.
  */
 @Component
 public final class PreparedPlans {
@@ -31,7 +31,10 @@ public final class PreparedPlans {
     byBinding.put(binding.hash(), messages);
   }
 
-  /** Removes and returns a prepared xT's messages, so a resubmitted xT is simulated again. */
+  /**
+   * Returns the mailbox messages cached when the xT was prepared for signing. Evicts them, so a
+   * resubmitted xT is simulated again.
+   */
   public Optional<List<MailboxMessage>> take(Hash32 binding) {
     return Optional.ofNullable(byBinding.remove(binding));
   }

@@ -38,7 +38,10 @@ final class SequencerClients {
 
   private static final long MAX_RESPONSE_BYTES = 2 << 20;
 
-  /** Unbounded, since callers limit concurrency. A pool would let users delay the queue's calls. */
+  /**
+   * The threads for calls to sequencers. Unbounded, since callers limit concurrency, and in a
+   * bounded pool users' calls could delay the queue's own.
+   */
   static final Scheduler THREADS =
       Schedulers.fromExecutorService(Executors.newVirtualThreadPerTaskExecutor());
 
@@ -94,8 +97,8 @@ final class SequencerClients {
   }
 
   /**
-   * Creates a client that sends the queue's token, and names the user if there is one. All these
-   * clients share their connections.
+   * Creates a sequencer client whose headers carry the queue's authentication token and the
+   * requesting user's name, if any. All these clients share their connections.
    */
   private JsonRpcClient client(ChainId chain, Requester requester, URI endpoint) {
     var use = new Use(chain, requester.purpose());

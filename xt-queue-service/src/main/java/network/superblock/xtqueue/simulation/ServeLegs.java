@@ -51,7 +51,7 @@ final class ServeLegs implements Simulation.Legs {
 
   static final int MAX_ADDED = 8;
 
-  /** The type bytes of the router's Call and Post messages. */
+  /** The type bytes of the mailbox messages that carry a cross-rollup call: Call and Post. */
   private static final Set<Byte> CALLS = Set.of((byte) 0, (byte) 2);
 
   private static final Bytes SECOND_TRANSACTION =
@@ -72,13 +72,10 @@ final class ServeLegs implements Simulation.Legs {
    */
   private final SortedMap<ChainId, List<ChainId>> callers = new TreeMap<>();
 
-  /**
-   * Maps each rollup that must check that an order's user receives the minimum amount to the rollup
-   * on which the order began.
-   */
+  /** Maps each rollup that must check a swap order's minimum output to the order's origin. */
   private final Map<ChainId, ChainId> origins = new HashMap<>();
 
-  /** The calls that reverted for lack of a remote view result, and so revert outside an xT too. */
+  /** The calls that need a view call's result from another rollup, and so revert outside an xT. */
   private final Set<UnsignedCall> needingViews = Collections.newSetFromMap(new IdentityHashMap<>());
 
   ServeLegs(UnsignedXt xt, Address mailbox, Predicate<ChainId> isActive) {
@@ -90,7 +87,7 @@ final class ServeLegs implements Simulation.Legs {
     this.views = new ViewCalls(router);
   }
 
-  /** Returns the user's legs in their order, and then the added ones by chain ID. */
+  /** Returns the user's legs in order, then the legs added for called rollups, by chain ID. */
   List<UnsignedLeg> all() {
     return Stream.concat(given.keySet().stream(), callers.keySet().stream())
         .map(this::legOn)
@@ -149,14 +146,17 @@ final class ServeLegs implements Simulation.Legs {
       planner.runAgain(round.chain());
     }
     callers.forEach((chain, served) -> serveNextCall(planner, chain, served));
-    // Add the check that an order's user receives the minimum amount only once all legs succeed,
-    // because the tokens may arrive with the very last call.
+    // Add a swap order's minimum-output check only once all legs succeed, because the tokens may
+    // arrive with the xT's very last call.
     if (all().stream().allMatch(leg -> planner.hasSucceeded(leg.chainId()))) {
       callers.keySet().forEach(chain -> checkMinimum(planner, chain));
     }
   }
 
-  /** Adds the remote view calls whose results a leg lacks. Returns true if any is new. */
+  /**
+   * Adds to the xT the read-only calls to other rollups whose results a simulated leg lacked.
+   * Returns true if any is new.
+   */
   private boolean askForViews(Planner planner, ChainId requester, SimulatedLeg response) {
     var missingViews = ViewCalls.missingViewsIn(response);
     if (!missingViews.isEmpty()
@@ -224,9 +224,7 @@ final class ServeLegs implements Simulation.Legs {
     }
   }
 
-  /**
-   * Returns why the finished simulation would not commit, and what to do if a call is the cause.
-   */
+  /** Returns why the simulated xT would abort, with advice if a cross-rollup call is the cause. */
   Optional<AbortReason> objection(Planner planner) {
     return planner
         .objection()

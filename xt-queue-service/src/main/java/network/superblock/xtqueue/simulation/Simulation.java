@@ -19,12 +19,12 @@ import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import reactor.core.publisher.Mono;
 
 /**
- * Runs the simulation rounds of one xT, always in the same block per rollup. Methods fail with a
- * {@link SimulationException}.
+ * Simulates one xT's legs repeatedly to find their messages, always in the same block per rollup.
+ * Methods fail with a {@link SimulationException}.
  */
 final class Simulation {
 
-  /** Supplies the content of the xT's legs. */
+  /** Builds the simulation request for each of an xT's legs. */
   interface Legs {
 
     SimulateLegRequest request(Round round, AnnouncedBlock block);
@@ -47,7 +47,7 @@ final class Simulation {
     this.requester = requester;
   }
 
-  /** Runs rounds until the planner has a result, and returns the planner. */
+  /** Simulates an xT's legs until the planner knows whether it would commit. */
   Mono<Planner> plan(Planner planner, Legs legs) {
     return Mono.defer(() -> Mono.justOrEmpty(planner.next()))
         .flatMap(round -> run(round, legs).doOnNext(it -> legs.recordResult(planner, round, it)))

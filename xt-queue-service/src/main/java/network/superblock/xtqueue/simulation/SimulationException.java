@@ -14,7 +14,7 @@ public final class SimulationException extends RuntimeException {
     TOO_SLOW,
     /** Too many xTs are waiting for the requested rollups. */
     OVERLOADED,
-    /** Too many simulations wait. */
+    /** Too many simulation requests are already queued. */
     BACKLOG_TOO_LONG
   }
 

@@ -13,9 +13,9 @@ import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
 
 /**
- * Collects the remote view calls that an xT needs, and prepends the calls that fetch their results
- * to its legs. Only one rollup can request views, because any further message invalidates the
- * results. See docs/apps/calls.md, "Views".
+ * Collects an xT's read-only calls to other rollups, and prepends calls that fetch their results to
+ * its legs. Only one rollup per xT may make such calls, because any later mailbox message
+ * invalidates the results. See docs/apps/calls.md, "Views".
  */
 final class ViewCalls {
 
@@ -27,7 +27,7 @@ final class ViewCalls {
     this.router = router;
   }
 
-  /** Extracts the requests for missing remote views from a leg's revert or return data. */
+  /** Parses a leg's revert or return data for cross-rollup view calls that lack a result. */
   static List<ViewRequest> missingViewsIn(SimulatedLeg response) {
     var data =
         response.result() instanceof SimulationResult.Failed(var refusal)
@@ -52,9 +52,8 @@ final class ViewCalls {
   }
 
   /**
-   * Prepends to a leg the router call for cross-rollup view calls: {@code runViews} on a queried
-   * rollup, or {@code readViewResults} on the querying one. It replaces a leading placeholder call,
-   * {@code serve([])}.
+   * Prepends to a leg the call that handles cross-rollup view calls: {@code runViews} on a queried
+   * rollup, or {@code readViewResults} on the querying one. It replaces a leading no-op call.
    */
   List<UnsignedCall> before(List<UnsignedCall> calls, ChainId chain, Address signer) {
     var own = requests.stream().filter(it -> it.chain().equals(chain)).toList();

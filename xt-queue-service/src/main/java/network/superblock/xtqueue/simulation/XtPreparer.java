@@ -45,18 +45,18 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Runs unsigned calls together, and turns them into bound transactions that are ready to sign. It
- * reserves nothing. Thread-safe.
+ * Simulates a user's unsigned calls on several rollups, and turns them into an xT that is ready to
+ * sign. Reserves no nonces or capacity. Thread-safe.
  */
 @Component
 public final class XtPreparer {
 
   private static final Duration LIFETIME = Duration.ofMinutes(10);
 
-  /** A signature, the binding and the other fields add at most this many bytes to the data. */
+  /** The most bytes that a signed transaction of an xT takes in addition to its calldata. */
   static final int ENVELOPE = 288;
 
-  /** The queue would refuse the xT, whatever its calls do. */
+  /** Thrown if the xT being prepared would violate one of the queue's admission rules. */
   public static final class RefusedException extends RuntimeException {
 
     private final transient AdmissionResult.Refused refusal;
@@ -106,8 +106,8 @@ public final class XtPreparer {
   }
 
   /**
-   * Prepares an xT within the capacity and the time of one simulation, or fails with a {@link
-   * SimulationException} or a {@link RefusedException}.
+   * Prepares an xT for signing, under the concurrency limit and timeout of a user's simulation.
+   * Fails with a {@link SimulationException} or a {@link RefusedException}.
    *
    * @param caller names the user
    */
@@ -251,8 +251,8 @@ public final class XtPreparer {
   }
 
   /**
-   * Adds the nonces of a sender's waiting xTs. If one holds the next nonce, queries the sequencer
-   * again, because ordinary transactions may be queued after that xT.
+   * Adds the nonces of a sender's queued xTs to its account state. If one of them is its pending
+   * nonce, queries the sequencer again, as ordinary transactions may wait behind that xT.
    */
   private Mono<Map.Entry<Account, Sender>> withQueuedNonces(
       Map.Entry<Account, Sender> read, Map<Account, Collection<Long>> taken, Requester requester) {

@@ -25,9 +25,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 /**
- * Predicts whether an xT would commit, and stores nothing. A report is always about the xT: when a
- * rollup cannot try its leg, the simulation fails with a {@link SimulationException}. Safe for many
- * threads.
+ * Predicts whether an xT would commit, and stores nothing. If a rollup cannot simulate its leg,
+ * fails with a {@link SimulationException} instead of predicting an abort. Thread-safe.
  */
 @Component
 public final class XtSimulator {
@@ -44,7 +43,7 @@ public final class XtSimulator {
     static final Timeouts DEFAULT =
         new Timeouts(ApiLimits.SIMULATION, Duration.ofSeconds(3), Duration.ofSeconds(1));
 
-    /** Returns the timeouts for a purpose. Users get longer ones, since they share the nodes. */
+    /** Returns the simulation timeouts, which are longer for users, since they share the nodes. */
     Timeouts of(SimulationPurpose purpose) {
       return switch (purpose) {
         case PLAN, OFFER -> this;
@@ -79,8 +78,8 @@ public final class XtSimulator {
   }
 
   /**
-   * Runs a user's work with fair queueing, within the simulation timeout (including the wait).
-   * Rejects it only if the queue is full or too slow. A client disconnect cancels the work.
+   * Runs a user's simulation with fair queueing, under a timeout that includes the wait. Rejects it
+   * only if too many are waiting or the wait is too long. A client disconnect cancels it.
    */
   <T> Mono<T> forUser(String caller, Function<Simulation, Mono<T>> work) {
     var simulation = Mono.defer(() -> work.apply(new Simulation(nodes, Requester.user(caller))));

@@ -17,8 +17,8 @@ public final class RollupContracts {
   private final Map<Address, ContractAddresses> byMailbox = new ConcurrentHashMap<>();
 
   /**
-   * Derives and caches the contract addresses for a mailbox. The mailbox must belong to a
-   * registered rollup, so that attackers cannot grow the cache.
+   * Derives the addresses of the network's contracts from a mailbox address, and caches them. The
+   * mailbox must belong to a registered rollup, so that attackers cannot grow the cache.
    */
   public ContractAddresses forMailbox(Address mailbox) {
     return byMailbox.computeIfAbsent(

@@ -77,8 +77,8 @@ public final class XtReasons {
   }
 
   /**
-   * Rewrites a bundle's reason for one of its xTs. A vote on a bundle may describe another user's
-   * xT, so only the cause is kept.
+   * Redacts a bundle's abort reason for one of its xTs. The details may describe another user's xT,
+   * so only the kind of failure is kept.
    */
   private static XtReason inBundle(XtReason reason, boolean isBlamed) {
     var text =
@@ -99,9 +99,9 @@ public final class XtReasons {
   }
 
   /**
-   * Converts the reason back to an abort.
+   * Converts an xT's failure reason from the API's type back to the protocol's.
    *
-   * @throws IllegalStateException if it did not come from a final abort
+   * @throws IllegalStateException if it is not a reason that aborts an xT permanently
    */
   public static AbortReason toAbortReason(XtReason reason) {
     return switch (reason.kind()) {
@@ -120,7 +120,7 @@ public final class XtReasons {
     };
   }
 
-  /** Serializes a reason for storage as text, since no query inspects it. */
+  /** Serializes an xT's failure reason. It is stored as text, since no SQL query inspects it. */
   public static String toJson(XtReason reason) {
     return JSON.writeValueAsString(reason);
   }

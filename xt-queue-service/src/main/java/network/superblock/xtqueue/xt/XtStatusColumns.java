@@ -17,7 +17,7 @@ import network.superblock.xtqueue.domain.status.XtStatus;
 import network.superblock.xtqueue.domain.status.XtStatus.XtBlocks;
 import org.jspecify.annotations.Nullable;
 
-/** A status as the plain columns of a table. A column that the status lacks is null. */
+/** An xT's status as database columns. Columns that do not apply to the status are null. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record XtStatusColumns(
     StatusName status,
@@ -70,11 +70,11 @@ public record XtStatusColumns(
   }
 
   /**
-   * Converts the columns back to a status.
+   * Converts the database columns back to an xT's status.
    *
-   * @param reason of an abort
+   * @param reason why the xT was aborted, if it was
    * @param blocks the accepted blocks that are known to hold the xT
-   * @throws IllegalStateException if a fact of the status is missing
+   * @throws IllegalStateException if a column that the status needs is null
    */
   public XtStatus toStatus(@Nullable XtReason reason, SortedMap<ChainId, BlockRef> blocks) {
     return switch (status) {

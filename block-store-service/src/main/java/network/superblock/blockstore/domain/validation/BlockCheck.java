@@ -3,8 +3,8 @@ package network.superblock.blockstore.domain.validation;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * Checks one block from its message alone. {@link BlockValidation} checks real blocks, and the
- * simulator has its own implementation.
+ * Validates a block using only the data that its sequencer sent, without executing it. {@link
+ * BlockValidation} checks real blocks, and the simulator has its own implementation.
  */
 public interface BlockCheck {
 

@@ -15,7 +15,7 @@ import network.superblock.protocol.message.XtRequest;
 
 /**
  * Reads a block's top: for each xT the coordinator's {@code begin} and the xT's own transactions,
- * then one {@code end}. It recognises the coordinator's calls by the mailbox's logs, because anyone
+ * then one {@code end}. Recognises the coordinator's calls by the mailbox's logs, because anyone
  * can send such a call, which then fails and logs nothing.
  */
 final class BlockTop {
@@ -39,7 +39,10 @@ final class BlockTop {
     return top.messages;
   }
 
-  /** Counts the transactions up to the end of the expected top; 0 if the block needs no top. */
+  /**
+   * Returns the index of the first transaction after a block's xTs and the call that closes the
+   * mailbox; 0 if no xTs are expected.
+   */
   static long end(ExpectedBlock expected, List<Bytes> transactions) {
     var xts = expected.xts();
     if (xts.isEmpty()) {
@@ -87,7 +90,10 @@ final class BlockTop {
     requireCall(begin, BlockFault.MISSING_XT);
   }
 
-  /** Reads the xT's {@code begin} and transactions, and returns their mailbox accesses. */
+  /**
+   * Checks that the block continues with the mailbox's {@code begin} call for this xT and then the
+   * xT's leg. Returns the leg's mailbox reads and writes.
+   */
   private List<MailboxAccess> leg(XtRequest xt) throws InvalidBlockException {
     var id = xt.id();
     requireBegin(Begun.of(xt, expected.chain()));

@@ -39,7 +39,7 @@ public final class BlockValidation implements BlockCheck {
   private final Address mailbox;
   private final SlotSchedule schedule;
 
-  /** Checks the blocks of the rollup whose mailbox contract has this address. */
+  /** Creates a validator for the blocks of a rollup with the given mailbox address. */
   public BlockValidation(Address mailbox, SlotSchedule schedule) {
     this.mailbox = mailbox;
     this.schedule = schedule;
@@ -100,7 +100,7 @@ public final class BlockValidation implements BlockCheck {
     }
   }
 
-  /** Returns the block as a chain head. The signature was verified when the record was read. */
+  /** Converts a block to a chain head, without verifying the sequencer's signature again. */
   private static ChainHead headOf(L2Block block, EthereumBlock ethereum, MailboxRoots roots) {
     var timestamp = ethereum.header().timestamp();
     return new ChainHead(block.number(), block.hash(), timestamp, roots, block.head());
@@ -186,8 +186,8 @@ public final class BlockValidation implements BlockCheck {
   }
 
   /**
-   * Returns true if a transaction whose receipt the sequencer did not send may have called the
-   * mailbox's {@code begin}. Without that call, no such transaction can have used the mailbox.
+   * Returns true if a transaction whose receipt the sequencer did not send may have opened the
+   * mailbox with {@code begin}. While the mailbox is closed, no transaction can use it.
    */
   private boolean mayHideBegin(ExpectedBlock expected, L2Block block, EthereumBlock ethereum) {
     return block.evidence().receipts().size() < ethereum.transactions().size()

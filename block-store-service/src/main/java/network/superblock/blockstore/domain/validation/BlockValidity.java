@@ -9,7 +9,7 @@ import network.superblock.protocol.mailbox.Digests;
 import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.PairChanges;
 
-/** The result of validating a block against the decisions in the slot log. */
+/** The result of validating a block against the xT commits and aborts in the slot topic. */
 public sealed interface BlockValidity {
 
   /**
@@ -26,12 +26,12 @@ public sealed interface BlockValidity {
       digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
     }
 
-    /** Creates the result for a block in which only xTs change the mailbox. */
+    /** Creates the validation result for a valid block in which only xTs change the mailbox. */
     public Valid(ChainHead head, SortedMap<InstanceId, Digests> digests) {
       this(head, digests, PairChanges.NONE);
     }
   }
 
-  /** The block breaks a rule. The detail is a text for operators. */
+  /** The block is invalid. {@code detail} explains the violated rule to operators. */
   record Invalid(BlockFault fault, String detail) implements BlockValidity {}
 }

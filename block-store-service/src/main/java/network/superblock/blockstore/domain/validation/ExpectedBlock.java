@@ -42,13 +42,16 @@ public record ExpectedBlock(
     }
   }
 
-  /** Creates the requirements on a standalone rollup's block. */
+  /** Creates the requirements that a standalone rollup's next block must meet. */
   public ExpectedBlock(
       ChainId chain, ChainHead parent, SortedMap<InstanceId, Bundle> bundles, Instant latest) {
     this(chain, parent, bundles, latest, RollupKind.STANDALONE, Collections.emptySortedSet());
   }
 
-  /** Lists the xTs whose binding and deadline the block must respect, in order. */
+  /**
+   * Lists the block's xTs whose binding and deadline must be checked: all except those that have
+   * already committed on an OP rollup.
+   */
   List<XtRequest> boundXts() {
     return bundles.entrySet().stream()
         .filter(each -> !committed.contains(each.getKey()))
@@ -56,7 +59,7 @@ public record ExpectedBlock(
         .toList();
   }
 
-  /** Lists the xTs of all bundles, in order. */
+  /** Lists the xTs that the block must start with, in order. */
   public List<XtRequest> xts() {
     return bundles.values().stream().flatMap(bundle -> bundle.xts().stream()).toList();
   }

@@ -33,8 +33,8 @@ final class MailboxProofs {
   /**
    * Checks that a block's storage proofs show exactly the expected roots in the mailbox contract.
    *
-   * @param begins the number of begin() calls that the proofs must also show; empty if the block's
-   *     receipts or logs bloom already establish it
+   * @param begins the number of xTs (mailbox {@code begin} calls) that the proofs must also show;
+   *     empty if the block's receipts or logs bloom already establish it
    */
   static void requireState(
       MailboxRoots roots,
@@ -74,7 +74,7 @@ final class MailboxProofs {
   }
 
   /**
-   * Removes the mailbox storage proofs that are not needed for the given values, because {@link
+   * Keeps only the storage proofs of the given mailbox roots and xT count, because {@link
    * #requireState} rejects surplus proofs.
    */
   static BlockEvidence reduced(BlockEvidence evidence, MailboxRoots roots, OptionalInt begins) {

@@ -37,7 +37,7 @@ public final class XtMessages {
     }
   }
 
-  /** Returns the mailbox's roots towards every other participant, after the block. */
+  /** Returns the mailbox's inbox and outbox roots after the block, for each rollup in its xTs. */
   MailboxRoots roots() {
     return new MailboxRoots(roots);
   }
@@ -59,12 +59,12 @@ public final class XtMessages {
     }
   }
 
-  /** Returns what each xT sent to each of its other participants, and consumed from it. */
+  /** Returns the digests of the mailbox messages that this rollup wrote and read, by bundle. */
   SortedMap<InstanceId, Digests> digests() {
     return digests;
   }
 
-  /** Applies the mailbox reads and writes of each xT of a bundle, in order. */
+  /** Updates the expected mailbox roots with the reads and writes of a bundle's xTs. */
   void add(InstanceId instance, Bundle bundle, List<List<MailboxAccess>> xts)
       throws InvalidBlockException {
     for (var position = 0; position < xts.size(); position++) {

@@ -39,7 +39,7 @@ public record BlockEvent(
     ACCEPTED,
     REJECTED,
 
-    /** An OP rollup has rewound to an earlier block, so this one is no longer in its chain. */
+    /** A reorg of its OP rollup has dropped the block. */
     DROPPED,
     /** A superblock settles the block. */
     INCLUDED,

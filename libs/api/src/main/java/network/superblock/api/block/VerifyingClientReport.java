@@ -9,18 +9,19 @@ import network.superblock.api.network.HealthReport;
 import network.superblock.ethereum.ChainId;
 
 /**
- * The health of the client with which the block store verifies one rollup's blocks.
+ * The health of the execution client with which the block store re-executes one rollup's blocks.
  *
  * @param required whether the registry demands a client
  * @param reason why no block is accepted, and what to do; empty if nothing is wrong
  */
 public record VerifyingClientReport(boolean required, State state, String reason) {
 
-  /** The key under which the {@code verifyingClients} health check lists these reports. */
+  /** The JSON key of the per-rollup reports in the {@code verifyingClients} health check. */
   public static final String DETAIL = "rollups";
 
   /**
-   * A verifying client's state. Only the leader calls clients; others report {@code NOT_CALLED}.
+   * The state of an execution client that re-executes a rollup's blocks. Standby replicas of the
+   * block store report {@code NOT_CALLED}.
    */
   public enum State {
     NOT_CONFIGURED,

@@ -5,9 +5,10 @@ import network.superblock.ethereum.ChainId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened on a chain's peer-to-peer network.
+ * An event on a rollup's gossip network for preconfirmations.
  *
- * @param commitment only in the events {@code CommitmentAccepted} and {@code CommitmentPending}
+ * @param commitment the signed preconfirmation; only in the events {@code CommitmentAccepted} and
+ *     {@code CommitmentPending}
  * @param detail the event in words, for people
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -3,7 +3,7 @@ package network.superblock.api.gateway;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A commitment, its transaction list, or both, to publish to the chain's peers.
+ * A signed preconfirmation, its transaction list, or both, to gossip to the chain's peers.
  *
  * @param commitment the SSZ-encoded {@code SignedCommitment}, in hex; absent to publish only a list
  * @param txList the compressed transaction list, in hex; absent to publish only a commitment

@@ -1,9 +1,9 @@
 package network.superblock.api.gateway;
 
 /**
- * The result of a publication.
+ * The result of gossiping a preconfirmation message.
  *
- * @param peers to how many peers it was sent; for a commitment with its list, the lower of the two
- *     counts
+ * @param peers how many peers it was sent to; for a commitment sent with its transaction list, the
+ *     lower of the two counts
  */
 public record PublishResponse(int peers) {}

@@ -1,2 +1,2 @@
-/** A gateway's records: peers and preconfirmations. */
+/** The p2p-gateway's REST API records: peers and preconfirmations. */
 package network.superblock.api.gateway;

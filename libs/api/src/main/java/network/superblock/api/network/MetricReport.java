@@ -15,7 +15,7 @@ public record MetricReport(List<Measurement> measurements, List<MetricTag> avail
     return measurements.isEmpty() ? Double.NaN : measurements.getFirst().value();
   }
 
-  /** Returns the first value that the meter has for this tag. */
+  /** Returns the metric's first value for the named tag (label). */
   public Optional<String> tag(String name) {
     return availableTags.stream()
         .filter(each -> each.tag().equals(name))

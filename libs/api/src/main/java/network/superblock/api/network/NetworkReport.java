@@ -34,7 +34,7 @@ public record NetworkReport(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record ServiceReport(Kind kind, String name, @Nullable ChainId chainId) {}
 
-  /** The API that a service provides. */
+  /** The type of a service behind the console, which determines its API. */
   public enum Kind {
     SLOTS,
     XTS,

@@ -9,6 +9,6 @@ import network.superblock.ethereum.Bytes;
  * @param fee the fee to sign, in the token's smallest unit; includes a 25% margin for rising gas
  *     prices
  * @param leastFee the same without that margin
- * @param returnData what the app has returned
+ * @param returnData the return data of the contract that the order calls
  */
 public record OrderQuote(BigInteger fee, BigInteger leastFee, Bytes returnData) {}

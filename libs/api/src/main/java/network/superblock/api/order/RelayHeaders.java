@@ -6,7 +6,9 @@ package network.superblock.api.order;
  */
 public final class RelayHeaders {
 
-  /** Identifies the order's submitter: an IP address, or {@code key} and an API key's name. */
+  /**
+   * The header that names who posted an order: an IP address, or {@code key} and an API key name.
+   */
   public static final String CALLER = "Superblock-Caller";
 
   /** The address of the user whose reputation and penalties apply to a submitted xT. */

@@ -40,7 +40,7 @@ public record SignedOrder(
   private static final BigInteger LAST_SECOND = BigInteger.valueOf(Instant.MAX.getEpochSecond());
 
   /**
-   * The token's own permit, which allows Permit2 to spend it. Several orders may carry the same.
+   * A token's own permit, which lets Permit2 spend it. Several orders may share one permit.
    *
    * @param value the allowance, in the token's smallest unit
    * @param deadline until when this signature is valid, in Unix seconds
@@ -94,7 +94,7 @@ public record SignedOrder(
     }
   }
 
-  /** Returns the input of {@code Orders.execute}. */
+  /** Returns the calldata of the {@code Orders.execute} call that runs this order. */
   public Bytes execution() {
     return OrdersContract.execute(
         user, permit, order, signature, approval == null ? Bytes.EMPTY : approval.callFor(user));
@@ -110,10 +110,7 @@ public record SignedOrder(
     return Instant.ofEpochSecond(permit.deadline().min(LAST_SECOND).longValueExact());
   }
 
-  /**
-   * Throws if a value is missing or a number does not fit a uint256. JSON may leave out anything,
-   * and its numbers have any size.
-   */
+  /** Throws if a field of a JSON request is missing, or a number does not fit a uint256. */
   static void requireFields(String names, @Nullable Object... values) {
     if (Stream.of(values).anyMatch(value -> value == null)) {
       throw new IllegalArgumentException("it needs " + names);

@@ -1,2 +1,2 @@
-/** The relayer's records. See docs/apps/orders.md. */
+/** The relayer's REST API records: orders, quotes and fees. See docs/apps/orders.md. */
 package network.superblock.api.order;

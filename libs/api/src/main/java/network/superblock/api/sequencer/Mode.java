@@ -8,14 +8,14 @@ public enum Mode {
   /** The sequencer only forwards op-node's calls, and needs neither Kafka nor L1. */
   OFF,
   /**
-   * The sequencer builds a trial of each block for comparison, but op-node still gets the execution
-   * client's unchanged blocks.
+   * A dry run: the sequencer builds its own version of each block for comparison, but op-node still
+   * gets the execution client's unchanged blocks.
    */
   OBSERVE,
   /** The sequencer takes part in xTs. */
   ON;
 
-  /** Finds a mode by its label, or throws an {@link IllegalArgumentException}. */
+  /** Parses a sequencer mode (off, observe or on), or throws {@link IllegalArgumentException}. */
   public static Mode of(String label) {
     for (var mode : values()) {
       if (mode.label().equals(label)) {

@@ -1,2 +1,2 @@
-/** A sequencer's records: its status, and its mode behind op-node. */
+/** A sequencer's REST API records: its status, and its operating mode on an OP Stack rollup. */
 package network.superblock.api.sequencer;

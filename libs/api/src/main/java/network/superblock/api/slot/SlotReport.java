@@ -42,8 +42,8 @@ public record SlotReport(
    *
    * @param at when the leader closed the slot
    * @param superblock the superblock that was built; absent if nothing had to settle
-   * @param leftOut the rollups whose blocks settle later, because they owe a block with a committed
-   *     xT, or share an unsettled xT with a rollup that does
+   * @param leftOut the rollups whose blocks settle later, because they have yet to include a
+   *     committed xT, or share an unsettled xT with such a rollup
    */
   @JsonInclude(JsonInclude.Include.NON_ABSENT)
   public record Closing(Instant at, Optional<BuiltSuperblock> superblock, List<ChainId> leftOut) {}

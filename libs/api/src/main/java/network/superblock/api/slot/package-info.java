@@ -1,2 +1,2 @@
-/** The publisher's records: slots, their instances, and the registered rollups. */
+/** The REST API records of slot-service: slots, their instances, and the registered rollups. */
 package network.superblock.api.slot;

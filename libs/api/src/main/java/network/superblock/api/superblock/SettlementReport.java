@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record SettlementReport(
     Address contract, PublishingState status, PublishingFacts publishing) {
 
-  /** The state of publishing, as the responding replica sees it. */
+  /** The state of superblock publishing to L1, as the responding replica sees it. */
   public enum PublishingState {
     /** This replica is not the leader, or has not read L1 yet. */
     STARTING,
@@ -28,14 +28,15 @@ public record SettlementReport(
     BEHIND,
     /** L1 currently does not accept the next superblock. */
     STUCK,
-    /** Publishing has stopped until an operator acts. */
+    /** Publishing of superblocks to L1 has stopped until an operator acts. */
     HALTED,
     /** L1 or the database does not respond. */
     UNAVAILABLE
   }
 
   /**
-   * The details of a state of publishing. Each field is present only in the states that it names.
+   * Details on the state of superblock publishing to L1. Each field is present only in the states
+   * that it names.
    *
    * @param published in {@code WORKING}: the highest superblock on L1
    * @param missing in {@code WORKING}: how many superblocks L1 lacks

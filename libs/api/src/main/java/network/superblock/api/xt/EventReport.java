@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *     after this event
  * @param at when the step happened
  * @param event the name of the new status; or {@code DEFERRED}, {@code REQUEUED}, {@code REORGED},
- *     {@code ROLLED_BACK} or {@code REWOUND} for a step back; or {@code CORRECTED} for new results
+ *     {@code ROLLED_BACK} or {@code REWOUND} for a return to an earlier status; or {@code
+ *     CORRECTED} for new results
  * @param status the xT's status after the step
  * @param attempts how often the xT has started; absent once it has committed or ended
  * @param slot the slot of the instance in which the xT runs or has committed; absent otherwise
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code PUBLISHED} and {@code FINALIZED}
  * @param hasEnded whether the xT has ended, as {@code FINALIZED}, {@code BROKEN}, {@code ABORTED},
  *     {@code EXPIRED}, {@code CANCELLED} or {@code REPLACED}
- * @param reason why the step aborted the xT, set it back or broke it; absent for an ordinary step
+ * @param reason why the xT was aborted, returned to an earlier status, or will never execute on one
+ *     rollup; absent for an ordinary step
  * @param results the receipts of each leg; only in the event {@code COMMITTED}, if they are known
  *     by then, and in the xT's last event {@code CORRECTED}
  */

@@ -22,7 +22,7 @@ public record LegCalls(
     ChainId chainId, @Nullable ContractAddresses contracts, List<LegCall> calls) {
 
   /**
-   * One transaction, without its arguments.
+   * A summary of one transaction of a leg, without its call arguments.
    *
    * @param index its position in the leg, from 0
    * @param from the account that signed it
@@ -47,7 +47,7 @@ public record LegCalls(
    * @param adapter the ERC-7786 gateway on top of the router
    * @param orders executes users' signed orders
    * @param bridge moves tokens between rollups
-   * @param route leads the bridge's tokens through reserves to an app
+   * @param route swaps bridged tokens for local ones, and calls an app with them
    */
   public record ContractAddresses(
       Address mailbox,

@@ -17,10 +17,10 @@ import org.web3j.crypto.Keys;
  * @param wouldCommit whether the xT would commit on the rollups' newest blocks; not a guarantee
  * @param reason why it would not commit; absent if it would
  * @param binding ties the transactions to each other; absent if the xT would not commit
- * @param legs the transactions to sign, with any legs that {@code serveFrom} has added; absent if
- *     the xT would not commit
- * @param unsafeAlone the transactions that do not use the mailbox, and so could also run alone;
+ * @param legs the transactions to sign, with any legs that the queue has added for called rollups;
  *     absent if the xT would not commit
+ * @param unsafeAlone the transactions that do not use the mailbox, and so could also run outside
+ *     the xT; absent if the xT would not commit
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PreparedXt(
@@ -30,7 +30,7 @@ public record PreparedXt(
     @Nullable List<PreparedLeg> legs,
     @Nullable List<TransactionPosition> unsafeAlone) {
 
-  /** Selects the gas limit's field name, on which signing libraries are incompatible. */
+  /** Selects the JSON name of a transaction's gas limit, which differs among signing libraries. */
   public enum Format {
     /** Names a transaction's gas limit field {@code gas}, as viem and web3.py expect. */
     STANDARD,
@@ -81,9 +81,9 @@ public record PreparedXt(
    */
   public record AccessListItem(String address, List<Hash32> storageKeys) {}
 
-  // This JSON format suits the signing libraries. Addresses have checksums, which web3.py needs.
-  // Fees are numbers, because viem would compare strings as text. A zero value is omitted, because
-  // viem would encode "0x0" wrongly.
+  // An unsigned transaction's JSON must suit the signing libraries. Addresses have checksums, which
+  // web3.py needs. Fees are numbers, because viem would compare strings as text. A zero value is
+  // omitted, because viem would encode "0x0" wrongly.
   /**
    * An EIP-1559 transaction in the form that viem, ethers and web3.py sign. They find its type from
    * its fields.
@@ -94,7 +94,7 @@ public record PreparedXt(
    * @param data the calldata, or the creation code of a contract
    * @param nonce the one that the request named, or else the sender's next free one; it is not
    *     reserved
-   * @param gas the gas limit, with the binding's 6,200; absent with {@code format=ethers}
+   * @param gas the gas limit, including 6,200 for the binding; absent with {@code format=ethers}
    * @param gasLimit replaces {@code gas} with {@code format=ethers}; absent otherwise
    * @param maxFeePerGas twice the base fee plus the tip, in wei per gas
    * @param maxPriorityFeePerGas the tip, in wei per gas; it covers what the rollup pays to deliver

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param wouldCommit whether it would commit now; the state may change before it runs
  * @param reason why it would be aborted; absent if it would commit
  * @param votes one for each of its rollups
- * @param unsafeAlone the transactions that do not use the mailbox, and so could also run alone;
- *     absent if it would not commit
+ * @param unsafeAlone the transactions that do not use the mailbox, and so could also run outside
+ *     the xT; absent if it would not commit
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SimulationReport(

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param legs one for each rollup, with at most 64 calls in all
  * @param deadline the latest timestamp of a block that may hold the xT, in Unix seconds and at most
  *     an hour away; absent for ten minutes from now
- * @param serveFrom the sender of the legs that are added for rollups which the calls reach through
- *     the router; absent to have none added
+ * @param serveFrom the sender of the legs that the queue adds to execute cross-rollup calls on
+ *     their destination rollups; absent to have none added
  */
 public record UnsignedXt(
     List<UnsignedLeg> legs, @Nullable Long deadline, @Nullable Address serveFrom) {
@@ -34,7 +34,7 @@ public record UnsignedXt(
   public static final long MAX_NUMBER = (1L << 53) - 1;
 
   /**
-   * The calls for one rollup.
+   * The unsigned calls of one leg of an xT.
    *
    * @param calls in the order in which they run; each becomes one transaction
    */
@@ -47,14 +47,14 @@ public record UnsignedXt(
   }
 
   /**
-   * One call. Only {@code from} is required.
+   * An unsigned call that becomes one transaction of an xT. Only {@code from} is required.
    *
    * @param from the account that will sign the transaction
    * @param to the account to call; absent to create a contract
    * @param value the ether to send, in wei, in decimal or 0x-hex; absent for none
    * @param data the calldata, or the creation code of a contract; absent for none
-   * @param gas the gas limit with the binding's 6,200, from 27,200 to 4,500,000; absent to have it
-   *     estimated
+   * @param gas the gas limit including 6,200 for the binding, from 27,200 to 4,500,000; absent to
+   *     have it estimated
    * @param nonce absent for the sender's next free one
    * @param maxPriorityFeePerGas the lowest tip, in wei per gas; the response has a higher one if
    *     the rollup's costs demand it
@@ -76,12 +76,12 @@ public record UnsignedXt(
       requireRange(maxPriorityFeePerGas, 0, MAX_NUMBER / 2, "maxPriorityFeePerGas");
     }
 
-    /** Makes a call without ether, and leaves its gas, nonce and fees to the network. */
+    /** Creates a call without ether, whose gas limit, nonce and fees the queue will fill in. */
     public static UnsignedCall of(Address from, Address to, Bytes data) {
       return new UnsignedCall(from, to, null, data, null, null, null);
     }
 
-    /** Returns {@link #value} as an amount, which is zero if it is absent. */
+    /** Returns the ether that the call sends, or zero if {@link #value} is absent. */
     public Wei wei() {
       return amount(value);
     }
@@ -101,7 +101,10 @@ public record UnsignedXt(
     requireRange(deadline, 0, 9_999_999_999L, "deadline");
   }
 
-  /** Creates an xT from one call. Its sender also signs the legs added on the called rollups. */
+  /**
+   * Creates an unsigned xT from one call. The queue adds a leg, from the same sender, for each
+   * other rollup that the call reaches.
+   */
   public static UnsignedXt of(ChainId chain, UnsignedCall call) {
     return new UnsignedXt(List.of(new UnsignedLeg(chain, List.of(call))), null, call.from());
   }

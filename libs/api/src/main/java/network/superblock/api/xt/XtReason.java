@@ -16,7 +16,8 @@ import network.superblock.protocol.message.vote.VoteRefusal.Cause;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why an xT was aborted, set back or broken, or why it would not commit.
+ * Why an xT was aborted, deferred, reorged out, or committed but never executed on one rollup, or
+ * why it would not commit.
  *
  * @param kind what happened, as a stable name for programs
  * @param summary the whole reason in one sentence, for people
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *     of its label; absent if none is named
  * @param missingTip how many more wei the leg must pay in tips, in total; only with the cause
  *     {@code TIPS_TOO_LOW}
- * @param blamed whether this xT kept its bundle from committing; only if the bundle was put off
+ * @param blamed whether this xT kept its bundle from committing; only if the bundle was deferred
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record XtReason(
@@ -55,21 +56,21 @@ public record XtReason(
     VOTED_DOWN,
     /** The messages that one rollup wrote are not those that the other read. */
     MAILBOX_MISMATCH,
-    /** Two of the xT's rollups disagree about their earlier xTs. The xT is retried. */
+    /** The mailbox roots of two of the xT's rollups disagree about earlier xTs. It is retried. */
     ROOTS_DIFFER,
-    /** The votes or their checks did not come in time. */
+    /** The rollups' votes, or the verdicts on their candidate blocks, timed out. */
     TIMEOUT,
-    /** The block that a rollup voted with has failed the publisher's check. */
+    /** The block store rejected the candidate block that a rollup voted with. */
     CANDIDATE_REJECTED,
-    /** The slot was sealed before the decision. */
+    /** The slot reached its cutoff for xTs before this xT was committed or aborted. */
     CUTOVER,
-    /** The publisher got a new leader before the decision. */
+    /** The leader of slot-service changed before the xT was committed or aborted. */
     LEADER_CHANGED,
     /** The xT's superblock was rolled back on L1. */
     ROLLED_BACK,
     /** An OP rollup's reorg dropped the xT's block. The rollup will include the xT again. */
     REWOUND,
-    /** An OP rollup could not restore the xT after a reorg. */
+    /** An OP rollup could not include the committed xT again after a reorg. */
     BROKEN
   }
 

@@ -1,2 +1,2 @@
-/** The queue's records: an xT before it is signed, its submission, and its reports. */
+/** The queue's REST API records: unsigned xTs, submissions and status reports. */
 package network.superblock.api.xt;

@@ -91,7 +91,7 @@ public final class NodeClient {
     return name;
   }
 
-  /** Returns the option or setting that gave the URL. */
+  /** Returns the name of the CLI option or setting that supplied the node's URL. */
   public String source() {
     return source;
   }
@@ -212,7 +212,7 @@ public final class NodeClient {
     }
   }
 
-  /** Runs a sender's call without a transaction, and returns what the contract returns. */
+  /** Runs an {@code eth_call} from the given sender, and returns the contract's return data. */
   public Bytes simulate(Address from, Address contract, Bytes data, DefaultBlockParameter block) {
     var call = request(from, Optional.of(contract), data);
     return query(NodeClient::bytes, "eth_call", call, block.getValue());
@@ -228,7 +228,7 @@ public final class NodeClient {
     return estimate(from, Optional.of(contract), Wei.ZERO, data);
   }
 
-  /** Estimates a call, or a contract's creation if {@code to} is empty. */
+  /** Estimates the gas of a call, or of a contract creation if {@code to} is empty. */
   public long estimate(Address from, Optional<Address> to, Wei value, Bytes data) {
     var call = request(from, to, data);
     call.put("value", "0x" + value.amount().toString(16));
@@ -268,7 +268,7 @@ public final class NodeClient {
     return transact(key, minedNonce(key.address()), Optional.of(contract), Wei.ZERO, data);
   }
 
-  /** Transacts with a given nonce, and creates a contract if {@code to} is empty. */
+  /** Signs and sends a transaction with this nonce; an empty {@code to} creates a contract. */
   public Hash32 transact(SigningKey key, long nonce, Optional<Address> to, Wei value, Bytes data) {
     var gas = 2 * estimate(key.address(), to, value, data);
     var price = gasPrice().times(2);
@@ -284,7 +284,7 @@ public final class NodeClient {
         new Transaction(
             Transaction.Type.DYNAMIC_FEE, nonce, gas, price, tip, to, value, data, List.of());
     var hash = send(SignedTransaction.sign(body, key, chain()).raw());
-    // Poll only once a second, because L1 providers enforce rate limits.
+    // Poll for the receipt only once a second, because L1 providers enforce rate limits.
     return awaitSuccess(hash, Duration.ofMinutes(5), Duration.ofSeconds(1)).hash();
   }
 
@@ -293,7 +293,7 @@ public final class NodeClient {
     try {
       return find(NodeClient::mined, "eth_getTransactionReceipt", transaction.toString());
     } catch (NodeException.Refused e) {
-      // geth returns this error for unknown transactions until it has indexed its blocks.
+      // While geth is still indexing, it returns an error instead of null for an unknown receipt.
       if (String.valueOf(e.getMessage()).contains("transaction indexing is in progress")) {
         return Optional.empty();
       }
@@ -340,7 +340,7 @@ public final class NodeClient {
     return mined;
   }
 
-  /** Calls any other method, such as one of anvil's or op-node's own, and returns its result. */
+  /** Calls an arbitrary JSON-RPC method, such as an anvil or op-node extension. */
   public JsonNode call(String method, Object... parameters) {
     return query(Function.identity(), method, parameters);
   }

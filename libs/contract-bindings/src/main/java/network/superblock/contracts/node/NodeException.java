@@ -43,7 +43,7 @@ public abstract sealed class NodeException extends RuntimeException {
     }
   }
 
-  /** No valid response arrived in time. A transaction that was sent may still be mined. */
+  /** The node sent no valid response in time. A transaction that was sent may still be mined. */
   public static final class Unreachable extends NodeException {
 
     Unreachable(String message, @Nullable Throwable cause) {

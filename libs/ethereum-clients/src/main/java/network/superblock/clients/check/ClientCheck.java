@@ -54,7 +54,7 @@ import tools.jackson.databind.JsonNode;
 public final class ClientCheck {
 
   /**
-   * The result of one check.
+   * The result of testing one capability of an execution client.
    *
    * @param ability what the client must do, as in "give proofs"
    * @param failure what went wrong; empty if the client can do it
@@ -100,7 +100,7 @@ public final class ClientCheck {
         !Hex.bytes(node.call("eth_getCode", Deposit.L1_BLOCK.toString(), "latest")).isEmpty();
   }
 
-  /** Runs the checks that need no Engine API. Skips anvil, which is only for development. */
+  /** Tests the execution client's features that need no Engine API. Skips the dev node anvil. */
   public List<Result> checkReads() {
     if (supports("anvil_nodeInfo")) {
       return List.of();
@@ -186,7 +186,7 @@ public final class ClientCheck {
     }
   }
 
-  /** Reads a block that may be older than any fork whose headers we know. */
+  /** Reads a block as raw JSON, because its header may predate the forks that we can parse. */
   private static JsonNode anyBlock(EthereumRpc client, BlockNumber number) {
     return client.call("eth_getBlockByNumber", Hex.of(number.value()), false);
   }
@@ -296,8 +296,8 @@ public final class ClientCheck {
   }
 
   /**
-   * Makes a call that reverts with the block's time. Its sender has no funds and offers no fee, as
-   * in a user's unsigned call.
+   * Creates a test call that reverts with the block's timestamp. Its sender has no funds and offers
+   * no fee, as when a user simulates an unsigned call.
    */
   private static BlockSimulation.Call probe() {
     return new BlockSimulation.Call(
@@ -342,9 +342,7 @@ public final class ClientCheck {
     }
   }
 
-  /**
-   * Runs one check. Any exception counts as a failure, as an unknown client may return anything.
-   */
+  /** Tests one capability of the execution client. Any exception counts as a failed test. */
   private static Result check(String ability, String remedy, BooleanSupplier isRight) {
     try {
       return new Result(

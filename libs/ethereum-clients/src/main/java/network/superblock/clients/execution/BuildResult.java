@@ -31,13 +31,13 @@ public sealed interface BuildResult {
 
     private static final Pattern HASH = Pattern.compile("tx: (0x[0-9a-f]{64})\\b");
 
-    /** Returns the hash of the refused transaction, if the reason names it as op-geth does. */
+    /** Extracts the rejected transaction's hash from op-geth's error for a failed block build. */
     public Optional<Hash32> transaction() {
       var hash = HASH.matcher(reason);
       return hash.find() ? Optional.of(Hash32.fromHex(hash.group(1))) : Optional.empty();
     }
 
-    /** Reads the cause and the sender from an error of geth or op-geth. */
+    /** Parses geth's or op-geth's error for a failed block build into a cause and a sender. */
     public static Refused fromGethError(String reason) {
       var sender = ADDRESS.matcher(reason);
       return new Refused(

@@ -4,8 +4,8 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 
 /**
- * A query for the first call of one function that fails inside a transaction, caught or not. The
- * client runs a JavaScript tracer for it, which takes some 20 ms to start.
+ * A request to trace a transaction for the first failed call of a contract function, even if the
+ * failure was caught. It needs a JavaScript tracer, which takes about 20 ms to start.
  *
  * @param maxCalls the tracer gives up after this many inner calls
  * @param maxBytes and after this many bytes of their inputs, since the client copies each input

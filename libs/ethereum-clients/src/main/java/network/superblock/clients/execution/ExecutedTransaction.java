@@ -3,7 +3,7 @@ package network.superblock.clients.execution;
 import java.util.List;
 import network.superblock.ethereum.block.ContractLog;
 
-/** A transaction that the client has run. */
+/** A transaction that the execution client has run, with its outcome and logs. */
 public interface ExecutedTransaction {
 
   CallSummary summary();

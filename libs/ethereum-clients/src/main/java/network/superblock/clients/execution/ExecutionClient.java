@@ -42,7 +42,7 @@ public interface ExecutionClient {
    */
   Optional<Payload> payload(BlockNumber number);
 
-  /** Returns the prices of the block after {@code parent}, and the gas of its deposits. */
+  /** Returns the base fee, L1 fees and deposit gas of the block after {@code parent}. */
   default BlockStart blockStart(BlockHeader parent, BlockAttributes attributes) {
     return new BlockStart(new Wei(parent.nextBaseFee()), 0, L1Fees.NONE);
   }
@@ -83,17 +83,16 @@ public interface ExecutionClient {
   List<CallSummary> trace(Payload built);
 
   /**
-   * Returns true if these transactions execute within {@code limit} after the deposits. Only
-   * clients on which a slow build delays the next block measure this, and they do so without
-   * building.
+   * Returns true if these transactions execute within {@code limit} after the deposits. They are
+   * only timed on execution clients where a slow build would delay the next block.
    */
   default boolean runsWithin(BlockAttributes attributes, List<Bytes> transactions, Duration limit) {
     return true;
   }
 
   /**
-   * Predicts the next block's attributes. {@code planned} holds our sequencer's own choice, which
-   * applies unchanged unless op-node drives the rollup.
+   * Predicts the next block's payload attributes: op-node's on an OP rollup, otherwise {@code
+   * planned}, which our sequencer chose.
    */
   default BlockAttributes expectedAttributes(BlockHeader parent, BlockAttributes planned) {
     return planned;
@@ -102,7 +101,7 @@ public interface ExecutionClient {
   /** Starts a simulation of a block. It changes nothing in the client. */
   BlockSimulation simulation(AnnouncedBlock block);
 
-  /** Reverts the last built or executed block, if the client keeps such blocks on its chain. */
+  /** Rolls back a speculative block on clients such as anvil, which mine a block to execute it. */
   default void endTrial() {}
 
   /**

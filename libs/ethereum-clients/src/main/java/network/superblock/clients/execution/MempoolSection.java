@@ -43,9 +43,9 @@ public record MempoolSection(List<PoolTransaction> transactions, Set<Address> ex
   }
 
   /**
-   * Selects the transactions that may follow {@code top}.
+   * Selects the mempool transactions that may follow the block's top.
    *
-   * @param mempool in the order of the client, each sender's by nonce
+   * @param mempool in the execution client's order, each sender's by nonce
    */
   public static MempoolSection of(
       List<Bytes> mempool, List<Bytes> top, Predicate<PoolTransaction> admitted) {
@@ -73,7 +73,7 @@ public record MempoolSection(List<PoolTransaction> transactions, Set<Address> ex
     return transactions.stream().map(PoolTransaction::raw).toList();
   }
 
-  /** Removes the transactions of these senders. */
+  /** Removes these senders' mempool transactions from the block. */
   public MempoolSection without(Set<Address> senders) {
     var all = new HashSet<>(excluded);
     all.addAll(senders);
@@ -81,26 +81,26 @@ public record MempoolSection(List<PoolTransaction> transactions, Set<Address> ex
         transactions.stream().filter(each -> !senders.contains(each.sender())).toList(), all);
   }
 
-  /** Moves the transactions of these senders to the end. */
+  /** Moves these senders' mempool transactions to the end of the block. */
   public MempoolSection withLast(Set<Address> senders) {
     var order = Comparator.<PoolTransaction, Boolean>comparing(it -> senders.contains(it.sender()));
     return new MempoolSection(transactions.stream().sorted(order).toList(), excluded);
   }
 
-  /** Drops all mempool transactions from this sender's first one on, and bars it from the block. */
+  /** Cuts off the block's mempool transactions at this sender's first, and excludes the sender. */
   public MempoolSection before(Address sender) {
     return new MempoolSection(
         transactions.stream().takeWhile(each -> !each.sender().equals(sender)).toList(),
         and(sender));
   }
 
-  /** Drops the mempool transaction at this index and all later ones, and bars its sender. */
+  /** Cuts off the block's mempool transactions at this index, and excludes that one's sender. */
   public MempoolSection before(int index) {
     return new MempoolSection(
         transactions.subList(0, index), and(transactions.get(index).sender()));
   }
 
-  /** Keeps the mempool transactions that pass the filter, and bars the senders of the others. */
+  /** Filters the block's mempool transactions, and excludes the senders of the rejected ones. */
   public MempoolSection keeping(Predicate<PoolTransaction> admitted) {
     var kept = of(raw(), List.of(), admitted);
     var all = new HashSet<>(excluded);
@@ -126,7 +126,7 @@ public record MempoolSection(List<PoolTransaction> transactions, Set<Address> ex
     return keeping(it -> fitting.contains(it.raw()));
   }
 
-  /** Removes the last {@code count} transactions. */
+  /** Removes the block's last {@code count} mempool transactions. */
   public MempoolSection withoutLast(int count) {
     return new MempoolSection(
         transactions.subList(0, Math.max(0, transactions.size() - count)), excluded);

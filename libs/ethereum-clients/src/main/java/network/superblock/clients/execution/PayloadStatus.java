@@ -3,11 +3,11 @@ package network.superblock.clients.execution;
 /** An execution client's verdict on a block. */
 public sealed interface PayloadStatus {
 
-  /** The client has executed the block itself, and every root in its header is right. */
+  /** The execution client has executed the block, and confirmed every root in its header. */
   record Valid() implements PayloadStatus {}
 
   /**
-   * The block breaks a rule, or its builder lied about the result.
+   * The execution client found the block invalid, for example because a root is wrong.
    *
    * @param reason the client's error message
    */

@@ -25,7 +25,7 @@ public final class PoolTransaction {
     return raw;
   }
 
-  /** Recovers the sender, unless it is known already. */
+  /** Returns the transaction's sender, which is recovered from its signature once and cached. */
   public Address sender() {
     var known = sender;
     if (known == null) {

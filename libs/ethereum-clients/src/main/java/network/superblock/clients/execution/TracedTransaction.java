@@ -1,8 +1,8 @@
 package network.superblock.clients.execution;
 
-/** A transaction that was executed with a tracer, so its summary counts its inner calls. */
+/** A transaction that was executed with a tracer, so the number of its inner calls is known. */
 public interface TracedTransaction extends ExecutedTransaction {
 
-  /** Executes the transaction again, and looks for the first failure of the watched function. */
+  /** Traces the transaction again, to find the first failed call of a given contract function. */
   CallWatch.Result watch(CallWatch watch);
 }

@@ -23,7 +23,7 @@ public final class CallGuardFactory {
     this.meters = meters;
   }
 
-  /** Makes a factory for a program that runs without Spring. */
+  /** Creates a factory of RPC retries and circuit breakers for use without Spring. */
   public static CallGuardFactory standalone() {
     return new CallGuardFactory(
         CircuitBreakerRegistry.ofDefaults(), RetryRegistry.ofDefaults(), new SimpleMeterRegistry());

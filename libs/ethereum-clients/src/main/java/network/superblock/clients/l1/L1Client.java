@@ -58,8 +58,8 @@ public final class L1Client {
   public record MinedLog(L1BlockRef block, Hash32 transaction, ContractLog log) {}
 
   /**
-   * Runs read-only calls. Retries immediately after an error response, because the next request may
-   * reach a node that does not lag.
+   * Runs read-only L1 calls. Retries immediately after an error response, because a load balancer
+   * may route the next request to a node that does not lag.
    *
    * @throws UnavailableException with the last error as its cause, if all attempts fail
    */
@@ -75,21 +75,19 @@ public final class L1Client {
     }
   }
 
-  /**
-   * Requests a value that is known to exist. A null result means a lagging node, and is retried.
-   */
+  /** Makes an L1 call whose result must exist. Retries on null, which means that the node lags. */
   public <T, R extends Response<T>> T get(Function<Web3j, Request<?, R>> method) {
     return withRetry(node ->
         Optional.ofNullable(node.call(method).getResult()).orElseThrow(() -> noResult("a call")));
   }
 
-  /** Requests a string that is known to exist, with parameters that web3j cannot express. */
+  /** Makes a raw L1 JSON-RPC call that web3j cannot express. Its string result must exist. */
   public String get(String method, Object... params) {
     return withRetry(
         node -> node.call(method, params).stringValueOpt().orElseThrow(() -> noResult(method)));
   }
 
-  /** Requests a value that may not exist; empty if the node returns null. */
+  /** Makes an L1 JSON-RPC call whose result is optional; empty if the node returns null. */
   public <T, R extends Response<T>> Optional<T> find(Function<Web3j, Request<?, R>> method) {
     return withRetry(node -> Optional.ofNullable(node.call(method).getResult()));
   }
@@ -107,7 +105,7 @@ public final class L1Client {
     }
   }
 
-  /** Reads the last final block; empty while there is none. */
+  /** Reads the latest finalized L1 block; empty while there is none. */
   public Optional<L1BlockRef> finalizedBlock() {
     return find(web3 -> web3.ethGetBlockByNumber(FINALIZED, false)).map(L1Client::ref);
   }
@@ -116,7 +114,7 @@ public final class L1Client {
     return ref(block(LATEST));
   }
 
-  /** Reads the newest block from a node that has reached the height {@code seen}. */
+  /** Reads the latest L1 block, rejecting any node whose head is below the height {@code seen}. */
   public EthBlock.Block latestSince(long seen) {
     return withRetry(node -> {
       var block = node.call(web3 -> web3.ethGetBlockByNumber(LATEST, false)).getBlock();
@@ -128,7 +126,7 @@ public final class L1Client {
     });
   }
 
-  /** Reads a canonical block that exists, without its transactions. */
+  /** Reads a canonical L1 block without its transactions. The block must exist. */
   public EthBlock.Block block(DefaultBlockParameter which) {
     return get(web3 -> web3.ethGetBlockByNumber(which, false));
   }
@@ -170,7 +168,7 @@ public final class L1Client {
     var function = RegistryContract.changes(skipped, limit);
     var call = Map.of("to", registry.toString(), "data", function.input().toString());
     return withRetry(node -> {
-      // A lagging node returns no data if it has not reached the registry's deployment.
+      // A lagging L1 node returns no data if it has not yet seen the registry contract deployed.
       var returned =
           node.call("eth_call", call, "latest")
               .stringValueOpt()
@@ -184,7 +182,7 @@ public final class L1Client {
     });
   }
 
-  /** Returns the error for a node whose head is below a block that is known. */
+  /** Returns the error for a lagging L1 node, whose head is below a block known to exist. */
   public static JsonRpcException laggingNodeError(String method, long head, long known) {
     return new JsonRpcException(
         method,
@@ -194,8 +192,7 @@ public final class L1Client {
   }
 
   /**
-   * Reads the events of a contract with these first topics, from one block to another, both
-   * included, in order.
+   * Reads a contract's L1 logs with these event signatures in an inclusive block range, in order.
    */
   public List<MinedLog> logs(Address contract, List<Hash32> events, long from, long to) {
     var topics = events.stream().map(Hash32::toString).toArray(String[]::new);
@@ -253,7 +250,7 @@ public final class L1Client {
   }
 
   /**
-   * Works like {@link #logs}, for the events that match one of the filters.
+   * Reads a contract's L1 events in a block range that match any of the topic filters.
    *
    * @param filters each lists an event's topics, of which an empty one matches any value. No event
    *     may match two filters

@@ -31,7 +31,7 @@ import org.web3j.protocol.Web3j;
 final class L1Endpoints implements Interceptor {
   private static final Logger log = LoggerFactory.getLogger(L1Endpoints.class);
 
-  // The tolerated lag in blocks, since even healthy nodes receive a block at different times.
+  // How many blocks an L1 endpoint may lag behind the others; even healthy nodes differ a bit.
   private static final int MAX_LAG = 2;
   private static final long UNKNOWN = -1;
   private static final int ERROR_BYTES = 512;
@@ -69,7 +69,7 @@ final class L1Endpoints implements Interceptor {
         first, properties.timeout(), LARGEST_RESPONSE, guard, this, retryAfter);
   }
 
-  /** Wraps {@code l1} so that each startup or health check first compares the endpoints' heads. */
+  /** Extends the L1 startup and health checks to first compare the heads of all L1 endpoints. */
   Dependency before(Dependency l1) {
     return new Dependency() {
       @Override
@@ -111,7 +111,7 @@ final class L1Endpoints implements Interceptor {
                     String.join("; ", endpoints.stream().map(each -> each.fault).toList())));
     try {
       var response = successful(chain.proceed(request.url(endpoint.url).build()));
-      // A provider that is out of quota returns HTTP 200 with an error. Prefer another next time.
+      // An L1 provider that is out of quota returns HTTP 200 with an error, so deprioritize it.
       var start = response.peekBody(ERROR_BYTES).string();
       if (start.contains("\"error\":") && !start.contains("revert")) {
         endpoint.lastError = errors.incrementAndGet();
@@ -187,8 +187,7 @@ final class L1Endpoints implements Interceptor {
     }
 
     /**
-     * Marks the endpoint usable. Recovery is logged only after a full poll interval without
-     * failure.
+     * Marks an L1 endpoint usable. Logs its recovery only after a poll interval without failure.
      */
     void markUsable() {
       if (isUsable()) {

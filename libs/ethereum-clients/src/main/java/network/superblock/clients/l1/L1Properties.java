@@ -58,7 +58,7 @@ public record L1Properties(
     return settlement;
   }
 
-  /** Shows only the hosts, because a URL may hold a secret. */
+  /** Prints only the hosts of the L1 URLs, because a full URL may contain an API key. */
   @Override
   public String toString() {
     var hosts = url.stream().map(URI::getHost).toList();

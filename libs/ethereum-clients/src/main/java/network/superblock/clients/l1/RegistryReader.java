@@ -22,17 +22,18 @@ import org.web3j.protocol.Web3j;
 import org.web3j.protocol.core.DefaultBlockParameterName;
 
 /**
- * Follows the registry's stored changes up to the last finalized L1 block. This gives its state at
- * any finalized block without historical logs or state, so startup time does not grow with the
- * network's age.
+ * Reads the change list that the L1 registry contract stores, up to the last finalized block. This
+ * gives the registry's state at any finalized block without historical logs or state, so startup
+ * time does not grow with the network's age.
  */
 public final class RegistryReader implements Dependency, KeyRing {
 
   private static final Logger log = LoggerFactory.getLogger(RegistryReader.class);
-  // Limits the calls to L1 during a flood of records with unknown keys.
+  // Limits reads of the L1 registry during a flood of Kafka records signed by unknown keys.
   private static final Duration MIN_REFRESH_INTERVAL = Duration.ofMillis(250);
 
-  // One week of L1 blocks. Kafka keeps votes that long, so keys this old must still verify them.
+  // One week of L1 blocks. Kafka retains votes that long, so signing keys that were registered in
+  // that period must remain usable to verify them.
   private static final long RECENT_BLOCKS = 50_400;
 
   // The number of registry changes read per call. A full page takes about 3 million gas.
@@ -43,7 +44,7 @@ public final class RegistryReader implements Dependency, KeyRing {
   private final InstantSource clock;
   private volatile @Nullable RegistryHistory history;
 
-  /** Finalized registry changes that are read but not yet applied. Kept if a later page fails. */
+  /** Finalized registry changes read from L1 but not yet applied. Kept if a later read fails. */
   private final List<RegistryContract.Change> unapplied = new ArrayList<>();
 
   private long changesRead;
@@ -96,7 +97,7 @@ public final class RegistryReader implements Dependency, KeyRing {
   }
 
   /**
-   * Returns the registry at the last final block that was seen.
+   * Returns the registry's state at the latest finalized L1 block seen.
    *
    * @throws UnavailableException if none was seen since the service started
    */
@@ -133,8 +134,8 @@ public final class RegistryReader implements Dependency, KeyRing {
   }
 
   /**
-   * Returns the keys that may sign in this slot. A deactivated rollup's key stays valid while slots
-   * still list the rollup, because it must still deliver blocks.
+   * Returns the keys that may sign Kafka records in this slot. A deactivated rollup's key stays
+   * valid while the rollup still takes part in slots, because it must still deliver blocks.
    */
   @Override
   public SenderKeys in(SlotOpening slot) {

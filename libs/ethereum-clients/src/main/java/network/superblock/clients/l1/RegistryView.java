@@ -25,7 +25,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 
 /**
- * The registry as it stood at a final L1 block. See docs/spec/settlement.md, "On L1".
+ * The rollup registry's state at a finalized L1 block. See docs/spec/settlement.md, "On L1".
  *
  * @param rollups every rollup ever registered, the inactive ones too
  * @param publisherKeys who may sign for each of the publisher's services
@@ -76,7 +76,7 @@ public record RegistryView(
     return new RegistryView(block, rollups, publisherKeys, waived, mailboxCode);
   }
 
-  /** Returns the registry after an event. */
+  /** Returns the L1 registry's state after applying one of its events. */
   RegistryView after(RegistryLog change) {
     var chains = new TreeMap<>(rollups);
     var keys = new TreeMap<>(publisherKeys);

@@ -21,7 +21,7 @@ final class RetryAfter implements Interceptor {
   /** The backoff if Retry-After is missing or a date. Most rate limits are per second. */
   private static final long DEFAULT_SECONDS = 1;
 
-  /** Caps the backoff, so that a raised quota takes effect without a restart. */
+  /** Caps the wait after an HTTP 429, so that a raised provider quota soon takes effect. */
   private static final long MAX_SECONDS = 60;
 
   private final Map<HttpUrl, Long> untilNanos = new ConcurrentHashMap<>();

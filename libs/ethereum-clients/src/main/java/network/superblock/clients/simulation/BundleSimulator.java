@@ -29,16 +29,16 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 
 /**
- * Simulates one rollup's legs of a bundle, with one {@code eth_simulateV1} per round. Checks only
- * the nonces of sponsored transactions: the queue tracks the other nonces, and the client rejects
- * the whole round for a sender without funds. Thread-safe. See docs/spec/queue.md, "Plans".
+ * Simulates one rollup's legs of a bundle in a single {@code eth_simulateV1}. Checks nonces only
+ * for users' transactions that a sponsor wrapped in an xT, since the queue tracks all others. The
+ * execution client rejects the whole request if a sender lacks funds. Thread-safe. See
+ * docs/spec/queue.md, "Plans".
  */
 public final class BundleSimulator {
 
-  /** A leg that is either included in a simulation or excluded from it. */
   private sealed interface PreparedLeg {}
 
-  /** A leg to simulate. Its first call is the coordinator's {@code begin} on the mailbox. */
+  /** A leg to simulate. Its first call is the coordinator's, which delivers its messages. */
   private record Included(List<Call> calls) implements PreparedLeg {}
 
   /** A leg that is excluded from the simulation because it cannot be valid in this block. */
@@ -61,11 +61,11 @@ public final class BundleSimulator {
   }
 
   /**
-   * Runs one simulation round. If the client rejects a single leg without a draft, that leg is
-   * traced instead.
+   * Simulates a bundle's legs on one rollup, after the draft. If the execution client rejects the
+   * request, and it holds just one leg and no draft, falls back to tracing that leg.
    *
-   * @param block a fresh simulation of the round's block
-   * @return one result for each of the round's legs; empty if the client rejects the whole call
+   * @param block a fresh simulation of the target block
+   * @return one result per leg; empty if the client rejects the whole request
    * @throws network.superblock.service.lifecycle.UnavailableException if the client does not
    *     respond
    * @throws network.superblock.ethereum.jsonrpc.JsonRpcException if it lacks the parent's state
@@ -86,10 +86,10 @@ public final class BundleSimulator {
   }
 
   /**
-   * Prepares the bundle's legs for simulation, and excludes each leg whose sponsored transaction
-   * has an invalid nonce. Otherwise the abort vote would blame all xTs of that transaction's
-   * sender, who may never have asked for a sponsor. For the same reason, the sender's own xTs take
-   * precedence over a sponsored transaction.
+   * Prepares a bundle's legs for simulation. Excludes a leg if its sponsored transaction (a user's
+   * transaction that a sponsor wrapped in an xT) has an invalid nonce, or conflicts with that
+   * user's own xTs. Otherwise the abort vote would be blamed on all xTs of that user, who may never
+   * have asked for a sponsor.
    */
   private List<PreparedLeg> withValidSponsoredTxs(
       BlockSimulation block, BundleRound round, List<Call> draft) {

@@ -14,7 +14,7 @@ import network.superblock.ethereum.transaction.TransactionDecoding;
  */
 final class DecodedTransactions {
 
-  /** The cache's capacity, in bytes because users choose the size of a transaction. */
+  /** The transaction cache's capacity, in bytes because users choose a transaction's size. */
   private static final long MAX_BYTES = 4 << 20;
 
   private static final int BYTES_OF_AN_ENTRY = 512;

@@ -25,10 +25,10 @@ import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
 /**
- * Interprets one execution of a leg, for a vote or a simulation. The leg's first failed mailbox
- * {@code read} determines the result, even if the leg caught it. Counting the calls of {@code read}
- * usually rules out a caught failure, so only unusual legs need a trace. See
- * docs/spec/sequencer.md, "Executing a leg".
+ * Derives a leg's result from its execution, for a vote or a simulation. The first failed mailbox
+ * {@code read} determines the result, even if a contract caught the revert. Comparing the numbers
+ * of read calls and read events usually rules that out without a trace. See docs/spec/sequencer.md,
+ * "Executing a leg".
  */
 public final class LegResultReader {
 
@@ -40,7 +40,7 @@ public final class LegResultReader {
   private int traces;
 
   /**
-   * Creates a reader that interprets one execution of a leg.
+   * Creates a reader that derives a leg's result from its executed transactions.
    *
    * @param delivered how many messages the coordinator delivered to the mailbox for the leg
    * @param withTransaction makes an abort reason name the leg's transaction with the given index
@@ -54,7 +54,7 @@ public final class LegResultReader {
     this.withTransaction = withTransaction;
   }
 
-  /** Returns a refusal if a leg's total gas, calls or bytes exceed its budget. */
+  /** Returns a reason to vote abort if a leg exceeds its limit on gas, calls or call data. */
   public static Optional<VoteRefusal> overBudget(List<CallSummary> leg) {
     return LegBudget.checkWork(
         leg.stream().mapToLong(CallSummary::gasUsed).sum(),
@@ -62,7 +62,10 @@ public final class LegResultReader {
         leg.stream().mapToLong(it -> it.inputBytes() + it.output().size()).sum());
   }
 
-  /** Interprets the leg's transactions, up to the first that fails or reads a missing message. */
+  /**
+   * Derives a leg's result from its traced transactions. Stops at the first that fails or reads an
+   * undelivered mailbox message.
+   */
   public SimulationResult read(List<TracedTransaction> leg) {
     for (index = 0; index < leg.size(); index++) {
       var end = next(leg.get(index));
@@ -73,7 +76,7 @@ public final class LegResultReader {
     return new Succeeded(accesses);
   }
 
-  /** Reads a leg from its logs, or from the revert data of its first failed transaction. */
+  /** Derives a leg's result without a trace: from its logs, or its first failure's revert data. */
   SimulationResult readUntraced(List<ExecutedTransaction> leg) {
     for (index = 0; index < leg.size(); index++) {
       var summary = leg.get(index).summary();
@@ -122,9 +125,7 @@ public final class LegResultReader {
     return failed(summary.refusal(EXECUTION_FAILED));
   }
 
-  /**
-   * Traces a transaction for a failed mailbox read, and returns the leg's result if there is one.
-   */
+  /** Traces a transaction to find a failed mailbox read, which would decide the leg's result. */
   private Optional<SimulationResult> trace(TracedTransaction transaction) {
     var tooMany = LegBudget.checkTraces(++traces);
     if (tooMany.isPresent()) {
@@ -158,7 +159,6 @@ public final class LegResultReader {
     return new MissingMessage(missingRead.header(), written);
   }
 
-  /** Returns a failure that is attributed to the leg's current transaction. */
   private SimulationResult failed(VoteRefusal refusal) {
     return new Failed(withTransaction.apply(refusal, index));
   }

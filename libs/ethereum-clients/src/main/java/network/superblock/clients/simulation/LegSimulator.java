@@ -39,10 +39,11 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 
 /**
- * Simulates one leg on an execution client. The coordinator's {@code begin} is unsigned, and the
- * client stores nothing. A leg of one transaction needs a single {@code eth_simulateV1}. Other legs
- * are traced transaction by transaction, so that they stop when their budget is used up. A leg that
- * the client rejects is also traced, to find the reason. See docs/spec/queue.md, "Solo simulation".
+ * Simulates one leg on an execution client, without signing the coordinator's mailbox call or
+ * storing anything. A leg of one transaction needs a single {@code eth_simulateV1}. Longer legs are
+ * traced transaction by transaction, so that they stop once they exceed a leg's resource limits. A
+ * leg that the client rejects is also traced, to find the reason. See docs/spec/queue.md, "Solo
+ * simulation".
  */
 public final class LegSimulator {
 
@@ -158,7 +159,9 @@ public final class LegSimulator {
     return new Call(block.coordinator(), Transaction.call(0, gas, price, price, mailbox, input));
   }
 
-  /** Executes a transaction and adds it to {@code executed}, or returns why it is rejected. */
+  /**
+   * Simulates one of the leg's transactions and records its trace, or returns why it is invalid.
+   */
   private Optional<VoteRefusal> execute(int index, List<TracedTransaction> executed) {
     return switch (validity(index)) {
       case Refused(var refusal) -> Optional.of(withTransaction(refusal, index));

@@ -18,7 +18,7 @@ public final class AbiReader {
   }
 
   /**
-   * Reads the word at {@code index}.
+   * Reads the 32-byte ABI word at {@code index}.
    *
    * @throws MalformedAbiException if the encoding is too short
    */
@@ -27,7 +27,7 @@ public final class AbiReader {
   }
 
   /**
-   * Reads the address at {@code index}.
+   * Decodes the ABI argument at {@code index} as an address.
    *
    * @throws MalformedAbiException if the encoding is too short or the padding is not zero
    */
@@ -36,7 +36,7 @@ public final class AbiReader {
   }
 
   /**
-   * Reads the {@code bytes} at {@code index}.
+   * Decodes the ABI argument at {@code index} as {@code bytes}.
    *
    * @throws MalformedAbiException if its offset or its length points beyond the encoding
    */
@@ -47,9 +47,9 @@ public final class AbiReader {
   }
 
   /**
-   * Reads the array of chain ids at {@code index}.
+   * Decodes the ABI argument at {@code index} as an array of chain ids.
    *
-   * @throws MalformedAbiException if it reaches beyond the encoding, or holds another number
+   * @throws MalformedAbiException if the array is truncated, or holds an invalid chain id
    */
   public List<ChainId> chains(int index) throws MalformedAbiException {
     long offset = size(word(index));
@@ -62,7 +62,7 @@ public final class AbiReader {
   }
 
   /**
-   * Reads the address in a word.
+   * Decodes an ABI word as an address.
    *
    * @throws MalformedAbiException if the padding is not zero
    */
@@ -75,9 +75,9 @@ public final class AbiReader {
   }
 
   /**
-   * Reads the chain id in a word.
+   * Decodes an ABI word as a chain id.
    *
-   * @throws MalformedAbiException if no chain can have it
+   * @throws MalformedAbiException if it is not a valid chain id
    */
   public static ChainId chain(Hash32 word) throws MalformedAbiException {
     var value = number(word);
@@ -88,7 +88,7 @@ public final class AbiReader {
   }
 
   /**
-   * Reads the number in a word.
+   * Decodes an ABI word as a number.
    *
    * @throws MalformedAbiException if it is above 2^63 - 1
    */

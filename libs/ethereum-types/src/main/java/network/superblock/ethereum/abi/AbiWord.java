@@ -5,7 +5,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 
-/** Values of one 32-byte word. Numbers are big-endian, everything short is padded on the left. */
+/** Encodes values as 32-byte ABI words, big-endian and padded on the left. */
 public final class AbiWord {
 
   public static final int SIZE = 32;

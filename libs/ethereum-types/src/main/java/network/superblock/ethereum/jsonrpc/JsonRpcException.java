@@ -44,7 +44,7 @@ public final class JsonRpcException extends RuntimeException {
     return own(-32603, message);
   }
 
-  /** Makes an error of one of our own servers. */
+  /** Creates a JSON-RPC error that one of our own servers returns to its caller. */
   public static JsonRpcException own(int code, String message) {
     return new JsonRpcException("JSON-RPC", code, message, null);
   }

@@ -10,9 +10,9 @@ import java.util.ArrayList;
 import network.superblock.ethereum.Bytes;
 
 /**
- * Reads one item from exactly all of the input. Only the canonical encoding is taken, so that a
- * value has one encoding and one hash: the shortest header, no leading zeros in a length, and a
- * byte below 0x80 as itself.
+ * Decodes one RLP item that must span the whole input. Accepts only the canonical encoding, so that
+ * a value has one hash: the shortest prefix, no leading zeros in a length, and a byte below 0x80 as
+ * itself.
  */
 public final class RlpDecoder {
 
@@ -26,7 +26,7 @@ public final class RlpDecoder {
   }
 
   /**
-   * Returns the item that {@code input} encodes.
+   * Decodes {@code input} as one RLP item.
    *
    * @throws MalformedRlpException if the input is not canonical, has bytes left over, ends early or
    *     exceeds {@code limits}

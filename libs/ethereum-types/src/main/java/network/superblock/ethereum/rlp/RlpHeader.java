@@ -1,6 +1,6 @@
 package network.superblock.ethereum.rlp;
 
-/** The bytes before a payload: the kind of the item and the payload's length. */
+/** The prefix of an RLP item, which encodes its kind (string or list) and its length. */
 final class RlpHeader {
 
   static final int SHORT_STRING = 0x80;
@@ -11,7 +11,7 @@ final class RlpHeader {
 
   private RlpHeader() {}
 
-  /** Returns the header's size for a payload other than a single byte below 0x80. */
+  /** Returns the RLP length prefix's size for any payload but a single byte below 0x80. */
   static int sizeFor(int payloadLength) {
     return payloadLength <= MAX_SHORT_LENGTH ? 1 : 1 + bytesOf(payloadLength);
   }

@@ -5,10 +5,10 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 
-/** A string or a list, together with its one canonical encoding. Immutable; equal by encoding. */
+/** An RLP string or list, with its canonical encoding. Immutable; compared by encoding. */
 public abstract sealed class RlpItem permits RlpString, RlpList {
 
-  // Items share the input array, so that decoding a large block does not copy its parts.
+  // RLP items share the input array, so that decoding a large block does not copy its parts.
   final byte[] source;
   final int start;
   final int payload;
@@ -21,7 +21,7 @@ public abstract sealed class RlpItem permits RlpString, RlpList {
     this.end = end;
   }
 
-  /** Returns the encoding, header included. */
+  /** Returns the item's RLP encoding, including its length prefix. */
   public Bytes encoded() {
     return Bytes.of(Arrays.copyOfRange(source, start, end));
   }

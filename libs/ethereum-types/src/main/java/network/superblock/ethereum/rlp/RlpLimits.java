@@ -1,11 +1,11 @@
 package network.superblock.ethereum.rlp;
 
 /**
- * The limits above which a decoder refuses its input.
+ * The limits above which the RLP decoder rejects its input.
  *
  * @param maxBytes of the whole input
  * @param maxDepth of nested lists; a list of strings has depth 1
- * @param maxItems strings and lists together, because one input byte can cost an object
+ * @param maxItems counts strings and lists, because each input byte can allocate an object
  */
 public record RlpLimits(int maxBytes, int maxDepth, int maxItems) {
 

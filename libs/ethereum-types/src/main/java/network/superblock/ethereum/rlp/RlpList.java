@@ -59,7 +59,7 @@ public final class RlpList extends RlpItem {
     return get(index).asList();
   }
 
-  /** Requires that the list has {@code min} to {@code max} items. */
+  /** Throws unless this RLP list has {@code min} to {@code max} items. */
   public RlpList sized(int min, int max) throws MalformedRlpException {
     if (items.size() < min || items.size() > max) {
       throw new MalformedRlpException(

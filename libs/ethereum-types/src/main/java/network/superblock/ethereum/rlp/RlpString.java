@@ -9,7 +9,7 @@ import network.superblock.ethereum.Hash32;
 /** A byte string, which may stand for a number, a hash or an address. */
 public final class RlpString extends RlpItem {
 
-  /** The empty string, which is also the number 0. */
+  /** The empty RLP string, which also encodes the number 0. */
   public static final RlpString EMPTY = of(Bytes.EMPTY);
 
   RlpString(byte[] source, int start, int payload, int end) {
@@ -28,7 +28,7 @@ public final class RlpString extends RlpItem {
     return of(value.bytes());
   }
 
-  /** Encodes a number of at least 0, without leading zeros. */
+  /** Encodes a non-negative number as an RLP string, without leading zeros. */
   public static RlpString of(BigInteger value) {
     if (value.signum() < 0) {
       throw new IllegalArgumentException("negative: " + value);
@@ -40,7 +40,7 @@ public final class RlpString extends RlpItem {
     return of(bytes[0] == 0 ? Arrays.copyOfRange(bytes, 1, bytes.length) : bytes);
   }
 
-  /** Encodes a number of at least 0, without leading zeros. */
+  /** Encodes a non-negative number as an RLP string, without leading zeros. */
   public static RlpString of(long value) {
     return of(BigInteger.valueOf(value));
   }
@@ -77,7 +77,7 @@ public final class RlpString extends RlpItem {
     return new Address(value());
   }
 
-  /** Reads a number below 2^63, and refuses leading zeros. */
+  /** Decodes an RLP integer below 2^63, and rejects leading zeros. */
   public long toLong() throws MalformedRlpException {
     requireNumber(Long.BYTES);
     var number = 0L;
@@ -90,7 +90,7 @@ public final class RlpString extends RlpItem {
     return number;
   }
 
-  /** Reads a number below 2^256, and refuses leading zeros. */
+  /** Decodes an RLP integer below 2^256, and rejects leading zeros. */
   public BigInteger toUint256() throws MalformedRlpException {
     requireNumber(32);
     return new BigInteger(1, source, payload, end - payload);

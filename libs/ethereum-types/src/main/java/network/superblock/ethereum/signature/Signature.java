@@ -28,7 +28,7 @@ public record Signature(Bytes bytes) {
   }
 
   /**
-   * Wraps a signature that somebody else made.
+   * Creates a secp256k1 signature from r, s and the y parity.
    *
    * @param rs r and s, 32 bytes each
    * @throws IllegalArgumentException if they are not 64 bytes

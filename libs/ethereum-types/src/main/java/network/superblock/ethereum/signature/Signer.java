@@ -13,15 +13,13 @@ public interface Signer {
   /** Returns the Ethereum address that the registry knows the key by. */
   Address address();
 
-  /** Signs the digest. A remote signer signs its keccak256 instead. */
+  /** Signs the digest. A remote signer hashes first, so it signs {@code keccak256(digest)}. */
   Signature sign(Hash32 digest);
 
   /** Signs {@code keccak256(content)}. A local key and a remote signer both sign this same hash. */
   Signature signHashOf(Bytes content);
 
-  /**
-   * Returns a signer pinned to the current key, so that all parts of a message use the same key.
-   */
+  /** Returns a signer pinned to the current key, so a key rotation cannot occur mid-message. */
   default Signer current() {
     return this;
   }

@@ -23,7 +23,7 @@ public final class SigningKey implements Signer {
   }
 
   /**
-   * Reads 64 hex digits, with or without {@code 0x}.
+   * Parses a private key from 64 hex digits, with or without {@code 0x}.
    *
    * @throws IllegalArgumentException if they are not a private key
    */
@@ -67,7 +67,7 @@ public final class SigningKey implements Signer {
     return sign(Hash32.of(Keccak256.hash(content.toArray())));
   }
 
-  /** Exports the secret in hex. Use it only to write a key file. */
+  /** Exports the private key in hex. Use it only to write a key file. */
   public String exportHex() {
     return HexFormat.of().formatHex(secret);
   }

@@ -14,7 +14,7 @@ import network.superblock.ethereum.rlp.RlpLimits;
  */
 public record Deposit(Address sender, long gasLimit, Bytes input) {
 
-  /** The transaction type (EIP-2718). */
+  /** The EIP-2718 type of an OP Stack deposit transaction. */
   public static final byte TYPE = 0x7e;
 
   /** The address of the OP Stack's L1Block predeploy, which receives the L1 attributes. */

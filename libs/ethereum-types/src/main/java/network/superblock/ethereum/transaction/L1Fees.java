@@ -13,7 +13,7 @@ import network.superblock.ethereum.Bytes;
  */
 public record L1Fees(Wei perMillionBytes, Wei perMillionGas, Wei perTransaction) {
 
-  /** The prices of a rollup that charges only for gas. */
+  /** No L1 data fee and no operator fee, for a rollup that charges only for gas. */
   public static final L1Fees NONE = new L1Fees(Wei.ZERO, Wei.ZERO, Wei.ZERO);
 
   private static final long MILLION = 1_000_000;
@@ -25,7 +25,7 @@ public record L1Fees(Wei perMillionBytes, Wei perMillionGas, Wei perTransaction)
   private static final long SMALLEST_SIZE = 100 * MILLION;
 
   /**
-   * Reads the prices from the input of a block's first deposit.
+   * Reads the L1 data fee and operator fee parameters from a block's L1 attributes deposit.
    *
    * @throws IllegalArgumentException if it is older than the fork Isthmus
    */
@@ -35,7 +35,7 @@ public record L1Fees(Wei perMillionBytes, Wei perMillionGas, Wei perTransaction)
     }
     var calldata = number(l1Attributes, 4, 8).multiply(number(l1Attributes, 36, 68));
     var blob = number(l1Attributes, 8, 12).multiply(number(l1Attributes, 68, 100));
-    // The Jovian fork changes the operator fee scalar's unit. Its longer L1 attributes identify it.
+    // Jovian changes the operator fee scalar's unit. Detect it by the L1 attributes' length.
     var unit = l1Attributes.size() == ISTHMUS_SIZE ? 1 : 100 * MILLION;
     return new L1Fees(
         new Wei(calldata).times(16).plus(new Wei(blob)),
@@ -66,7 +66,7 @@ public record L1Fees(Wei perMillionBytes, Wei perMillionGas, Wei perTransaction)
   }
 
   private static long millionthsOfBytes(long size) {
-    // FastLZ adds one byte to each 32 that it cannot compress.
+    // In the worst case, FastLZ compression adds one byte per 32 bytes of input.
     var compressed = size + Math.ceilDiv(size, 32);
     return Math.max(SMALLEST_SIZE, SIZE_INTERCEPT + SIZE_PER_BYTE * compressed);
   }

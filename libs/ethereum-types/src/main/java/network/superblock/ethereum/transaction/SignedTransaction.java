@@ -9,10 +9,10 @@ import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.ethereum.signature.Signer;
 
 /**
- * A transaction for the decoder's chain, with its recovered sender.
+ * A decoded signed transaction, with its recovered sender.
  *
  * @param raw the EIP-2718 encoding
- * @param hash Keccak-256 of it
+ * @param hash the Keccak-256 of {@code raw}
  */
 public record SignedTransaction(Bytes raw, Hash32 hash, Address sender, Transaction body) {
 

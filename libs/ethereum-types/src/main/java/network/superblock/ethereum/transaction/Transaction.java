@@ -47,7 +47,7 @@ public record Transaction(
     }
   }
 
-  /** A transaction without authorizations. */
+  /** Creates a transaction without EIP-7702 authorizations. */
   public Transaction(
       Type type,
       long nonce,
@@ -61,7 +61,7 @@ public record Transaction(
     this(type, nonce, gasLimit, feeCap, tipCap, recipient, value, data, accessList, List.of());
   }
 
-  /** Returns a plain EIP-1559 call. */
+  /** Creates an EIP-1559 contract call without value or access list. */
   public static Transaction call(
       long nonce, long gasLimit, Wei feeCap, Wei tipCap, Address recipient, Bytes data) {
     return new Transaction(

@@ -66,7 +66,7 @@ public final class TransactionDecoder {
     }
   }
 
-  /** Reads only the gas limit, which is much cheaper than decoding. Returns 0 if malformed. */
+  /** Reads a raw transaction's gas limit without fully decoding it. Returns 0 if malformed. */
   public static long gasLimitOf(Bytes raw) {
     try {
       var isTyped = !raw.isEmpty() && raw.get(0) >= 0;
@@ -82,8 +82,8 @@ public final class TransactionDecoder {
   }
 
   /**
-   * Reads only the fees, and returns the tip per gas that the transaction pays in a block with this
-   * base fee (EIP-1559). Returns 0 for other bytes, and if the fee cap is below the base fee.
+   * Returns the tip per gas that a raw transaction pays at this base fee (EIP-1559), without fully
+   * decoding it. Returns 0 if it is malformed, or its fee cap is below the base fee.
    */
   public static Wei tipOf(Bytes raw, Wei baseFee) {
     try {

@@ -6,10 +6,10 @@ import network.superblock.ethereum.ChainId;
 /** The result of decoding a signed transaction. */
 public sealed interface TransactionDecoding {
 
-  /** A transaction that its sender meant for the decoder's chain. */
+  /** A successfully decoded transaction, signed for the expected chain id. */
   record Decoded(SignedTransaction transaction) implements TransactionDecoding {}
 
-  /** The bytes are not a valid transaction for the decoder's chain. */
+  /** The bytes are not a valid transaction for the expected chain id. */
   sealed interface Refused extends TransactionDecoding {
 
     /** Returns go-ethereum's error message, which wallets and libraries recognise. */

@@ -29,7 +29,7 @@ final class TransactionFields {
 
   private TransactionFields() {}
 
-  /** Returns the number of RLP fields before the signature. */
+  /** Returns how many RLP fields precede the signature in a transaction of this type. */
   static int countOf(Transaction.Type type) {
     return switch (type) {
       case LEGACY -> 6;
@@ -54,7 +54,7 @@ final class TransactionFields {
   }
 
   static Transaction readTyped(Transaction.Type type, RlpList fields) throws MalformedRlpException {
-    // EIP-1559 has two prices where EIP-2930 has one; everything after them is alike.
+    // An EIP-1559 transaction has two fee fields and EIP-2930 has one; later fields are the same.
     var gas = hasTip(type) ? 4 : 3;
     return new Transaction(
         type,
@@ -87,7 +87,7 @@ final class TransactionFields {
     return Keccak256.hash(unsigned(body, chain));
   }
 
-  /** Returns the encoding whose hash is signed. */
+  /** Returns the unsigned encoding of a transaction, whose hash the sender signs. */
   static Bytes unsigned(Transaction body, BigInteger chain) {
     var fields = write(body, chain);
     if (body.type() == Transaction.Type.LEGACY) {

@@ -29,7 +29,7 @@ public final class TransactionSender {
 
   private TransactionSender() {}
 
-  /** Returns the sender; empty if the bytes are no signed transaction. */
+  /** Recovers a raw transaction's sender; empty if the bytes are not a signed transaction. */
   public static Optional<Address> of(Bytes raw) {
     try {
       return sender(raw, fieldsOf(raw, RlpLimits.TRANSACTION));
@@ -46,7 +46,7 @@ public final class TransactionSender {
   public static boolean usesKeyOf(Address account, Bytes raw) {
     var wanted = Optional.of(account);
     try {
-      // Decode with generous limits, so that no signature that a client accepts is overlooked.
+      // Use generous RLP limits, so that we see the signatures of any transaction a node accepts.
       var fields = fieldsOf(raw, RlpLimits.BLOCK);
       if (raw.get(0) == TransactionFields.SET_CODE) {
         for (var entry : fields.list(AUTHORIZATIONS_FIELD).items()) {

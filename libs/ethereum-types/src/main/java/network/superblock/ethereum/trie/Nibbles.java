@@ -38,7 +38,7 @@ final class Nibbles {
     return new Nibbles(Arrays.copyOfRange(values, from, to));
   }
 
-  /** Returns whether {@code part} occurs at {@code index}. */
+  /** Returns whether this trie key contains the nibbles of {@code part} at {@code index}. */
   boolean has(Nibbles part, int index) {
     var end = index + part.size();
     return end <= size() && Arrays.equals(values, index, end, part.values, 0, part.size());
@@ -50,7 +50,7 @@ final class Nibbles {
     return shared < 0 ? size() : index + shared;
   }
 
-  /** Returns the hex-prefix form of the nibbles from {@code from} up to {@code to}. */
+  /** Returns the hex-prefix encoding of a trie key's nibbles from {@code from} up to {@code to}. */
   Bytes encode(int from, int to, boolean leaf) {
     var odd = (to - from) % 2;
     var encoded = new byte[1 + (to - from) / 2];

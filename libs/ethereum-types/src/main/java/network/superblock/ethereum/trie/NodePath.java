@@ -6,7 +6,7 @@ import network.superblock.ethereum.rlp.MalformedRlpException;
 /** The key fragment in a leaf or extension node of a Merkle-Patricia trie. */
 record NodePath(boolean isLeaf, Nibbles nibbles) {
 
-  /** Reads the hex-prefix form, whose unused bits must be zero. */
+  /** Decodes a trie node's hex-prefix encoded path, whose unused bits must be zero. */
   static NodePath decode(Bytes encoded) throws MalformedRlpException {
     if (encoded.isEmpty()) {
       throw new MalformedRlpException("a node's path is empty");

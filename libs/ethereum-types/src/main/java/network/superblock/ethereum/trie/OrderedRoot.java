@@ -13,7 +13,7 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.rlp.RlpString;
 
-/** The root of an ordered list, under which a header commits to transactions and receipts. */
+/** Computes the Merkle-Patricia root of a list, such as a block's transactions or receipts. */
 public final class OrderedRoot {
 
   /** A placeholder for a value that a Merkle proof omits. It is never hashed. */
@@ -27,8 +27,8 @@ public final class OrderedRoot {
   }
 
   /**
-   * Proves the first {@code count} values under the root. The list's length fixes the trie's shape,
-   * so the proof is only the hashes of the largest subtrees that hold none of them.
+   * Builds a Merkle-Patricia proof of a list's first {@code count} values. The list's length fixes
+   * the trie's shape, so the proof needs only the hashes of the omitted subtrees.
    *
    * @param values each has 32 bytes or more, as a receipt has, so that no node is embedded
    * @param count at least 1
@@ -47,8 +47,8 @@ public final class OrderedRoot {
   }
 
   /**
-   * Returns the root of a list of {@code size} values that begins with {@code first}; empty if the
-   * proof has too few hashes or too many.
+   * Computes the trie root of a list of {@code size} values from its first values and a Merkle
+   * proof; empty if the proof has too few or too many hashes.
    *
    * @param first at least one value and at most {@code size}; none is empty
    * @param proof from {@link #proveFirst}

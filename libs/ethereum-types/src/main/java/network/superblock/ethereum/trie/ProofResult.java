@@ -3,12 +3,12 @@ package network.superblock.ethereum.trie;
 /** The result of verifying a Merkle proof for one key. */
 public sealed interface ProofResult<T> {
 
-  /** The key has this value under the root. */
+  /** The Merkle proof shows that the trie maps the key to this value. */
   record Present<T>(T value) implements ProofResult<T> {}
 
-  /** The key has no value under the root. */
+  /** The Merkle proof shows that the key is not in the trie. */
   record Absent<T>() implements ProofResult<T> {}
 
-  /** The proof is malformed or does not match the root. */
+  /** The Merkle proof is malformed or does not match the trie's root. */
   record Invalid<T>(String reason) implements ProofResult<T> {}
 }

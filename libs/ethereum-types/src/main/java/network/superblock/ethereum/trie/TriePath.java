@@ -14,8 +14,8 @@ import network.superblock.ethereum.trie.ProofResult.Invalid;
 import network.superblock.ethereum.trie.ProofResult.Present;
 
 /**
- * Follows a key of 32 bytes through the nodes of a proof. Each node must be the one its parent
- * names, and none may be left over: a proof has one form, and its size is bounded.
+ * Follows a 32-byte key through the nodes of a Merkle-Patricia proof. Each node must match its
+ * parent's reference, and extra nodes are rejected, so a valid proof is unique and bounded.
  */
 final class TriePath {
 

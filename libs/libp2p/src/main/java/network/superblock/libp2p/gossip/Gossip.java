@@ -59,7 +59,7 @@ public final class Gossip implements AutoCloseable {
   // The peers whose outbound queue was too full for the message being published.
   private final SortedSet<PeerId> saturated = new TreeSet<>();
 
-  /** A topic's validator and the executor that calls it in order. */
+  /** A gossip topic's message validator, and the executor that calls it in order. */
   private record TopicValidator(Validator validator, SerialExecutor lane) {}
 
   /**
@@ -133,7 +133,7 @@ public final class Gossip implements AutoCloseable {
     post(new GossipEvent.ApplicationScored(peer, score));
   }
 
-  /** Returns the scores, meshes and counters at this moment. */
+  /** Returns a snapshot of gossipsub's peer scores, topic meshes and message counters. */
   public CompletionStage<GossipStats> stats() {
     return callOnActor(router::stats);
   }
@@ -155,7 +155,7 @@ public final class Gossip implements AutoCloseable {
       effects.forEach(this::applyEffect);
       return effects;
     } catch (RuntimeException e) {
-      // An exception from one event must not stop the heartbeat, which all peers depend on.
+      // An exception from one event must not stop gossipsub's periodic heartbeat.
       log.error("gossip step failed", e);
       return List.of();
     }
@@ -225,7 +225,7 @@ public final class Gossip implements AutoCloseable {
     return response;
   }
 
-  /** Tracks peers. A peer with several connections counts once. */
+  /** Tells the gossip router when a peer's first connection opens and its last one closes. */
   private final class Connections implements SwarmListener {
 
     @Override
@@ -247,7 +247,7 @@ public final class Gossip implements AutoCloseable {
       if (link == null || link.connection != connection) {
         return;
       }
-      // The stream closed with its connection, so open a new one on another connection.
+      // The gossip stream closed with its connection, so reopen it on another one to that peer.
       post(new GossipEvent.PeerLost(peer));
       validation.execute(() -> swarm.connection(peer).ifPresent(this::openLink));
     }

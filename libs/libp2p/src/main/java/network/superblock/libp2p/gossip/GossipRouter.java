@@ -73,7 +73,7 @@ final class GossipRouter {
     }
     rpc.getSubscriptionsList().forEach(change -> meshes.onSubscription(peer, sender, change));
     for (var message : rpc.getPublishList()) {
-      // Recheck the graylist per message, because one RPC may hold thousands of forgeries.
+      // Recheck the peer's score per message: one RPC may hold thousands of forged messages.
       if (state.scores.isGraylisted(peer)) {
         return;
       }

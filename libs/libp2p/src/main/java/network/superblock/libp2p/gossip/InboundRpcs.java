@@ -21,10 +21,10 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
 
   private static final Logger log = LoggerFactory.getLogger(InboundRpcs.class);
 
-  /** Limits a stream's unprocessed RPCs, because tiny ones cost more memory than their bytes. */
+  /** Limits a gossip stream's queued RPCs by count, since even tiny ones have memory overhead. */
   private static final int MAX_WAITING = 8192;
 
-  /** Window updates are sent in batches of this size, because each wakes the event loop. */
+  /** Extend the yamux receive window in steps of this size, as each update wakes the event loop. */
   private static final int WINDOW_UPDATE_BYTES = 16 * 1024;
 
   /** Receives a peer's RPC, and runs {@code done} once the gossip router has processed it. */
@@ -69,7 +69,7 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
       connection.close();
       throw e;
     }
-    // Count the incomplete frame against the shared memory limit only after all other work, because
+    // Charge the partly received gossip frame to the memory limit for all peers last, because
     // exceeding that limit may reset this stream.
     if (frames.held() > 0) {
       reassembly.hold(this, frames.held());
@@ -87,7 +87,7 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
 
   @Override
   public void remoteClosed(YamuxStream from) {
-    // Reset a stream that ends inside a frame, or the frame would keep its memory.
+    // Reset a gossip stream that ends mid-frame, to free the partial frame's buffer.
     if (frames.held() > 0) {
       stream.reset();
     } else {

@@ -49,7 +49,8 @@ final class LazyGossip {
     }
     sender.usage.iWantIdsSent += ask.size();
     state.controlTo(peer).addIWantBuilder().addAllIds(ask);
-    // Track only one random id per IWANT: this saves memory, and the peer cannot predict it.
+    // To detect peers that advertise messages but never deliver them, track one random message id
+    // per IWANT. That saves memory, and the peer cannot predict which.
     var deadline = state.now + FOLLOW_UP.toNanos();
     state.awaited.put(ask.getFirst(), new RouterState.AwaitedMessage(peer, deadline));
   }
@@ -106,7 +107,10 @@ final class LazyGossip {
     }
   }
 
-  /** Sends IHAVE for the topic's recent messages to some subscribers outside {@code served}. */
+  /**
+   * Advertises a topic's recent messages (gossipsub IHAVE) to some of its subscribers, except those
+   * in {@code served}, to which we already send the full messages.
+   */
   void advertise(String topic, SortedSet<PeerId> served) {
     var ids = state.cache.recent(topic);
     if (ids.isEmpty()) {

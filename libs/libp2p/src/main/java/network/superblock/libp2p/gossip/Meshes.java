@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.Rpc;
 
-/** Keeps the mesh of each topic. See gossipsub 1.1, "Pruning" and "Heartbeat". */
+/** Maintains each topic's mesh of peers. See gossipsub 1.1, "Pruning" and "Heartbeat". */
 final class Meshes {
 
-  /** A mesh aims at this size, and stays between {@code LOW} and {@code HIGH}. */
+  /** The target number of peers in a gossipsub mesh; {@code LOW} and {@code HIGH} bound it. */
   static final int DEGREE = 8;
 
   private static final int LOW = 6;
@@ -177,7 +177,7 @@ final class Meshes {
     }
   }
 
-  /** Shrinks the mesh. It keeps the best peers, some random ones, and enough outbound ones. */
+  /** Prunes a gossipsub mesh, keeping the best peers, some random ones and enough outbound ones. */
   private void shrink(String topic) {
 
     var ranked = new ArrayList<>(state.pick(state.meshOf(topic), Integer.MAX_VALUE));
@@ -206,7 +206,7 @@ final class Meshes {
     state.pick(candidates, missing).forEach(peer -> graft(peer, topic));
   }
 
-  /** Adds better peers to a mesh with low scores, which an attacker may have taken over. */
+  /** Adds higher-scoring peers to a low-scoring gossipsub mesh, which an attacker may control. */
   private void graftBetter(String topic) {
     var inMesh = state.meshOf(topic);
     if (inMesh.size() < 2) {

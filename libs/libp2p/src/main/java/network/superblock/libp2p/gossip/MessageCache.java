@@ -18,12 +18,12 @@ final class MessageCache {
   private final int length;
   private final int advertised;
   private final long budget;
-  // Cached messages by id, oldest first.
+  // Cached gossip messages by id, oldest first.
   private final LinkedHashMap<ByteString, CachedMessage> entries = new LinkedHashMap<>();
   private long beat;
   private long bytes;
 
-  /** A message, the heartbeat in which it came, and how often each peer has asked for it. */
+  /** A cached gossip message, the heartbeat of its arrival, and each peer's request count. */
   private record CachedMessage(
       ByteString id, GossipMessage message, long beat, Map<PeerId, Integer> sent) {
 
@@ -32,7 +32,10 @@ final class MessageCache {
     }
   }
 
-  /** Keeps messages for {@code length} heartbeats, and advertises them for {@code advertised}. */
+  /**
+   * Caches gossip messages for {@code length} gossipsub heartbeats, and advertises their ids with
+   * IHAVE during the first {@code advertised} heartbeats.
+   */
   MessageCache(int length, int advertised, long budget) {
     this.length = length;
     this.advertised = advertised;
@@ -50,9 +53,7 @@ final class MessageCache {
     }
   }
 
-  /**
-   * Returns the cached message, unless this peer has requested it {@code maxRequests} times before.
-   */
+  /** Returns a cached gossip message for an IWANT, at most {@code maxRequests} times per peer. */
   Optional<GossipMessage> request(ByteString id, PeerId peer, int maxRequests) {
     var entry = entries.get(id);
     if (entry == null || entry.sent().merge(peer, 1, Integer::sum) > maxRequests) {

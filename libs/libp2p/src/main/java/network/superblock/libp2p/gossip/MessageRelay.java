@@ -48,7 +48,8 @@ final class MessageRelay {
     if (message.getFrom().equals(signer.self().multihash())) {
       return;
     }
-    // Verify before marking the id as seen, or a forgery would suppress the genuine message.
+    // Verify the signature before marking the gossip message's id as seen, or a forgery would
+    // suppress the genuine message.
     if (!signer.accepts(message)) {
       invalid++;
       state.scores.deliveredInvalid(sender, message.getTopic());
@@ -79,7 +80,8 @@ final class MessageRelay {
     }
   }
 
-  // A message dropped for lack of capacity is not marked as seen, so it can be received again.
+  // If the validation buffer is full, drop the gossip message without marking it as seen, so that
+  // it can be received again.
   private void queueForValidation(PeerId sender, LocalId id, GossipMessage message) {
     if (!pending.hasCapacity(sender, message.getData().size())) {
       return;

@@ -9,8 +9,8 @@ import network.superblock.libp2p.wire.FrameAssembler;
 import network.superblock.libp2p.yamux.YamuxStream;
 
 /**
- * Queues RPCs for one peer by priority, up to a byte limit. When full, it evicts only forwarded
- * messages, oldest first.
+ * Queues outbound gossipsub RPCs for one peer by priority, up to a byte limit. When full, it evicts
+ * only messages relayed for other peers, oldest first.
  */
 final class PeerOutbox {
 
@@ -32,7 +32,7 @@ final class PeerOutbox {
   }
 
   /**
-   * Queues an encoded RPC. Thread-safe.
+   * Queues an encoded gossipsub RPC for sending to the peer. Thread-safe.
    *
    * @return false if the queue is full and the RPC was dropped
    */
@@ -49,7 +49,7 @@ final class PeerOutbox {
     return true;
   }
 
-  /** Starts sending. Runs on the stream's event loop. */
+  /** Starts sending a peer's queued gossipsub RPCs on this stream. Runs on its event loop. */
   synchronized void attach(YamuxStream open) {
     stream = Optional.of(open);
     flush();
@@ -59,7 +59,7 @@ final class PeerOutbox {
     stream = Optional.empty();
   }
 
-  /** Moves queued RPCs into the stream's buffer. Runs on the stream's event loop. */
+  /** Writes a peer's queued gossipsub RPCs to its stream. Runs on the stream's event loop. */
   synchronized void flush() {
     if (stream.isEmpty()) {
       return;

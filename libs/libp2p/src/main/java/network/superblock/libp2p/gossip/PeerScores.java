@@ -7,8 +7,8 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.wire.LruMap;
 
 /**
- * Scores peers as gossipsub 1.1 says in "Peer Scoring". This network gives P1, P3 and P6 no weight.
- * A bad score outlives the connection, so that a peer gains nothing by reconnecting.
+ * Implements gossipsub 1.1's "Peer Scoring", without time in mesh (P1), mesh delivery rate (P3) or
+ * IP colocation (P6). A bad score outlives the connection, so reconnecting gains nothing.
  */
 final class PeerScores {
 
@@ -111,7 +111,7 @@ final class PeerScores {
     }
   }
 
-  /** Decays all score counters, once per elapsed decay interval. */
+  /** Decays the counters of all gossipsub peer scores, once per elapsed decay interval. */
   void decay(long now) {
     var interval = DECAY_INTERVAL.toNanos();
     while (now - decayedAt >= interval) {

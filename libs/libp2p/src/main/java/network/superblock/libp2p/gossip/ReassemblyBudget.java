@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Limits the total size of all peers' incomplete frames. Over the limit it drops the oldest frame,
- * because the newest sender is rarely at fault. Thread-safe.
+ * Limits the memory for all peers' partly received gossip frames. Over the limit it drops the
+ * oldest frame, because the newest sender is rarely at fault. Thread-safe.
  */
 final class ReassemblyBudget {
 
   interface FrameReceiver {
-    /** Drops the incomplete frame and disconnects its sender. Thread-safe and idempotent. */
+    /** Drops a partly received gossip frame and disconnects its peer. Thread-safe, idempotent. */
     void abort(String reason);
   }
 
@@ -24,12 +24,15 @@ final class ReassemblyBudget {
     this.budget = budget;
   }
 
-  /** Records the size of an incomplete frame. Over budget, evicts the oldest, maybe this one. */
+  /**
+   * Records the size of a partly received gossip frame. If the total exceeds the memory limit,
+   * drops the oldest frame, which may be this one.
+   */
   void hold(FrameReceiver receiver, int size) {
     held(receiver, size).ifPresent(oldest -> oldest.abort("too many incomplete frames"));
   }
 
-  /** Releases the memory reserved for a frame that is complete or aborted. */
+  /** Releases the memory reserved for a gossip frame once it is fully received or dropped. */
   synchronized void release(FrameReceiver receiver) {
     var gone = frames.remove(receiver);
     if (gone != null) {

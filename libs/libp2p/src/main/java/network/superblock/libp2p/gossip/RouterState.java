@@ -46,10 +46,10 @@ final class RouterState {
   final List<GossipEffect> effects = new ArrayList<>();
   private final SortedMap<PeerId, Rpc.Builder> controls = new TreeMap<>();
 
-  /** The time of the event being processed, in nanoseconds. */
+  /** The time of the event that the gossip router is processing, in nanoseconds. */
   long now;
 
-  /** Peers for a topic that we publish to without being subscribed. */
+  /** Gossipsub's fanout: the peers for a topic that we publish to without being subscribed. */
   static final class Fanout {
     final TreeSet<PeerId> peers = new TreeSet<>();
     long publishedAt;
@@ -103,7 +103,7 @@ final class RouterState {
     chosen.addAll(pick(others, Meshes.DEGREE - chosen.size()));
   }
 
-  /** Returns the RPC that batches the current event's control messages to a peer. */
+  /** Returns the gossipsub RPC that collects control messages to send to a peer in one batch. */
   Rpc.Builder rpcTo(PeerId peer) {
     return controls.computeIfAbsent(peer, _ -> Rpc.newBuilder());
   }

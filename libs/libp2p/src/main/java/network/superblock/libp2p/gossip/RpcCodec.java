@@ -13,7 +13,7 @@ import network.superblock.libp2p.wire.ProtocolViolation;
 /** Parses gossipsub RPCs, and rejects those with too many elements or oversized topics or ids. */
 final class RpcCodec {
 
-  /** An honest RPC carries at most 5000 message ids. */
+  /** Limits the elements in a gossipsub RPC. Honest peers send at most 5000 message ids. */
   private static final int MAX_ELEMENTS = 10_000;
 
   private static final int MAX_TOPIC_OR_ID = 256;
@@ -29,7 +29,7 @@ final class RpcCodec {
     return Protobuf.parse(Rpc.parser(), encoded);
   }
 
-  /** Checks element limits before parsing, since two wire bytes can allocate a whole object. */
+  /** Limits a gossip RPC's protobuf elements before parsing: two bytes can allocate an object. */
   private static int countElements(CodedInputStream in, Descriptor type) throws IOException {
     var elements = 0;
     for (var tag = in.readTag(); tag != 0; tag = in.readTag()) {

@@ -36,7 +36,7 @@ final class SerialExecutor {
         tasks.remove().run();
       } while (done < BATCH_SIZE && done < waiting.get());
     } finally {
-      // One task's failure must not hold up the others.
+      // Schedule the remaining queued tasks even if one task has thrown.
       if (waiting.addAndGet(-done) > 0) {
         threads.execute(this::drain);
       }

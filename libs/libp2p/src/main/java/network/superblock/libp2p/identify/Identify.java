@@ -17,7 +17,7 @@ import network.superblock.libp2p.wire.ProtocolViolation;
 import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 
-/** Describes this host to its peers and remembers how they describe themselves. */
+/** Implements libp2p identify: tells peers our addresses and protocols, and stores theirs. */
 public final class Identify implements SwarmListener {
 
   static final String PROTOCOL = "/ipfs/id/1.0.0";
@@ -47,7 +47,7 @@ public final class Identify implements SwarmListener {
     return Optional.ofNullable(peers.get(peer));
   }
 
-  /** Tells all peers that addresses or protocols have changed. */
+  /** Sends a libp2p identify push to tell all peers that our addresses or protocols changed. */
   public void push() {
     for (var connection : swarm.connections()) {
       connection.open(List.of(PUSH), (stream, _) -> sendDescription(connection, stream));

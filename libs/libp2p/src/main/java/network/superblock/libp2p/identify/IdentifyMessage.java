@@ -50,7 +50,7 @@ final class IdentifyMessage {
     }
   }
 
-  /** Returns the peer's updated description. Throws if the message's key is not the sender's. */
+  /** Applies a libp2p identify message to a peer's known data. Throws if it names another key. */
   PeerDescription applyTo(PeerDescription known, PublicKey sender) {
     if (fields.hasPublicKey() && !fields.getPublicKey().equals(sender.toProtobuf())) {
       throw new ProtocolViolation("identify names another key than the connection's");

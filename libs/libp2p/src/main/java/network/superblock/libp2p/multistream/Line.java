@@ -26,7 +26,7 @@ final class Line {
     out.writeBytes(bytes).writeByte('\n');
   }
 
-  /** Reads one complete line, or leaves {@code in} untouched. */
+  /** Reads one multistream-select message; leaves {@code in} untouched if it is incomplete. */
   static Optional<String> read(ByteBuf in) {
     var start = in.readerIndex();
     var length = Varint.readLength(in, MAX_LENGTH);

@@ -40,8 +40,8 @@ public final class Negotiation {
   }
 
   /**
-   * Writes the opening lines of the negotiation. A dialer with a single proposal may send that
-   * protocol's first bytes immediately afterwards.
+   * Writes the first multistream-select messages. A dialer that proposes only one protocol may send
+   * that protocol's first bytes immediately afterwards.
    */
   public void open(ByteBuf out) {
     Line.write(out, Line.HEADER);
@@ -51,7 +51,7 @@ public final class Negotiation {
   }
 
   /**
-   * Processes the received negotiation lines, and writes any responses to {@code out}.
+   * Processes received multistream-select messages, and writes any responses to {@code out}.
    *
    * @return the agreed protocol, once there is one
    * @throws NoCommonProtocol when all proposals were refused

@@ -2,7 +2,7 @@ package network.superblock.libp2p.multistream;
 
 import network.superblock.libp2p.wire.ProtocolViolation;
 
-/** The other side supports none of the proposed protocols. */
+/** The libp2p peer supports none of the protocols proposed in multistream-select. */
 public final class NoCommonProtocol extends ProtocolViolation {
 
   public NoCommonProtocol(String message) {

@@ -28,7 +28,7 @@ final class CipherState {
     }
   }
 
-  /** Encrypts into {@code out} and adds a 16-byte tag. It may encrypt in place. */
+  /** Encrypts a Noise message into {@code out}, possibly in place, and adds a 16-byte MAC. */
   void encrypt(byte[] data, byte[] plain, int from, int length, byte[] out, int at) {
     try {
       start(Cipher.ENCRYPT_MODE, data);

@@ -13,7 +13,7 @@ final class Frame {
 
   private Frame() {}
 
-  /** Reads one complete frame, or leaves {@code in} untouched. */
+  /** Reads one length-prefixed Noise message; leaves {@code in} untouched if it is incomplete. */
   static Optional<byte[]> read(ByteBuf in, int limit) {
     if (in.readableBytes() < LENGTH_SIZE) {
       return Optional.empty();

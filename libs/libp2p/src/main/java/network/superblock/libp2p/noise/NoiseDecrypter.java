@@ -6,7 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 
-/** Decrypts incoming bytes after the handshake. */
+/** Decrypts a libp2p connection's incoming bytes after the Noise handshake. */
 final class NoiseDecrypter extends ByteToMessageDecoder {
 
   private static final byte[] NO_DATA = {};

@@ -50,7 +50,7 @@ final class NoiseEncrypter extends ChannelOutboundHandlerAdapter {
   }
 
   private CoalescingBufferQueue queue(ChannelHandlerContext context) {
-    // Tie the queue to the channel, so that bytes awaiting encryption cause backpressure too.
+    // Tie the write buffer to the Netty channel, so unencrypted bytes cause backpressure too.
     if (written == null) {
       written = new CoalescingBufferQueue(context.channel());
     }

@@ -39,7 +39,7 @@ final class SymmetricState {
     return plain;
   }
 
-  /** Returns the initiator's sending key first, then the responder's. */
+  /** Derives the two Noise session keys: the initiator's sending key, then the responder's. */
   CipherState[] split() {
     var keys = derive(new byte[0]);
     return new CipherState[] {new CipherState(keys[0]), new CipherState(keys[1])};

@@ -132,7 +132,7 @@ public enum AddressProtocol {
     return ByteString.copyFrom(new byte[] {(byte) (port >> 8), (byte) port});
   }
 
-  // Allows only host name characters, because the name is passed to DNS resolvers and logs.
+  // Allows only host name characters in a multiaddr's name, as it reaches DNS and our logs.
   private static void requireName(String name) {
     if (name.length() > MAX_NAME || !name.matches("[A-Za-z0-9._-]+")) {
       throw new ProtocolViolation("bad name in a multiaddr");

@@ -6,7 +6,7 @@ import network.superblock.libp2p.proto.KeyMessage;
 import network.superblock.libp2p.wire.Protobuf;
 import network.superblock.libp2p.wire.ProtocolViolation;
 
-/** A node's own key pair. Each replica needs its own, or peers would confuse the hosts. */
+/** A libp2p host's key pair. Each replica needs its own, or they would share a peer id. */
 public final class Identity {
 
   private static final int SEED_AND_PUBLIC = 64;
@@ -30,7 +30,7 @@ public final class Identity {
     return new Identity(KeyType.ED25519, ByteString.copyFrom(seed));
   }
 
-  /** Reads the PrivateKey protobuf that libp2p tools write; the 96-byte legacy form too. */
+  /** Parses libp2p's PrivateKey protobuf, including the legacy 96-byte Ed25519 form. */
   public static Identity fromProtobuf(ByteString encoded) {
     var key = Protobuf.parse(KeyMessage.parser(), encoded);
     return switch (KeyType.ofCode(key.getType())) {

@@ -21,7 +21,7 @@ public final class IdentityFile {
   private IdentityFile() {}
 
   /**
-   * Reads the identity, or creates a fresh one where the file does not exist.
+   * Loads the libp2p identity key from a file, or generates one if the file does not exist.
    *
    * @throws UncheckedIOException when the file cannot be read or written
    * @throws IllegalStateException when others can read the file, or it holds no key

@@ -13,7 +13,7 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519.PublicPoint;
 
 /** The supported kinds of identity keys. See libp2p "peer-ids", "Keys". */
 public enum KeyType {
-  /** Uses BouncyCastle, which verifies several times faster than the JDK. */
+  /** Ed25519 through BouncyCastle, which verifies signatures several times faster than the JDK. */
   ED25519(1, 32) {
     @Override
     byte[] publicKey(byte[] secret) {
@@ -73,7 +73,7 @@ public enum KeyType {
 
   private static final int MAX_DER_SIZE = 72;
 
-  /** Caches decoded keys, because an author usually signs many messages. */
+  /** Caches decoded public keys, because one peer usually signs many gossip messages. */
   private static final Map<ByteString, PublicPoint> POINTS =
       Collections.synchronizedMap(new LruMap<>(1024));
 

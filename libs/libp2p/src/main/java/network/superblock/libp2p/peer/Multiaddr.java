@@ -16,7 +16,7 @@ public record Multiaddr(List<AddressPart> parts) {
   private static final int MAX_PARTS = 16;
   private static final int MAX_SIZE = 1024;
 
-  /** One protocol of an address and its value in binary form. */
+  /** One component of a multiaddr, such as {@code /tcp/9000}, with its value in binary form. */
   public record AddressPart(AddressProtocol protocol, ByteString value) {
 
     @Override

@@ -23,7 +23,7 @@ public record PeerId(ByteString multihash) implements Comparable<PeerId> {
     requireMultihash(multihash);
   }
 
-  /** Returns the peer id of a key. Both supported key types are short enough to be inlined. */
+  /** Returns a public key's libp2p peer id. Ed25519 and secp256k1 keys are inlined, not hashed. */
   static PeerId of(PublicKey key) {
     var encoded = key.toProtobuf();
     var head = new byte[] {IDENTITY, (byte) encoded.size()};
@@ -31,7 +31,8 @@ public record PeerId(ByteString multihash) implements Comparable<PeerId> {
   }
 
   /**
-   * Reads {@code 12D3KooW…}, {@code 16Uiu2HA…}, {@code Qm…} or a CID ({@code bafz…}).
+   * Parses a libp2p peer id in base58 ({@code 12D3KooW…}, {@code 16Uiu2HA…}, {@code Qm…}) or as a
+   * CID ({@code bafz…}).
    *
    * @throws IllegalArgumentException when the text is none of them
    */
@@ -46,7 +47,7 @@ public record PeerId(ByteString multihash) implements Comparable<PeerId> {
     }
   }
 
-  /** Returns the public key, when the id contains it. */
+  /** Returns the peer's public key, if its libp2p peer id embeds the key instead of a hash. */
   public Optional<PublicKey> publicKey() {
     return multihash.byteAt(0) == IDENTITY
         ? Optional.of(PublicKey.fromProtobuf(multihash.substring(2, multihash.size())))

@@ -18,7 +18,7 @@ public record PublicKey(KeyType type, ByteString raw) {
     }
   }
 
-  /** Reads the protobuf form, which every libp2p message uses for keys. */
+  /** Decodes a public key from libp2p's protobuf encoding. */
   public static PublicKey fromProtobuf(ByteString encoded) {
     var key = Protobuf.parse(KeyMessage.parser(), encoded);
     return new PublicKey(KeyType.ofCode(key.getType()), key.getData());

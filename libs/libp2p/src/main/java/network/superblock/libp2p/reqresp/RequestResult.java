@@ -2,7 +2,7 @@ package network.superblock.libp2p.reqresp;
 
 import com.google.protobuf.ByteString;
 
-/** The result of a request. */
+/** The result of a request to a libp2p peer: its response, or a failure. */
 public sealed interface RequestResult {
 
   record Received(ByteString body) implements RequestResult {}

@@ -18,7 +18,7 @@ import network.superblock.libp2p.yamux.YamuxStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves one protocol to all peers, within its limits. */
+/** Serves one libp2p request-response protocol, with rate and concurrency limits. */
 public final class RequestServer implements StreamHandler {
 
   private static final Logger log = LoggerFactory.getLogger(RequestServer.class);

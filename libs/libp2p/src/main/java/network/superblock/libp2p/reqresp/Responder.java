@@ -4,10 +4,10 @@ import com.google.protobuf.ByteString;
 import java.util.Optional;
 import network.superblock.libp2p.peer.PeerId;
 
-/** Handles requests. Each call runs on its own virtual thread, so it may block. */
+/** Handles libp2p requests. Each call runs on its own virtual thread, so it may block. */
 @FunctionalInterface
 public interface Responder {
 
-  /** Returns the response, or nothing to drop the request. */
+  /** Returns the response to a peer's request, or empty to drop the request. */
   Optional<ByteString> respond(PeerId peer, ByteString request);
 }

@@ -11,7 +11,7 @@ import network.superblock.libp2p.wire.ProtocolViolation;
 import network.superblock.libp2p.yamux.StreamListener;
 import network.superblock.libp2p.yamux.YamuxStream;
 
-/** Listens on a new stream until both sides agree on its protocol. */
+/** Runs multistream-select on a new libp2p stream until both sides agree on a protocol. */
 final class StreamNegotiation implements StreamListener {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  */
 public record SwarmConfig(int perDirection, int perPeer, Duration redial) {
 
-  /** The connection limits that the network's Rust nodes use. */
+  /** The default connection limits, as in the gossip protocol's Rust implementation. */
   public static final SwarmConfig DEFAULT =
       new SwarmConfig(
           /* perDirection= */ 110, /* perPeer= */ 4, /* redial= */ Duration.ofSeconds(1));

@@ -43,7 +43,7 @@ final class Upgrade extends ChannelInboundHandlerAdapter {
   private final Multiaddr remoteAddress;
   private final CompletableFuture<Connection> result = new CompletableFuture<>();
 
-  /** If the address contains a peer id, the upgrade accepts only that peer. */
+  /** Creates a libp2p connection upgrade. If the address has a peer id, the peer must match. */
   Upgrade(
       Identity identity,
       Map<String, StreamHandler> protocols,

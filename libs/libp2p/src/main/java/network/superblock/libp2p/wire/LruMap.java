@@ -3,7 +3,7 @@ package network.superblock.libp2p.wire;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Drops its least recently used entry when it is full, so that peers cannot fill the heap. */
+/** A bounded LRU map, so that data from peers cannot fill the heap. */
 public final class LruMap<K, V> extends LinkedHashMap<K, V> {
 
   private final int capacity;

@@ -24,7 +24,7 @@ record FrameHeader(FrameType type, int flags, int stream, long length) {
     GO_AWAY
   }
 
-  /** The frame types, indexed by their wire code. */
+  /** The yamux frame types, indexed by their wire code. */
   private static final List<FrameType> TYPES = List.of(FrameType.values());
 
   static FrameHeader read(ByteBuf in) {

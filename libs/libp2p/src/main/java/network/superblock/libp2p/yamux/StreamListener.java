@@ -17,7 +17,7 @@ public interface StreamListener {
   /** Called when the stream is reset or its connection is lost, before both sides closed it. */
   default void aborted(YamuxStream stream) {}
 
-  /** Called when everything that was queued has been handed to the connection. */
+  /** Called when all of the stream's queued data has been written to the connection. */
   default void drained(YamuxStream stream) {}
 
   /** Called when all queued data and the following FIN have been written to the connection. */

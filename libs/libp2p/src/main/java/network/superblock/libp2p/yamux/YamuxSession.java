@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import network.superblock.libp2p.wire.ProtocolViolation;
 
-/** The streams of one connection. Confined to its event loop. */
+/** Multiplexes yamux streams over one connection. Confined to the connection's event loop. */
 public final class YamuxSession extends ByteToMessageDecoder {
 
   public static final String PROTOCOL = "/yamux/1.0.0";
@@ -394,7 +394,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
     }
     send(new FrameHeader(FrameHeader.FrameType.GO_AWAY, 0, 0, reason), Unpooled.EMPTY_BUFFER);
     channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
-    // A peer that does not read never takes the go-away frame, so close after a timeout.
+    // Sending yamux's go-away frame stalls if the peer stops reading, so close after a timeout.
     var late =
         channel.eventLoop().schedule(this::closeChannel, GO_AWAY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     channel.closeFuture().addListener(_ -> late.cancel(false));

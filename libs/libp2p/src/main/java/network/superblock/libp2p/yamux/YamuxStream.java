@@ -171,7 +171,7 @@ public final class YamuxStream {
     try {
       listener.received(this, bytes);
     } catch (ProtocolViolation _) {
-      // Only the stream's protocol was violated, so the connection stays open.
+      // A protocol violation inside one yamux stream resets it, but keeps the connection.
       reset();
     }
   }

@@ -57,7 +57,7 @@ final class BundleCodec {
   }
 
   /**
-   * Encodes a StartSC message.
+   * Encodes StartSC, the message that starts a bundle's two-phase commit.
    *
    * @throws IllegalArgumentException if a mailbox label is not UTF-8; the planner must reject such
    *     xTs

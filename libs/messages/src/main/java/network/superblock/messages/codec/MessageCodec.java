@@ -78,7 +78,7 @@ public final class MessageCodec {
     }
   }
 
-  /** Returns the canonical serialization, whose SHA-256 is the xT's id. */
+  /** Returns an xT's canonical protobuf encoding, whose SHA-256 is the xT's id. */
   public static Bytes encodeXtRequest(XtRequest request) {
     return Bytes.of(XtCodec.toWire(request).toByteArray());
   }

@@ -21,7 +21,10 @@ import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.protocol.message.block.LostBundle;
 import network.superblock.protocol.message.settlement.ChainPair;
 
-/** Encodes and decodes messages about rollup reorgs, broken xTs and suspended rollup pairs. */
+/**
+ * Encodes and decodes messages about reorgs, committed xTs that a rollup will never execute, and
+ * pairs of rollups between which xTs are suspended.
+ */
 final class RewindCodec {
   private RewindCodec() {}
 

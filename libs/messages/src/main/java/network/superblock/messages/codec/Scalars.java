@@ -24,8 +24,8 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.Bundle;
 
 /**
- * Converts the simple values in messages. A read throws an {@link IllegalArgumentException} for a
- * value that is not canonical, and the codec reports the message as malformed.
+ * Converts hashes, addresses and ids to and from protobuf fields. Decoding a non-canonical value
+ * throws an {@link IllegalArgumentException}.
  */
 final class Scalars {
 
@@ -82,8 +82,8 @@ final class Scalars {
   }
 
   /**
-   * Joins a bundle's xT ids into one list. The first xT of a bundle has a field of its own, as in
-   * the Compose specification.
+   * Decodes a bundle's xT ids from two protobuf fields: the first id, and all the others. The split
+   * keeps the Compose specification's single-xT field.
    */
   static List<XtId> bundleIds(ByteString first, List<ByteString> more) {
     requireAtMost(Bundle.MAX_SIZE - 1, more, "more_xt_ids");

@@ -121,7 +121,7 @@ final class SlotCodec {
         new TreeSet<>(Scalars.xtIds(in.getVoidXtsList(), "void_xts")));
   }
 
-  /** Encodes each rollup's head in the specification's format: as a request for the next block. */
+  /** Encodes each rollup's head as an L2BlockRequest: the next block's number and parent hash. */
   private static List<RollupV1.L2BlockRequest> requests(SortedMap<ChainId, BlockRef> heads) {
     return heads.entrySet().stream()
         .map(head ->

@@ -1,10 +1,10 @@
 package network.superblock.messages.envelope;
 
-/** The record headers, all text, so that stock tools can show and filter them. */
+/** The Kafka record headers. All are text, so that standard tools can show and filter them. */
 public enum EnvelopeHeader {
   /** The name of the message's oneof field in the .proto file. */
   MESSAGE_TYPE("sbcp-message-type"),
-  /** The sender id, {@code role/name}. */
+  /** The Kafka header that identifies the sending service, as {@code role/name}. */
   SENDER("sbcp-sender"),
   /** The signing key's Ethereum address in 0x-hex. */
   KEY_ID("sbcp-key-id"),

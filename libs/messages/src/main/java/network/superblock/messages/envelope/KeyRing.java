@@ -6,18 +6,21 @@ import network.superblock.protocol.message.slot.SlotOpening;
 public interface KeyRing {
 
   /**
-   * Returns the keys that were registered at any final L1 block from {@code l1Block} on. The result
-   * grows as more blocks become final.
+   * Returns the signing keys that were registered at any final L1 block from {@code l1Block} on.
+   * The result grows as more blocks become final.
    */
   SenderKeys since(long l1Block);
 
-  /** Returns the keys valid in a slot: by default, those registered from its L1 block onwards. */
+  /**
+   * Returns the signing keys valid in a slot: by default, those in the registry at or after the L1
+   * block that the slot refers to.
+   */
   default SenderKeys in(SlotOpening slot) {
     return since(slot.l1Block().number());
   }
 
   /**
-   * Returns the keys for verifying votes and head signatures from earlier slots, including rotated
+   * Returns the keys for verifying votes and blocks signed in earlier slots, including rotated
    * keys. By default, these are all keys ever registered.
    */
   default SenderKeys recent() {

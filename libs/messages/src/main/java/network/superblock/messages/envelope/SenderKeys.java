@@ -7,6 +7,6 @@ import network.superblock.messages.Sender;
 /** The signing keys of each sender, according to the registry at the slot's L1 block. */
 public interface SenderKeys {
 
-  /** Returns the sender's keys. It has several during a rotation or with replicas. */
+  /** Returns a service's signing keys; several during a key rotation or with replicas. */
   Set<Address> keysOf(Sender sender);
 }

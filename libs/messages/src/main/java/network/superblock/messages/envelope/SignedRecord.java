@@ -55,7 +55,7 @@ public record SignedRecord(Topic topic, Bytes key, List<Header> headers, Bytes v
     return traced.size() <= topic.maxMessageBytes() ? traced : this;
   }
 
-  /** Sets a header, and removes others of the same name. */
+  /** Returns a copy of the Kafka record with this header, replacing any of the same name. */
   public SignedRecord with(EnvelopeHeader name, String text) {
     var others = headers.stream().filter(header -> !header.key().equals(name.key()));
     var all = Stream.concat(others, Stream.of(Header.of(name, text))).toList();

@@ -4,11 +4,11 @@ import network.superblock.messages.Sender;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
 
-/** The result of verifying a record. */
+/** The result of verifying a Kafka record's signature, sender and content. */
 public sealed interface Verification {
 
   /**
-   * The sender signed the message for this topic and may write it there.
+   * A Kafka record with a valid signature, whose sender may write it to its topic.
    *
    * @param term the writer's leadership term, or 0 if it has none
    */
@@ -17,25 +17,25 @@ public sealed interface Verification {
   /** A rejected record, which is counted in a metric and sent to the dead-letter topic. */
   record Refused(Fault reason, String detail) implements Verification {}
 
-  /** The reasons for rejecting a record. Their names are metric labels. */
+  /** The reasons for rejecting a Kafka record. Their names are metric labels. */
   enum Fault {
     /** The record exceeds the topic's size limit. */
     TOO_LARGE,
-    /** A header of the envelope is missing, repeated or not canonical. */
+    /** A required header of the Kafka record is missing, repeated or not canonically encoded. */
     BAD_HEADER,
-    /** The sender's role may not write such a message to this topic. */
+    /** The sending service may not write this message type to this Kafka topic. */
     NOT_ALLOWED_HERE,
-    /** The signing key is not currently registered for the sender. */
+    /** The Kafka record's signing key is not currently registered on L1 for its sender. */
     UNKNOWN_KEY,
-    /** The signature does not match the record and the declared key. */
+    /** The Kafka record's signature is not valid for the signing key named in its headers. */
     BAD_SIGNATURE,
     /** The record's value is not a valid protocol message. */
     MALFORMED,
-    /** The value's sender or type is not the one that the headers name. */
+    /** The sender or message type in a Kafka record's value differs from that in its headers. */
     HEADER_MISMATCH,
-    /** The message names a chain, replica or term other than its sender's. */
+    /** The Kafka message claims a chain, replica or leadership term that is not its sender's. */
     IMPERSONATION,
-    /** A block's head signature is missing, or was not made with its sequencer's key. */
+    /** The block is not signed with its sequencer's key. */
     BAD_HEAD_SIGNATURE,
     /** The record has the wrong key for its message, so it may be in the wrong partition. */
     WRONG_RECORD_KEY

@@ -14,7 +14,7 @@ public record LogPosition(SlotLogPosition slot, InputOffsets others) {
   public static final LogPosition START =
       new LogPosition(SlotLogPosition.BEGINNING, InputOffsets.NONE);
 
-  /** Returns whether the record lies before this position. Readers may deliver a record twice. */
+  /** Returns whether a Kafka record was already consumed, since it may be delivered twice. */
   public boolean isPast(SlotEntry entry) {
     return entry.offset() < slot.next();
   }

@@ -2,19 +2,19 @@ package network.superblock.preconfirmation.api;
 
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** The progress of a node's catch-up. */
+/** A gossip node's progress in fetching missed preconfirmations from its peers. */
 public sealed interface HeadSyncStatus {
 
   /** The node waits for the execution client to sync. */
   record Idle() implements HeadSyncStatus {}
 
-  /** The node requests its peers' head blocks. */
+  /** The gossip node is asking its peers for their latest preconfirmed blocks. */
   record Discovering() implements HeadSyncStatus {}
 
-  /** The node has blocks up to {@code local}, and is fetching those up to {@code remote}. */
+  /** The node has preconfirmations up to block {@code local}, and syncs up to {@code remote}. */
   record Syncing(UInt256 local, UInt256 remote) implements HeadSyncStatus {}
 
-  /** The node has all blocks that its peers could serve, and follows gossip. */
+  /** The node has synced all preconfirmations that its peers could serve, and follows gossip. */
   record Live(UInt256 head) implements HeadSyncStatus {}
 
   /** Returns a short human-readable description of the sync status. */

@@ -3,7 +3,7 @@ package network.superblock.preconfirmation.api;
 import java.util.Optional;
 
 /**
- * The ids of the published messages.
+ * The gossip message ids of a published transaction list, preconfirmation, or both.
  *
  * @param peers the number of recipients; the lower count if two messages were published
  */

@@ -22,7 +22,7 @@ public sealed interface SdkCommand<R> {
 
   record PublishTxList(RawTxList txList) implements SdkCommand<PublishReceipt> {}
 
-  /** Publishes a transaction list and then its commitment, or neither if one is invalid. */
+  /** Gossips a block's transactions, then its preconfirmation; neither if one is invalid. */
   record PublishBlock(SignedCommitment commitment, RawTxList txList)
       implements SdkCommand<PublishReceipt> {}
 
@@ -37,12 +37,12 @@ public sealed interface SdkCommand<R> {
   /** Sets the last block that L1 has confirmed. */
   record UpdateHead(ConfirmedTip tip) implements SdkCommand<ConfirmedTip> {}
 
-  /** Starts fetching missed commitments. Send it once the execution client is in sync. */
+  /** Starts fetching missed preconfirmations. Send it once the execution client is in sync. */
   record StartCatchUp() implements SdkCommand<HeadSyncStatus> {}
 
   /**
-   * Revalidates commitments from this block onwards after a reorg. Send {@link UpdateHead} first if
-   * the confirmed tip moved back.
+   * Revalidates preconfirmations from block {@code from} on after an L1 reorg. Send {@link
+   * UpdateHead} first if the last L1-confirmed block moved back.
    */
   record NoticeReorg(UInt256 from) implements SdkCommand<UInt256> {}
 }

@@ -10,7 +10,7 @@ import network.superblock.preconfirmation.ssz.CommitmentsPage;
 import network.superblock.preconfirmation.ssz.RawTxList;
 
 /**
- * The settings of a node on one chain. See {@link Builder}.
+ * The settings of a preconfirmation gossip node on one chain. See {@link Builder}.
  *
  * @param slasher the only slashing contract that commitments may name
  * @param maxCommitmentsPerPage the page size of requests and responses, 1 to 256
@@ -34,7 +34,7 @@ public record SdkConfig(
   }
 
   /**
-   * The capacities of the node's queues. An overflow is reported.
+   * The capacities of the gossip node's task and event queues. An overflow is reported.
    *
    * @param commands the maximum tasks queued for the writer thread, including gossip
    * @param events the maximum events queued per subscriber
@@ -47,9 +47,9 @@ public record SdkConfig(
   }
 
   /**
-   * The storage limits.
+   * The limits on stored preconfirmation commitments and their transaction lists.
    *
-   * @param commitments the maximum commitments above the confirmed tip
+   * @param commitments the maximum commitments above the last L1-confirmed block
    * @param txListBytes the maximum total size of transaction lists, each plus {@link
    *     #LIST_OVERHEAD}
    * @param pending the maximum commitments that wait for a parent or the signer schedule
@@ -112,9 +112,10 @@ public record SdkConfig(
   }
 
   /**
-   * The validation options.
+   * The options for validating preconfirmation commitments.
    *
-   * @param gossipsubValidationSoftFail whether a schedule mismatch is pending instead of invalid
+   * @param gossipsubValidationSoftFail whether to buffer, not reject, those that contradict the
+   *     signer schedule
    * @param executorSlotGrace how far a commitment's slot end may be off and still be accepted
    *     locally
    * @param sameNumberAfterEop whether a block may reuse its parent's number if that parent only
@@ -145,7 +146,7 @@ public record SdkConfig(
         "a page has 1 to 256 commitments");
   }
 
-  /** Holds the network's defaults. Set the fields that should differ. */
+  /** Builds a gossip node's settings. Its fields hold the defaults; set those that differ. */
   public static final class Builder {
 
     /**
@@ -209,7 +210,7 @@ public record SdkConfig(
     return new Builder().build(chain, slasher);
   }
 
-  /** Returns the topics and protocols of the chain. */
+  /** Returns the chain's gossipsub topics and libp2p request-response protocols. */
   public ChainProtocols protocols() {
     var topics = "/taiko/" + chain + "/0/";
     return new ChainProtocols(

@@ -17,10 +17,10 @@ public sealed interface SdkEvent {
    */
   record CommitmentAccepted(KnownCommitment commitment, Origin origin) implements SdkEvent {}
 
-  /** A transaction list was stored. */
+  /** The gossip node has stored a block's transaction list. */
   record TxListAccepted(Hash32 hash, int size, Origin origin) implements SdkEvent {}
 
-  /** A commitment is pending until its parent or the signer schedule is known. */
+  /** A preconfirmation cannot be validated until its parent or scheduled signer is known. */
   record CommitmentPending(KnownCommitment commitment, ValidationReason reason)
       implements SdkEvent {}
 
@@ -30,10 +30,10 @@ public sealed interface SdkEvent {
   /** A signer committed to two different blocks with the same number in one slot. */
   record EquivocationFound(Equivocation equivocation) implements SdkEvent {}
 
-  /** The highest known block changed. */
+  /** The gossip node's latest preconfirmed block has changed. */
   record HeadChanged(PreconfHead head) implements SdkEvent {}
 
-  /** The status of catch-up has changed. */
+  /** The status of syncing missed preconfirmations from peers has changed. */
   record SyncChanged(HeadSyncStatus status) implements SdkEvent {}
 
   /**
@@ -42,7 +42,7 @@ public sealed interface SdkEvent {
    */
   record GapFound(UInt256 local, UInt256 remote) implements SdkEvent {}
 
-  /** After an L1 reorg, commitments from this block onwards were revalidated. */
+  /** After an L1 reorg, the preconfirmations from block {@code from} on were revalidated. */
   record ReorgNoticed(UInt256 from) implements SdkEvent {}
 
   /** This node handled a peer's request. {@code protocol} is the protocol id's last segment. */
@@ -54,7 +54,7 @@ public sealed interface SdkEvent {
   /** This many events were dropped for a slow subscriber. Read the current state from storage. */
   record EventsMissed(long count) implements SdkEvent {}
 
-  /** The way by which a message reached this node. */
+  /** How a preconfirmation or transaction list arrived: by gossip, by request or locally. */
   enum Origin {
     GOSSIP,
     REQUEST,

@@ -3,18 +3,18 @@ package network.superblock.preconfirmation.api;
 import network.superblock.preconfirmation.validation.ValidationReason;
 import org.jspecify.annotations.Nullable;
 
-/** The reason why an operation of the node failed. */
+/** The reason why an operation of a preconfirmation gossip node failed. */
 public abstract sealed class SdkException extends RuntimeException {
 
   private SdkException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }
 
-  /** The node refuses to publish the message. */
+  /** A preconfirmation or transaction list failed validation, so it was not published. */
   public static final class Validation extends SdkException {
     private final ValidationReason reason;
 
-    /** {@code reason} names the rule that the message breaks. */
+    /** Creates the exception for a gossip message that violates the given validation rule. */
     public Validation(ValidationReason reason, String detail) {
       super(reason.label() + ": " + detail, null);
       this.reason = reason;
@@ -25,20 +25,20 @@ public abstract sealed class SdkException extends RuntimeException {
     }
   }
 
-  /** The transport failed. */
+  /** A network operation failed in the libp2p transport. */
   public static final class Network extends SdkException {
     public Network(String message, @Nullable Throwable cause) {
       super(message, cause);
     }
   }
 
-  /** The storage failed. The write may or may not have happened. */
+  /** The preconfirmation storage failed. A write may or may not have taken effect. */
   public static final class Storage extends SdkException {
     public Storage(String message, @Nullable Throwable cause) {
       super(message, cause);
     }
 
-    /** Returns the message and its cause, because outages are logged without a stack trace. */
+    /** Returns the exception's message and cause, for logging without a stack trace. */
     public String describe() {
       return getMessage() + ": " + getCause();
     }
@@ -65,28 +65,28 @@ public abstract sealed class SdkException extends RuntimeException {
     }
   }
 
-  /** The node is stopped. */
+  /** An operation failed because the gossip node has been shut down. */
   public static final class Shutdown extends SdkException {
     public Shutdown() {
       super("the node is stopped", null);
     }
   }
 
-  /** No suitable peer is connected. */
+  /** A request could not be sent, because no peer that can serve it is connected. */
   public static final class MissingPeer extends SdkException {
     public MissingPeer(String message) {
       super(message, null);
     }
   }
 
-  /** The peer does not have what was asked for. */
+  /** The peer does not have the requested data, such as a block's transaction list. */
   public static final class MissingData extends SdkException {
     public MissingData(String message) {
       super(message, null);
     }
   }
 
-  /** A worker of the node ended abnormally. */
+  /** A worker thread of the gossip node terminated abnormally. */
   public static final class Join extends SdkException {
     public Join(String message, @Nullable Throwable cause) {
       super(message, cause);

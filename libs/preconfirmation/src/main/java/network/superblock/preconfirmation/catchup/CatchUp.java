@@ -41,7 +41,7 @@ public final class CatchUp {
 
   private static final int PEERS_PER_DISCOVERY = 8;
 
-  /** After this many consecutive failures, the node goes live even if peers claim higher heads. */
+  /** After this many failures in a row, sync counts as done even if peers claim more blocks. */
   private static final int MAX_FAILURES_BEFORE_LIVE = 6;
 
   private static final int STEP_BACK = 16;
@@ -112,9 +112,7 @@ public final class CatchUp {
     requestHeads();
   }
 
-  /**
-   * Requests heads from a rotating subset of peers, so unresponsive peers cannot stall discovery.
-   */
+  /** Asks a rotating subset of peers for their head blocks, so dead peers cannot stall sync. */
   private void requestHeads() {
     var all = new ArrayList<>(peers);
     Collections.rotate(
@@ -152,8 +150,8 @@ public final class CatchUp {
         claims.put(peer, head);
         stopAwaiting(peer);
       }
-      // A peer that reports its head after the download has started is not used as a source.
-      // Otherwise lying peers could keep displacing honest ones.
+      // Do not sync from a peer that reports its head block after the sync has started. Otherwise
+      // lying peers could keep displacing honest ones.
       case Fetching _, BackingOff _ -> highestClaim = highestClaim.max(head);
       case Live _ when head.isAfter(local) -> {
         claims.clear();

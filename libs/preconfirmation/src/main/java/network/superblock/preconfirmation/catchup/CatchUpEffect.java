@@ -5,15 +5,15 @@ import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.api.HeadSyncStatus;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** A side effect that the catch-up state machine asks its driver to perform. */
+/** An action requested by the state machine that syncs preconfirmations from peers. */
 public sealed interface CatchUpEffect {
 
   record RequestHead(PeerId peer) implements CatchUpEffect {}
 
-  /** Requests the page of commitments that begins at block {@code start}. */
+  /** Requests a page of preconfirmations from a peer, beginning at block {@code start}. */
   record RequestPage(PeerId peer, UInt256 start) implements CatchUpEffect {}
 
-  /** Asks for a timer event after the delay, to which jitter may be added. */
+  /** Starts a timeout or retry timer for preconfirmation sync. Jitter may be added. */
   record StartTimer(long timer, Duration delay) implements CatchUpEffect {}
 
   record Announce(HeadSyncStatus status) implements CatchUpEffect {}

@@ -3,7 +3,7 @@ package network.superblock.preconfirmation.catchup;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** An input to the catch-up state machine. */
+/** An input to the state machine that fetches missed preconfirmations from peers. */
 public sealed interface CatchUpEvent {
 
   /** The execution client has synced, so preconfirmations after {@code local} can be fetched. */
@@ -18,17 +18,17 @@ public sealed interface CatchUpEvent {
   record HeadFailed(PeerId peer) implements CatchUpEvent {}
 
   /**
-   * A page of commitments was validated. The local head, which gossip may also have advanced, is
-   * now {@code local}.
+   * A peer's page of preconfirmations was validated. The local head, which gossip may also have
+   * advanced, is now {@code local}.
    *
    * @param hasNewBlocks whether the page itself contained new blocks
    */
   record PageValidated(PeerId peer, UInt256 local, boolean hasNewBlocks) implements CatchUpEvent {}
 
-  /** The peer returned no valid page of commitments. The local head is {@code local}. */
+  /** A peer returned no valid page of preconfirmations. Our head is block {@code local}. */
   record PageFailed(PeerId peer, UInt256 local) implements CatchUpEvent {}
 
-  /** A local failure prevented requesting or validating a page of commitments. */
+  /** A local failure prevented fetching or validating a peer's page of preconfirmations. */
   record PageNotValidated(PeerId peer, UInt256 local) implements CatchUpEvent {}
 
   /**
@@ -40,9 +40,9 @@ public sealed interface CatchUpEvent {
   /** Gossip brought a block whose parent is unknown. */
   record ParentMissing() implements CatchUpEvent {}
 
-  /** After an L1 reorg, the blocks above {@code local} must be fetched again. */
+  /** After an L1 reorg, the preconfirmations above block {@code local} must be refetched. */
   record Reorganised(UInt256 local) implements CatchUpEvent {}
 
-  /** The timer with this number has fired. Older timers are ignored. */
+  /** A sync timeout or retry timer has fired. Only the most recently started timer counts. */
   record TimerFired(long timer) implements CatchUpEvent {}
 }

@@ -5,7 +5,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.preconfirmation.ssz.UInt256;
 
 /**
- * A signer schedule with fixed-length slots, assigned round-robin from genesis.
+ * A preconfirmation signer schedule with fixed-length slots, assigned round-robin from genesis.
  *
  * <p>The commitment's timestamp selects the slot. The caller compares the commitment's window end
  * with {@link SlotAssignment.Known#windowEnd()}.
@@ -38,7 +38,7 @@ public record FixedLookahead(long genesis, long slotSeconds, List<Address> signe
     }
     var slot = (time - genesis) / slotSeconds;
     var begin = genesis + slot * slotSeconds;
-    // A peer may send a time so large that the slot's end would overflow.
+    // A peer may send a block timestamp so large that its slot's end time would overflow.
     if (begin > Long.MAX_VALUE - slotSeconds) {
       return new SlotAssignment.Impossible();
     }

@@ -52,7 +52,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     this.thread = Thread.ofVirtual().name("schedule").unstarted(this::run);
   }
 
-  /** Starts following the schedule's URL. Returns once the first fetch has succeeded or failed. */
+  /** Starts tracking the signer schedule over HTTP, and waits for the first fetch to end. */
   public static FollowedLookahead follow(ScheduleSource source) {
     var lookahead = new FollowedLookahead(source);
     lookahead.thread.start();
@@ -69,7 +69,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     return known.assignmentOf(timestamp, submissionWindowEnd);
   }
 
-  /** Returns the Unix time at which the last known slot ends, or zero. */
+  /** Returns the Unix time at which the known signer schedule ends, or zero if it is empty. */
   public long end() {
     return known.end();
   }
@@ -112,7 +112,10 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     firstFetchDone.countDown();
   }
 
-  /** Fetches the schedule, then reads its event stream to the end. Returns false if it has none. */
+  /**
+   * Fetches the signer schedule, then applies server-sent updates until their stream ends. Returns
+   * false if the server offers no such stream.
+   */
   private boolean follow() throws IOException, InterruptedException {
     var whole = ScheduleDocument.parse(read());
     whole.applyTo(known);
@@ -169,7 +172,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
     return head.statusCode() == 200 && type.startsWith(EVENTS);
   }
 
-  /** Waits for an HTTP 200 response, and throws once {@code left} reports no remaining time. */
+  /** Waits for an HTTP 200 response. Throws on any other status, or on timeout. */
   private static <T> HttpResponse<T> await(
       CompletableFuture<HttpResponse<T>> future, Supplier<Duration> left)
       throws IOException, InterruptedException {

@@ -7,10 +7,10 @@ import network.superblock.preconfirmation.ssz.UInt256;
 public interface Lookahead {
 
   /**
-   * Returns the signer assignment of the slot that contains a block's timestamp.
+   * Returns who may preconfirm blocks in the slot that contains a block's timestamp.
    *
    * @param timestamp the block's timestamp, in Unix seconds
-   * @param submissionWindowEnd the slot's end according to the commitment
+   * @param submissionWindowEnd the slot's end according to the preconfirmation
    */
   SlotAssignment assignmentOf(UInt256 timestamp, UInt256 submissionWindowEnd);
 }

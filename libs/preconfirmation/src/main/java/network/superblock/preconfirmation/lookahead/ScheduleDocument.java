@@ -9,19 +9,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A complete signer schedule or an update. The module's README describes the format.
+ * A full or partial schedule of preconfirmation signers, in the module README's JSON format.
  *
- * @param lastEventId the last event included; empty if the source has no event stream
+ * @param lastEventId the last server-sent event included; empty if the server has no event stream
  */
 record ScheduleDocument(Optional<String> lastEventId, List<SlotEntry> turns) {
 
   private static final JsonMapper JSON = JsonMapper.shared();
 
-  /** One slot of the schedule. A slot without a signer is vacant. */
+  /** A time slot and the signer, if any, who may preconfirm blocks in it. */
   record SlotEntry(long start, long end, Optional<Address> signer) {}
 
   /**
-   * Parses a schedule from JSON.
+   * Parses a schedule of preconfirmation signers from JSON.
    *
    * @throws IllegalArgumentException if any part is invalid
    */

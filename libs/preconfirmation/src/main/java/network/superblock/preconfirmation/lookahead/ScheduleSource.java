@@ -25,7 +25,7 @@ public record ScheduleSource(
           "a schedule is read from an http(s) address such as https://host/schedule, not from "
               + address);
     }
-    // The URL is logged, so it must not contain credentials.
+    // The signer schedule's URL is logged, so it must not contain credentials.
     if (address.getUserInfo() != null) {
       throw new IllegalArgumentException("the schedule's address must not hold a password");
     }

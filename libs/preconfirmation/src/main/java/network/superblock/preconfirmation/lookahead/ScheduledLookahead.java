@@ -36,7 +36,7 @@ public final class ScheduledLookahead implements Lookahead {
     learn(start, new ScheduledSlot(end, new SlotAssignment.Impossible()));
   }
 
-  /** Returns the Unix time at which the last slot ends, or zero. */
+  /** Returns the Unix time at which the known signer schedule ends, or zero if it is empty. */
   public long end() {
     var last = slots.lastEntry();
     return last == null ? 0 : last.getValue().end();

@@ -8,7 +8,7 @@ public sealed interface SlotAssignment {
 
   record Known(Address signer, UInt256 windowEnd) implements SlotAssignment {}
 
-  /** The schedule does not cover this time yet, or has not been loaded. */
+  /** The signer schedule does not cover the requested time yet, or has not been loaded. */
   record Unknown() implements SlotAssignment {}
 
   /** No signer can be valid at this time, because it is before genesis or the slot is vacant. */

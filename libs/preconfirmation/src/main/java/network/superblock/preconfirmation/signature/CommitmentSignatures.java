@@ -13,8 +13,8 @@ import network.superblock.preconfirmation.ssz.SignedCommitment;
 import org.bouncycastle.util.BigIntegers;
 
 /**
- * Signs commitments and recovers signers: secp256k1 over {@link SigningDomain#digestOf}, RFC 6979,
- * written as r, s and the recovery id 0 to 3.
+ * Signs preconfirmations and recovers signers: secp256k1 over {@link SigningDomain#digestOf}, RFC
+ * 6979, written as r, s and the recovery id 0 to 3.
  */
 public record CommitmentSignatures(SigningDomain domain) {
 
@@ -24,7 +24,7 @@ public record CommitmentSignatures(SigningDomain domain) {
   private static final int S = 32;
   private static final int V = 64;
 
-  /** Signs a commitment with a low-s signature, which is deterministic for a local key. */
+  /** Signs a preconfirmation with a low-s signature, which is deterministic for a local key. */
   public SignedCommitment sign(PreconfCommitment commitment, Signer signer) {
     var content = Bytes.of(domain.contentOf(commitment).toByteArray());
     var packed = signer.signHashOf(content).bytes().toArray();

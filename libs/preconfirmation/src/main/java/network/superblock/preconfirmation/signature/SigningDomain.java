@@ -6,7 +6,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.hash.Keccak256;
 import network.superblock.preconfirmation.ssz.PreconfCommitment;
 
-/** The 32-byte domain separator that is prepended to a commitment for signing. */
+/** The 32-byte domain separator prepended to a preconfirmation commitment for signing. */
 public record SigningDomain(ByteString bytes) {
 
   public static final SigningDomain DEFAULT = ofText("TAIKO_PRECONF_DOMAIN_PLACEHOLDER");
@@ -21,12 +21,15 @@ public record SigningDomain(ByteString bytes) {
     return new SigningDomain(ByteString.copyFrom(text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** Returns the domain separator followed by the commitment's SSZ encoding. */
+  /** Returns the domain separator followed by the SSZ-encoded preconfirmation commitment. */
   ByteString contentOf(PreconfCommitment commitment) {
     return bytes.concat(commitment.encode());
   }
 
-  /** Returns what is signed: the keccak256 of the domain and the commitment's encoding. */
+  /**
+   * Returns the hash to sign: keccak256 of the domain separator and the SSZ-encoded preconfirmation
+   * commitment.
+   */
   public Hash32 digestOf(PreconfCommitment commitment) {
     return Hash32.of(Keccak256.hash(contentOf(commitment).toByteArray()));
   }

@@ -1,4 +1,4 @@
-/** Signs commitments and recovers their signers. */
+/** Signs preconfirmation commitments and recovers their signers. */
 @NullMarked
 package network.superblock.preconfirmation.signature;
 

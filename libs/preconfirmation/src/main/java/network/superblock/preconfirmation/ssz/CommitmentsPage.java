@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The response to a {@link CommitmentsRequest}, ordered by block number. */
+/** A page of signed preconfirmations in response to a peer, ordered by block number. */
 public record CommitmentsPage(List<SignedCommitment> commitments) {
 
   public static final int MAX_COMMITMENTS = 256;

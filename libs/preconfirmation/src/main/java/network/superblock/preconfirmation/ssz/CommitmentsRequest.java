@@ -3,7 +3,7 @@ package network.superblock.preconfirmation.ssz;
 import com.google.protobuf.ByteString;
 
 /**
- * A request for commitments by block number.
+ * A request to a peer for preconfirmation commitments by block number.
  *
  * @param start the first block, inclusive
  * @param maxCount the maximum number of commitments, as a uint32

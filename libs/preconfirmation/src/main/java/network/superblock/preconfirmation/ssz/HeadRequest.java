@@ -8,7 +8,8 @@ public record HeadRequest() {
   private static final int FIXED = 4;
 
   /**
-   * Decodes the four-byte request. Also accepts an empty body, which some peers send.
+   * Decodes a four-byte request for the head block. Also accepts an empty body, which some peers
+   * send.
    *
    * @throws MalformedSszException when the bytes are anything else
    */

@@ -46,7 +46,7 @@ public record Preconfirmation(
         in.uint256());
   }
 
-  /** Returns the keccak256 of the encoding, which the next preconfirmation names as its parent. */
+  /** Returns the keccak256 of this preconfirmation's SSZ encoding: its child's parent hash. */
   public Hash32 hash() {
     return Hash32.of(Keccak256.hash(encode().toByteArray()));
   }

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.HexFormat;
 
 /**
- * A commitment and the signature over it.
+ * A preconfirmation commitment and the signature over it.
  *
  * @param signature r, s and the recovery id, 65 bytes; not verified by this class
  */

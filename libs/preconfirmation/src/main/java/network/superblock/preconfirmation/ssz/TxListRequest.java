@@ -3,7 +3,7 @@ package network.superblock.preconfirmation.ssz;
 import com.google.protobuf.ByteString;
 import network.superblock.ethereum.Hash32;
 
-/** A request for one transaction list. */
+/** A request to a peer for a preconfirmed block's transaction list, by its hash. */
 public record TxListRequest(Hash32 hash) {
 
   public static final int SIZE = 32;

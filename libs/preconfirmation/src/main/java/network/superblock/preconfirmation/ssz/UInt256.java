@@ -23,7 +23,7 @@ public record UInt256(BigInteger value) implements Comparable<UInt256> {
     return value.signum() == 0;
   }
 
-  /** Adds one, and wraps to zero after the largest number. */
+  /** Returns this value plus one, wrapping to zero on uint256 overflow. */
   public UInt256 next() {
     var sum = value.add(BigInteger.ONE);
     return sum.bitLength() > 256 ? ZERO : new UInt256(sum);

@@ -7,7 +7,7 @@ import network.superblock.preconfirmation.ssz.SignedCommitment;
 import network.superblock.preconfirmation.ssz.UInt256;
 
 /**
- * A commitment whose signer was recovered.
+ * A preconfirmation commitment whose signer was recovered.
  *
  * @param hash the preconfirmation's hash, which is its id and its children's parent hash
  * @param signed the commitment with its canonical (low-s) signature
@@ -26,10 +26,7 @@ public record KnownCommitment(Hash32 hash, Address signer, SignedCommitment sign
     return preconfirmation().blockNumber();
   }
 
-  /**
-   * Returns the signer, window and block number as a key. A signer may sign only one commitment
-   * with this key.
-   */
+  /** Returns the key for detecting equivocation: the signer, slot end and block number. */
   public PromiseKey promise() {
     return new PromiseKey(signer, preconfirmation().submissionWindowEnd(), blockNumber());
   }

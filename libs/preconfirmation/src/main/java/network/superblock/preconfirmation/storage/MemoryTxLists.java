@@ -17,7 +17,7 @@ import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.UInt256;
 import org.jspecify.annotations.Nullable;
 
-/** Stores transaction lists up to a byte limit, reference-counted by their commitments. */
+/** Stores transaction lists up to a byte limit, reference-counted by preconfirmations. */
 final class MemoryTxLists {
 
   private final long capacity;
@@ -38,7 +38,7 @@ final class MemoryTxLists {
     }
   }
 
-  /** A missing transaction list, and the lowest block that references it. */
+  /** A transaction list not yet received, and the lowest preconfirmed block that needs it. */
   private record MissingList(UInt256 block, Hash32 hash) {}
 
   MemoryTxLists(SdkConfig.Caches caches) {
@@ -59,8 +59,8 @@ final class MemoryTxLists {
   }
 
   /**
-   * Decrements a transaction list's reference count. At zero the list is deleted: at once, or one
-   * TTL after the time in {@code stays} if that is present.
+   * Drops a preconfirmation's reference to a transaction list. An unreferenced list is deleted at
+   * once or, if a time is given, one TTL after that time.
    */
   void release(Hash32 hash, Optional<Instant> stays) {
     var entry = entries.get(hash);
@@ -75,7 +75,7 @@ final class MemoryTxLists {
     }
   }
 
-  /** Deletes the unreferenced transaction lists whose TTL has expired. */
+  /** Deletes expired transaction lists that no preconfirmation references. */
   void expireUnreferenced(Instant now) {
     var since = now.minus(unreferencedTtl);
     for (var entry : Map.copyOf(entries).entrySet()) {
@@ -118,7 +118,7 @@ final class MemoryTxLists {
     return bytes;
   }
 
-  /** Evicts unreferenced transaction lists, but only if that frees enough capacity. */
+  /** Evicts transaction lists without a preconfirmation, but only if that frees enough bytes. */
   private boolean ensureCapacity(int size) {
     var free = capacity - bytes;
     var leaving = new ArrayList<Hash32>();

@@ -3,7 +3,7 @@ package network.superblock.preconfirmation.storage;
 import java.time.Instant;
 
 /**
- * A commitment that cannot be validated yet.
+ * A preconfirmation commitment whose parent or scheduled signer is not known yet.
  *
  * @param peer the id of the peer that sent it, for the limit of pending commitments per peer
  */

@@ -18,43 +18,44 @@ import network.superblock.preconfirmation.ssz.UInt256;
 public interface PreconfirmationStorage {
 
   /**
-   * Stores a valid commitment and its transaction list, removes it from the pending set, and
+   * Stores a valid preconfirmation and its transaction list, removes it from the pending set, and
    * updates the head. Rejects it if its signer has signed another for the same block and slot.
    */
   CommitmentWrite storeCommitment(KnownCommitment commitment, Optional<RawTxList> list);
 
-  /** Stores a valid commitment that arrived without its transaction list. */
+  /** Stores a valid preconfirmation that arrived without its block's transaction list. */
   default CommitmentWrite storeCommitment(KnownCommitment commitment) {
     return storeCommitment(commitment, Optional.empty());
   }
 
   Optional<KnownCommitment> commitment(Hash32 hash);
 
-  /** Returns the head's ancestors from a block on, in order. */
+  /** Returns the canonical chain's preconfirmations from a block number on, in order. */
   List<KnownCommitment> commitments(UInt256 from, int limit);
 
-  /**
-   * Returns every commitment from a block on, by number and slot: parents before their children.
-   */
+  /** Returns all preconfirmations from a block number on, ordered by number and slot. */
   List<KnownCommitment> allFrom(UInt256 from);
 
-  /** Applies a reorg: removes commitments or makes them pending, but keeps their transactions. */
+  /**
+   * Applies an L1 reorg: deletes the affected preconfirmations or buffers them for revalidation,
+   * but keeps their transaction lists.
+   */
   void rewind(ReorgChanges rewind);
 
-  /** Returns the commitment of the highest block below this one. */
+  /** Returns the preconfirmation of the highest block below the given block number. */
   Optional<KnownCommitment> latestBelow(UInt256 blockNumber);
 
-  /** Stores a transaction list, evicting unreferenced lists if the storage is full. */
+  /** Stores a block's transaction list. When full, evicts lists without a preconfirmation. */
   TxListWrite storeTxList(RawTxList txList, Instant now);
 
   Optional<ByteString> txList(Hash32 hash);
 
-  /** Returns the hashes of referenced but missing transaction lists, lowest block first. */
+  /** Returns the hashes of preconfirmed blocks' missing transaction lists, in block order. */
   List<Hash32> missingTxLists(int limit);
 
   /**
-   * Returns the highest commitment of the latest slot, or {@link PreconfHead#NONE}. If a later slot
-   * rebuilds a lower block, that block is the head.
+   * Returns the highest preconfirmed block of the latest slot, even if an earlier slot has a higher
+   * one, or {@link PreconfHead#NONE}.
    */
   PreconfHead head();
 
@@ -67,18 +68,18 @@ public interface PreconfirmationStorage {
   /** Sets the last block confirmed on L1, and advances the head to it if the head is lower. */
   void setConfirmedTip(ConfirmedTip tip);
 
-  /** Returns whether the message was seen recently. Reads only memory, so it never fails. */
+  /** Returns whether a gossip message was seen recently. Reads only memory, so never fails. */
   boolean hasSeen(MessageId id, Instant now);
 
   void markSeen(MessageId id, Instant until);
 
   /**
-   * Stores a pending commitment. Adding it again does not change its eviction order. Evicts the
-   * oldest if the total or per-peer limit is exceeded.
+   * Buffers a preconfirmation that cannot be validated yet, evicting the oldest if the total or
+   * per-peer limit is exceeded. Adding it again does not change its eviction order.
    */
   void addPending(PendingCommitment pending);
 
-  /** Returns a parent's pending children. Like all pending queries, it sorts by block number. */
+  /** Returns the buffered preconfirmations that wait for the given parent, by block number. */
   List<PendingCommitment> pendingChildren(Hash32 parent);
 
   /**
@@ -99,12 +100,12 @@ public interface PreconfirmationStorage {
 
   void addEvidence(Equivocation equivocation);
 
-  /** Lists the equivocations, the latest first. */
+  /** Lists the stored proofs that a signer preconfirmed conflicting blocks, latest first. */
   List<Equivocation> evidence(int limit);
 
   /**
-   * Deletes commitments below a block, and unused transaction lists. The records for detecting
-   * equivocation remain until their slot ends.
+   * Deletes preconfirmations below a block number, and unused transaction lists. The records for
+   * detecting equivocation remain until their slot ends.
    */
   void prune(UInt256 below, Instant now);
 

@@ -7,7 +7,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.preconfirmation.ssz.PreconfHead;
 
 /**
- * The storage changes after an L1 reorg.
+ * The changes to the stored preconfirmation commitments after an L1 reorg.
  *
  * @param gone the commitments that are no longer valid
  * @param waiting the commitments that become pending, with their missing dependency

@@ -1,6 +1,6 @@
 package network.superblock.preconfirmation.storage;
 
-/** The result of storing a transaction list. */
+/** The result of storing a preconfirmed block's transaction list. */
 public enum TxListWrite {
   STORED,
   ALREADY_STORED,

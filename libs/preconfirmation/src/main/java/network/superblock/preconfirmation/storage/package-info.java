@@ -1,4 +1,4 @@
-/** Defines how a node stores commitments, transaction lists and evidence. */
+/** Defines the storage of preconfirmations, transaction lists and equivocation evidence. */
 @NullMarked
 package network.superblock.preconfirmation.storage;
 

@@ -20,14 +20,14 @@ import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.KnownCommitment;
 
-/** Validates commitments. {@link ValidationReason} lists the rules. */
+/** Validates preconfirmation commitments: their format, signer, timing and parent block. */
 public record CommitmentRules(
     SdkConfig config, Lookahead lookahead, LinkRule links, InstantSource clock) {
 
-  /** A block may be one L1 slot ahead of this node's clock. */
+  /** A preconfirmed block's timestamp may be up to one L1 slot ahead of this node's clock. */
   private static final Duration AHEAD = Duration.ofSeconds(12);
 
-  /** Runs the checks that need neither the signer nor the parent. */
+  /** Runs the checks of a preconfirmation that need neither its signer nor its parent. */
   public ValidationOutcome validateFormat(SignedCommitment signed) {
     var preconfirmation = signed.preconfirmation();
     if (!preconfirmation.eop() && !preconfirmation.namesTxList()) {
@@ -39,9 +39,10 @@ public record CommitmentRules(
   }
 
   /**
-   * Validates a well-formed commitment against the tip, the schedule and its parent.
+   * Validates a well-formed preconfirmation against the last L1-confirmed block, the signer
+   * schedule and its parent.
    *
-   * @param parent the parent commitment, if known
+   * @param parent the parent block's preconfirmation, if known
    */
   public ValidationOutcome validate(
       KnownCommitment child, Optional<KnownCommitment> parent, Optional<ConfirmedTip> tip) {
@@ -56,7 +57,7 @@ public record CommitmentRules(
     return link.isValid() ? slot : link;
   }
 
-  /** Checks the signer and the time against the schedule. */
+  /** Checks a preconfirmation's signer and timing against the signer schedule. */
   public ValidationOutcome validateSchedule(KnownCommitment commitment) {
     var promised = commitment.preconfirmation();
     var slot = lookahead.assignmentOf(promised.timestamp(), promised.submissionWindowEnd());

@@ -6,7 +6,7 @@ import network.superblock.preconfirmation.ssz.Preconfirmation;
 @FunctionalInterface
 public interface LinkRule {
 
-  /** Requires that time goes forward and that the L1 anchor does not go back. */
+  /** Requires a later timestamp than the parent block's, and no earlier L1 anchor block. */
   LinkRule DEFAULT =
       (parent, child) ->
           child.timestamp().isAfter(parent.timestamp())

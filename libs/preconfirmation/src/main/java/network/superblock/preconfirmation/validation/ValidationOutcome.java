@@ -12,13 +12,13 @@ public record ValidationOutcome(
     Status status, boolean penalize, ValidationReason reason, Verdict verdict) {
 
   public enum Status {
-    /** The message is stored. */
+    /** The gossip message is valid, and the node stores it. */
     VALID,
-    /** The message is buffered until it can be validated. */
+    /** The preconfirmation is buffered until its parent or scheduled signer is known. */
     PENDING,
-    /** The message is dropped without a penalty. */
+    /** The gossip message is dropped without penalizing the peer that sent it. */
     IGNORED,
-    /** The message violates a rule, and its sender is penalized. */
+    /** The gossip message is invalid, and the peer that sent it is penalized. */
     INVALID
   }
 

@@ -2,7 +2,7 @@ package network.superblock.preconfirmation.validation;
 
 import java.util.Locale;
 
-/** Says why a message is not accepted, or {@code NONE} if it is. */
+/** Why a preconfirmation or transaction list was not accepted; {@code NONE} if it was. */
 public enum ValidationReason {
   NONE,
   DECODE,
@@ -22,7 +22,7 @@ public enum ValidationReason {
   STALE,
 
   DUPLICATE,
-  /** The signature has a high s, which anyone can derive from the low one. */
+  /** The ECDSA signature is in high-s form, which anyone can derive from the low-s form. */
   MALLEATED,
   EQUIVOCATION,
   BACKPRESSURE,
@@ -30,7 +30,7 @@ public enum ValidationReason {
   ZERO_HASH_TXLIST,
   TXLIST_TOO_LARGE,
   TXLIST_HASH_MISMATCH,
-  /** The commitment's slot is over. */
+  /** The slot in which the preconfirmation had to be published has ended. */
   TOO_LATE;
 
   public String label() {

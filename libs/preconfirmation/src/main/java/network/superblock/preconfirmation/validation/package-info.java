@@ -1,4 +1,4 @@
-/** Decides if a commitment is valid, invalid or must wait. */
+/** Decides whether a preconfirmation is valid, invalid or cannot be validated yet. */
 @NullMarked
 package network.superblock.preconfirmation.validation;
 

@@ -12,9 +12,9 @@ import network.superblock.protocol.message.XtRequest;
 public sealed interface BindingCheck {
 
   /**
-   * Decodes every transaction, recovers its sender, and checks the entries. The cost is one
-   * signature recovery for each transaction. The caller still has to check the deadline, and the
-   * address of each mailbox that it knows ({@link Bound#checkAddresses}). It never throws.
+   * Checks that every transaction of an xT carries the correct binding, at the cost of one
+   * signature recovery each. Never throws. The caller must still check the deadline and the mailbox
+   * addresses ({@link Bound#checkAddresses}).
    */
   static BindingCheck of(NetworkId network, XtRequest xt) {
     return BindingReader.read(network, xt);
@@ -33,7 +33,10 @@ public sealed interface BindingCheck {
       legs = List.copyOf(legs);
     }
 
-    /** Returns the distinct senders, sorted, without the sender of a sponsored transaction. */
+    /**
+     * Returns the sorted, distinct accounts that signed the xT's binding. A sponsored transaction
+     * has no binding, so it adds no signer.
+     */
     public List<Address> signers() {
       var all = legs.stream().flatMap(leg -> leg.bound().stream());
       return all.map(SignedTransaction::sender).distinct().sorted().toList();
@@ -62,7 +65,7 @@ public sealed interface BindingCheck {
   record Home(ChainId chain, Address router) {}
 
   /**
-   * The decoded transactions for one rollup.
+   * An xT's decoded transactions for one rollup.
    *
    * @param mailbox the address in the access-list entries that carry the binding
    */
@@ -81,7 +84,8 @@ public sealed interface BindingCheck {
   }
 
   /**
-   * The xT can never commit. No sender is penalized, since nothing proves that they agreed to it.
+   * The xT failed the binding check, so it can never commit. No sender is penalized, since nothing
+   * proves that they agreed to it.
    *
    * @param index the invalid transaction's zero-based position in the leg of {@code chain}
    * @param message a user-facing message that identifies the transaction
@@ -90,7 +94,7 @@ public sealed interface BindingCheck {
 
   /** The reasons why a binding check fails. */
   enum Fault {
-    /** A transaction does not decode, is of a type that no leg may have, or has a bad signature. */
+    /** A transaction of the xT is malformed, has an unsupported type or has a bad signature. */
     MALFORMED,
     /** A transaction is signed for another chain than that of its leg. */
     WRONG_CHAIN,

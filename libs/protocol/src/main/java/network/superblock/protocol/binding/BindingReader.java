@@ -102,7 +102,7 @@ final class BindingReader {
                 home.map(it -> new BindingCheck.Home(it.chain(), SponsoredTxForm.routerOf(it)))));
   }
 
-  /** Returns the format error in a transaction's binding entry, if any. */
+  /** Returns why a transaction's access list has no well-formed binding, if it has none. */
   private static Optional<String> formatErrorOf(Transaction body, Address mailbox) {
     if (body.type() == Transaction.Type.LEGACY) {
       return Optional.of(" is a legacy transaction, which cannot carry the xT's binding");

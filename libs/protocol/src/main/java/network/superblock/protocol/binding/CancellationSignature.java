@@ -21,7 +21,7 @@ public record CancellationSignature(Bytes bytes) {
   private static final int FIRST_V = 27;
   private static final int S = 32;
 
-  /** Returns the sentence that the wallet shows and signs. */
+  /** Returns the text that a user's wallet shows and signs to cancel an xT. */
   public static String text(Hash32 bindingHash) {
     return "Cancel the Superblock xT with the binding hash " + bindingHash;
   }

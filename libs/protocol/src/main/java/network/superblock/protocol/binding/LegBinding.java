@@ -11,8 +11,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
- * An xT's binding as one rollup sees it. The sequencer and the block store both decide by {@link
- * #refusal}, so an honest vote is never rejected. See docs/spec/xt.md, "The binding".
+ * The result of checking an xT's binding for one rollup. The sequencer and the block store share
+ * this check, so an honest vote is never rejected. See docs/spec/xt.md, "The binding".
  */
 public sealed interface LegBinding {
 
@@ -28,10 +28,10 @@ public sealed interface LegBinding {
    */
   record Valid(XtBinding binding) implements LegBinding {}
 
-  /** No block may include the xT. The message identifies the invalid transaction. */
+  /** The xT's binding is invalid, so no block may include it. The error names the transaction. */
   record Invalid(String message) implements LegBinding {}
 
-  /** Completes a binding check by verifying the rollup's mailbox and router addresses. */
+  /** Completes an xT's binding check with a rollup's Mailbox and CallRouter addresses. */
   static LegBinding of(BindingCheck check, ChainId chain, Address mailbox, Address router) {
     return switch (check) {
       case BindingCheck.Refused refused -> new Invalid(refused.message());

@@ -38,7 +38,7 @@ public final class SponsoredTxForm {
         && body.accessList().stream().noneMatch(entry -> entry.account().equals(mailbox));
   }
 
-  /** Returns a valid leg without its sponsored transaction. Needs no signature recovery. */
+  /** Returns a valid leg without the user's sponsored transaction, which has no binding. */
   public static List<Bytes> withoutSponsoredTx(List<Bytes> leg) {
     return leg.size() == INDEX + 1
             && !lastEntryOf(leg.getFirst()).equals(lastEntryOf(leg.getLast()))
@@ -51,8 +51,8 @@ public final class SponsoredTxForm {
   }
 
   /**
-   * Returns whether this leg carries the user's sponsored transaction. Such a leg has one call to
-   * the router contract, {@code serve([])} or {@code readViewResults}, and then that transaction.
+   * Returns whether this leg carries the user's sponsored transaction, preceded by exactly one call
+   * to the CallRouter contract: {@code serve([])} or {@code readViewResults}.
    */
   static boolean isHome(BoundLeg leg) {
     var first = leg.transactions().getFirst().body().data();
@@ -106,9 +106,9 @@ public final class SponsoredTxForm {
   }
 
   /**
-   * Returns whether the calldata is a router {@code serve} call that lists only one rollup.
-   * Requires canonical ABI encoding, since a crafted offset could make the router decode a
-   * different list.
+   * Returns whether the calldata invokes {@code CallRouter.serve}, which executes incoming
+   * cross-rollup calls, for only one source rollup. Requires canonical ABI encoding, since a
+   * crafted offset could make the contract decode other rollups.
    */
   public static boolean servesOneRollup(Bytes input) {
     var count = input.size() / AbiWord.SIZE - 2;

@@ -17,11 +17,12 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.protocol.NetworkId;
 
 /**
- * Ties each transaction of an xT to all the others. Each one carries these two values as the last
- * entry of its access list, so signing one transaction signs the whole xT. {@link BindingCheck}
- * checks a signed xT. See docs/spec/xt.md, "The binding".
+ * Ties each transaction of an xT to all the others. Each one carries a hash and a deadline as the
+ * last entry of its access list, so signing one transaction signs the whole xT. {@link
+ * BindingCheck} checks a signed xT. See docs/spec/xt.md, "The binding".
  *
- * @param hash covers the network, the deadline and all transactions, but no bound one's signature
+ * @param hash covers the network, the deadline and all transactions, except the signatures of those
+ *     that carry the binding
  * @param deadline the latest timestamp of a block that may hold the xT, in whole seconds
  */
 public record XtBinding(Hash32 hash, Instant deadline) {
@@ -37,7 +38,7 @@ public record XtBinding(Hash32 hash, Instant deadline) {
 
   private static final byte[] DOMAIN = Keccak256.hash("Superblock xT binding v1".getBytes(UTF_8));
 
-  /** One transaction of an xT, as the binding hash covers it. */
+  /** One transaction's inputs to an xT's binding hash: its chain, sender and digest. */
   public sealed interface Part {
     ChainId chain();
 
@@ -56,7 +57,8 @@ public record XtBinding(Hash32 hash, Instant deadline) {
   /**
    * One transaction of an xT before it is bound and signed.
    *
-   * @param body the transaction without the entry; its gas limit includes {@link #ENTRY_GAS}
+   * @param body the transaction without the binding's access list entry; its gas limit already
+   *     includes {@link #ENTRY_GAS}
    */
   public record Unsigned(ChainId chain, Address sender, Transaction body) implements Part {
     @Override
@@ -96,7 +98,7 @@ public record XtBinding(Hash32 hash, Instant deadline) {
     return new XtBinding(Hash32.of(hasher.digest()), deadline);
   }
 
-  /** Returns the access-list entry for a rollup whose mailbox has this address. */
+  /** Returns the access list entry that carries this binding, under the mailbox's address. */
   public AccessListEntry entry(Address mailbox) {
     return new AccessListEntry(mailbox, List.of(hash, AbiWord.of(deadline.getEpochSecond())));
   }
@@ -133,7 +135,7 @@ public record XtBinding(Hash32 hash, Instant deadline) {
     return time.isAfter(deadline);
   }
 
-  /** Returns whether the deadline is more than {@link #MAX_LIFETIME} after {@code time}. */
+  /** Returns whether the xT's deadline is more than {@link #MAX_LIFETIME} after {@code time}. */
   public boolean isTooFarFrom(Instant time) {
     return deadline.isAfter(time.plus(MAX_LIFETIME));
   }

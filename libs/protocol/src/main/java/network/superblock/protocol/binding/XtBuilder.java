@@ -40,9 +40,11 @@ public final class XtBuilder {
   }
 
   /**
-   * Appends a transaction to the leg of {@code chain}. The legs keep the order of their first call.
+   * Appends a transaction to the leg of {@code chain}. Legs are ordered by when they were first
+   * added to.
    *
-   * @param body without the entry; its gas limit must include {@link XtBinding#ENTRY_GAS}
+   * @param body the transaction without the binding's access list entry; its gas limit must include
+   *     {@link XtBinding#ENTRY_GAS}
    */
   public XtBuilder add(ChainId chain, Signer key, Transaction body) {
     return append(
@@ -51,7 +53,8 @@ public final class XtBuilder {
   }
 
   /**
-   * Appends a signed sponsored transaction unchanged. The xT must match {@link SponsoredTxForm}.
+   * Appends a user's ordinary signed transaction, without a binding, to a sponsor's xT. The xT must
+   * match {@link SponsoredTxForm}.
    */
   public XtBuilder addSponsoredTx(ChainId chain, SignedTransaction sponsoredTx) {
     return append(

@@ -44,7 +44,7 @@ public record BlockAttributes(
     return new BlockAttributes(parent, timestamp, feeRecipient, randomness);
   }
 
-  /** Counts the transactions that op-node puts before the top; zero if standalone. */
+  /** Counts the transactions in op-node's payload attributes; zero on a standalone rollup. */
   public int depositCount() {
     return op.map(it -> it.deposits().size()).orElse(0);
   }

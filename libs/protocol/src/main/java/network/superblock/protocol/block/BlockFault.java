@@ -20,14 +20,14 @@ public enum BlockFault {
   FROM_THE_FUTURE,
   /** The block's timestamp is outside its declared slot. */
   WRONG_SLOT,
-  /** The header's transactions root is not that of the body. */
+  /** The block header's transactions root does not match the block's transactions. */
   WRONG_TRANSACTIONS_ROOT,
   /**
    * A receipt sent with the block cannot be decoded, a transaction of the block's top has no
    * receipt, or the receipts' Merkle proof has the wrong length.
    */
   MALFORMED_RECEIPTS,
-  /** The header's receipts root is not that of the receipts. */
+  /** The block header's receipts root does not match the receipts sent with the block. */
   WRONG_RECEIPTS_ROOT,
   /** The block contains an xT that is not committed, or is already in an earlier block. */
   NOT_DECIDED,
@@ -46,13 +46,13 @@ public enum BlockFault {
    * or more such calls than its xTs require.
    */
   STRAY_COORDINATOR_CALL,
-  /** A mailbox message is outside the xTs, or names a chain that takes no part in its xT. */
+  /** The block has a mailbox message outside any xT, or for a chain where its xT has no leg. */
   STRAY_MESSAGE,
   /** An xT has exchanged other messages than in the candidate block that was voted on. */
   WRONG_MESSAGES,
   /** The block does not come with exactly the storage proofs that its xTs require. */
   WRONG_PROOFS,
-  /** A proof does not verify under the block's state root. */
+  /** A Merkle proof of the mailbox's state does not match the block's state root. */
   INVALID_PROOF,
   /** The mailbox's roots do not match the messages of the block's xTs. */
   WRONG_MAILBOX,
@@ -61,11 +61,11 @@ public enum BlockFault {
 
   /** An OP candidate block's L1 origin is too recent to be safe from an ordinary L1 reorg. */
   SHALLOW_L1_ORIGIN,
-  /** The verifying client executed the block and got a different result. */
+  /** The block store's execution client re-executed the block and got a different result. */
   INVALID_EXECUTION,
   /** A rewind's common ancestor is below the rollup's finalized block. */
   BELOW_FINALIZED,
-  /** A rewind is from a standalone rollup, or its common ancestor is not an accepted block. */
+  /** A standalone rollup reported a reorg, or a reorg's common ancestor was never accepted. */
   INVALID_REWIND;
 
   /**

@@ -12,12 +12,12 @@ import network.superblock.protocol.XtId;
  * state, the L1 attributes and the fee vaults are left out, because every block changes them.
  *
  * @param transaction signed and encoded as in EIP-2718
- * @param xt the xT whose {@code begin} or leg it is; empty in the mempool section
+ * @param xt the xT that the transaction belongs to; empty for a mempool transaction
  */
 public record Footprint(
     Bytes transaction, Address sender, Optional<XtId> xt, Set<Key> reads, Set<Key> writes) {
 
-  /** Identifies a storage slot or, if the slot is empty, an account's balance, nonce and code. */
+  /** Identifies a storage slot or, if none is given, an account's balance, nonce and code. */
   public record Key(Address account, Optional<Hash32> slot) {}
 
   public Footprint {

@@ -10,8 +10,8 @@ import network.superblock.ethereum.Bytes;
  *     its {@code transactions} and {@code noTxPool}
  * @param deposits its {@code transactions}, which begin the block. If op-node derives the block
  *     from L1, they also hold the block's ordinary transactions
- * @param noTxPool whether op-node forbids all further transactions. A block of an unknown fork
- *     counts as such a block
+ * @param noTxPool whether op-node forbids all further transactions. Also true if the block's hard
+ *     fork is unknown
  */
 public record OpAttributes(Bytes json, List<Bytes> deposits, boolean noTxPool) {
   public OpAttributes {

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import network.superblock.ethereum.block.ContractLog;
 
-/** A byte budget shared by the results of a leg's transactions. Confined to one thread. */
+/** Limits the total size of the execution results reported for a leg. Not thread-safe. */
 public final class ResultBudget {
 
-  /** The fixed overhead charged per log, so that the number of empty logs is bounded too. */
+  /** The extra bytes counted per event log, so that a size limit also bounds empty logs. */
   private static final int LOG_OVERHEAD_BYTES = 64;
 
   private int left;
@@ -16,7 +16,7 @@ public final class ResultBudget {
     this.left = bytes;
   }
 
-  /** Deducts bytes from the budget. Returns false and deducts nothing if too few remain. */
+  /** Deducts bytes from the size budget for xT results, or returns false if too few remain. */
   public boolean take(int bytes) {
     if (bytes > left) {
       return false;
@@ -25,7 +25,7 @@ public final class ResultBudget {
     return true;
   }
 
-  /** Returns the longest prefix of the logs that fits the budget, and deducts its size. */
+  /** Returns the first event logs that fit the remaining byte budget, and deducts their size. */
   public List<ContractLog> takeFirst(List<ContractLog> logs) {
     var kept = new ArrayList<ContractLog>();
     for (var log : logs) {

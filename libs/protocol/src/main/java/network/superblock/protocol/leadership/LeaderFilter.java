@@ -13,19 +13,22 @@ public sealed interface LeaderFilter {
   /** No leadership claim has been read yet. */
   record Leaderless() implements LeaderFilter {}
 
-  /** The current leader is the replica with the latest winning claim. */
+  /** The current leader: the replica that first claimed the highest leadership term so far. */
   record LedBy(Leader leader) implements LeaderFilter {}
 
   static LeaderFilter atStart() {
     return new Leaderless();
   }
 
-  /** Returns the filter for a reader that resumes after an accepted record of {@code leader}. */
+  /** Returns a slot topic filter that starts with {@code leader} as the current leader. */
   static LeaderFilter after(Leader leader) {
     return new LedBy(leader);
   }
 
-  /** Accepts or drops a record based on its writer, and returns the filter's next state. */
+  /**
+   * Accepts a slot topic record only from the current leader or as a winning leadership claim, and
+   * returns the updated filter.
+   */
   default Reading read(Leader writer, SlotRecord record) {
     return switch (record) {
       case LeaderClaim claim -> wins(writer, claim) ? accept(writer, claim) : drop();
@@ -39,7 +42,7 @@ public sealed interface LeaderFilter {
     }
     return switch (this) {
       case Leaderless _ -> true;
-      // Also accept the current leader's own claim, which it repeats before each slot.
+      // The current leader repeats its leadership claim before each slot; accept that too.
       case LedBy(var leader) -> claim.term().compareTo(leader.term()) > 0 || writer.equals(leader);
     };
   }
@@ -59,14 +62,14 @@ public sealed interface LeaderFilter {
     return new Reading.Dropped(this);
   }
 
-  /** The result of filtering a record: accepted or dropped. */
+  /** Whether a slot topic record is accepted as the current leader's, or dropped. */
   sealed interface Reading {
 
     LeaderFilter next();
 
     record Accepted(LeaderFilter next, SlotRecord record) implements Reading {}
 
-    /** The current leader did not write the record. */
+    /** The slot topic record is dropped, because its writer is not the current leader. */
     record Dropped(LeaderFilter next) implements Reading {}
   }
 }

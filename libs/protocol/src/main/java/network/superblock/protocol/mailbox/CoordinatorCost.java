@@ -10,9 +10,10 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
- * Computes the coordinator's cost for one leg: its {@code begin} call and one full {@code end}
- * call. A block's xTs share one {@code end}, but splitting its cost would make an xT's result
- * depend on the others. See docs/policy/budgets.md, "Tips".
+ * Computes the coordinator's cost for one leg: the mailbox's {@code begin} call, which delivers the
+ * leg's messages, and the full {@code end} call, which closes the mailbox. A block's xTs share one
+ * {@code end}, but splitting its cost would make an xT's result depend on the others. See
+ * docs/policy/budgets.md, "Tips".
  *
  * <p>The numbers are upper bounds for the {@code Mailbox} contract from Cancun to Osaka. They
  * depend only on the number of partner rollups and the message sizes, so re-signing does not change
@@ -20,16 +21,15 @@ import network.superblock.protocol.message.vote.VoteRefusal;
  */
 public final class CoordinatorCost {
 
-  /** The maximum gas used by the mailbox's {@code end} call. */
+  /** The maximum gas of the {@code end} call that closes the mailbox after a block's xTs. */
   public static final long END_GAS = 28_000;
 
-  /** The maximum size in bytes of the coordinator's signed {@code end} transaction. */
+  /** The maximum size in bytes of the coordinator's transaction that closes the mailbox. */
   public static final long END_SIZE = 150;
 
   /**
-   * The extra gas of {@code begin} for the first xT with a partner rollup, which initializes two
-   * storage slots. The coordinator absorbs it, because a leg's price must not depend on earlier
-   * xTs.
+   * The extra gas to initialize two mailbox storage slots for the first xT with another rollup. The
+   * coordinator pays it, because a leg's price must not depend on earlier xTs.
    */
   public static final long NEW_PARTNER_GAS = 34_200;
 
@@ -48,8 +48,8 @@ public final class CoordinatorCost {
   private static final long CREATE_GAS = 38_500;
   private static final long CODE_BYTE_GAS = 201;
 
-  // Upper bounds on the compressed size of a signed call. A zero-padded ABI word compresses to its
-  // value plus a few bytes.
+  // Upper bounds on the compressed size of the coordinator's mailbox transactions. A zero-padded
+  // ABI word compresses to its value plus a few bytes.
   private static final long PADDING = 8;
   private static final long BEGIN_BYTES = 32 + 5 * PADDING;
   private static final long PARTNER_BYTES = Long.BYTES + PADDING;
@@ -57,7 +57,10 @@ public final class CoordinatorCost {
 
   private CoordinatorCost() {}
 
-  /** Returns the gas that {@code begin} uses at most, without {@link #NEW_PARTNER_GAS}. */
+  /**
+   * Returns the most gas that delivering a leg's mailbox messages uses, excluding the one-time
+   * {@link #NEW_PARTNER_GAS} for the first xT with another rollup.
+   */
   public static long beginGas(int partners, List<MailboxMessage> inbox) {
     var labels = inbox.stream().mapToLong(message -> message.header().label().size()).sum();
     var data = inbox.stream().mapToLong(message -> message.data().size()).sum();
@@ -72,12 +75,18 @@ public final class CoordinatorCost {
         + storing;
   }
 
-  /** Returns a gas limit for {@code begin}, with a margin for chains with other gas schedules. */
+  /**
+   * Returns a gas limit for delivering a leg's mailbox messages, with a margin for chains with
+   * other gas schedules.
+   */
   public static long beginGasLimit(int partners, List<MailboxMessage> inbox) {
     return withMargin(beginGas(partners, inbox)) + NEW_PARTNER_GAS * partners;
   }
 
-  /** Returns a gas limit for {@code end}, with a margin for chains with other gas schedules. */
+  /**
+   * Returns a gas limit for the mailbox's {@code end} call, with a margin for chains with other gas
+   * schedules.
+   */
   public static long endGasLimit() {
     return withMargin(END_GAS);
   }
@@ -94,7 +103,7 @@ public final class CoordinatorCost {
     return gas + gas / 2 + 50_000;
   }
 
-  /** Returns an upper bound on the compressed size of a signed {@code begin} transaction. */
+  /** Bounds the compressed size of the transaction that delivers a leg's mailbox messages. */
   public static long beginSize(int partners, List<MailboxMessage> inbox) {
     return END_SIZE
         + BEGIN_BYTES
@@ -154,7 +163,7 @@ public final class CoordinatorCost {
         partners, inbox, paid, gasUsed.stream().mapToLong(gas -> gas).sum(), baseFee, l1Fees);
   }
 
-  /** Returns a refusal if the tips {@code paid} by a leg do not cover the coordinator's cost. */
+  /** Returns an abort reason if a leg's tips do not cover the coordinator's transaction fees. */
   public static Optional<VoteRefusal> checkTips(
       int partners,
       List<MailboxMessage> inbox,

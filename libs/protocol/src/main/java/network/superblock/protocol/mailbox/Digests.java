@@ -28,7 +28,7 @@ public record Digests(SortedMap<ChainId, List<MailboxDigest>> byPeer) {
     byPeer = Collections.unmodifiableSortedMap(trimmed);
   }
 
-  /** Computes the digests from the mailbox reads and writes of each xT of a bundle. */
+  /** Hashes the mailbox reads and writes of a bundle, per xT and peer rollup. */
   public static Digests of(List<List<MailboxAccess>> xts) {
     var byPeer = new TreeMap<ChainId, List<MailboxDigest>>();
     for (var position = 0; position < xts.size(); position++) {

@@ -7,7 +7,7 @@ public sealed interface MailboxAccess extends MailboxEvent {
 
   MailboxMessage message();
 
-  /** Returns the chain at the other end of the message. */
+  /** Returns a written mailbox message's destination chain, or a read one's source chain. */
   default ChainId peer() {
     var header = message().header();
     return this instanceof Written ? header.destination() : header.source();
@@ -16,6 +16,6 @@ public sealed interface MailboxAccess extends MailboxEvent {
   /** A message was written to another chain, and hashed into the outbox root. */
   record Written(MailboxMessage message) implements MailboxAccess {}
 
-  /** A message was first read, and hashed into the inbox root. Repeated reads do not count. */
+  /** A mailbox message was read for the first time, which hashes it into the inbox root. */
   record Consumed(MailboxMessage message) implements MailboxAccess {}
 }

@@ -39,7 +39,7 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
       partners = Collections.unmodifiableSortedSet(new TreeSet<>(partners));
     }
 
-    /** Returns what the mailbox of {@code chain} must log for this xT. */
+    /** Returns the event that {@code chain}'s mailbox must emit when the given xT begins. */
     public static Begun of(XtRequest xt, ChainId chain) {
       var partners = new TreeSet<>(xt.chains());
       partners.remove(chain);
@@ -56,10 +56,10 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
     }
   }
 
-  /** The coordinator has closed the mailbox. */
+  /** The coordinator has closed the mailbox after the block's last xT. */
   record Ended() implements MailboxEvent {}
 
-  /** Lists the peer chains whose mailbox roots the event changed. */
+  /** Lists the other chains for which this mailbox event changed an inbox or outbox root. */
   default Set<ChainId> peers() {
     return switch (this) {
       case Begun(_, var partners) -> partners;
@@ -68,7 +68,7 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
     };
   }
 
-  /** Returns a short description of the event, for use inside a sentence. */
+  /** Returns a short description of the mailbox event, for use inside a sentence. */
   default String text() {
     return switch (this) {
       case Begun(var xt, _) -> "the begin of xT " + xt;

@@ -14,7 +14,7 @@ public final class MailboxHashChain {
 
   private MailboxHashChain() {}
 
-  /** Returns the mailbox root after an xT's {@code begin} call. */
+  /** Returns the mailbox root after hashing in the id of an xT that begins. */
   public static Hash32 append(Hash32 root, XtId xt) {
     return Keccak256.hash(root.bytes().concat(xt.hash().bytes()));
   }

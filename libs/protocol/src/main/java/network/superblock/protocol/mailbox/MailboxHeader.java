@@ -40,7 +40,7 @@ public record MailboxHeader(
     return new MailboxHeader(source, destination, sender, receiver, session, other);
   }
 
-  /** Returns a short description of the message, for use inside a sentence. */
+  /** Describes a mailbox message by its label and chains, for use inside a sentence. */
   public String text() {
     return "the message %s from chain %s to chain %s"
         .formatted(UntrustedText.wordOrHex(label), source, destination);

@@ -9,7 +9,7 @@ import network.superblock.ethereum.hash.Keccak256;
  */
 public record MailboxKey(Hash32 hash) implements Comparable<MailboxKey> {
 
-  /** Returns the Keccak-256 of the packed encoding of the header's six fields. */
+  /** Returns a mailbox message's key: the Keccak-256 of its packed header fields. */
   public static MailboxKey of(MailboxHeader header) {
     return new MailboxKey(
         Hash32.of(

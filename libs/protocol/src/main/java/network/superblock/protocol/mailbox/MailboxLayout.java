@@ -15,7 +15,7 @@ import network.superblock.ethereum.hash.Keccak256;
 /** Locates the mailbox's roots in its storage. The contract's source fixes this layout. */
 public final class MailboxLayout {
 
-  /** The storage slot with the last block that called {@code begin}, and its number of calls. */
+  /** The mailbox's storage slot with the last block that ran xTs, and their number. */
   public static final Hash32 BEGINS = AbiWord.of(0);
 
   /** The first topic of the event that the mailbox logs when it resets the roots for a peer. */
@@ -65,7 +65,7 @@ public final class MailboxLayout {
    */
   public static BlockNumber lastBegin(Hash32 word) {
     // The storage slot packs, from the right: the coordinator's address (20 bytes), the block
-    // number (5) and the number of begin calls (2).
+    // number (5) and the number of calls to the mailbox's begin() (2).
     return new BlockNumber(new BigInteger(1, word.bytes().slice(7, 12).toArray()).longValue());
   }
 

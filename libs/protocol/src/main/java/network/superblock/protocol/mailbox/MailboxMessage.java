@@ -2,10 +2,10 @@ package network.superblock.protocol.mailbox;
 
 import network.superblock.ethereum.Bytes;
 
-/** A message from one contract to another. */
+/** A mailbox message from a contract on one rollup to a contract on another. */
 public record MailboxMessage(MailboxHeader header, Bytes data) {
 
-  /** Counts the bytes of the label and the data, which are the parts that vary in length. */
+  /** Returns the size in bytes of the mailbox message's label and data. */
   public int size() {
     return header.label().size() + data.size();
   }

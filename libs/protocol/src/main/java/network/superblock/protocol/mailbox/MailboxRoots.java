@@ -28,9 +28,9 @@ public record MailboxRoots(SortedMap<ChainId, PairRoots> pairs) {
   }
 
   /**
-   * Returns the hash of all roots that a sequencer signs with its head: the Keccak-256 of the
-   * 32-byte words peer, inbox root and outbox root, by ascending peer. Omits peers whose roots are
-   * both zero.
+   * Returns the hash of the mailbox roots, which a sequencer signs with each block: Keccak-256 over
+   * each peer's chain id, inbox root and outbox root as 32-byte words, by ascending chain id. Omits
+   * peers whose roots are both zero.
    */
   public Hash32 hash() {
     var hasher = new Keccak256();
@@ -45,7 +45,7 @@ public record MailboxRoots(SortedMap<ChainId, PairRoots> pairs) {
     return Hash32.of(hasher.digest());
   }
 
-  /** Returns these roots, overwritten by those that a later block changed. */
+  /** Returns a copy of these mailbox roots, updated with those that a later block changed. */
   public MailboxRoots updatedBy(MailboxRoots changed) {
     if (changed.pairs.isEmpty()) {
       return this;

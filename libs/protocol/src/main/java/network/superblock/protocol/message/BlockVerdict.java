@@ -19,7 +19,10 @@ import network.superblock.protocol.message.block.LegResult;
 import network.superblock.protocol.message.block.LostBundle;
 import network.superblock.protocol.message.block.PairChanges;
 
-/** The block store's verdict on a block, or its notice of a rewind, broken xT or finality. */
+/**
+ * The block store's verdict on a block, or its notice of a reorg, of a finalized block, or of a
+ * committed xT that a rollup will never execute.
+ */
 public sealed interface BlockVerdict extends ProtocolMessage {
 
   ChainId chain();
@@ -51,7 +54,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
       results = List.copyOf(results);
     }
 
-    /** Creates an acceptance without leg results. */
+    /** Creates a verdict that accepts a block and carries no execution results of its xTs. */
     public Accepted(
         ChainId chain,
         ChainHead head,
@@ -63,7 +66,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
       this(chain, head, parentHash, xts, checkedBy, rewinds, pairs, List.of());
     }
 
-    /** Accepts a block of a rollup that has never rewound, in which only xTs change the mailbox. */
+    /** Creates an accepting verdict with no reorgs and no mailbox changes outside xTs. */
     public Accepted(
         ChainId chain,
         ChainHead head,
@@ -101,7 +104,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
       results = List.copyOf(results);
     }
 
-    /** Creates a candidate block's acceptance without leg results. */
+    /** Creates a verdict that accepts a candidate block and carries no xT execution results. */
     public CandidateAccepted(
         ChainId chain,
         InstanceId instance,
@@ -190,9 +193,9 @@ public sealed interface BlockVerdict extends ProtocolMessage {
 
   /** How thoroughly a block was validated. */
   enum CheckedBy {
-    /** Header, receipts and mailbox proofs agree; the state itself is the sequencer's claim. */
+    /** The block's header, receipts and mailbox proofs agree, but it was not re-executed. */
     EVIDENCE,
-    /** A second execution client has executed the block as well. */
+    /** The block store has also re-executed the block on its own execution client. */
     VERIFYING_CLIENT
   }
 }

@@ -56,7 +56,7 @@ public record Bundle(
     }
   }
 
-  /** Creates a bundle without predicted logs. */
+  /** Creates a bundle without the hashes of the event logs from its legs' simulation. */
   public Bundle(
       List<XtRequest> xts, List<List<MailboxMessage>> messages, SortedMap<ChainId, Hash32> bases) {
     this(xts, messages, bases, new TreeMap<>());
@@ -93,7 +93,7 @@ public record Bundle(
     return xts.getFirst().concerns(chain);
   }
 
-  /** Lists the messages that {@code begin} delivers on a rollup to the xT at this index. */
+  /** Lists the planned mailbox messages that the xT at this index receives on a rollup. */
   public List<MailboxMessage> inboxOf(int position, ChainId chain) {
     return messages.get(position).stream()
         .filter(message -> message.header().destination().equals(chain))

@@ -43,7 +43,7 @@ public record L2Block(
     broken = List.copyOf(broken);
   }
 
-  /** Creates a block without the sequencer's head signature. */
+  /** Creates a block message that its sequencer has not signed. */
   public L2Block(
       Slot slot,
       ChainId chain,
@@ -69,7 +69,7 @@ public record L2Block(
         HeadSignature.NONE);
   }
 
-  /** Creates a block that abandons no committed xT. */
+  /** Creates a block message that reports no committed xT as impossible to execute. */
   public L2Block(
       Slot slot,
       ChainId chain,
@@ -83,7 +83,7 @@ public record L2Block(
     this(slot, chain, number, hash, parentHash, includedXts, block, requests, evidence, List.of());
   }
 
-  /** Returns a copy that lists the committed xTs which the rollup abandons. */
+  /** Returns a copy of the block that lists committed xTs its rollup will never execute. */
   public L2Block withBroken(List<BrokenXt> xts) {
     return new L2Block(
         slot, chain, number, hash, parentHash, includedXts, block, requests, evidence, xts, head);

@@ -5,8 +5,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A part of a preconfirmation, on its way between a sequencer and the gossip network. The protocol
- * does not interpret it; the gateway reads and checks it.
+ * A Kafka record with a block's preconfirmation or transaction list, between a sequencer and the
+ * gossip network. It is opaque to the xT protocol; the gateway decodes and checks it.
  */
 public sealed interface PreconfirmationRecord extends ProtocolMessage {
 

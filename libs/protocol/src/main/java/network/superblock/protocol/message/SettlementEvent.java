@@ -19,10 +19,10 @@ public sealed interface SettlementEvent extends ProtocolMessage {
 
   long ordinal();
 
-  /** A settlement rollback is in an L1 block that is not final yet. */
+  /** A rollback of superblocks is in an L1 block that is not final yet. */
   record RollBackSeen(long ordinal) implements SettlementEvent {}
 
-  /** An L1 reorg has removed the rollback. */
+  /** An L1 reorg has removed the transaction that rolled back superblocks. */
   record RollBackReorgedOut(long ordinal) implements SettlementEvent {}
 
   /**

@@ -20,7 +20,7 @@ import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Decision;
 
-/** A record of the slot topic, which is the publisher's log and orders the whole protocol. */
+/** A record of the slot topic, the slot service's Kafka log that orders the protocol. */
 public sealed interface SlotRecord extends ProtocolMessage {
 
   /** A replica claims leadership. The first claim of a term in log order wins. */
@@ -31,7 +31,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
     Slot slot();
   }
 
-  /** A slot starts. */
+  /** A record with which the leader starts a new slot. */
   sealed interface Opens extends InSlot {
     SlotOpening opening();
 
@@ -97,8 +97,8 @@ public sealed interface SlotRecord extends ProtocolMessage {
   }
 
   /**
-   * A rollup has not included committed xTs in time, so its partners settle without it. The block
-   * store declares those xTs broken if the rollup has left the network.
+   * A rollup has not included committed xTs in time, so the others settle without it. If it has
+   * left the network, the block store declares that it will never execute those xTs.
    *
    * @param instance the last overdue bundle instance
    * @param hasLeft whether the registry no longer lists the rollup as active
@@ -133,11 +133,11 @@ public sealed interface SlotRecord extends ProtocolMessage {
   sealed interface Outcome {
 
     /**
-     * The slot made a superblock.
+     * The outcome of a slot that produced a superblock.
      *
      * @param heads the rollups whose settled head moved, each with all of its mailbox's roots
-     * @param xts the xTs that it settles
-     * @param suspended the pairs whose mailbox roots need not agree
+     * @param xts the xTs that the superblock settles
+     * @param suspended the pairs of rollups whose mailbox roots need not agree
      */
     record Built(
         SuperblockNumber number,
@@ -157,7 +157,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
         suspended = Collections.unmodifiableSortedSet(new TreeSet<>(suspended));
       }
 
-      /** Creates a superblock outcome without suspended rollup pairs. */
+      /** Describes a new superblock in which the mailbox roots of all rollup pairs must agree. */
       public Built(
           SuperblockNumber number,
           Hash32 hash,

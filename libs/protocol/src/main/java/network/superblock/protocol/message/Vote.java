@@ -36,18 +36,18 @@ public record Vote(
     return lifetime.filter(limit -> age.compareTo(limit) >= 0).isPresent();
   }
 
-  /** Returns a copy with the lifetime, clamped to the wire format's range of 1 ms to 24 days. */
+  /** Returns a copy of the vote that expires after the given time, clamped to 1 ms to 24 days. */
   public Vote withLifetime(Duration time) {
     var limit = Duration.ofMillis(Math.clamp(time.toMillis(), 1, Integer.MAX_VALUE));
     return new Vote(instance, xt, from, number, ballot, Optional.of(limit));
   }
 
-  /** Returns the {@link SignedVote#statement statement} of this vote with the given ballot. */
+  /** Returns the hash that the sequencer signs to cast this vote as a commit vote. */
   public Hash32 statementWith(Ballot.Commit commit) {
     return SignedVote.of(from, number, commit).statement(instance, from, commit.bundle());
   }
 
-  /** Returns this vote with another ballot. */
+  /** Returns a copy of this vote with a different commit-or-abort choice. */
   public Vote with(Ballot other) {
     return new Vote(instance, xt, from, number, other, lifetime);
   }

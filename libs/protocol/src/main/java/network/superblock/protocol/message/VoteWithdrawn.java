@@ -6,7 +6,7 @@ import network.superblock.protocol.VoteNumber;
 
 /**
  * A rollup withdraws its votes, usually because its next block is due before the decision. The vote
- * still counts, and may commit the xT, until the publisher responds with {@link
+ * still counts, and may commit the xT, until the leader responds with {@link
  * SlotRecord.VoteReleased}.
  *
  * @param number all votes up to this number are withdrawn, even if they arrive later

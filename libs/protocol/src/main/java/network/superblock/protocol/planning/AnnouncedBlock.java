@@ -41,7 +41,7 @@ public record AnnouncedBlock(
     Duration dueIn,
     Duration votesFor) {
 
-  /** The sequencer's JSON-RPC method that returns its next block. It has no parameters. */
+  /** The sequencer's parameterless JSON-RPC method that describes the block it builds next. */
   public static final String METHOD = "superblock_getNextBlock";
 
   public BlockNumber number() {
@@ -54,7 +54,7 @@ public record AnnouncedBlock(
     return policy.objectionTo(partners, inbox, leg, baseFee, gasLimit);
   }
 
-  /** Returns whether a signed leg passes the policy and fee checks that need no execution. */
+  /** Returns whether a signed leg meets the operator's rules and fees, without executing it. */
   public boolean admits(int partners, List<MailboxMessage> inbox, List<Bytes> leg) {
     var owed = CoordinatorCost.of(partners, inbox, baseFee, l1Fees);
     return objectionTo(partners, inbox, leg).isEmpty() && !policy.isUnderpriced(leg, baseFee, owed);

@@ -10,8 +10,8 @@ import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * A request that a planning node simulate {@code [draft][begin, leg]...} once. The response has one
- * {@link SimulatedLeg} for each of {@code legs}, without return data and logs.
+ * A request to simulate a rollup's draft, and then a bundle's legs with their incoming messages.
+ * The response has one {@link SimulatedLeg} for each of {@code legs}, without return data and logs.
  *
  * @param draft the xTs already committed for this block; their results are ignored
  * @param legs the bundle's legs, in order. A failing leg does not stop later ones

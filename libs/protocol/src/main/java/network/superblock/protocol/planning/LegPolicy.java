@@ -36,16 +36,13 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
   }
 
   /**
-   * An upper bound on the block space of a leg and its {@code begin} call.
+   * An upper bound on the block space of a leg and the delivery of its mailbox messages.
    *
    * @param bytes the compressed size of each transaction
    */
   public record Size(long gas, List<Long> bytes) {
 
-    /**
-     * Measures a leg by its gas limits, and by the bytes that its transactions have when they are
-     * signed.
-     */
+    /** Computes the block space of a leg from its transactions' gas limits and signed sizes. */
     public static Size of(
         int partners, List<MailboxMessage> inbox, long gasLimits, IntStream signedSizes) {
       var all =
@@ -77,17 +74,17 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
     return new LegPolicy(requiresTips, minTip, blockShare, limits);
   }
 
-  /** Returns the gas that all xTs may use in a block with this limit. */
+  /** Returns the share of a block's gas limit that its xTs may use together. */
   public long gasOfXts(long gasLimit) {
     return gasLimit / 100 * blockShare;
   }
 
-  /** Returns the bytes available to a block's legs, after reserving the {@code end} call. */
+  /** Returns the batcher's size limit per block, minus the coordinator's final mailbox call. */
   public long bytesOfXts() {
     return throttle.blockBytes() - L1Fees.largestCompressed(CoordinatorCost.END_SIZE);
   }
 
-  /** Checks a signed leg against the policy without executing it, and returns any violation. */
+  /** Returns the rollup operator's rule that a signed leg violates, without executing it. */
   public Optional<VoteRefusal> objectionTo(
       int partners, List<MailboxMessage> inbox, List<Bytes> leg, Wei baseFee, long gasLimit) {
     for (var index = 0; index < leg.size(); index++) {
@@ -106,7 +103,7 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
     return objectionTo(Size.of(partners, inbox, leg), gasLimit);
   }
 
-  /** Returns whether a signed leg offers any tip. If not, a lower base fee cannot help it. */
+  /** Returns whether any transaction of a leg would pay a priority fee at a zero base fee. */
   public static boolean offersTips(List<Bytes> leg) {
     return leg.stream().anyMatch(raw -> !TransactionDecoder.tipOf(raw, Wei.ZERO).equals(Wei.ZERO));
   }

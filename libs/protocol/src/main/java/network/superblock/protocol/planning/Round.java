@@ -10,20 +10,21 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.queue.RequestLimits;
 
 /**
- * A request that a rollup's planning node simulate one leg of an xT once.
+ * A request to simulate one leg of an xT once on its rollup's execution client.
  *
  * @param partners the xT's other rollups, which affect the leg's gas and required tips
- * @param inbox the messages that {@code begin} delivers: the other legs' latest writes to this leg
- * @param traced whether the node must trace the calls, to find a failed {@code read} that a
+ * @param inbox the mailbox messages that the other legs sent to this leg when last simulated
+ * @param traced whether the client must trace the calls, to find a failed mailbox read that a
  *     contract caught or wrapped in its own error
  */
 public record Round(
     ChainId chain, SortedSet<ChainId> partners, List<MailboxMessage> inbox, boolean traced) {
 
   /**
-   * Validates the simulation request.
+   * Validates the request to simulate a leg.
    *
-   * @throws IllegalArgumentException if the partners or the inbox are invalid for {@code begin}
+   * @throws IllegalArgumentException if the xT's other rollups or the messages to deliver are
+   *     invalid
    */
   public Round {
     partners = Collections.unmodifiableSortedSet(new TreeSet<>(partners));

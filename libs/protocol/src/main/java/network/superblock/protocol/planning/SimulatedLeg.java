@@ -9,7 +9,7 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 
 /**
- * A planning node's result for a simulation {@link Round}.
+ * A node's result of simulating one leg in a planning {@link Round}.
  *
  * @param transactions one entry per transaction if the leg succeeded, otherwise empty
  * @param traced whether the node traced the calls, which may happen without being requested
@@ -18,18 +18,18 @@ import network.superblock.protocol.scp.SimulationResult;
 public record SimulatedLeg(
     SimulationResult result, List<CallResult> transactions, boolean traced, LogsDigest logs) {
 
-  /** The transactions of a leg share this many bytes of return data and logs. */
+  /** The maximum bytes of return data and logs that a simulation reports for one leg. */
   public static final int RESULT_BYTES = 32 << 10;
 
-  /** A transaction costs 21,000 gas, and refunds give less than half of that back. */
+  /** A lower bound on a transaction's gas used: refunds return less than half of its 21,000. */
   private static final long MIN_GAS = 10_000;
 
   /**
-   * The result of one transaction.
+   * The result of one transaction in a simulated leg.
    *
    * @param gasUsed as in a receipt, after refunds. A gas limit must be higher: refunds reach a
    *     fifth (EIP-3529), and each nested call retains 1/64 (EIP-150)
-   * @param usedMailbox whether it read or wrote a message. Only then does it fail when sent alone
+   * @param usedMailbox whether it read or wrote a mailbox message, and so fails outside an xT
    * @param cut whether its return data or last logs were omitted because of the size limit
    */
   public record CallResult(
@@ -42,7 +42,9 @@ public record SimulatedLeg(
       }
     }
 
-    /** Creates a result, truncating return data and logs to the remaining byte budget. */
+    /**
+     * Creates a simulated transaction's result, omitting return data and logs over the size limit.
+     */
     public static CallResult within(
         ResultBudget budget,
         long gasUsed,
@@ -56,13 +58,13 @@ public record SimulatedLeg(
     }
   }
 
-  /** Creates a result without a logs digest. */
+  /** Creates a leg's simulation result for which the hash of its event logs is unknown. */
   public SimulatedLeg(SimulationResult result, List<CallResult> transactions, boolean traced) {
     this(result, transactions, traced, LogsDigest.UNKNOWN);
   }
 
   /**
-   * Validates the result, which may come from a malicious rollup.
+   * Validates a leg's simulation result, which may come from a malicious rollup.
    *
    * @throws IllegalArgumentException if it exceeds {@link #RESULT_BYTES}
    */

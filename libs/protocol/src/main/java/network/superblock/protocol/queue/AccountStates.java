@@ -38,7 +38,7 @@ public record AccountStates(Map<ChainId, Prices> prices, Map<Account, State> sta
     states = Map.copyOf(states);
   }
 
-  /** Merges the sequencers' responses. On a conflict, the later response wins. */
+  /** Merges the nonces, balances and gas prices from several sequencers. Later entries win. */
   public static AccountStates of(Collection<AccountStates> parts) {
     var prices = new HashMap<ChainId, Prices>();
     var states = new HashMap<Account, State>();
@@ -53,7 +53,7 @@ public record AccountStates(Map<ChainId, Prices> prices, Map<Account, State> sta
     return Optional.ofNullable(states.get(account));
   }
 
-  /** Returns a rollup's prices; all zero if the rollup did not respond. */
+  /** Returns a rollup's gas prices; all zero if its sequencer did not respond. */
   public Prices pricesOf(ChainId chain) {
     return prices.getOrDefault(chain, new Prices(Wei.ZERO));
   }

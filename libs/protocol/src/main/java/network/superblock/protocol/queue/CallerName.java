@@ -17,7 +17,7 @@ public sealed interface CallerName {
     }
   }
 
-  /** One of the network's own services. */
+  /** An HTTP caller that is one of the network's own services, such as the queue. */
   record Service(String name) implements CallerName {
     @Override
     public String value() {
@@ -25,12 +25,10 @@ public sealed interface CallerName {
     }
   }
 
-  /** Returns the text form for HTTP headers and database columns, such as {@code key shop}. */
+  /** Formats the caller's name for HTTP headers and the database, such as {@code key shop}. */
   String value();
 
-  /**
-   * Parses the text form. Unrecognized text yields an {@link IpAddress}, the least privileged type.
-   */
+  /** Parses an HTTP caller's name. Unknown forms yield the least privileged {@link IpAddress}. */
   static CallerName parse(String value) {
     var start = value.indexOf(' ') + 1;
     return switch (value.substring(0, start)) {

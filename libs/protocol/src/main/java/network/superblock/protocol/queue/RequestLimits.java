@@ -3,13 +3,10 @@ package network.superblock.protocol.queue;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtRequest;
 
-/**
- * The size limits of a request. They are fixed for the whole network. See docs/spec/queue.md,
- * "Admission".
- */
+/** The network-wide size limits of a submitted xT. See docs/spec/queue.md, "Admission". */
 public final class RequestLimits {
 
-  /** Bytes of all signed transactions together. */
+  /** The maximum total size of an xT's signed transactions, in bytes. */
   public static final int MAX_BYTES = 128 * 1024;
 
   public static final int MAX_CHAINS = 32;

@@ -18,7 +18,7 @@ public enum StatusName {
   CANCELLED,
   REPLACED;
 
-  /** Returns whether only a settlement rollback or a new submission can still change the status. */
+  /** Returns whether the xT status is terminal, barring a settlement rollback or resubmission. */
   public boolean hasEnded() {
     return switch (this) {
       case FINALIZED, BROKEN, ABORTED, EXPIRED, CANCELLED, REPLACED -> true;

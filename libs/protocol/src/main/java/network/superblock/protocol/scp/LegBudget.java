@@ -38,7 +38,7 @@ public final class LegBudget {
   /** Geth's time per gas for the slowest operations (ecrecover, modexp) on a small machine. */
   private static final Duration SLOWEST_GAS = Duration.ofNanos(50);
 
-  /** The worst time per gas observed on any execution client (op-geth). */
+  /** The slowest execution time per unit of gas observed on any execution client (op-geth). */
   private static final Duration WORST_GAS = Duration.ofNanos(550);
 
   private LegBudget() {}
@@ -60,7 +60,7 @@ public final class LegBudget {
     return SLOWEST_GAS.multipliedBy(gas);
   }
 
-  /** Returns whether this much gas could take longer than {@code time} in the worst case. */
+  /** Returns whether executing {@code gas} could take longer than {@code time} at worst. */
   public static boolean mayOutlast(long gas, Duration time) {
     return WORST_GAS.multipliedBy(gas).compareTo(time) > 0;
   }
@@ -82,7 +82,7 @@ public final class LegBudget {
     return over(count, TRACES, "%s of its transactions need a trace; a leg may have %s");
   }
 
-  /** Returns the refusal for a leg that exceeded the tracer's call or byte limit. */
+  /** Returns the reason to vote against a leg with too many calls or too much calldata to trace. */
   public static VoteRefusal untraceable() {
     return new VoteRefusal(
         VoteRefusal.Cause.OVER_BUDGET,

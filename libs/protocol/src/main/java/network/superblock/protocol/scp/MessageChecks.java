@@ -42,8 +42,8 @@ public final class MessageChecks {
   }
 
   /**
-   * Refuses a leg that writes more to a peer than an inbox may hold, because the peer would have to
-   * read all of it.
+   * Rejects a leg whose mailbox messages to one rollup exceed the size limits, because that rollup
+   * would have to read all of them.
    */
   private static Optional<VoteRefusal> checkSize(List<MailboxMessage> written) {
     var byPeer = written.stream().collect(groupingBy(message -> message.header().destination()));
@@ -53,8 +53,8 @@ public final class MessageChecks {
   }
 
   /**
-   * Rejects a leg that writes the same header twice. The mailbox prevents that, but a contract can
-   * forge a missing-message error that lists a duplicate.
+   * Rejects a leg that writes two mailbox messages with the same header. The mailbox prevents that,
+   * but a contract can forge the revert data from which a failed leg's writes are read.
    */
   private static Optional<VoteRefusal> checkDuplicates(List<MailboxMessage> written) {
     var headers = new HashSet<MailboxHeader>();
@@ -79,7 +79,7 @@ public final class MessageChecks {
         : refusal(LABEL_NOT_UTF8, "it writes " + header.text());
   }
 
-  /** Refuses a leg that has read a message which its {@code begin} did not deliver. */
+  /** Rejects a leg that read a mailbox message that the coordinator did not deliver for it. */
   public static Optional<VoteRefusal> checkReads(
       List<MailboxMessage> delivered, List<MailboxMessage> consumed) {
     return consumed.stream()

@@ -22,8 +22,8 @@ public final class BlocksTree {
   /** An upper bound on a Merkle proof's length; no real tree is this deep. */
   private static final int MAX_PROOF_SIZE = 64;
 
-  // A heap: the root at 0, the children of i at 2i + 1 and 2i + 2, the sorted leaves backwards from
-  // the end.
+  // The Merkle tree as an array: the root at 0, the children of i at 2i + 1 and 2i + 2, and the
+  // sorted leaves backwards from the end.
   private final byte[][] nodes;
   private final SortedMap<ChainId, Integer> leaves;
 
@@ -71,9 +71,9 @@ public final class BlocksTree {
   }
 
   /**
-   * Returns the siblings from the chain's leaf up to the root.
+   * Returns the Merkle proof of a rollup's block in the superblock, from leaf to root.
    *
-   * @throws IllegalArgumentException if the chain has no block here
+   * @throws IllegalArgumentException if the superblock has no block of the rollup
    */
   public List<Hash32> proofOf(ChainId chain) {
     var leaf = leaves.get(chain);
@@ -88,7 +88,7 @@ public final class BlocksTree {
     return siblings;
   }
 
-  /** Whether {@code proof} shows that {@code root} holds this block of the chain. */
+  /** Verifies a Merkle proof that a rollup's block is included under a superblock's root. */
   public static boolean verify(Hash32 root, ChainId chain, BlockRef block, List<Hash32> proof) {
     if (proof.size() > MAX_PROOF_SIZE) {
       return false;

@@ -14,8 +14,8 @@ import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 
 /**
- * Follows the slot log and runs the {@link PrePublishCheck} on each closed slot. Each slot's
- * opening carries the settlement state, so reading can resume before any opening.
+ * Follows the slot topic and validates each closed slot's superblock. The record that opens a slot
+ * carries the settlement state, so reading can resume at any such record.
  */
 public final class ClosedSlotChecker {
 
@@ -31,13 +31,13 @@ public final class ClosedSlotChecker {
     return new ClosedSlotChecker(Optional.of(genesis));
   }
 
-  /** Creates a checker that starts mid-log and skips records until the first slot opening. */
+  /** Creates a superblock checker that starts mid-log, at the next record that opens a slot. */
   public static ClosedSlotChecker resuming() {
     return new ClosedSlotChecker(Optional.empty());
   }
 
   /**
-   * Reads the next record, and returns a result if it closes a slot.
+   * Applies the slot topic's next record. If it closes a slot, checks that slot's superblock.
    *
    * @param at when the record was written
    * @throws IllegalStateException if the log has a gap or belongs to another network

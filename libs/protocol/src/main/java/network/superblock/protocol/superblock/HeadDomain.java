@@ -34,14 +34,14 @@ public final class HeadDomain {
     prefix = Bytes.fromHex("1901").concat(separator.bytes());
   }
 
-  /** Returns the hash that the sequencer signs. It does not depend on the head's signature. */
+  /** Returns the EIP-712 digest that a sequencer signs to attest to its chain head. */
   public Hash32 digest(ChainId chain, BlockRef block, HeadSignature head) {
     return Keccak256.hash(preimage(chain, block, head));
   }
 
   /**
-   * Returns the block with a head signature, keeping its rewind count. With a remote signer, the
-   * call blocks, and throws if the signer does not respond.
+   * Returns the block with the sequencer's EIP-712 signature of it as the chain head. With a remote
+   * signer, the call blocks, and throws if the signer does not respond.
    *
    * @param mailboxRoots the hash of all mailbox roots after the block
    */
@@ -54,22 +54,20 @@ public final class HeadDomain {
   public HeadSignature sign(
       ChainId chain, BlockRef block, Hash32 mailboxRoots, long rewinds, Signer signer) {
     var unsigned = new HeadSignature(rewinds, mailboxRoots, Bytes.EMPTY);
-    // A remote signer hashes what it is sent, so it gets the digest's preimage.
+    // Pass the EIP-712 preimage, not the digest, because a remote signer hashes its input.
     var signature = signer.signHashOf(preimage(chain, block, unsigned));
     return new HeadSignature(rewinds, mailboxRoots, signature.bytes());
   }
 
-  /**
-   * Recovers who signed the block's head; see {@link #signerOf(ChainId, BlockRef, HeadSignature)}.
-   */
+  /** Recovers the address that signed this block as its rollup's chain head. */
   public Optional<Address> signerOf(L2Block block) {
     return signerOf(block.chain(), block.ref(), block.head());
   }
 
   /**
-   * Recovers who signed a head. It is empty if there is no signature, or one that the settlement
-   * contract would refuse. Almost any 64 bytes yield some address, so the caller must compare it
-   * with the sequencer's.
+   * Recovers the signer of a rollup's chain head. Returns empty if there is no signature, or one
+   * that the settlement contract would refuse. Almost any 64 bytes yield some address, so the
+   * caller must compare it with the sequencer's.
    */
   public Optional<Address> signerOf(ChainId chain, BlockRef block, HeadSignature head) {
     return head.signature().size() == Signature.SIZE

@@ -15,7 +15,7 @@ import network.superblock.protocol.message.block.HeadSignature;
  */
 public record Publication(SuperblockHeader header, List<SignedHead> heads) {
 
-  /** A rollup's block, and what its sequencer has signed about it. */
+  /** A rollup's head block in a superblock, with its sequencer's signature. */
   public record SignedHead(ChainId chain, BlockRef block, HeadSignature signature) {}
 
   public Publication {
@@ -23,7 +23,7 @@ public record Publication(SuperblockHeader header, List<SignedHead> heads) {
   }
 
   /**
-   * Creates a publication with the heads sorted as the settlement contract requires.
+   * Prepares a superblock for L1, sorting the rollups' heads as the settlement contract requires.
    *
    * @throws IllegalArgumentException if there is no head
    */

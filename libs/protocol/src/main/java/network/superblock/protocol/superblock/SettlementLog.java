@@ -10,7 +10,7 @@ public sealed interface SettlementLog {
   record Published(SuperblockHeader header, Hash32 hash) implements SettlementLog {}
 
   /**
-   * The superblocks above {@code lastValid} are void.
+   * The L1 settlement contract rolled back the superblocks after {@code lastValid}.
    *
    * @param ordinal 1 for the contract's first rollback
    * @param previous the latest superblock before the rollback

@@ -18,7 +18,7 @@ public sealed interface SlotCheckResult {
     /** Returns the superblock that the {@code SlotClosed} record describes. */
     Superblock superblock();
 
-    /** Returns the state of settlement after the superblock. */
+    /** Returns this superblock's number, hash and slot, and each rollup's settled head after it. */
     SettledState settled();
 
     /** Returns how many settlement rollbacks the publisher had applied before this superblock. */
@@ -35,7 +35,7 @@ public sealed interface SlotCheckResult {
       SlotClosed closed, Superblock superblock, SettledState settled, long rollBacks, Instant at)
       implements Built {}
 
-  /** The slot's superblock failed the checks, so publishing stops before it. */
+  /** The slot's superblock failed validation, so neither it nor later ones are published to L1. */
   record Unsound(
       SlotClosed closed,
       Superblock superblock,

@@ -34,7 +34,7 @@ public record Superblock(
     return BlocksTree.of(blocks).root();
   }
 
-  /** Returns the Keccak-256 of the included xT ids, concatenated. */
+  /** Returns the Keccak-256 of the concatenated ids of the superblock's xTs. */
   public Hash32 xtsHash() {
     var hasher = new Keccak256();
     for (var xt : includedXts) {

@@ -7,9 +7,9 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 
 /**
- * L1 stores this part of a superblock. See docs/spec/settlement.md, "Superblocks".
+ * A superblock's header, which L1 stores. See docs/spec/settlement.md, "Superblocks".
  *
- * @param blocksRoot the root of its {@link BlocksTree}
+ * @param blocksRoot the Merkle root of its blocks; see {@link BlocksTree}
  * @param xtsHash the Keccak-256 of its xT ids, concatenated in sequence order
  */
 public record SuperblockHeader(

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BindingCache {
 
-  /** The cache's capacity: over ten seconds of xTs at full load, in a few megabytes. */
+  /** How many binding checks are cached: over ten seconds of xTs at full load, in a few MB. */
   private static final int CAPACITY = 16_384;
 
   private final NetworkId network;
-  // Evicts the oldest xT first. A Caffeine cache is unsuitable: when full, it would keep frequently
-  // used old xTs and reject new ones.
+  // A FIFO cache of binding checks. A full Caffeine cache would keep frequently used old xTs and
+  // reject new ones.
   private final SequencedMap<XtId, CachedCheck> checks = new LinkedHashMap<>();
 
   public BindingCache(NetworkId network) {

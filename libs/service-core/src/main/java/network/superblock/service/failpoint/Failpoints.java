@@ -47,7 +47,7 @@ public final class Failpoints {
     }
   }
 
-  /** Triggers the failpoint {@code <point>.<class name>} for each object. */
+  /** Lets a crash test halt or pause at {@code <point>.<class name>}, for each given object. */
   public static void reach(String point, Collection<?> underWay) {
     if (ARMED == null && observer == null) {
       return;

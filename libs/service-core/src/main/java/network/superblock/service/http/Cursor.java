@@ -41,7 +41,7 @@ public record Cursor(String key) {
     }
   }
 
-  /** Encodes the cursor for the caller. */
+  /** Encodes the pagination cursor as URL-safe Base64. */
   public String text() {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(UTF_8));
   }

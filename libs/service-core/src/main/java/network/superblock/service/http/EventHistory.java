@@ -3,17 +3,16 @@ package network.superblock.service.http;
 import reactor.core.publisher.Flux;
 
 /**
- * Stores a stream's events. They must become visible in the order of their ids, or a reader would
+ * Stores server-sent events. They must become visible in the order of their ids, or a client would
  * skip a late one.
  */
 @FunctionalInterface
 public interface EventHistory<T> {
 
   /**
-   * Returns the events after {@code id}, ascending, at most {@code limit}; 0 asks for the first
-   * ones.
+   * Returns up to {@code limit} server-sent events after {@code id} (0 for the start), in order.
    *
-   * @return may fail with a {@link ProblemException} when they are not kept any more
+   * @return may fail with a {@link ProblemException} if the events have been pruned
    */
   Flux<StreamEvent<T>> after(long id, int limit);
 }

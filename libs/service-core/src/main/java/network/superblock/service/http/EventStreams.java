@@ -40,10 +40,10 @@ public final class EventStreams {
   }
 
   /**
-   * Reads the {@code Last-Event-ID} header, which may be absent.
+   * Parses the optional {@code Last-Event-ID} header of an SSE request.
    *
-   * @param start where a client without one begins: 0 for everything
-   * @throws ProblemException if it is not an event's id
+   * @param start the default id if the header is absent; 0 replays all events
+   * @throws ProblemException if the header is not an event's id
    */
   public static long lastEventId(@Nullable String header, long start) {
     if (header == null || header.isBlank()) {
@@ -57,9 +57,9 @@ public final class EventStreams {
   }
 
   /**
-   * Streams the stored events after {@code id}, then live events.
+   * Streams server-sent events: the stored ones after {@code id}, then live ones.
    *
-   * @return fails before anything is sent if the first read of the history fails
+   * @return fails before anything is sent if the first read of the stored events fails
    */
   public <T> Flux<ServerSentEvent<T>> after(
       long id, EventHistory<T> history, NewEventSignal updates) {
@@ -81,14 +81,14 @@ public final class EventStreams {
   /** Serves event streams that are each filtered to one subject, such as an xT. */
   public interface SubjectStreams<S, T> {
 
-    /** Streams a subject's events after {@code id} from {@code history}, then live events. */
+    /** Streams the stored, then live, events of one subject, such as an xT, after {@code id}. */
     Flux<ServerSentEvent<T>> after(S subject, long id, EventHistory<T> history);
   }
 
   /**
-   * Shares one reader of new events among all per-subject streams. Each stream reads its own
-   * history only at its start and at each keep-alive. A stream that lags too far is closed, and its
-   * client reconnects.
+   * Shares one reader of new events among SSE streams that each follow one subject, such as an xT.
+   * Each stream queries stored events only at its start and at each keep-alive. A stream that lags
+   * too far is closed, and its client reconnects.
    *
    * @param newest reads the id of the newest event
    * @param all holds the events of all subjects
@@ -107,8 +107,8 @@ public final class EventStreams {
                     .filter(chunk -> !chunk.isEmpty())
                     .map(chunk ->
                         chunk.stream().collect(groupingBy(it -> subjectOf.apply(it.data()))))
-                    // An empty update makes every client's stream reread the stored events, so that
-                    // none misses an event from before this shared reader started.
+                    // Emit an empty batch first. It makes every SSE stream reread the stored
+                    // events, so that none misses an event from before the live feed started.
                     .startWith(Mono.just(Map.of())))
             .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RECONNECT))
             .publish()
@@ -132,8 +132,8 @@ public final class EventStreams {
   }
 
   /**
-   * Makes an event stream also read the stored events, at its start and at each keep-alive.
-   * Subscribes to live updates before the first read, so that no event is missed.
+   * Makes an SSE stream query the stored events at its start and at each keep-alive. Subscribes to
+   * live events before the first query, so that none is missed.
    */
   private <T> Flux<List<T>> withReads(Flux<List<T>> updates) {
     var reads = Flux.interval(keepAlive).onBackpressureDrop().startWith(0L);
@@ -175,7 +175,7 @@ public final class EventStreams {
     return frames;
   }
 
-  /** Logs the failure and ends the stream. The client reconnects with Last-Event-ID. */
+  /** Logs a failure and ends the SSE stream. The client reconnects with Last-Event-ID. */
   private static <T> Flux<ServerSentEvent<T>> endAfter(Throwable failure) {
     log.warn("an event stream ended early: {}", Failures.describe(failure));
     return Flux.empty();

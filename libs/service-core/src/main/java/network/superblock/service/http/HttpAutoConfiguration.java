@@ -138,7 +138,7 @@ public class HttpAutoConfiguration {
     return new CorsWebFilter(source, new ExplainingCorsProcessor());
   }
 
-  /** Returns whether a request has an API key, or is the preflight of one that has. */
+  /** Returns whether a request carries an API key, or is a CORS preflight for such a request. */
   private static boolean sendsKey(HttpHeaders headers) {
     return headers.containsHeader(HttpHeaders.AUTHORIZATION)
         || headers.getAccessControlRequestHeaders().stream()

@@ -3,7 +3,7 @@ package network.superblock.service.http;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 
-/** Notifies event streams of new events in their history. Thread-safe. */
+/** Notifies server-sent event streams that new events were stored. Thread-safe. */
 public final class NewEventSignal {
 
   private final Sinks.Many<Boolean> sink = Sinks.many().multicast().directBestEffort();

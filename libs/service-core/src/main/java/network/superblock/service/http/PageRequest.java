@@ -30,7 +30,7 @@ public record PageRequest(int limit, Optional<Cursor> after) {
         limit == null ? DEFAULT_LIMIT : limit, Optional.ofNullable(cursor).map(Cursor::parse));
   }
 
-  /** Returns the limit plus one, so that {@link #page} sees whether there are more items. */
+  /** Returns how many items to query: the page size plus one, to detect a next page. */
   public int fetch() {
     return limit + 1;
   }

@@ -63,7 +63,7 @@ public record ProblemType(String name, HttpStatus status, String title) {
     return URI.create(Problem.TYPE_PREFIX + name);
   }
 
-  /** Creates a problem of this type. The detail says what is wrong and how to fix it. */
+  /** Creates an RFC 9457 error response. The detail says what is wrong and how to fix it. */
   public ProblemDetail detail(String detail) {
     var problem = ProblemDetail.forStatusAndDetail(status, detail);
     problem.setType(uri());
@@ -71,7 +71,7 @@ public record ProblemType(String name, HttpStatus status, String title) {
     return problem;
   }
 
-  /** Refuses a request from code that cannot return a response. */
+  /** Creates an exception that rejects the HTTP request with this RFC 9457 problem type. */
   public ProblemException exception(String detail) {
     return new ProblemException(detail(detail));
   }

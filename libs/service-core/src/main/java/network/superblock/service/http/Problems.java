@@ -103,7 +103,7 @@ final class Problems {
     return subject + whyInvalid(failure).orElse(" is missing or of a wrong kind" + location);
   }
 
-  /** Returns a constructor's validation message, unless it would leak a Java class name. */
+  /** Returns why a request's value is invalid, unless the message would leak a Java class name. */
   private static Optional<String> whyInvalid(Throwable failure) {
     return Failures.find(failure, IllegalArgumentException.class)
         .map(Throwable::getMessage)

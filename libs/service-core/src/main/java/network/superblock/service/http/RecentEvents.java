@@ -6,8 +6,8 @@ import java.util.List;
 import reactor.core.publisher.Flux;
 
 /**
- * The last events of a stream, in memory. A client that asks for older ones is refused, so that it
- * knows that it missed some. Safe for many threads.
+ * Buffers the latest server-sent events in memory. A client that requests older ones gets an error,
+ * so that it knows that it missed some. Thread-safe.
  */
 public final class RecentEvents<T> implements EventHistory<T> {
 
@@ -23,7 +23,7 @@ public final class RecentEvents<T> implements EventHistory<T> {
   }
 
   /**
-   * Adds the newest event.
+   * Buffers a server-sent event, evicting the oldest if the buffer is full.
    *
    * @throws IllegalArgumentException if the event's id is not above the last one's
    */
@@ -37,7 +37,7 @@ public final class RecentEvents<T> implements EventHistory<T> {
     events.addLast(event);
   }
 
-  /** Returns the newest event's id, or 0. A client that wants only new events starts there. */
+  /** Returns the newest server-sent event's id, or 0. Streams of only new events start there. */
   public synchronized long lastId() {
     return events.isEmpty() ? forgotten : events.getLast().id();
   }
@@ -48,7 +48,7 @@ public final class RecentEvents<T> implements EventHistory<T> {
   }
 
   private synchronized List<StreamEvent<T>> read(long id, int limit) {
-    // A client that resumes from event id 0 is never rejected: it gets the oldest retained events.
+    // An SSE client that resumes from id 0 is never rejected: it gets the oldest retained events.
     if (id != 0 && id < forgotten) {
       throw ProblemType.EVENTS_GONE.exception(
           "Events up to " + forgotten + " are not kept; connect without Last-Event-ID");

@@ -26,13 +26,13 @@ public final class SlowReaders implements NettyServerCustomizer {
   private final long maxBytes;
   private final Duration timeout;
 
-  /** Holds each connection's unsent bytes, in the order in which the connections fell behind. */
+  /** The bytes buffered for each slow HTTP client, starting with the longest-lagging client. */
   private final SequencedMap<Channel, Long> behind = new LinkedHashMap<>();
 
   private long unsent;
 
   /**
-   * Creates the limit for one server.
+   * Limits the data that one HTTP server buffers for slow clients.
    *
    * @param maxBytes the maximum of unsent bytes across all connections
    * @param timeout how long a lagging connection may go without completing a write
@@ -48,7 +48,7 @@ public final class SlowReaders implements NettyServerCustomizer {
     return server.doOnChannelInit((_, channel, _) -> channel.pipeline().addFirst(new Backlog()));
   }
 
-  /** Returns the bytes buffered across all connections. */
+  /** Returns the unsent bytes buffered across all of the HTTP server's connections. */
   public synchronized long unsentBytes() {
     return unsent;
   }
@@ -98,8 +98,8 @@ public final class SlowReaders implements NettyServerCustomizer {
     }
 
     /**
-     * Flushes, then records the unsent bytes and starts a write timeout. The kernel accepts most
-     * responses at once, so they never take the shared lock.
+     * Flushes an HTTP connection. If bytes remain unsent, counts them against the server's buffer
+     * limit and starts a write timeout. Most responses leave none, and so take no lock.
      */
     @Override
     public void flush(ChannelHandlerContext context) {

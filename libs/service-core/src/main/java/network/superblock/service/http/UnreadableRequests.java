@@ -18,8 +18,8 @@ import reactor.netty.http.server.HttpServer;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Turns an error response without a body into the problem {@code bad-request}. Netty's decoder,
- * Spring's URL parser and Spring Security's firewall all bypass {@link ProblemResponder}.
+ * Adds an RFC 9457 {@code bad-request} body to empty HTTP error responses. They come from Netty's
+ * decoder, Spring's URL parser and Spring Security's firewall, which bypass our error handler.
  */
 @Sharable
 final class UnreadableRequests extends MessageToMessageEncoder<FullHttpResponse>

@@ -97,8 +97,8 @@ public final class Inbox<E> implements AutoCloseable {
   }
 
   /**
-   * Schedules an event. Timers cannot be cancelled, so the event must identify what it was
-   * scheduled for. A closed inbox ignores the call.
+   * Sets a timer that delivers an event, unless the inbox is closed. Timers cannot be cancelled, so
+   * the event must let its handler detect that it is stale.
    */
   public synchronized void at(Instant instant, E event) {
     if (closed) {
@@ -117,7 +117,7 @@ public final class Inbox<E> implements AutoCloseable {
     return ended.minimalCompletionStage();
   }
 
-  /** Refuses new messages, drops the timers, and waits until the other messages are handled. */
+  /** Closes the inbox: rejects new messages, drops timers, and waits for the backlog to drain. */
   @Override
   public void close() {
     refuseMore();

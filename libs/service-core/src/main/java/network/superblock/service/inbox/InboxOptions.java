@@ -5,7 +5,7 @@ package network.superblock.service.inbox;
  *
  * @param name names the thread and the metrics
  * @param capacity how many messages may wait before producers block
- * @param maxBatch how many events one step may take at most; 1 for one at a time
+ * @param maxBatch the most events handled in one batch; 1 for one at a time
  */
 public record InboxOptions(String name, int capacity, int maxBatch) {
 

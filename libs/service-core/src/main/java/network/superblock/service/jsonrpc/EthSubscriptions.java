@@ -50,7 +50,7 @@ final class EthSubscriptions {
     };
   }
 
-  /** Returns the notifications of the subscriptions created since the last call. */
+  /** Streams the notifications of the WebSocket subscriptions created since the last call. */
   Flux<byte[]> newNotifications() {
     var started = List.copyOf(unstarted);
     unstarted.clear();
@@ -97,13 +97,13 @@ final class EthSubscriptions {
   }
 
   private void uninstall(JsonNode id) {
-    // Ignore a failed uninstall: the execution client expires unused filters.
+    // Ignore a failed eth_uninstallFilter: the execution client expires unused filters.
     var _ = request("eth_uninstallFilter", id).onErrorComplete().subscribe();
   }
 
   /**
-   * Polls a subscription's filter, and emits each change. A failure closes the connection: the
-   * wallet must know that it may have missed something.
+   * Polls the filter behind an {@code eth_subscribe} subscription, and emits each change. A failure
+   * closes the WebSocket, so that the wallet knows that it may have missed events.
    */
   private Flux<JsonNode> notifications(JsonNode id, String kind) {
     return Flux.interval(POLL)

@@ -24,7 +24,7 @@ public final class FairCalls {
 
   private static final int WAITING = 2_048;
 
-  /** Where slow calls are throttled, they may take at most 1/PARTS of the total time. */
+  /** If throttling is on, slow requests may take at most 1/PARTS of the wall-clock time. */
   private static final int PARTS = 3;
 
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
@@ -57,7 +57,7 @@ public final class FairCalls {
   private int allRunning;
 
   /**
-   * Creates an empty queue.
+   * Creates an executor that serves its callers round-robin.
    *
    * @param name names the threads
    * @param maxConcurrent the maximum of concurrent calls
@@ -79,16 +79,16 @@ public final class FairCalls {
   }
 
   /**
-   * Creates a queue in which calls longer than {@code slow} take at most a third of the time,
-   * across all callers. A caller runs one call at a time, and after a slow call waits at least five
-   * times its duration.
+   * Creates an executor in which requests longer than {@code slow} take at most a third of the
+   * wall-clock time in total. Each caller runs one request at a time, and after a slow one waits at
+   * least five times its duration.
    */
   public static FairCalls paced(String name, int permits, Duration slow) {
     return new FairCalls(name, permits, 1, slow, PARTS * permits - 1, QueueLimits.LONG);
   }
 
   /**
-   * Creates a queue that rejects calls rather than let them wait long. Half of the permits are
+   * Creates an executor that rejects calls rather than let them wait long. Half of the permits are
    * reserved for callers with no running call, so a few slow callers can neither hold all permits
    * nor get others rejected.
    *
@@ -149,8 +149,8 @@ public final class FairCalls {
   }
 
   /**
-   * Returns whether a new call would queue behind one that has already waited too long. Only this
-   * caller's calls count, and those of callers that have no call running.
+   * Returns whether a new call would queue behind an overdue one. Ignores the waiting calls of
+   * other callers that already have a call running.
    */
   private boolean isBehindLateCall(String caller) {
     var limit = System.nanoTime() - limits.target().toNanos();

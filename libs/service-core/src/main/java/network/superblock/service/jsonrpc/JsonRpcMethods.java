@@ -10,10 +10,10 @@ import tools.jackson.databind.node.ArrayNode;
 /** The methods that a JSON-RPC server offers. */
 public interface JsonRpcMethods {
 
-  /** Gives the result of a call, or fails with a {@link JsonRpcException}. */
+  /** Executes a JSON-RPC method, or fails with a {@link JsonRpcException}. */
   Mono<JsonNode> call(Caller caller, String method, ArrayNode parameters);
 
-  /** Parses a call's first parameter, mapping IllegalArgumentException to "invalid params". */
+  /** Parses a JSON-RPC call's first parameter, reporting a bad value as "invalid params". */
   static <T> T parsed(Supplier<T> firstParameter) {
     try {
       return firstParameter.get();

@@ -37,7 +37,7 @@ public final class JsonRpcServer {
   private static final Logger log = LoggerFactory.getLogger(JsonRpcServer.class);
   private static final JsonMapper JSON = JsonMapper.shared();
 
-  /** The maximum of calls in a batch: geth's limit, and viem's batch size. */
+  /** The maximum number of calls in a JSON-RPC batch: geth's limit, and viem's batch size. */
   private static final int LARGEST_BATCH = 1000;
 
   private static final int PARSE_ERROR = -32700;
@@ -102,7 +102,7 @@ public final class JsonRpcServer {
    * notifications gets no response (JSON-RPC 2.0, section 4.1).
    *
    * @param maxBytes a longer body fails with a {@code DataBufferLimitException}
-   * @param caller a batch's further calls and costly methods take extra permits of its limiter
+   * @param caller batches and expensive methods use up more of this caller's rate limit
    */
   public Mono<byte[]> reply(Flux<DataBuffer> body, int maxBytes, Caller caller) {
     return Mono.using(

@@ -42,7 +42,7 @@ public final class JsonRpcSockets {
   private final Sinks.Empty<Void> stopped = Sinks.empty();
 
   /**
-   * Creates a server.
+   * Creates a WebSocket endpoint for JSON-RPC.
    *
    * @param server handles the calls
    * @param head returns a value that changes whenever the chain head does
@@ -92,7 +92,7 @@ public final class JsonRpcSockets {
     return connection.channel();
   }
 
-  /** Closes all connections, for which a graceful shutdown would otherwise wait. */
+  /** Closes all WebSockets, for which a graceful shutdown would otherwise wait. */
   public void stop() {
     var _ = stopped.tryEmitEmpty();
   }
@@ -153,7 +153,7 @@ public final class JsonRpcSockets {
           }
           channel.flush();
         };
-    // Always queue the write on the event loop, so that it cannot overtake an earlier message.
+    // Always queue the write on Netty's event loop, so that WebSocket messages stay in order.
     channel.eventLoop().execute(task);
   }
 }

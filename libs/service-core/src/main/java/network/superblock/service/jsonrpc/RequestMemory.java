@@ -31,7 +31,7 @@ final class RequestMemory {
       this.caller = caller;
     }
 
-    /** Reserves more bytes. Returns false if that would exceed a memory limit. */
+    /** Reserves more memory for a request. Returns false if that would exceed a limit. */
     boolean grow(long bytes) {
       synchronized (RequestMemory.this) {
         var more = charged(size + bytes) - charged(size);

@@ -20,7 +20,7 @@ public record BackOff(Duration first, Duration longest) {
 
   private static final Logger log = LoggerFactory.getLogger(BackOff.class);
 
-  /** Retries a call for as long as it fails with an {@link Outage}. */
+  /** Retries a call with backoff for as long as it fails because a dependency is unavailable. */
   public <T> T retry(String what, Callable<T> call) throws InterruptedException {
     return retry(what, Outage::is, call);
   }

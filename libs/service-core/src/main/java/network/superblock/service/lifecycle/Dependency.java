@@ -6,11 +6,11 @@ public interface Dependency {
   String name();
 
   /**
-   * Prepares the dependency: creates topics, migrates a schema or reads a contract. It is retried
-   * until it succeeds, so it must be idempotent.
+   * Initializes an external system: creates topics, migrates a schema or reads a contract. It is
+   * retried until it succeeds, so it must be idempotent.
    */
   void open() throws Exception;
 
-  /** Throws if the dependency does not respond. */
+  /** Throws if the external system, such as Kafka or Postgres, does not respond. */
   void probe() throws Exception;
 }

@@ -13,7 +13,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.SmartLifecycle;
 
-/** Opens a dependency as soon as it responds, then probes it and reports its health. */
+/** Initializes an external system, such as Kafka, once it responds, then monitors its health. */
 public final class DependencyMonitor implements SmartLifecycle, HealthIndicator, MeterBinder {
 
   private static final Logger log = LoggerFactory.getLogger(DependencyMonitor.class);
@@ -27,8 +27,8 @@ public final class DependencyMonitor implements SmartLifecycle, HealthIndicator,
   private volatile @Nullable Thread thread;
 
   /**
-   * Uses {@code backOff} to open the dependency, then probes it at each {@code interval}. During an
-   * outage it probes at least once a second, so that the service is soon ready again.
+   * Creates a monitor that initializes an external system with {@code backOff}, then probes it at
+   * each {@code interval}, or at least once a second during an outage.
    */
   public DependencyMonitor(Dependency dependency, BackOff backOff, Duration interval) {
     this.dependency = dependency;
@@ -49,7 +49,7 @@ public final class DependencyMonitor implements SmartLifecycle, HealthIndicator,
     return fault == null;
   }
 
-  /** Completes once the dependency has been opened; it may become unavailable again later. */
+  /** Completes once the external system is initialized; it may become unavailable later. */
   public CompletionStage<Void> opened() {
     return opened.minimalCompletionStage();
   }
@@ -104,7 +104,7 @@ public final class DependencyMonitor implements SmartLifecycle, HealthIndicator,
         probe();
       }
     } catch (InterruptedException _) {
-      // Interrupted by the service's shutdown.
+      // The service is shutting down, so the health check thread ends.
     }
   }
 

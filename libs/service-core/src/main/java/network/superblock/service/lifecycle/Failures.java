@@ -24,7 +24,7 @@ public final class Failures {
 
   private Failures() {}
 
-  /** Names the innermost cause, and the remedy if one is known. */
+  /** Describes an exception in one line: its root cause, and the remedy if one is known. */
   public static String describe(Throwable failure) {
     var causes = causes(failure).toList().reversed();
     var message = causes.getFirst().getMessage();

@@ -34,7 +34,7 @@ public class LifecycleAutoConfiguration {
   ReactorResourceFactory reactorResourceFactory() {
     var resources = new ReactorResourceFactory();
     resources.setUseGlobalResources(false);
-    // Evict idle connections early: after a failover, each dead one fails a call.
+    // Evict idle HTTP connections early: after a failover, each dead one would fail a request.
     resources.setConnectionProviderSupplier(() ->
         ConnectionProvider.builder("webflux")
             .maxConnections(500)

@@ -5,7 +5,7 @@ package network.superblock.service.lifecycle;
 public interface ServiceStop {
 
   /**
-   * Logs why and stops the service, in another thread; returns at once.
+   * Logs a fatal failure, and stops the service asynchronously.
    *
    * @param what what could not be done, as the start of a sentence
    */

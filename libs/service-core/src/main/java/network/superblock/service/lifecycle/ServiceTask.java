@@ -1,11 +1,11 @@
 package network.superblock.service.lifecycle;
 
-/** A service's own work, which starts when all its dependencies are available. */
+/** A service's background task, which starts when all its dependencies are available. */
 public interface ServiceTask {
 
   /**
-   * Starts the work and returns. Called again after an {@link UnavailableException}, which must
-   * leave nothing running; any other exception stops the service.
+   * Starts this background task and returns. Called again after an {@link UnavailableException},
+   * which must leave nothing running; any other exception stops the service.
    */
   void start() throws Exception;
 

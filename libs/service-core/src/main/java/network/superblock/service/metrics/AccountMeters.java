@@ -14,7 +14,7 @@ public final class AccountMeters {
   private final Counter spent;
   private @Nullable BigInteger balance;
 
-  /** Registers the meters under the account's role, such as {@code publisher}. */
+  /** Registers an account's balance and spending metrics, tagged with its role and address. */
   public AccountMeters(MeterRegistry meters, String role, Address address) {
     this.spent =
         meters.counter(
@@ -25,7 +25,7 @@ public final class AccountMeters {
         .register(meters);
   }
 
-  /** Records the latest balance. A decrease counts as spending; an increase does not offset it. */
+  /** Updates an account's balance gauge, and adds any decrease to its spending counter. */
   public synchronized void update(BigInteger wei) {
     if (balance != null && wei.compareTo(balance) < 0) {
       spent.increment(balance.subtract(wei).doubleValue() / WEI_PER_ETHER);

@@ -10,6 +10,6 @@ import org.springframework.http.HttpMethod;
  */
 public interface DeclaresProblems {
 
-  /** Returns the additional problem types of the controller's operations with this HTTP method. */
+  /** Returns the controller-specific RFC 9457 error types for requests with this HTTP method. */
   List<ProblemType> problemsOf(HttpMethod method);
 }

@@ -29,7 +29,7 @@ final class Descriptions {
     return Optional.of(text.toString().strip()).filter(it -> !it.isEmpty());
   }
 
-  /** Returns what a record's comment says about one of its components. */
+  /** Returns the Javadoc of a Java record's component, as Markdown. */
   static Optional<String> ofComponent(Class<?> record, String component) {
     return RuntimeJavadoc.getJavadoc(record).getRecordComponents().stream()
         .filter(it -> it.getName().equals(component))

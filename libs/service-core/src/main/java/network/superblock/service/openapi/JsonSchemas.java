@@ -38,8 +38,8 @@ import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
 /**
- * Describes records, enums and events as the service's own mapper writes them. Swagger would ask a
- * mapper of Jackson 2, which knows neither our modules nor JSpecify.
+ * Derives OpenAPI schemas for records, enums and events from the service's JSON mapper. Swagger
+ * would ask a mapper of Jackson 2, which knows neither our modules nor JSpecify.
  *
  * <p>A property is required unless it is {@code @Nullable} or an {@code Optional}. Such a property
  * may also be null, unless {@code @JsonInclude} leaves it out.
@@ -210,7 +210,7 @@ final class JsonSchemas implements ModelConverter {
     return schema;
   }
 
-  /** Describes one of the types that {@link ProtocolJson} writes as a string. */
+  /** Returns the OpenAPI schema of a type that is a string in JSON, such as a hash or address. */
   static Schema<?> stringOf(Class<?> type) {
     return typed("string").pattern(PROTOCOL.strings().get(type));
   }

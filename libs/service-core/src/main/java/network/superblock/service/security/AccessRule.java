@@ -4,7 +4,7 @@ import java.util.function.Predicate;
 import org.springframework.http.HttpMethod;
 
 /**
- * Says which API key a writing request needs.
+ * The API key role that a state-changing HTTP request requires.
  *
  * @param path a pattern as in Spring's mappings
  * @param isOpen whether the settings allow the request without a key

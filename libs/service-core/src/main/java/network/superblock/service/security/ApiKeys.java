@@ -33,7 +33,7 @@ record ApiKeys(List<Key> keys) {
     }
   }
 
-  /** Reads one key from each line. An error names the line's number, but never its text. */
+  /** Parses an API key file, one key per line. Errors show a line's number, never its text. */
   static ApiKeys parse(String text) {
     var keys = new LinkedHashMap<String, Key>();
     var lines = text.lines().toList();
@@ -80,7 +80,7 @@ record ApiKeys(List<Key> keys) {
         .filter(key -> !key.isEmpty());
   }
 
-  /** Compares all keys in constant time, so that the duration reveals nothing. */
+  /** Finds the API key for a bearer token, in constant time to prevent timing attacks. */
   Optional<Key> find(String bearer) {
     var hash = sha256(bearer);
     return keys.stream()

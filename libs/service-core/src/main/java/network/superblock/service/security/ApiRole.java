@@ -4,17 +4,17 @@ import java.util.Locale;
 
 /** A permission of an API key. Reading needs no key. */
 public enum ApiRole {
-  /** Submits and simulates xTs. */
+  /** Allows an API key to submit and simulate xTs. */
   SUBMIT,
   /** Lets a relayer name the original caller and user of each order that it submits. */
   RELAY,
-  /** Publishes preconfirmations. */
+  /** Allows an API key to publish preconfirmations. */
   PUBLISH,
-  /** May pause, drain and resume services, and cancel any user's xT. */
+  /** Allows an API key to pause, drain and resume services, and to cancel any user's xT. */
   OPERATE,
   ADMIN;
 
-  /** Finds a role by its lower-case name, or throws an {@link IllegalArgumentException}. */
+  /** Parses an API key role's lower-case name, or throws an {@link IllegalArgumentException}. */
   static ApiRole of(String name) {
     for (var role : values()) {
       if (role.label().equals(name)) {

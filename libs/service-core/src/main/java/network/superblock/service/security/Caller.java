@@ -11,9 +11,9 @@ import org.springframework.web.server.ServerWebExchange;
  *
  * @param name the sender, or the user on whose behalf a relayer sends
  * @param limiter counts the sender's requests
- * @param maySubmit whether its key or the settings let it submit and simulate xTs
- * @param identity the headers that name this caller to another service: its own key, if it showed
- *     one, and its address
+ * @param maySubmit whether its API key or the settings let it submit and simulate xTs
+ * @param identity the headers that name this caller to another service: its API key, if it sent
+ *     one, and its IP address
  * @param isRelayed whether a known relayer has supplied the name. The limits and roles stay the
  *     relayer's
  */

@@ -24,15 +24,15 @@ import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
 /**
- * Limits each caller's writes. A caller is a service, a valid API key, or else an address. On a
- * devnet all callers share one address, and every key is valid.
+ * Rate-limits HTTP write requests per service, valid API key, or else IP address. On a devnet,
+ * where all callers share one IP address, any API key counts as valid.
  */
 final class RateLimits implements WebFilter {
 
   static final Set<HttpMethod> READING =
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
 
-  /** Some load balancers append the client's port, which differs for each connection. */
+  /** Matches an X-Forwarded-For address with a port, which some load balancers append. */
   private static final Pattern WITH_PORT = Pattern.compile("^([\\d.]+|\\[.+]):\\d+$");
 
   /**
@@ -78,8 +78,8 @@ final class RateLimits implements WebFilter {
   }
 
   /**
-   * Finds or creates a caller's limiter. Without the lock, a caller's first parallel requests would
-   * each get a limiter.
+   * Finds or creates a caller's rate limiter. Synchronized, so that parallel first requests share
+   * one.
    */
   private synchronized RateLimiter limiterOf(CallerName name, int requests) {
     return limiters.get(new Allowance(name, requests));
@@ -142,8 +142,8 @@ final class RateLimits implements WebFilter {
     try {
       return network(InetAddress.ofLiteral(hop));
     } catch (IllegalArgumentException _) {
-      // Replace spaces, so that a forged X-Forwarded-For value cannot pose as an API key or a
-      // service. Their caller names always contain a space.
+      // Replace spaces, so that a forged X-Forwarded-For value cannot match the rate-limit identity
+      // of an API key or a service, such as "key shop".
       return StringUtils.truncate(hop, 64).replace(' ', '_');
     }
   }

@@ -13,18 +13,17 @@ import network.superblock.messages.envelope.KeyFile;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ConcurrentLruCache;
 
-/**
- * Finds the key of an account that sends transactions: in a setting, a file or an outside signer.
- */
+/** Loads an Ethereum account's signer from a configured key, a key file or a remote signer. */
 public final class AccountKey {
   private static final int SIGNATURES_KEPT = 1024;
 
   private AccountKey() {}
 
   /**
-   * Returns the signer from the one configured key source. Blank settings count as unset.
+   * Returns an account's signer from its {@code key}, {@code key-file} or {@code signer} setting.
+   * Blank settings count as unset.
    *
-   * @param prefix begins the names of the three settings
+   * @param prefix the common prefix of these settings
    * @throws IllegalArgumentException unless exactly one is set, and it can be read
    */
   public static Signer of(

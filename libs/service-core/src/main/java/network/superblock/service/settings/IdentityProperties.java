@@ -51,9 +51,9 @@ public record IdentityProperties(
   }
 
   /**
-   * Opens the signer of the service's records.
+   * Creates the signer of the service's Kafka records.
    *
-   * @throws IllegalArgumentException if it is not a private key or cannot be read
+   * @throws IllegalArgumentException if the configured private key is invalid or unreadable
    */
   Signer identitySigner() {
     if (signer != null) {

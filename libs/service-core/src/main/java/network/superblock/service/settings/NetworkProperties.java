@@ -61,7 +61,7 @@ public record NetworkProperties(
     return Ledger.genesis(Hash32.fromHex(genesisHash));
   }
 
-  /** Returns the state on L1 before the first superblock. */
+  /** Returns the L1 settlement contract's state before the first superblock. */
   public SettledState genesisState() {
     return new SettledState(
         new SuperblockNumber(0),

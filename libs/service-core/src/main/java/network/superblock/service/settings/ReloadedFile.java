@@ -52,7 +52,7 @@ public final class ReloadedFile<T> implements Supplier<T>, AutoCloseable {
     return content;
   }
 
-  /** Reads the file again, and keeps the previous content if the file is missing or invalid. */
+  /** Reloads a configuration file, and keeps the previous content if it is missing or invalid. */
   public synchronized void reload() {
     try {
       var current = read();

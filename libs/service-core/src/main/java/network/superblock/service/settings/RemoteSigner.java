@@ -51,7 +51,7 @@ final class RemoteSigner implements Signer {
   }
 
   /**
-   * Sends the unhashed content, because the remote signer hashes its input.
+   * Signs the Keccak-256 of {@code content}, which the remote signer hashes itself.
    *
    * @throws UnavailableException if the signer does not respond with this key's signature
    */
@@ -103,8 +103,8 @@ final class RemoteSigner implements Signer {
   }
 
   /**
-   * Creates the exception for a signer's outage. It has no cause, because logs show only the
-   * innermost one.
+   * Creates the exception for a remote signer's outage. No cause is attached, because logs would
+   * show only the root cause's message.
    */
   private UnavailableException unavailable(String what) {
     // Show only the URL's origin, because its other parts may contain an access token.

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 
-/** Provides the network's schedule and the service's identity. */
+/** Provides the network's slot schedule, and the service's name and signing key, as beans. */
 @AutoConfiguration
 @Conditional(OnNetwork.class)
 @EnableConfigurationProperties({NetworkProperties.class, IdentityProperties.class})

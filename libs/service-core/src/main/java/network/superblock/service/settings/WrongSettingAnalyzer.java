@@ -31,7 +31,7 @@ final class WrongSettingAnalyzer implements FailureAnalyzer {
     for (var cause : Failures.causes(failure).toList()) {
       if (cause instanceof BindValidationException invalid) {
         var errors = invalid.getValidationErrors();
-        // Validation errors are unordered, so pick one deterministically.
+        // Report the alphabetically first invalid setting, as Spring's errors are unordered.
         var first =
             errors.getAllErrors().stream()
                 .map(FieldError.class::cast)

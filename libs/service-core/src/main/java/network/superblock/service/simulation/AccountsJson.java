@@ -45,9 +45,9 @@ public final class AccountsJson {
   }
 
   /**
-   * Parses the request's list of addresses.
+   * Parses the addresses in a {@code superblock_getAccounts} request.
    *
-   * @throws IllegalArgumentException if it is no list of addresses, or too long
+   * @throws IllegalArgumentException if the list is malformed or too long
    */
   public static List<Address> addresses(JsonNode request) {
     if (!request.isArray() || request.size() > MAX_ACCOUNTS) {
@@ -56,7 +56,10 @@ public final class AccountsJson {
     return request.valueStream().map(each -> Address.fromHex(text(each))).toList();
   }
 
-  /** Encodes the response. {@code states} must hold exactly one chain, and all the accounts. */
+  /**
+   * Encodes the nonces and balances for a {@code superblock_getAccounts} response. {@code states}
+   * must hold exactly one chain, and all requested accounts.
+   */
   public static JsonNode response(List<Address> accounts, AccountStates states) {
     var chain = states.prices().entrySet().iterator().next();
     var prices = chain.getValue();
@@ -81,9 +84,9 @@ public final class AccountsJson {
   }
 
   /**
-   * Parses a rollup's untrusted response.
+   * Parses a sequencer's untrusted response with account nonces and balances.
    *
-   * @throws IllegalArgumentException if it is malformed or does not match these accounts
+   * @throws IllegalArgumentException if it is malformed or does not match {@code accounts}
    */
   public static AccountStates states(ChainId chain, List<Address> accounts, JsonNode response) {
     var list = response.path("accounts");

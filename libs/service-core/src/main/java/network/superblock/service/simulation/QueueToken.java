@@ -30,13 +30,10 @@ public record QueueToken(
 
   public static final String HEADER = "Superblock-Queue-Token";
 
-  /**
-   * The HTTP header that tells a sequencer for which user the queue requests a simulation. It
-   * accompanies a token with the purpose {@code USER}.
-   */
+  /** The HTTP header that tells a sequencer for which user the queue requests a simulation. */
   public static final String USER_HEADER = "Superblock-User";
 
-  /** The interval at which the queue renews its authentication token. */
+  /** How often the queue renews the token that authenticates it to a sequencer. */
   public static final Duration RENEWAL = Duration.ofMinutes(1);
 
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(2);
@@ -45,7 +42,7 @@ public record QueueToken(
   private static final Pattern FORM =
       Pattern.compile("(PLAN|OFFER|USER) ([A-Za-z0-9._-]{1,64}) (\\d{1,12}) (0x\\p{XDigit}{128})");
 
-  /** Signs a token for the sequencer of {@code chain}. It blocks if the signer is remote. */
+  /** Signs a token that authenticates the queue to a sequencer. Blocks if the signer is remote. */
   public static QueueToken sign(
       NetworkId network,
       ChainId chain,
@@ -75,14 +72,14 @@ public record QueueToken(
   }
 
   /**
-   * Returns the queue replica that this token claims to come from. The token is authentic only if
-   * its {@link #signer} is one of that sender's registered keys.
+   * Returns the queue replica that this authentication token claims to come from. Trust it only if
+   * the token's {@link #signer} is one of that replica's registered keys.
    */
   public Sender sender() {
     return new Sender.Publisher(Role.XT_QUEUE_SERVICE, replica);
   }
 
-  /** Recovers the key that signed the token for this chain; empty if it is not valid now. */
+  /** Recovers the signer of the queue's authentication token; empty if it is not valid now. */
   public Optional<Address> signer(NetworkId network, ChainId chain, Instant now) {
     if (Math.abs(now.getEpochSecond() - issuedAt) > VALIDITY.toSeconds()) {
       return Optional.empty();
@@ -103,7 +100,7 @@ public record QueueToken(
     return Bytes.of(text.getBytes(UTF_8));
   }
 
-  /** Describes the token without its signature, with which anybody could impersonate the queue. */
+  /** Formats the authentication token without its signature, which must stay secret. */
   @Override
   public String toString() {
     return "QueueToken[" + purpose + " " + replica + "]";

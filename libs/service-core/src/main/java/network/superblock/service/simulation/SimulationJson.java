@@ -95,9 +95,10 @@ public final class SimulationJson {
   }
 
   /**
-   * Reads a sequencer's next block, and limits its durations to 0 to 12 seconds.
+   * Parses the attributes that a sequencer announces for its next block. Clamps the announced
+   * durations, such as the time until the block is due, to between 0 and 12 seconds.
    *
-   * @throws IllegalArgumentException if it is malformed
+   * @throws IllegalArgumentException if the JSON is malformed
    */
   public static AnnouncedBlock block(JsonNode json) {
     var block = read(json, AnnouncedBlock.class);
@@ -138,8 +139,8 @@ public final class SimulationJson {
   /**
    * Parses a rollup's untrusted response to a bundle simulation.
    *
-   * @return one result for each leg; empty if the rollup has refused the round
-   * @throws IllegalArgumentException if it is malformed, or does not fit the round
+   * @return one result for each leg; empty if the rollup refused the request
+   * @throws IllegalArgumentException if it is malformed, or does not match the request
    */
   public static Optional<List<SimulatedLeg>> bundleResponse(JsonNode json, BundleRound round) {
     var response = read(json, BundleResponse.class);
@@ -161,7 +162,7 @@ public final class SimulationJson {
   }
 
   /**
-   * Checks that a response has one result per transaction if the leg succeeded, and none otherwise.
+   * Checks that a leg's simulation has one result per transaction, or none unless it succeeded.
    *
    * @throws IllegalArgumentException if it does not
    */

@@ -14,7 +14,9 @@ public enum SimulationPurpose {
   /** A user has asked the queue to simulate or to prepare an xT. */
   USER;
 
-  /** Returns the caller name under which a sequencer limits this kind of simulation request. */
+  /**
+   * Returns the identity under which a sequencer throttles the queue's simulations of this kind.
+   */
   public CallerName callerName() {
     return new CallerName.Service("xt-queue-service " + name());
   }

@@ -43,8 +43,8 @@ final class MessageXts {
   // hundred rollups, plus many pending superblocks.
   private static final int REMEMBERED = 1024;
 
-  // Evicts the oldest block first. A Caffeine cache is unsuitable: when full, it would drop new
-  // blocks before their verdicts arrive.
+  // A FIFO cache of xT ids by block or superblock hash. A full Caffeine cache would drop new blocks
+  // before their verdicts arrive.
   private final Map<Hash32, List<XtId>> xtsByHash =
       new LinkedHashMap<>() {
         @Override

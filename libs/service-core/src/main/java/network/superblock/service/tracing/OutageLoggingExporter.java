@@ -9,7 +9,7 @@ import java.util.logging.Logger;
 import network.superblock.service.lifecycle.OutageLog;
 import org.slf4j.LoggerFactory;
 
-/** Logs a collector's outage once. OpenTelemetry would log a stack trace for every batch. */
+/** Logs a trace collector's outage once, instead of a stack trace for every batch of spans. */
 final class OutageLoggingExporter implements SpanExporter {
 
   private static final org.slf4j.Logger log = LoggerFactory.getLogger(OutageLoggingExporter.class);

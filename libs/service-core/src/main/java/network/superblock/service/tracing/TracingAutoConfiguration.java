@@ -16,10 +16,7 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(before = OpenTelemetryTracingAutoConfiguration.class)
 public class TracingAutoConfiguration {
 
-  /**
-   * Creates the tracer, which is off without an exporter. Spring Boot makes an exporter only if a
-   * collector's endpoint is set.
-   */
+  /** Creates the OpenTelemetry tracer for xTs; a no-op unless a trace collector is configured. */
   @Bean
   XtTracer xtTracer(
       ObjectProvider<OpenTelemetry> telemetry, SpanExporters exporters, InstantSource clock) {

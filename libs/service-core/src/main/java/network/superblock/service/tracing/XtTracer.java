@@ -97,7 +97,7 @@ public final class XtTracer {
     return new XtTracer(null, () -> Instant.EPOCH);
   }
 
-  /** Returns the 32 hex digits under which collectors show an xT's trace. */
+  /** Returns an xT's OpenTelemetry trace id, as 32 hex digits. */
   public static String traceIdOf(XtId xt) {
     return RootIds.root(xt).getTraceId();
   }
@@ -150,7 +150,7 @@ public final class XtTracer {
     return span;
   }
 
-  /** Reads the parent span from a header; empty unless it belongs to the xT's own trace. */
+  /** Parses a W3C {@code traceparent} header; empty unless it belongs to the xT's own trace. */
   private static Optional<SpanContext> parentIn(String header, XtId xt) {
     var span = Span.fromContext(W3C.extract(Context.root(), header, ONLY_TRACE_PARENT));
     return Optional.of(span.getSpanContext())

@@ -23,8 +23,9 @@ final class ClientSettings {
   private static final int LARGEST_RECORD = Topic.BLOCK.maxMessageBytes();
 
   /**
-   * A Kafka client replaces a connection that is unresponsive for this long. A rollup that has
-   * voted may delay its block meanwhile. See docs/operators/faults.md, "Keep the wait short".
+   * A Kafka client replaces a connection that is unresponsive for this long. A sequencer that
+   * awaits a commit decision may delay its block meanwhile. See docs/operators/faults.md, "Keep the
+   * wait short".
    */
   private static final int CONNECTION_TIMEOUT_MILLIS = 3_000;
 
@@ -34,7 +35,7 @@ final class ClientSettings {
    */
   private static final int FAR_REQUEST_MILLIS = 10_000;
 
-  /** A broker responds to a fetch after this time even without records, which proves liveness. */
+  /** A Kafka broker responds to a fetch after this time even without records, proving liveness. */
   static final int FETCH_WAIT_MILLIS = 1_000;
 
   /** The maximum retry backoff, so that clients recover soon after a partition leader election. */
@@ -51,7 +52,7 @@ final class ClientSettings {
     this.sender = sender;
   }
 
-  /** Generates a Kafka client id, which is unique in the JVM because sender ids are. */
+  /** Generates a Kafka client id. The service's sender id keeps it unique in a shared JVM. */
   String clientId(String purpose) {
     return sender.id().replace('/', '-') + "-" + purpose + "-" + clients.incrementAndGet();
   }

@@ -55,8 +55,8 @@ final class DeadLetters implements AutoCloseable {
   }
 
   /**
-   * Copies a refused record to its dead-letter topic. It does not wait for Kafka, because the next
-   * reader of the record writes the letter again.
+   * Copies a rejected Kafka record to its dead-letter topic, without awaiting the acknowledgement.
+   * If the copy is lost, the record's next consumer writes it again.
    */
   void put(Topic topic, ConsumerRecord<byte[], byte[]> record, Verification.Refused why) {
     var origin = record.topic() + "-" + record.partition() + "-" + record.offset();

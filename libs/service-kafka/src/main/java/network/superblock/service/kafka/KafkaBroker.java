@@ -131,8 +131,8 @@ final class KafkaBroker implements Dependency, AutoCloseable {
   }
 
   /**
-   * Throws if the slot topic ends before {@code next}. Lost records count as an outage, because an
-   * operator can restore them.
+   * Throws if the Kafka slot topic ends before offset {@code next}, and so has lost records. The
+   * failure is retryable, because an operator can restore them.
    */
   void requireSlotsUpTo(long next) {
     var end = offsets(List.of(SLOTS), OffsetSpec.latest()).lastEntry().getValue();
@@ -181,7 +181,7 @@ final class KafkaBroker implements Dependency, AutoCloseable {
     }
   }
 
-  /** Creates the client on first use, because that fails while no broker's name resolves. */
+  /** Creates the Kafka admin client lazily, as that fails until a broker's hostname resolves. */
   synchronized Admin admin() {
     if (closed) {
       throw new IllegalStateException("closed");

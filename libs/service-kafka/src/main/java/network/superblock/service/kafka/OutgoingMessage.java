@@ -5,10 +5,10 @@ import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
 
 /**
- * A message to append to a topic. The record's key is derived from the message.
+ * A message to append to a Kafka topic. The record's key is derived from the message.
  *
- * @param term the leader's term on the slot topic, the sequencer's term on topics where it acts for
- *     its rollup, and 0 elsewhere
+ * @param term the writer's leadership epoch, if it writes to the slot topic or as a rollup's active
+ *     sequencer; otherwise 0
  */
 public record OutgoingMessage(Topic topic, Term term, ProtocolMessage message) {
 

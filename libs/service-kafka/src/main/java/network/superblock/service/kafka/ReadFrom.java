@@ -10,7 +10,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
  */
 public record ReadFrom(OffsetSpec start, InputOffsets next) {
 
-  /** Starts at the first record that was written at this time or later. */
+  /** Starts a Kafka reader at the first record written at or after {@code time}. */
   public static ReadFrom since(Instant time) {
     // Clamp the timestamp to zero, because Kafka uses negative ones for "earliest" and "latest".
     var millis = Math.max(0, time.toEpochMilli());

@@ -7,8 +7,9 @@ import network.superblock.messages.log.ReceivedRecord;
 public interface Receiver {
 
   /**
-   * Handles a non-empty batch, ordered per partition, and may block. The batch is redelivered after
-   * an outage. A stopped inbox ends the reader, and any other failure stops the service.
+   * Handles a non-empty batch of Kafka records, ordered per partition, and may block. The batch is
+   * redelivered after an outage. A stopped inbox ends the reader, and any other failure stops the
+   * service.
    */
   void receive(List<ReceivedRecord> records) throws Exception;
 

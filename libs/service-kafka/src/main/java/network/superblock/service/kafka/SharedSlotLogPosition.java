@@ -33,7 +33,8 @@ public final class SharedSlotLogPosition {
   }
 
   /**
-   * Reads the stored position; empty if there is none or the Kafka user lacks access. Blocks.
+   * Reads the service's checkpoint in the slot topic; empty if there is none or the Kafka user
+   * lacks access. Blocks.
    *
    * @throws UnavailableException if Kafka does not respond, or the topic has lost records that had
    *     been read when the position was stored

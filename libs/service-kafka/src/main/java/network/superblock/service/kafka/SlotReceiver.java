@@ -3,7 +3,7 @@ package network.superblock.service.kafka;
 import java.util.List;
 import network.superblock.messages.log.SlotEntry;
 
-/** Receives the slot topic's accepted records, on one thread. */
+/** Receives the leader's verified records from the Kafka slot topic, on one thread. */
 public interface SlotReceiver {
 
   /**

@@ -84,7 +84,7 @@ public final class TopicClients {
     this.keys = ring.since(Long.MAX_VALUE);
   }
 
-  /** Opens a writer with a delivery timeout of 30 s. */
+  /** Opens a Kafka writer with a delivery timeout of 30 s. */
   public TopicWriter writer(String purpose) {
     return writer(purpose, Duration.ofSeconds(30));
   }
@@ -122,7 +122,7 @@ public final class TopicClients {
     return start(purpose, range, FROM_OLDEST, record -> decoder.decode(record, keys), receiver);
   }
 
-  /** Reads only a chain's partition of each topic. It may hold records of other chains too. */
+  /** Reads one rollup's partition of each Kafka topic, which other rollups may share. */
   public TopicReader readOf(
       ChainId chain, String purpose, Set<Topic> topics, ReadFrom from, Receiver receiver) {
     if (topics.contains(Topic.XT)) {
@@ -151,8 +151,8 @@ public final class TopicClients {
   }
 
   /**
-   * Reads the slot topic like {@link #readSlots}, but stops the service if every record that starts
-   * a slot fails verification. The publisher would otherwise treat its log as empty or lost.
+   * Reads the slot topic for slot-service. Stops the service if every record that starts a slot
+   * fails verification, because it would otherwise treat its log as empty or lost.
    */
   public TopicReader readOwnSlots(String purpose, SlotLogPosition from, SlotReceiver receiver) {
     var filter = new SlotFilter(from, decoder, ring, receiver, changed -> keys = changed, true);
@@ -180,7 +180,7 @@ public final class TopicClients {
     return consumer;
   }
 
-  /** Throws an {@link UnavailableException} if the slot topic ends before {@code next}. */
+  /** Throws an {@link UnavailableException} if the slot topic ends before offset {@code next}. */
   public void requireSlotsUpTo(long next) {
     broker.requireSlotsUpTo(next);
   }
@@ -241,7 +241,7 @@ public final class TopicClients {
     }
   }
 
-  /** Creates consumers that close without waiting for their last fetch; they commit no offsets. */
+  /** Creates Kafka consumers that close without waiting, since they have no offsets to commit. */
   private static final class QuickClosingConsumers
       extends DefaultKafkaConsumerFactory<byte[], byte[]> {
 

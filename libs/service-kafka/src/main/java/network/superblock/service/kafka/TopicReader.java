@@ -50,7 +50,7 @@ public final class TopicReader implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(500);
   private static final int GRACE_SECONDS = 2;
 
-  /** Each partition's first offset, and its end when the reader was opened. */
+  /** A Kafka reader's start offsets, and the partitions' end offsets when it was opened. */
   record OffsetRange(SortedMap<String, Long> from, SortedMap<String, Long> to) {}
 
   private final String name;
@@ -248,7 +248,7 @@ public final class TopicReader implements AutoCloseable {
           e.offsetOutOfRangePartitions().forEach(consumer::seek);
           LockSupport.parkNanos(PAUSE.toNanos());
         }
-        // Retention has deleted records that the receiver still needs.
+        // Fail, because Kafka's retention has deleted records that this service has not read yet.
         case InvalidOffsetException _ -> fail(thrown);
         default -> outage.failed(name + " will try again: " + Failures.describe(thrown));
       }

@@ -39,7 +39,7 @@ public final class TopicWriter implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * Opens a writer.
+   * Opens a Kafka writer.
    *
    * @param stopsAtFailure whether nothing is appended any more after a record that was not
    *     acknowledged, so that the topic holds a prefix of what was appended
@@ -79,7 +79,7 @@ public final class TopicWriter implements AutoCloseable {
    * all. After an {@link AppendFailedException} each of them may or may not be in the topic.
    *
    * @param at the records' time, to the millisecond
-   * @throws IllegalArgumentException if readers would refuse one of them; nothing is appended
+   * @throws IllegalArgumentException if one of the messages is invalid; nothing is appended
    */
   public CompletableFuture<List<AppendedRecord>> append(
       List<OutgoingMessage> messages, Instant at) {
@@ -112,8 +112,8 @@ public final class TopicWriter implements AutoCloseable {
   }
 
   /**
-   * Closes the writer, flushing for a few seconds unless it is in stop-on-failure mode. Later
-   * appends fail.
+   * Closes the Kafka writer, so later appends fail. Flushes for a few seconds, unless the writer
+   * was configured to stop at its first failed record.
    */
   @Override
   public void close() {

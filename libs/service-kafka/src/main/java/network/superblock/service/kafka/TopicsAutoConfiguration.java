@@ -8,7 +8,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 
-/** Sets up the Kafka clients of a service that has an identity. */
+/** Sets up a service's Kafka clients, if a network id or a sender name is configured. */
 @AutoConfiguration
 @Conditional(OnNetwork.class)
 @EnableConfigurationProperties(TopicProperties.class)

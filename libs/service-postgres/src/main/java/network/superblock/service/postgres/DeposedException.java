@@ -1,6 +1,6 @@
 package network.superblock.service.postgres;
 
-/** Another replica leads now; nothing was written. */
+/** Thrown when a database write is rejected because another replica has become the leader. */
 public final class DeposedException extends RuntimeException {
 
   public DeposedException(long epoch) {

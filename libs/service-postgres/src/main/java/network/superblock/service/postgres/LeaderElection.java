@@ -44,7 +44,10 @@ public final class LeaderElection implements ServiceTask {
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(500);
   private static final Duration BETWEEN_PINGS = Duration.ofSeconds(3);
 
-  /** Caps the startup wait: a leader that cannot catch up must still serve its API for repairs. */
+  /**
+   * How long startup waits for the leading replica to catch up. After that it serves its API
+   * anyway, so that an operator can repair it.
+   */
   private static final Duration LONGEST_START = Duration.ofSeconds(15);
 
   private static final String LISTEN =
@@ -127,7 +130,7 @@ public final class LeaderElection implements ServiceTask {
     outage.failed("this replica cannot work and will try again: " + Failures.describe(failure));
   }
 
-  /** Waits for the leader lock, then leads, and throws the failure that ends the session. */
+  /** Waits for the Postgres leader lock, runs as leader until a failure, and throws it. */
   private Void holdSession() throws InterruptedException {
     try (var session = new LockSession()) {
       session.listen();
@@ -183,7 +186,7 @@ public final class LeaderElection implements ServiceTask {
     }
   }
 
-  /** A connection outside the pool, because Postgres ties locks and listening to a session. */
+  /** An unpooled connection, because Postgres ties advisory locks and LISTEN to a session. */
   private final class LockSession implements AutoCloseable {
 
     final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();

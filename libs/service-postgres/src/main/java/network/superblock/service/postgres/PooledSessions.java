@@ -35,7 +35,7 @@ final class PooledSessions {
 
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
 
-  /** The inactivity after which client or server treats a connection in use as possibly dead. */
+  /** The inactivity after which either side suspects a checked-out Postgres connection is dead. */
   private static final Duration INACTIVITY_TIMEOUT = Duration.ofSeconds(10);
 
   /**
@@ -48,9 +48,7 @@ final class PooledSessions {
       """
           .formatted(INACTIVITY_TIMEOUT.toMillis());
 
-  /**
-   * Identifies a session by process id and server start time, as another server may reuse the id.
-   */
+  /** Identifies a Postgres session by PID and server start time, as servers may reuse a PID. */
   private static final String CHECK =
       "SELECT pg_backend_pid() || ' ' || pg_postmaster_start_time(), pg_is_in_recovery()";
 
@@ -60,9 +58,7 @@ final class PooledSessions {
       WHERE wait_event IS DISTINCT FROM 'ClientRead' OR state_change > now() - interval '5s'
       """;
 
-  /**
-   * Kills a dead session, which may hold locks: Postgres' idle timeout does not run mid-statement.
-   */
+  /** Kills a hung Postgres session to free its locks; idle timeouts do not fire mid-statement. */
   private static final String TERMINATE =
       "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE pid || ' ' || pg_postmaster_start_time() = $1";
 
@@ -74,7 +70,7 @@ final class PooledSessions {
       Collections.synchronizedMap(new WeakHashMap<>());
   private final Map<Connection, Loan> loans = new ConcurrentHashMap<>();
 
-  /** Fails unless the connection reaches a responsive primary. The pool then replaces it. */
+  /** Checks that a pooled connection reaches a live Postgres primary, or the pool replaces it. */
   Mono<Void> lend(Connection connection) {
     var known = sessions.get(connection);
     var session =
@@ -87,8 +83,8 @@ final class PooledSessions {
   }
 
   /**
-   * Records a connection's return to the pool. The pool skips this for a connection that fails
-   * validation, whose entry {@link #closeUnresponsive} removes instead.
+   * Records a database connection's return to the pool. It is not called for a connection that
+   * fails validation; {@link #closeUnresponsive} cleans up after those.
    */
   Mono<Void> takeBack(Connection connection) {
     loans.remove(connection);

@@ -45,7 +45,10 @@ final class Postgres implements Dependency {
     flyway.migrate();
   }
 
-  /** Throws if the URL points to a standby, or to a pooler, which reports a fake backend PID. */
+  /**
+   * Throws if the Postgres URL points to a standby, or to a pooler such as PgBouncer, which is
+   * detected by its fake backend PID.
+   */
   private void requirePrimary() throws SQLException {
     try (var connection = flyway.getConfiguration().getDataSource().getConnection();
         var statement = connection.createStatement();
@@ -84,8 +87,8 @@ final class Postgres implements Dependency {
   }
 
   /**
-   * Ends a read-only session. A session keeps the setting that it began with, so only a new one
-   * shows that the database is writable again.
+   * Terminates a read-only Postgres session. It would stay read-only, so only a new session can
+   * show that the database is writable again.
    */
   private void end(SessionStatus session) {
     database

@@ -62,9 +62,9 @@ public final class ProtocolConverters {
   }
 
   /**
-   * Reads a stored message.
+   * Decodes a protocol message stored in Postgres.
    *
-   * @throws IllegalStateException if the bytes are damaged
+   * @throws IllegalStateException if the bytes are corrupt
    */
   public static ProtocolMessage decode(Bytes stored) {
     return switch (MessageCodec.decode(stored)) {

@@ -4,7 +4,7 @@ import network.superblock.service.http.EventHistory;
 import network.superblock.service.http.ProblemType;
 import reactor.core.publisher.Mono;
 
-/** Serves an event stream from a table whose oldest rows are deleted. */
+/** Serves server-sent events from a Postgres table whose oldest rows get pruned. */
 public final class PrunedEvents {
 
   private PrunedEvents() {}

@@ -1,6 +1,6 @@
 package network.superblock.sequencer.domain.api;
 
-/** The topics in which only the rollup's current sequencer may write for it. */
+/** The Kafka topics to which only a rollup's elected sequencer process may write its records. */
 public enum OwnTopic {
   VOTES,
   BLOCKS

@@ -8,7 +8,7 @@ public sealed interface PayloadResponse {
   /** Forward the execution client's response to op-node unchanged. */
   record ClientsOwn() implements PayloadResponse {}
 
-  /** Respond with this block. It may come from Kafka, and be unknown to the client. */
+  /** Return this block to op-node. If it came from Kafka, the execution client may lack it. */
   record Block(L2Block block) implements PayloadResponse {}
 
   /** Respond with Engine API error -38001, so that op-node starts a new build job. */

@@ -9,15 +9,17 @@ import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * The blocks that a sequencer sent most recently. They are persisted before sending, so that the
- * brokers cannot hide them from the next process. See docs/spec/recovery.md, "Sent blocks stay".
+ * The blocks that a sequencer sent most recently. They are persisted before sending, so that
+ * dishonest Kafka brokers cannot hide them after a restart. See docs/spec/recovery.md, "Sent blocks
+ * stay".
  *
- * @param rewinds the highest rewind count that the sequencer has signed
- * @param hashes one send window of blocks (Q10), the most that can be lost on the way to Kafka
+ * @param rewinds the highest reorg counter that the sequencer has signed
+ * @param hashes as many blocks as may await a verdict (Q10), the most that can be lost on the way
+ *     to Kafka
  */
 public record RecentHeads(long rewinds, SortedMap<BlockNumber, Hash32> hashes) {
 
-  /** The sequencer has sent nothing yet, or has lost its file. */
+  /** The empty history: the sequencer has sent no block yet, or has lost its data directory. */
   public static final RecentHeads NONE = new RecentHeads(0, new TreeMap<>());
 
   public RecentHeads {
@@ -27,7 +29,7 @@ public record RecentHeads(long rewinds, SortedMap<BlockNumber, Hash32> hashes) {
     hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
   }
 
-  /** Adds a block about to be sent. If it replaces a known block, later entries are dropped. */
+  /** Records a block's hash before it is sent. If it replaces a block, later hashes are dropped. */
   public RecentHeads with(L2Block block) {
     var count = block.head().rewinds();
     if (count < rewinds) {

@@ -18,8 +18,8 @@ import network.superblock.ethereum.Hash32;
 public record RestartNote(boolean isOpen, List<Hash32> own) {
 
   /**
-   * The note that makes a restarted sequencer assume that a vote is pending. It is also used if the
-   * note's file is corrupt or missing.
+   * The on-disk state that makes a restarted sequencer assume that a vote is pending. A corrupt or
+   * missing file means the same.
    */
   public static final RestartNote OPEN = new RestartNote(true, List.of());
 
@@ -27,7 +27,7 @@ public record RestartNote(boolean isOpen, List<Hash32> own) {
     own = List.copyOf(own);
   }
 
-  /** Returns whether a mempool-only block on this parent is sure not to break an xT. */
+  /** Returns whether a block without xTs on this parent is safe, because no xT can be pending. */
   public boolean allows(Hash32 parent) {
     return !isOpen && own.contains(parent);
   }
@@ -42,8 +42,8 @@ public record RestartNote(boolean isOpen, List<Hash32> own) {
   }
 
   /**
-   * Records op-node's head. After a reorg or another sequencer's block, the note tells a restarted
-   * process that a vote may be pending.
+   * Records op-node's head. After a reorg or another sequencer's block, a restarted sequencer must
+   * assume that a vote is pending.
    */
   public RestartNote withHead(Hash32 head) {
     return own.contains(head)

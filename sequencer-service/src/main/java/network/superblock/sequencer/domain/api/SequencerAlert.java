@@ -18,7 +18,7 @@ public sealed interface SequencerAlert {
   /** The publisher has announced a commit that its votes do not prove. The rollup ignores it. */
   record CommitRefused(InstanceId instance, String reason) implements SequencerAlert {}
 
-  /** A slot's opening record names a head that is not ours. The rollup keeps its chain (Q1). */
+  /** The publisher began a slot with a head that this rollup rejects. It keeps its chain (Q1). */
   record HeadRefused(BlockRef block, String reason) implements SequencerAlert {}
 
   /** The publisher uses a newer protocol version. The rollup builds blocks but refuses xTs. */
@@ -49,7 +49,7 @@ public sealed interface SequencerAlert {
   /** An OP rollup's next block is late by a whole block time. */
   record BlockLate(BlockNumber block, String reason) implements SequencerAlert {}
 
-  /** Describes the condition in a clause, for the status, the event stream and the log. */
+  /** Returns the alert's text for the status endpoint, the event stream and the log. */
   default String text() {
     return switch (this) {
       case Replaced(var claim) ->

@@ -17,8 +17,8 @@ public sealed interface SequencerEffect {
   record IssueCommand(long number, ClientCommand command) implements SequencerEffect {}
 
   /**
-   * Write the message to its topic with this term in its envelope. Writes to a topic keep their
-   * order and are retried until they succeed.
+   * Write the message to Kafka, tagged with the sequencer's election term. Writes to a topic keep
+   * their order and are retried until they succeed.
    */
   record Send(Term term, ProtocolMessage message) implements SequencerEffect {}
 
@@ -29,9 +29,9 @@ public sealed interface SequencerEffect {
   record Claim(OwnTopic topic, SequencerClaim claim) implements SequencerEffect {}
 
   /**
-   * The execution client has a new head. A standalone rollup's service responds with
-   * NextBlockPlanned immediately, and with BlockDue at the next block's timestamp. An OP rollup
-   * needs no response.
+   * The execution client has a new head. On a standalone rollup, the service must now supply the
+   * next block's attributes and set a timer for its timestamp. On an OP rollup, op-node drives
+   * this.
    */
   record HeadMoved(BlockRef head, Instant timestamp) implements SequencerEffect {}
 
@@ -39,8 +39,8 @@ public sealed interface SequencerEffect {
   record ReturnPayload(long request, PayloadResponse response) implements SequencerEffect {}
 
   /**
-   * Open or close an OP rollup's {@link RestartNote}. An open note must be on the disk before the
-   * next effect is carried out.
+   * Record on an OP sequencer's disk whether a vote may be pending. If one may be, the write must
+   * be durable before the next effect is executed.
    */
   record WriteNote(boolean isOpen) implements SequencerEffect {}
 

@@ -15,9 +15,9 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Inherited;
 import network.superblock.sequencer.domain.voting.VotingTime;
 
 /**
- * An event of the {@code SequencerTable}: a sequencer input, or one of the internal events declared
- * here, which {@code SequencerRecovery} and {@code ClientScheduler} raise. They are public only
- * because a sealed hierarchy must share a package with the inputs.
+ * An event of the sequencer's state machine: an external input, or an internal event from startup
+ * recovery or the execution client. The internal events are public only because a sealed hierarchy
+ * must share one package.
  */
 public sealed interface SequencerEvent
     permits SlotRecordRead,
@@ -45,13 +45,13 @@ public sealed interface SequencerEvent
   /** The client's head has moved, so executions and votes on the old head no longer count. */
   record NewHead() implements SequencerEvent {}
 
-  /** The client executed the running bundle after the draft. Its legs may have failed. */
+  /** The execution client executed the bundle's candidate block. Its legs may have failed. */
   record TrialExecuted(Build trial, Built built) implements SequencerEvent {}
 
-  /** The client refuses a transaction of the running bundle, or of the draft. */
+  /** The execution client rejects a transaction of the bundle being voted on, or of the draft. */
   record TrialRefused(Build trial, TopRefused response) implements SequencerEvent {}
 
-  /** The bundle's trial build cannot finish before voting for the next block ends. */
+  /** The bundle's candidate block cannot be built before voting for the next block ends. */
   record TrialTimedOut(Build trial, Instant begunAt, VotingTime time) implements SequencerEvent {}
 
   /** The client could not execute the running bundle, and the bundle is not at fault. */

@@ -22,8 +22,8 @@ public sealed interface SequencerInput {
   record VerdictRead(BlockVerdict verdict) implements SequencerInput, SequencerEvent {}
 
   /**
-   * A vote, withdrawal, block or candidate block of this rollup was read, with the term of its
-   * envelope. The process also reads its own records back.
+   * One of this rollup's votes, vote withdrawals, blocks or candidate blocks was read from Kafka,
+   * with its writer's election term. The process also reads its own records back.
    */
   record OwnRecordRead(Term term, ProtocolMessage message) implements SequencerInput {}
 
@@ -31,8 +31,8 @@ public sealed interface SequencerInput {
   record ClaimRead(OwnTopic topic, SequencerClaim claim) implements SequencerInput {}
 
   /**
-   * The starting process has read its topics to their ends: the slot topic from its last StartSlot,
-   * and the rollup's votes, blocks and verdicts from {@code SlotOpening.acceptedUpTo}.
+   * Startup replay has reached the end of the Kafka topics. It reads the slot topic from the last
+   * slot start, and the rollup's votes, blocks and verdicts from {@code SlotOpening.acceptedUpTo}.
    */
   record HistoryRead() implements SequencerInput {}
 
@@ -57,7 +57,7 @@ public sealed interface SequencerInput {
    *
    * @param timestamp the head's timestamp
    * @param safeTimestamp the safe block's timestamp
-   * @param note the restart note after this fork choice
+   * @param note the on-disk record of whether a vote may be pending, after this fork choice
    */
   record HeadChosen(
       BlockRef head,
@@ -79,8 +79,8 @@ public sealed interface SequencerInput {
       implements SequencerInput {}
 
   /**
-   * The operator requests that an OP rollup leave mode {@code on}, or cancels that request. A
-   * leaving rollup refuses new xTs; {@code Sequencer.mayLeave()} reports when it has drained.
+   * The operator asks an OP rollup to stop taking part in xTs, or cancels that request. The rollup
+   * then refuses new xTs; {@code Sequencer.mayLeave()} reports when it has drained.
    */
   record LeavingChanged(boolean isLeaving) implements SequencerInput, SequencerEvent {}
 
@@ -90,6 +90,6 @@ public sealed interface SequencerInput {
   /** The execution client responded to the command with this number. */
   record ClientResponded(long command, CommandResponse response) implements SequencerInput {}
 
-  /** Time has passed; see {@code Sequencer.wakeAt()}. */
+  /** A timer tick, which lets the sequencer check its timeouts. */
   record Ticked() implements SequencerInput, SequencerEvent {}
 }

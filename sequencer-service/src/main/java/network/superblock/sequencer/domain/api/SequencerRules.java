@@ -28,7 +28,7 @@ public record SequencerRules(
     SequencerSignatures signatures,
     Optional<OpRules> op) {
 
-  /** Returns the message for a block with these xTs in its top. */
+  /** Converts a built block and its xTs into the protocol's block message. */
   public L2Block block(BuiltBlock built, List<TopXt> top) {
     return blockWith(built, top.stream().map(xt -> xt.leg().xt()).toList());
   }

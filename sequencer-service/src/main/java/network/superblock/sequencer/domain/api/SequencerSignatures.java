@@ -14,7 +14,7 @@ import network.superblock.protocol.message.vote.SignedVote;
  */
 public interface SequencerSignatures {
 
-  /** Returns whether the chain's sequencer has signed a {@link SignedVote#statement statement}. */
+  /** Returns whether the rollup's sequencer signed this {@link SignedVote#statement vote hash}. */
   boolean isVoteOf(ChainId chain, Hash32 statement, Bytes signature);
 
   /** Returns whether the chain's sequencer has signed the block as its head. */

@@ -13,8 +13,9 @@ import network.superblock.sequencer.domain.voting.BundleParticipation;
 public sealed interface SequencerState {
 
   /**
-   * Returns the running legs' transactions, so that no block includes one from the mempool. Omits
-   * sponsored transactions, or anyone could delay another user's transaction by wrapping it.
+   * Returns the undecided legs' transactions, which no block may take from the mempool. Omits
+   * sponsored transactions, or anyone could delay another user's transaction by wrapping it in an
+   * xT.
    */
   default SortedSet<Bytes> withheld() {
     var transactions = new TreeSet<Bytes>();

@@ -27,9 +27,8 @@ import network.superblock.protocol.message.L2Block;
 public final class BlockOutbox {
 
   /**
-   * Flow control state. A rejection leads to {@code Withheld}, and the next slot from there to
-   * {@code Retrying}. An accepted block, a rewind or {@link #restartAfter} returns to {@code
-   * Streaming}.
+   * Flow control for sending blocks to the block store. A rejection pauses sending until a retry in
+   * the next slot. An accepted block, a rewind or {@link #restartAfter} resumes it.
    */
   private sealed interface Flow {
 
@@ -42,14 +41,14 @@ public final class BlockOutbox {
      */
     record Withheld(Rejected verdict) implements Flow {}
 
-    /** The block at the rejected height is resent. At most one block awaits a verdict. */
+    /** Retrying after the block store's rejection, with at most one block awaiting a verdict. */
     record Retrying(Rejected verdict) implements Flow {}
   }
 
   /** Detects a block that gets no verdict for a whole slot. Reset by each slot or rejection. */
   private sealed interface Probe {
 
-    /** No sent block is being watched for an overdue verdict, so the next slot resends none. */
+    /** No block is a candidate for resending when the next slot begins. */
     record Idle() implements Probe {}
 
     /**
@@ -113,7 +112,7 @@ public final class BlockOutbox {
     return List.copyOf(awaitingVerdict.values());
   }
 
-  /** Returns the block if it is still in the outbox. */
+  /** Returns the block if it is still buffered for sending to the block store. */
   public Optional<L2Block> held(BlockRef block) {
     return Stream.of(unsent, awaitingVerdict, retained)
         .flatMap(blocks -> Stream.ofNullable(blocks.get(block.number())))
@@ -121,7 +120,7 @@ public final class BlockOutbox {
         .findFirst();
   }
 
-  /** Returns how many blocks up to the head are not sent. */
+  /** Returns how many blocks up to the head have not been sent to the block store. */
   public long countUnsent(BlockRef head) {
     return Math.max(0, head.number().value() - sent.number().value());
   }
@@ -130,7 +129,7 @@ public final class BlockOutbox {
     return awaitingVerdict.size();
   }
 
-  /** Returns the rejection that stalls block sending, if any. */
+  /** Returns the block store's rejection that keeps further blocks from being sent, if any. */
   public Optional<Rejected> rejection() {
     return switch (flow) {
       case Flow.Streaming _ -> Optional.empty();
@@ -139,7 +138,7 @@ public final class BlockOutbox {
     };
   }
 
-  /** Records a block that an earlier process sent. */
+  /** Records a block that a previous sequencer process sent to the block store. */
   public void inherit(L2Block block) {
     if (history.isForged(block)) {
       return;
@@ -148,7 +147,7 @@ public final class BlockOutbox {
     awaitingVerdict.put(block.number(), block);
   }
 
-  /** Records that a block of an earlier process was rejected. */
+  /** Records that the block store rejected a block sent by a previous sequencer process. */
   public void markRejected(BlockRef block) {
     rejectedEarlier.add(block);
   }
@@ -181,7 +180,7 @@ public final class BlockOutbox {
     unsent.headMap(sent.number(), true).clear();
   }
 
-  /** Returns whether the block is known to be part of the sent chain. */
+  /** Returns whether the block store has accepted the block, or its verdict is pending. */
   public boolean holds(BlockRef block) {
     return block.number().compareTo(accepted.number()) < 0
         || block.equals(accepted)
@@ -193,7 +192,7 @@ public final class BlockOutbox {
     return sent != null && sent.ref().equals(block);
   }
 
-  /** Records the client's new head, and queues it unless its number was sent already. */
+  /** Queues the new head block for the block store, unless a block at its height was sent. */
   public void add(L2Block block) {
     unsent.tailMap(block.number(), true).clear();
     retained.tailMap(block.number(), true).clear();
@@ -205,7 +204,7 @@ public final class BlockOutbox {
     }
   }
 
-  /** Queues a block that was read from the client. */
+  /** Queues a block that was read from the execution client for sending to the block store. */
   public void fill(L2Block block) {
     var withXts = Optional.ofNullable(retained.remove(block.number()));
     unsent.put(block.number(), withXts.filter(it -> it.ref().equals(block.ref())).orElse(block));
@@ -238,18 +237,18 @@ public final class BlockOutbox {
         || blocks.values().stream().mapToLong(L2Block::size).sum() >= BlockLimits.WINDOW_BYTES;
   }
 
-  /** Returns whether the unsent block of this number holds the xT. */
+  /** Returns whether the xT is in the block that waits to be sent at this height. */
   public boolean hasUnsent(BlockNumber number, XtId xt) {
     var block = unsent.getOrDefault(number, retained.get(number));
     return block != null && block.includedXts().contains(xt);
   }
 
-  /** Returns the block of this number; empty if it must be read from the client. */
+  /** Returns the buffered unsent block, or empty if it must be read from the execution client. */
   public Optional<L2Block> find(BlockNumber number) {
     return Optional.ofNullable(unsent.get(number));
   }
 
-  /** Marks the block as sent, and returns it with its rewind count. */
+  /** Marks the block as sent to the block store, and returns it with the reorg counter set. */
   public L2Block send(L2Block block) {
     var counted = history.send(block);
     sent = block.ref();
@@ -318,8 +317,9 @@ public final class BlockOutbox {
   }
 
   /**
-   * Withholds the rejected block and all later blocks. They are read from the execution client
-   * again, so they get fresh receipts and proofs, and an operator may rewind the client meanwhile.
+   * Pauses sending at the block that the block store rejected. Blocks from there on are read from
+   * the execution client again, so they get fresh receipts and proofs, and an operator may rewind
+   * the client meanwhile.
    */
   public void withhold(Rejected verdict) {
     awaitingVerdict.values().forEach(this::retainForRetry);

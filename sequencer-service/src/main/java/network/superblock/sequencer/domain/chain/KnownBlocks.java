@@ -15,7 +15,7 @@ public final class KnownBlocks {
 
   private static final int CAPACITY = 128;
 
-  /** Twice the send window, so that no block is evicted while it awaits a verdict. */
+  /** The cache holds twice the bytes that may await a verdict, so no such block is evicted. */
   private static final long CAPACITY_BYTES = 2 * BlockLimits.WINDOW_BYTES;
 
   private final LinkedHashMap<Hash32, L2Block> blocks = new LinkedHashMap<>();

@@ -35,12 +35,10 @@ public final class NextBlock {
 
   private Duration headStart = Duration.ZERO;
 
-  /** The xTs that the next block must hold, as far as their legs are known. */
+  /** The committed xTs that the next block must include, if this process has their legs. */
   private final List<TopXt> draft = new ArrayList<>();
 
-  /**
-   * Starts at {@code head}. Each later block is due the duration {@code lead} before its timestamp.
-   */
+  /** Starts at {@code head}. Blocks must be ready {@code lead} ahead of their timestamps. */
   public NextBlock(BlockRef head, Instant timestamp, Duration lead) {
     this.head = head;
     this.timestamp = timestamp;
@@ -51,7 +49,7 @@ public final class NextBlock {
     return head;
   }
 
-  /** Returns the head's timestamp. */
+  /** Returns the timestamp of the rollup's head block. */
   public Instant timestamp() {
     return timestamp;
   }
@@ -74,7 +72,7 @@ public final class NextBlock {
     return dueSince;
   }
 
-  /** Returns the planned block's timestamp, or the head's if no block is open for bundles. */
+  /** Returns the next block's timestamp if it still accepts bundles, or else the head's. */
   public Instant earliestTimestamp() {
     return open().map(BlockAttributes::timestamp).orElse(timestamp);
   }
@@ -114,7 +112,7 @@ public final class NextBlock {
     dueSince = Optional.of(now);
   }
 
-  /** Stops trial builds of bundles for this block. */
+  /** Closes the next block to further bundles. */
   public void close() {
     isClosed = true;
   }
@@ -146,7 +144,10 @@ public final class NextBlock {
     return draft.stream().anyMatch(entry -> entry.leg().xt().equals(xt));
   }
 
-  /** Returns the block's voting time; empty if it is not planned, or is being built. */
+  /**
+   * Returns the window for voting on the next block; empty if that block is not scheduled yet, or
+   * its final build has started.
+   */
   public Optional<VotingTime> votingTime() {
     return dueAt().map(due -> new VotingTime(timestamp, due.minus(VotingTime.MARGIN)));
   }
@@ -156,8 +157,8 @@ public final class NextBlock {
   }
 
   /**
-   * Returns whether a trial build may start without delaying the block. It executes user deposits
-   * twice before it can be abandoned. Only a block with a new L1 origin has user deposits.
+   * Returns whether a candidate block can be built without delaying the next block. The build
+   * executes the users' L1 deposits twice before it can be cancelled.
    */
   public boolean hasTimeFor(Build trial, Instant now) {
     var block = trial.attributes();
@@ -175,12 +176,12 @@ public final class NextBlock {
     }
   }
 
-  /** Postpones the instance's trial builds until the next head. */
+  /** Defers executing this instance's bundle until the rollup has a new head. */
   public void postpone(InstanceId instance) {
     postponed = Optional.of(instance);
   }
 
-  /** Whether the next block is planned and due after {@code time}. */
+  /** Returns whether the next block is scheduled for later than {@code time}. */
   public boolean isDueAfter(Instant time) {
     return dueAt().filter(due -> due.isAfter(time)).isPresent();
   }

@@ -48,7 +48,7 @@ public interface OpNodeBlocks {
    */
   void finishRecovery(SequencerState state, Instant now);
 
-  /** Returns the pending update to the restart note, if any. Each update is returned once. */
+  /** Returns any new change to the on-disk marker that says whether a vote may be pending. */
   Optional<WriteNote> noteToWrite(SequencerState state);
 
   /**
@@ -56,7 +56,7 @@ public interface OpNodeBlocks {
    */
   void stop();
 
-  /** Returns true if the next process could continue the chain without reading the log. */
+  /** Returns whether a restarted sequencer could produce blocks without first replaying Kafka. */
   boolean isAtRest();
 
   /** Describes for operators what the next block is waiting for, if it waits for the network. */

@@ -101,7 +101,7 @@ public final class OutstandingXts {
     verdicts.forEach(this::apply);
   }
 
-  /** Returns whether the instance is undecided in the part of the log read so far. */
+  /** Returns whether no decision on this two-phase commit has been read from Kafka yet. */
   boolean isOpen(InstanceId instance) {
     return instance.compareTo(decided) > 0;
   }
@@ -118,7 +118,7 @@ public final class OutstandingXts {
         && isOpen(end.instance());
   }
 
-  /** Applies a decision. Returns whether it is a commit that its signed votes prove. */
+  /** Applies the publisher's decision. Returns true for a commit backed by valid signed votes. */
   public boolean read(Decided end) {
     var isProven =
         end.decision() instanceof Decision.Commit commit
@@ -145,7 +145,7 @@ public final class OutstandingXts {
     }
   }
 
-  /** Removes the instances whose xTs an accepted block includes. */
+  /** Stops tracking committed bundles once the block store has accepted a block with them. */
   void accept(Collection<InstanceId> accepted) {
     accepted.forEach(instance -> recordVerdict(instance, Optional.empty()));
   }
@@ -159,8 +159,8 @@ public final class OutstandingXts {
   }
 
   /**
-   * Filters out implausible reports of lost bundles. A loss has no proof, but only an OP rollup can
-   * lose bundles, and no bundle is empty.
+   * Filters out implausible reports that committed bundles were reorged out. The reports carry no
+   * proof, but only an OP rollup can reorg, and no bundle is empty.
    */
   private SortedMap<InstanceId, LostBundle> plausible(SortedMap<InstanceId, LostBundle> bundles) {
     var plausible = new TreeMap<>(bundles);
@@ -180,7 +180,7 @@ public final class OutstandingXts {
     verdict.ifPresentOrElse(bundle -> xts.put(instance, bundle), () -> xts.remove(instance));
   }
 
-  /** Lists the bundles in the order of the log. */
+  /** Lists the committed bundles that are in no accepted block yet, in commit order. */
   public Collection<Outstanding> bundles() {
     return Collections.unmodifiableCollection(xts.values());
   }
@@ -189,12 +189,12 @@ public final class OutstandingXts {
     return xts.values().stream().anyMatch(it -> it.wasDropped() && it.candidate().equals(block));
   }
 
-  /** Returns whether a proven commit was voted on with this candidate block. */
+  /** Returns whether this is the candidate block of a committed bundle that awaits inclusion. */
   public boolean isCommittedCandidate(BlockRef block) {
     return xts.values().stream().anyMatch(it -> !it.wasDropped() && it.candidate().equals(block));
   }
 
-  /** Returns the candidate block of the last proven commit on this parent. */
+  /** Returns the candidate block of the last bundle that committed on this parent block. */
   public Optional<BlockRef> candidateOn(BlockRef parent) {
     return xts.reversed().values().stream()
         .filter(it -> it.parentHash().equals(parent.hash()))
@@ -202,14 +202,14 @@ public final class OutstandingXts {
         .findFirst();
   }
 
-  /** Returns whether an outstanding xT belongs to a sealed slot. */
+  /** Returns whether a committed xT is still in no accepted block although its slot is sealed. */
   public boolean areOverdue() {
     return !xts.isEmpty() && !xts.firstKey().slot().isAfter(sealed);
   }
 
   /**
-   * Returns the last committed bundle, if it was voted on for a height above {@code sent}. The
-   * block of that vote contains all xTs that the rollup must still include.
+   * Returns the last committed bundle if its candidate block is above height {@code sent}. That
+   * block contains all xTs that the rollup must still include.
    */
   public Optional<Outstanding> owedAfter(BlockNumber sent) {
     return Optional.ofNullable(xts.lastEntry())

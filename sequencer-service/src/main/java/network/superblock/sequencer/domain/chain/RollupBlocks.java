@@ -22,7 +22,7 @@ import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.voting.BundleParticipation.PendingCancellation;
 
 /**
- * Produces the rollup's blocks and sends those that the execution client has adopted. A standalone
+ * Produces the rollup's blocks, and sends the canonical ones to the block store. A standalone
  * rollup schedules its blocks itself; on an OP rollup op-node does, through {@link OpNodeBlocks}.
  */
 public interface RollupBlocks {
@@ -45,25 +45,27 @@ public interface RollupBlocks {
   Optional<WaitReason> waitReason(Instant now);
 
   /**
-   * Returns true if the head was sent and the draft holds all committed xTs, as a vote requires.
+   * Returns whether the sequencer may vote: its head was sent to the block store, and the draft
+   * holds all committed xTs.
    */
   boolean canVote();
 
   /**
-   * Returns true if the next block can include a bundle that committed despite a withdrawn vote.
+   * Returns whether the next block can still include a bundle that committed after this sequencer
+   * tried to withdraw its vote.
    */
   boolean acceptsLateCommit(Decided commit);
 
   /** Caches a block that was fetched from the block store. Its content must match its hash. */
   void onBlockFetched(L2Block block);
 
-  /** Stores the candidate block on which this process or an earlier one has voted. */
+  /** Stores a candidate block that this sequencer voted on, possibly before a restart. */
   void votedWith(CandidateBlock candidate);
 
   /** Records a block that an earlier sequencer process has sent. */
   void inherit(L2Block block);
 
-  /** Starts sending the blocks that follow the last sent or accepted block. */
+  /** Starts sending the block store the blocks after the last one sent or accepted. */
   void join(BlockRef accepted);
 
   /**
@@ -82,10 +84,12 @@ public interface RollupBlocks {
   /** Records that the block store dropped the blocks above {@code accepted} (OP rollups only). */
   default void rewound(BlockRef accepted, long rewinds) {}
 
-  /** Records that the block store has declared these xTs broken (OP rollups only). */
+  /**
+   * Records the block store's verdict that this OP rollup will never execute these committed xTs.
+   */
   default void broken(List<XtId> xts) {}
 
-  /** Marks the next block as due. Its mempool section will exclude {@code withheld}. */
+  /** Marks the next block as due. It must not take {@code withheld} from the mempool. */
   void start(BlockAttributes block, SortedSet<Bytes> withheld, Instant now);
 
   /** Advances block production as far as state and time allow, and sends the finished blocks. */
@@ -104,7 +108,7 @@ public interface RollupBlocks {
    */
   Optional<String> onResponse(ClientCommand command, CommandResponse response, Instant now);
 
-  /** Returns the times at which {@link #advance} must run. Some may have passed. */
+  /** Returns when block production's timers expire. Some may have expired already. */
   Stream<Instant> wakeTimes();
 
   /**

@@ -25,20 +25,17 @@ public final class SentHeads {
   /** The heights of the candidate blocks that came after the last sent block, by hash. */
   private final Map<Hash32, BlockNumber> candidates = new HashMap<>();
 
-  /** The sent blocks loaded from disk at startup. */
+  /** The hashes of the blocks sent before the last restart, as loaded from disk. */
   private RecentHeads persisted = RecentHeads.NONE;
 
-  /**
-   * The rewind count that each sent block was signed with, for the blocks that both Kafka and the
-   * local disk confirm.
-   */
+  /** The reorg counter in each sent block's signature, for blocks both in Kafka and on disk. */
   private final Map<BlockNumber, Long> confirmed = new HashMap<>();
 
   private long rewinds;
 
   /**
-   * The newest block sent on the branch for which this process last raised the rewind count in its
-   * signed heads. Sending this block's child is not another reorg, so the counter stays.
+   * The tip of the branch sent since this process last incremented its reorg counter. Extending
+   * that branch is not another reorg, so it does not increment the counter again.
    */
   private Optional<Hash32> recounted = Optional.empty();
 
@@ -46,7 +43,7 @@ public final class SentHeads {
     return rewinds;
   }
 
-  /** Returns whether the block was sent, and not abandoned since. */
+  /** Returns whether the block was sent to the block store, and not replaced since. */
   public boolean holds(BlockRef block) {
     return block.hash().equals(hashes.get(block.number()));
   }
@@ -61,8 +58,8 @@ public final class SentHeads {
   }
 
   /**
-   * Records a block that was voted on, unless the sent chain has already reached its height. Anyone
-   * who can write to the Kafka topic could replay such an old block.
+   * Records a candidate block that was voted on, unless a block at its height was already sent.
+   * Anyone who can write to the Kafka topic could replay such an old candidate.
    */
   public void votedWith(L2Block candidate) {
     if (hashes.ceilingKey(candidate.number()) == null) {
@@ -75,7 +72,7 @@ public final class SentHeads {
     return hashes.containsKey(block.number()) && !holds(block);
   }
 
-  /** Loads the state that an earlier process persisted. Call before reading any topic. */
+  /** Loads the sent block hashes and reorg count from disk. Call before reading from Kafka. */
   public void load(RecentHeads stored) {
     persisted = stored;
     rewinds = stored.rewinds();
@@ -83,8 +80,8 @@ public final class SentHeads {
   }
 
   /**
-   * Returns whether we cannot have sent this block, because disk and Kafka agree that we signed
-   * another with the same height and rewind count. Replacing a block always raises that counter.
+   * Returns whether the block is forged: disk and Kafka agree that this sequencer signed another
+   * with the same height and reorg counter. A real replacement always increments the counter.
    */
   boolean isForged(L2Block block) {
     var count = confirmed.get(block.number());
@@ -95,12 +92,12 @@ public final class SentHeads {
     return block.hash().equals(persisted.hashes().get(block.number()));
   }
 
-  /** Records a block that an earlier process has sent. */
+  /** Records a block that a previous sequencer process sent to the block store. */
   void inherit(L2Block block) {
     if (isPersisted(block)) {
       confirmed.put(block.number(), block.head().rewinds());
     }
-    // The persisted heads are stale: a process on another machine has rewound the chain.
+    // The block hashes on disk are stale: a sequencer on another machine has since reorged.
     if (block.head().rewinds() > rewinds) {
       hashes.tailMap(block.number(), true).clear();
       candidates.clear();
@@ -111,23 +108,22 @@ public final class SentHeads {
   }
 
   /**
-   * Raises our rewind count to the value in a head that we signed earlier, since the Kafka records
-   * that held the counter may be gone.
+   * Recovers the sequencer's reorg counter from a block signature that it made earlier, since the
+   * Kafka records that held the counter may be gone.
    */
   public void countFrom(HeadSignature signed) {
     rewinds = Math.max(rewinds, signed.rewinds());
   }
 
   /**
-   * Records a block being sent, and returns it with the rewind count to sign. The counter rises if
-   * the block may replace a sent one, which includes any block too old to be tracked. Such an old
-   * block erases no newer entry, because the publisher can request old blocks again.
+   * Records a block being sent, and returns it with the reorg counter to sign. The counter rises if
+   * the block may replace a sent one, or is too old to tell. Resending such an old block, which the
+   * publisher can request, does not erase the hashes of newer blocks.
    */
   L2Block send(L2Block block) {
     var isRecounted = recounted.equals(Optional.of(block.parentHash()));
     var mayReplace = hashes.ceilingKey(block.number()) != null && !holds(block.ref());
-    // Avoid overflow: an attacker with a stolen old key may have signed a head whose rewind count
-    // is at the maximum.
+    // Avoid overflow: a stolen old key may have signed a block with the maximum reorg counter.
     var raises = mayReplace && !isRecounted && rewinds < Long.MAX_VALUE;
     var counted = block.withRewinds(raises ? rewinds + 1 : rewinds);
     recounted = Optional.of(block.hash()).filter(_ -> raises || isRecounted);

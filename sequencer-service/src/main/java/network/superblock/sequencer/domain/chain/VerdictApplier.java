@@ -36,9 +36,9 @@ public final class VerdictApplier {
         blocks.accept(v.head().ref());
         outstanding.accept(v.xts());
       }
-      // Q10: an earlier block was lost or rejected, so this block itself may be valid.
+      // Q10: the block store lacks the parent, so the rejected block itself may be valid.
       case Rejected v when v.hasReason(BlockFault.WRONG_PARENT) -> blocks.outbox().noteGap();
-      // Q9: the block itself is rejected.
+      // Q9: the block store rejected the block for a reason other than its parent.
       case Rejected v -> {
         alerts.accept(new SequencerAlert.BlockRejected(v));
         blocks.reject(v);

@@ -18,9 +18,9 @@ public sealed interface ClientCommand {
   }
 
   /**
-   * Build and execute the block [top][mempool section] on the head, without adopting it. Returns
-   * Built, TopRefused, HeadIs if the attributes' parent is not the head, or TooSlow if the block
-   * would be late.
+   * Build and execute a block of xTs and then mempool transactions, without making it the head. The
+   * response is Built, TopRefused (an xT's transaction is invalid), HeadIs (the requested parent is
+   * not the head) or TooSlow.
    */
   record Build(BlockAttributes attributes, List<TopXt> top, Pool pool) implements ClientCommand {
     public Build {
@@ -37,7 +37,9 @@ public sealed interface ClientCommand {
 
     record Empty() implements Pool {}
 
-    /** The mempool section consists of the valid transactions of this list. OP rollups only. */
+    /**
+     * Fill the block with this list's valid transactions instead of the mempool. OP rollups only.
+     */
     record Listed(List<Bytes> transactions) implements Pool {
       public Listed {
         transactions = List.copyOf(transactions);
@@ -73,12 +75,13 @@ public sealed interface ClientCommand {
   record ReadBlock(BlockNumber number) implements ClientCommand {}
 
   /**
-   * Re-execute xTs: build [deposits][before][top][after] on op-node's head, without adopting it.
-   * The top contains {@code xts} as they ran in {@code first}, each with a new {@code begin}.
-   * Transactions of {@code after} that became invalid are skipped. Returns Built without results,
-   * or Unrepeatable. A block with {@code before} is only a test, and needs no evidence.
+   * Re-execute xTs in a new block on op-node's head, without making that block the head. Each xT
+   * gets a newly signed mailbox {@code begin} call. Transactions after the xTs are skipped if they
+   * became invalid. A block with mempool transactions before the xTs is only a test, and needs no
+   * proofs. The response is Built without results, or Unrepeatable.
    *
-   * @param first a lost block or a candidate block, with its evidence
+   * @param first the reorged-out or candidate block in which the xTs first ran, with its receipts
+   *     and proofs
    * @param xts some of its xTs, in order; may be empty
    */
   record Repeat(BlockAttributes attributes, L2Block first, List<XtId> xts, Around around)
@@ -88,7 +91,7 @@ public sealed interface ClientCommand {
     }
   }
 
-  /** The other transactions of a block in which {@link Repeat} re-executes xTs. */
+  /** The non-xT transactions of a block that re-executes xTs. */
   sealed interface Around {
 
     /**

@@ -16,11 +16,11 @@ import network.superblock.protocol.scp.SimulationResult;
 public sealed interface CommandResponse {
 
   /**
-   * The block is built and executed. It begins with exactly the transactions of the top.
+   * The execution client built and executed the block, with exactly the requested top.
    *
-   * @param results the results of the top's last xTs, in order. Earlier xTs have succeeded. A trial
-   *     has a result for each xT of the running bundle
-   * @param logs one digest for each result, or none at all
+   * @param results the results of the top's last xTs, in order. Earlier xTs have succeeded. A
+   *     candidate block has a result for each xT being voted on
+   * @param logs a hash of the event logs for each result, or an empty list
    */
   record Built(BuiltBlock block, List<SimulationResult> results, List<LogsDigest> logs)
       implements CommandResponse {
@@ -52,14 +52,17 @@ public sealed interface CommandResponse {
       implements CommandResponse {}
 
   /**
-   * The trial build or the mempool section would make the block late. Any user can cause that, so
-   * it raises no alert.
+   * Executing the bundle or the mempool transactions would make the block late. Any user can cause
+   * that, so it raises no alert.
    */
   record TooSlow() implements CommandResponse {}
 
   record HeadIs(BlockRef head, Instant timestamp) implements CommandResponse {}
 
-  /** The client lacks the parent of the block to adopt, or its state. Reports the client's head. */
+  /**
+   * The execution client cannot import the block, because it lacks the parent or the parent's
+   * state. Carries the client's current head.
+   */
   record ParentMissing(BlockRef head, Instant timestamp) implements CommandResponse {}
 
   /**
@@ -78,8 +81,8 @@ public sealed interface CommandResponse {
   }
 
   /**
-   * Names the first xT of a {@link ClientCommand.Repeat} that the client rejects, that fails, or
-   * whose messages differ from those of its original execution.
+   * Re-execution stopped at this xT: the execution client rejected it, it failed, or its messages
+   * differ from those of its original execution.
    */
   record Unrepeatable(XtId xt, String detail) implements CommandResponse {}
 
@@ -93,6 +96,6 @@ public sealed interface CommandResponse {
   /** The canonical chain has no block with the requested number. */
   record NoBlock() implements CommandResponse {}
 
-  /** The command failed: the client is down, syncing or slow, or the coordinator cannot pay. */
+  /** The execution client is down, syncing or slow, or the coordinator cannot pay for gas. */
   record Failed(String detail) implements CommandResponse {}
 }

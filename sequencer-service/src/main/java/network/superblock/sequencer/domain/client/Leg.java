@@ -32,9 +32,9 @@ public record Leg(
   }
 
   /**
-   * Returns the part of {@code chain} in {@code xt}.
+   * Returns the xT's leg on the rollup {@code chain}.
    *
-   * @throws IllegalArgumentException if the xT does not concern the chain
+   * @throws IllegalArgumentException if the xT has no leg there
    */
   public static Leg of(InstanceId instance, ChainId chain, XtRequest xt) {
     var peers = new TreeSet<>(xt.chains());

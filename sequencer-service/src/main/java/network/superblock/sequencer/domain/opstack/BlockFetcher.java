@@ -28,13 +28,13 @@ final class BlockFetcher {
     Instant retryAt();
   }
 
-  /** Fetching a block whose xTs must be restored. */
+  /** Fetching a block from the block store in order to re-execute its committed xTs. */
   private record FetchingOwed(BlockRef block, Instant retryAt) implements Fetching {}
 
   /**
    * Fetching a reorged-out block that the search for the common ancestor needs.
    *
-   * @param since since when the search has waited without an alert, including for other blocks
+   * @param since when the search began waiting for the block store, or last raised an alert
    */
   private record FetchingTip(BlockRef block, Instant retryAt, Instant since) implements Fetching {}
 
@@ -55,8 +55,8 @@ final class BlockFetcher {
   }
 
   /**
-   * Requests the reorged-out tip from the block store, and alerts once per slot while it is
-   * missing. The publisher may have named a block that the rollup never had.
+   * Requests a reorged-out block from the block store, and alerts once per slot while it is
+   * missing. The publisher may have reported a block that the rollup never had.
    */
   void fetchTip(BlockRef tip, Instant now) {
     var retryAt = request(tip, now);

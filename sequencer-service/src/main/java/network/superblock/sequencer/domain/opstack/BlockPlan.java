@@ -17,16 +17,22 @@ sealed interface BlockPlan {
   /** Use the block that the execution client built by itself, which needs no command. */
   record ClientsOwn() implements Fallback {}
 
-  /** No plan yet: earlier blocks are still being read, and may have dropped or restored an xT. */
+  /**
+   * The next block's content is undecided: earlier blocks are still being read to learn which
+   * committed xTs the chain lacks.
+   */
   record Unknown() implements BlockPlan {}
 
   /** The block is the draft, which may be empty, followed by mempool transactions. */
   record WithDraft(BlockAttributes attributes, List<TopXt> draft) implements BlockPlan {}
 
-  /** Like WithDraft, but without mempool transactions that conflict with the bundle in doubt. */
+  /**
+   * A block of the draft's xTs and the mempool transactions that do not conflict with the in-doubt
+   * bundle.
+   */
   record InDoubt(WithDraft block, InDoubtBundle doubt) implements BlockPlan {}
 
-  /** The block is the committed candidate block, which has no mempool section. */
+  /** Reuse the committed candidate block as the next block, without mempool transactions. */
   record Candidate(L2Block block) implements Fallback {}
 
   record Restore(Repeat command) implements BlockPlan {}

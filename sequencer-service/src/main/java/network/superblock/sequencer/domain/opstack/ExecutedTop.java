@@ -24,10 +24,10 @@ import network.superblock.protocol.mailbox.MailboxEvent;
 public record ExecutedTop(List<Run> runs, int end) {
 
   /**
-   * One run of an xT.
+   * One execution of an xT's leg in a block.
    *
-   * @param begin the index of its {@code begin} in the block; its leg follows
-   * @param leg its transactions
+   * @param begin the block index of the mailbox {@code begin} call that precedes the leg
+   * @param leg the leg's transactions
    * @param failed the index in {@code leg} of the first transaction that has failed
    */
   public record Run(

@@ -15,10 +15,10 @@ final class FinalityReporter {
 
   private sealed interface State {}
 
-  /** op-node's finalized block is not above the last reported one. */
+  /** op-node has finalized no newer block since the last report to the block store. */
   private record UpToDate() implements State {}
 
-  /** op-node has finalized this block, which lies above the last reported one. */
+  /** op-node has finalized this block, and the block store has not been told yet. */
   private record Unreported(BlockRef block) implements State {}
 
   private final ChainId chain;

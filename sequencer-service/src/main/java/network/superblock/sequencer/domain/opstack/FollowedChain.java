@@ -19,13 +19,13 @@ import network.superblock.protocol.message.block.BrokenXt;
  */
 final class FollowedChain {
 
-  /** How many blocks are tracked. A deeper rewind fetches blocks from the block store. */
+  /** How many recent blocks stay in memory. A deeper reorg fetches from the block store. */
   private static final int KEPT_LINKS = 1024;
 
   /**
-   * A block of the chain without its body.
+   * A canonical block without its body.
    *
-   * @param ended the xTs that it includes, followed by those that it declares broken
+   * @param ended the xTs that it includes, followed by the committed xTs that it gives up on
    */
   record Link(BlockRef block, Hash32 parentHash, List<XtId> held, List<XtId> ended) {
     static Link of(L2Block block) {
@@ -53,7 +53,7 @@ final class FollowedChain {
     this.head = head;
   }
 
-  /** Returns the last processed block. */
+  /** Returns the last block of op-node's chain that the sequencer has processed. */
   BlockRef tip() {
     return tip;
   }
@@ -71,12 +71,12 @@ final class FollowedChain {
     return position == Position.DROPPED;
   }
 
-  /** Returns whether a processed block includes the xT or declares it broken. */
+  /** Returns whether a processed block includes the xT or declares that it will never execute. */
   boolean hasEnded(XtId xt) {
     return ended.contains(xt);
   }
 
-  /** Returns whether a different block was processed at this block's height. */
+  /** Returns whether the sequencer's view of the chain has a different block at this height. */
   boolean contradicts(BlockRef block) {
     var link = links.get(block.number());
     return link != null && !link.block().equals(block);
@@ -120,7 +120,7 @@ final class FollowedChain {
     return isTipInChain();
   }
 
-  /** Appends a child of the tip, which becomes the new tip. */
+  /** Extends the sequencer's view of the chain by one block. */
   void append(L2Block block) {
     var link = Link.of(block);
     links.put(block.number(), link);
@@ -131,12 +131,12 @@ final class FollowedChain {
     }
   }
 
-  /** Returns the tip's entry; empty if the tip is older than the tracked blocks. */
+  /** Returns the last processed block's parent hash and xTs; empty if they are not in memory. */
   Optional<Link> last() {
     return Optional.ofNullable(links.get(tip.number()));
   }
 
-  /** Moves the tip from a reorged-out block to its parent. */
+  /** Steps back from a reorged-out block to its parent, towards the common ancestor. */
   void stepBack(Link last) {
     links.remove(tip.number());
     last.ended().forEach(ended::remove);

@@ -32,10 +32,10 @@ import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
  */
 final class InDoubtBundle {
 
-  /** Size limit for tracked conflicting transactions, since anyone can send them. */
+  /** Caps the memory for tracking mempool transactions that conflict with the in-doubt bundle. */
   private static final int WAITING_BYTES = 2 << 20;
 
-  /** The maximum number of deferred transactions that the status lists. */
+  /** The status lists at most this many transactions that wait for the in-doubt bundle. */
   private static final int SHOWN = 100;
 
   private sealed interface Step {}
@@ -45,7 +45,7 @@ final class InDoubtBundle {
 
   private record Tracing(L2Block block) implements Step {}
 
-  /** The client builds the block again with only these transactions. */
+  /** Rebuilding the block with only the transactions that do not conflict with the bundle. */
   private record Filtering(List<Bytes> independent) implements Step {}
 
   private record Speculating(L2Block block) implements Step {}
@@ -106,7 +106,7 @@ final class InDoubtBundle {
         .toList();
   }
 
-  /** Resets the build steps for a new block. */
+  /** Restarts building and testing against the in-doubt bundle, for a new block. */
   void restart() {
     step = new Filling();
   }
@@ -124,7 +124,10 @@ final class InDoubtBundle {
     return step instanceof Done done && !done.hasPool();
   }
 
-  /** Returns the block for op-node if the client fails or is too slow for the remaining steps. */
+  /**
+   * Returns the best block built so far, which op-node gets if testing it against the in-doubt
+   * bundle fails or times out.
+   */
   Optional<L2Block> bestSoFar() {
     return switch (step) {
       case Filling _, Tracing _, Filtering _ -> Optional.empty();
@@ -135,7 +138,10 @@ final class InDoubtBundle {
     };
   }
 
-  /** Returns the next command. {@code block} is the build that would run with no xT in doubt. */
+  /**
+   * Returns the next execution client command for building a block that does not conflict with the
+   * in-doubt bundle. {@code block} is the build that would run with no bundle in doubt.
+   */
   Optional<ClientCommand> command(Build block) {
     if (footprints.isEmpty()) {
       return Optional.of(new Trace(candidate));
@@ -152,8 +158,8 @@ final class InDoubtBundle {
   }
 
   /**
-   * Excludes the known conflicting transactions from the mempool section. They pay no fee while
-   * deferred, so they must not use up block capacity.
+   * Excludes mempool transactions that are known to conflict with the in-doubt bundle. They pay no
+   * fee while deferred, so they must not use up block capacity.
    */
   private Pool withoutWaiting(Pool pool) {
     if (!(pool instanceof Pool.Mempool(var legs, var isLowGas))) {
@@ -173,9 +179,11 @@ final class InDoubtBundle {
   }
 
   /**
-   * Handles the response to {@link #command}, and returns whether it made progress.
+   * Handles an execution client response while building a block that must not conflict with the
+   * in-doubt bundle. Returns whether the build advanced.
    *
-   * @param needsMempool whether the block must have a mempool section, because its parent had none
+   * @param needsMempool whether the block must have mempool transactions, because its parent had
+   *     none
    */
   boolean onResponse(Build block, boolean needsMempool, CommandResponse response) {
     if (footprints.isEmpty()) {
@@ -198,8 +206,7 @@ final class InDoubtBundle {
           case Speculating(var built) when response instanceof Unrepeatable -> new Emptying(built);
           case Emptying(var full) when response instanceof Built a ->
               new Comparing(full, rules.block(a.block(), block.top()));
-          // The bundle in doubt succeeds without the block's mempool transactions, so they broke
-          // it.
+          // The in-doubt bundle fails only after this block's mempool transactions: they conflict.
           case Comparing(var full, var empty) when response instanceof Built ->
               needsMempool ? new Done(full, true) : new Done(empty, false);
           case Comparing(var full, _) when response instanceof Unrepeatable -> giveUp(full);

@@ -69,7 +69,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   private static final String REMEDY =
       ". Look at Kafka and the publisher; `rollup mode off --force` goes on, and may break xTs";
 
-  /** Tells an operator why a new process makes no blocks, and what can be done. */
+  /** Tells an operator why a restarted sequencer produces no blocks, and how to fix it. */
   static final String WITHHOLDING =
       "the sequencer gives op-node no block until it has recovered its outstanding xTs" + REMEDY;
 
@@ -102,14 +102,14 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   private boolean hasVotedOnHead;
   private Duration safeLag = Duration.ZERO;
 
-  /** When the L1 origin of op-node's latest build job reaches the required depth. */
+  /** When the next block's L1 origin becomes old enough for the sequencer to vote on xTs. */
   private Instant shallowUntil = Instant.MIN;
 
   private OpRecoveryState recovery = OpRecoveryState.atStart();
 
   /**
-   * The last requested update of the restart note, kept to avoid duplicate writes. Cleared when the
-   * head moves, because that can change the note too.
+   * The last write of the on-disk "vote may be pending" marker, kept to avoid duplicate writes.
+   * Cleared when the head moves, because that can change the marker too.
    */
   private Optional<WriteNote> written = Optional.empty();
 
@@ -134,8 +134,6 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     this.hold = new PayloadHold(limits);
   }
 
-  // The following methods handle op-node's Engine API calls.
-
   @Override
   public void onForkChoice(HeadChosen choice) {
     safeLag = Duration.between(choice.safeTimestamp(), choice.timestamp());
@@ -151,8 +149,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Classifies op-node's new head as own, followed or foreign. A block that op-node derived from L1
-   * may come from another sequencer of the cluster.
+   * Classifies op-node's new head by whether this or another sequencer may have produced it. A
+   * block derived from L1 may come from another sequencer of the op-conductor cluster.
    */
   private OpRecoveryState.Move moveOf(HeadChosen choice) {
     var isDerived = job.isPresent() && !isSequencing();
@@ -251,8 +249,6 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
         .ifPresent(table);
   }
 
-  // The following methods handle shutdown, restart and takeover by another sequencer process.
-
   @Override
   public boolean isMadeByAnother(HeadChosen choice) {
     return !isOwn(choice) && choice.head().number().compareTo(head().number()) > 0;
@@ -293,7 +289,10 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     }
   }
 
-  /** Returns whether op-node's block request is stalled until the outstanding xTs are known. */
+  /**
+   * Returns whether getPayload must wait until recovery has found the committed xTs that the block
+   * must include.
+   */
   private boolean withholdsBlocks() {
     return isSequencing() && recovery instanceof OpRecoveryState.Missing;
   }
@@ -341,8 +340,6 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   public List<WaitingTransaction> waiting() {
     return planner.waiting();
   }
-
-  // The following methods plan and build the next block.
 
   @Override
   public void advance(SequencerState state, Instant now) {
@@ -449,8 +446,6 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
         .flatMap(alarms -> alarms);
   }
 
-  // The following methods are called by the sequencer's state machine.
-
   @Override
   public NextBlock next() {
     return next;
@@ -510,8 +505,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   public void votedWith(CandidateBlock candidate) {
     chain.votedWith(candidate.block());
     planner.votedWith(candidate);
-    // A candidate block that is replayed at startup is another process's vote, so it does not
-    // count.
+    // A vote replayed from Kafka at startup does not count as this process's vote.
     hasVotedOnHead = isJoined();
   }
 

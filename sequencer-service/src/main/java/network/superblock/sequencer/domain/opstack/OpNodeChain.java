@@ -50,10 +50,10 @@ final class OpNodeChain {
     record Following() implements Phase {}
 
     /**
-     * A slot has named a new anchor, the block from which the network follows the rollup. Nothing
-     * else is read or sent until the client returns its block at that height. Invariant: the anchor
-     * is above {@code highestSent} and not above op-node's head. The client's response, a lower
-     * head or the next slot ends the check.
+     * Checking the rollup's newly registered start block against the execution client's block at
+     * that height. No other block is read or sent meanwhile. Invariant: the start block is above
+     * {@code highestSent} and not above op-node's head. The client's response, a lower head or the
+     * next slot ends the check.
      */
     record CheckingAnchor(BlockRef anchor) implements Phase {}
   }
@@ -108,8 +108,8 @@ final class OpNodeChain {
   private final SequencedSet<BlockRef> abandoned = new LinkedHashSet<>();
 
   /**
-   * The last block that re-executed lost xTs, with its build command, while it lacks storage
-   * proofs. No more xTs are restored until the block is read back from the execution client.
+   * The last block that re-executed committed xTs, with its build command, until its storage proofs
+   * are read from the execution client. No more xTs are re-executed meanwhile.
    */
   private Map<BlockRef, Repeat> unread = Map.of();
 
@@ -147,7 +147,7 @@ final class OpNodeChain {
     return followed.isAtHead();
   }
 
-  /** Returns whether it is certain that the blocks read so far are still in the chain. */
+  /** Returns whether the blocks read from the execution client are known to be still canonical. */
   boolean isChecked() {
     return followed.isTipInChain();
   }
@@ -158,8 +158,8 @@ final class OpNodeChain {
   }
 
   /**
-   * Finds a block whose xTs may be re-executed. A candidate block needs a proven commit, because
-   * the publisher could name an aborted one.
+   * Finds a cached block whose xTs may be re-executed. A candidate block qualifies only if signed
+   * votes prove its commit, because a dishonest publisher could name an aborted one.
    */
   Optional<L2Block> find(BlockRef block) {
     return candidates
@@ -349,7 +349,10 @@ final class OpNodeChain {
     finality.note(block);
   }
 
-  /** Walks back over reorged-out blocks, and sends reports and blocks to the block store. */
+  /**
+   * Finds the common ancestor after a reorg, then sends the block store the reorg report and any
+   * new blocks.
+   */
   void advance(boolean maySend, Instant now) {
     if (!isJoined()) {
       return;
@@ -369,7 +372,7 @@ final class OpNodeChain {
     }
   }
 
-  /** Walks back one block. Returns false if the reorged-out tip must be fetched first. */
+  /** Steps back over one reorged-out block. Returns false if it must be fetched first. */
   private boolean stepBack() {
     var tip = followed.tip();
     abandoned.add(tip);
@@ -392,7 +395,7 @@ final class OpNodeChain {
     }
     var common = followed.tip();
     alerts.accept(new SequencerAlert.BlocksReplaced(abandoned.getFirst(), common));
-    // Name the last sent block as the reorged-out head if possible. The block store may have
+    // In the reorg report, prefer the last sent block as the old head. The block store may have
     // dropped higher blocks already, and would ignore a report that names one.
     var last = isAbove(outbox.sent(), common) ? outbox.sent() : furthestSent();
     if (isAbove(last, common)) {

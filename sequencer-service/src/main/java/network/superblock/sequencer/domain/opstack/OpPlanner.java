@@ -38,13 +38,13 @@ final class OpPlanner {
     lastVote = Optional.of(candidate);
   }
 
-  /** Updates the planner after an input. The other methods use this snapshot. */
+  /** Refreshes the snapshot of missing and in-doubt xTs from which the next block is planned. */
   void advance(SequencerState state, boolean isInDoubt, Instant now) {
     if (chain.isJoined()) {
       joinedAt = joinedAt.or(() -> Optional.of(now));
     }
-    // A new process relies on the publisher to learn which xTs were reorged out before it started.
-    // Stop that after max-restore: any later report would be too late to help.
+    // A restarted sequencer learns of earlier reorged-out xTs from the publisher. Ignore such
+    // reports after the max-restore timeout, when it is too late to include the xTs again.
     if (!isRestoring() && isMaxRestoreOver(joinedAt, now)) {
       chain.owed().stopTrustingPublisher();
     }
@@ -75,8 +75,8 @@ final class OpPlanner {
   }
 
   /**
-   * Starts keeping a bundle in doubt executable, if this process has the block that it voted with.
-   * That block ends with the bundle; its earlier xTs have committed.
+   * Starts protecting an in-doubt bundle from conflicting transactions, if this process has its
+   * candidate block. That block ends with the bundle; its earlier xTs have committed.
    */
   private Optional<InDoubtBundle> doubtAbout(Withdrawn vote) {
     return lastVote
@@ -93,7 +93,7 @@ final class OpPlanner {
     return doubt.filter(it -> !it.hasChanged()).map(InDoubtBundle::waiting).orElse(List.of());
   }
 
-  /** Returns the candidate block on the head that has exactly the outstanding xTs, if any. */
+  /** Returns a candidate block on the head with exactly the committed xTs that the chain lacks. */
   private Optional<L2Block> candidate() {
     if (owed.size() != 1 || chain.owed().isDropped(owed.getFirst())) {
       return Optional.empty();
@@ -116,7 +116,7 @@ final class OpPlanner {
   }
 
   /**
-   * Returns the plan for op-node's latest build job.
+   * Chooses the content of the block that op-node last asked to build.
    *
    * @param call op-node's getPayload, if it has arrived
    */

@@ -28,12 +28,12 @@ import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
  */
 final class OpProduction {
 
-  /** How long getPayload waits for the mempool section. */
+  /** How long op-node's getPayload waits for the block to be filled from the mempool. */
   static final Duration POOL_TIMEOUT = Duration.ofMillis(500);
 
   /**
-   * How long getPayload waits for a block that restores lost xTs, or whose parent had no mempool
-   * transactions.
+   * The longer getPayload timeout, for a block that re-executes committed xTs or whose parent had
+   * to omit mempool transactions.
    */
   private static final Duration LONG_TIMEOUT = Duration.ofSeconds(2);
 
@@ -66,7 +66,7 @@ final class OpProduction {
     this.owed = owed;
   }
 
-  /** Discards the work for the previous head. */
+  /** Discards the block that was being built on the previous head. */
   void reset() {
     follow(new BlockPlan.ClientsOwn(), new BlockPlan.ClientsOwn(), withheld, plannedAt);
   }
@@ -101,14 +101,17 @@ final class OpProduction {
     return block.equals(reservedForMempool);
   }
 
-  /** Returns the command that built the block, if the block restores xTs. */
+  /** Returns the next block's build command, if that block is built and re-executes xTs. */
   Optional<Repeat> repeat() {
     return plan instanceof BlockPlan.Restore(var command)
         ? built.map(_ -> command)
         : Optional.empty();
   }
 
-  /** Returns the client's next command. The mempool is read only once the block {@code isDue}. */
+  /**
+   * Returns the execution client's next build command. Mempool transactions are added only once the
+   * block is due.
+   */
   Optional<ClientCommand> command(boolean isDue) {
     if (built.isPresent()) {
       return Optional.empty();
@@ -140,7 +143,7 @@ final class OpProduction {
         && isReservedForMempool(attributes.number());
   }
 
-  /** Handles the response to {@link #command}, and returns whether it made progress. */
+  /** Handles the execution client's response, and returns whether building the block advanced. */
   boolean onResponse(ClientCommand command, CommandResponse response) {
     if (command instanceof Build(_, _, Pool.Empty _)) {
       deposits = Optional.of(response);
@@ -168,8 +171,8 @@ final class OpProduction {
         owed.fail(a);
         return true;
       }
-      // Retry a failed build that restores lost xTs, because the next block may be too late for one
-      // of their legs.
+      // Retry a failed build that re-executes committed xTs, because a leg may no longer succeed
+      // one block later.
       case BlockPlan.Restore _, BlockPlan.Unknown _, BlockPlan.Fallback _ -> {}
     }
     return built.isPresent();
@@ -208,7 +211,7 @@ final class OpProduction {
     return new PayloadResponse.Block(block);
   }
 
-  /** Returns when a getPayload received at {@code requestedAt} gets the fallback block instead. */
+  /** Returns when op-node's getPayload times out and gets the prebuilt fallback block. */
   Instant deadline(Instant requestedAt) {
     var start = Collections.max(List.of(requestedAt, plannedAt));
     if (plan instanceof BlockPlan.Restore

@@ -6,9 +6,9 @@ import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
  * Tracks whether this process knows which committed xTs the next block must include. See
  * docs/spec/op-stack.md, "Restarts".
  *
- * <p>{@code ownBlocks} counts the latest blocks that this sequencer has produced in a row since
- * another process last claimed the sequencer role. It starts high enough to vote if the restart
- * note shows that no vote was pending.
+ * <p>{@code ownBlocks} counts the blocks that this sequencer has produced in a row since another
+ * process last claimed the sequencer role. Voting requires two. The count starts at two if the
+ * state on disk shows that no vote was pending.
  */
 sealed interface OpRecoveryState {
 
@@ -19,7 +19,10 @@ sealed interface OpRecoveryState {
    */
   int OWN_BLOCKS_NEEDED = 2;
 
-  /** op-node has not called yet. The restart note is evaluated at its first fork choice. */
+  /**
+   * op-node has sent no fork choice since startup, so it is not yet known whether the voting state
+   * on disk matches the head.
+   */
   record NoForkChoice(long ownBlocks) implements OpRecoveryState {}
 
   /**
@@ -36,9 +39,9 @@ sealed interface OpRecoveryState {
 
   /** How op-node arrived at its new head. */
   enum Move {
-    /** This sequencer produced the block. */
+    /** This sequencer produced op-node's new head. */
     OWN,
-    /** This process is tracking the chain, and sees directly which xTs a rewind removes. */
+    /** The head moved while this process was tracking the chain, so it saw any reorged-out xTs. */
     FOLLOWED,
     /** The new head may come from another sequencer process, which may have voted on top of it. */
     FOREIGN
@@ -76,8 +79,8 @@ sealed interface OpRecoveryState {
   }
 
   /**
-   * Returns whether no other process can have voted on the head. This is required both to vote and
-   * to close the restart note.
+   * Returns whether no other sequencer process can have voted on the head. Only then may this one
+   * vote, or record on disk that no vote is pending.
    */
   default boolean allowsVote() {
     return this instanceof Complete(var own) && own >= OWN_BLOCKS_NEEDED;

@@ -24,13 +24,13 @@ import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
 
 /**
- * The committed xTs that an OP rollup's chain lacks, in the order of the log, each with the block
- * in which it ran first. One list serves every cause: a rewind, a decision that came late, and a
- * block that op-node made without us.
+ * The committed xTs that are missing from an OP rollup's chain, in commit order, each with the
+ * block in which it first ran. The cause may be a reorg, a late commit decision, or a block that
+ * op-node built without this sequencer.
  */
 final class OwedXts {
 
-  /** Size limit for merging the mempool sections of reorged-out blocks into one new block. */
+  /** The most bytes of reorged-out blocks' mempool transactions to replay in one new block. */
   private static final long MERGED_BYTES = 128 << 10;
 
   /** How many of the blocks that await re-execution are prefetched from the block store. */
@@ -52,12 +52,14 @@ final class OwedXts {
   private final Deque<Source> dropped = new ArrayDeque<>();
 
   /**
-   * Lost xTs that gave a different result when re-executed. The block that should have restored
-   * them reports them as broken instead.
+   * Committed xTs that gave a different result when re-executed. The block that should have
+   * included them reports instead that this rollup will never execute them.
    */
   private final SequencedMap<XtId, BrokenXt> failed = new LinkedHashMap<>();
 
-  /** Whether restoring timed out, so that the next block declares all remaining xTs broken. */
+  /**
+   * Whether the time to re-execute missing committed xTs is up, so the next block gives them up.
+   */
   private boolean hasExpired;
 
   /**
@@ -92,7 +94,7 @@ final class OwedXts {
     var later = new ArrayList<Source>();
     for (var bundle : outstanding.bundles()) {
       if (bundle.xts().stream().anyMatch(chain::hasEnded)) {
-        // A block already includes an xT of this bundle or declares it broken. Skip all earlier
+        // A block has already included or given up on an xT of this bundle. Skip all earlier
         // bundles, because they can no longer be included in commit order.
         later.clear();
       } else if (bundle.xts().stream().noneMatch(known::contains) && isTrusted(bundle)) {
@@ -143,7 +145,7 @@ final class OwedXts {
     return dropped.contains(source) || outstanding.wasDropped(source.block());
   }
 
-  /** Returns the first block that is needed soon and is not cached. */
+  /** Returns the next block to fetch from the block store in order to re-execute it. */
   Optional<BlockRef> missing() {
     return all().stream()
         .limit(LOOKAHEAD)
@@ -204,7 +206,7 @@ final class OwedXts {
     hasExpired = isOver;
   }
 
-  /** Discards xTs that the block store has declared broken. */
+  /** Stops trying to re-execute committed xTs that the block store has given up on. */
   void forget(Collection<XtId> xts) {
     var left =
         dropped.stream()
@@ -216,10 +218,10 @@ final class OwedXts {
   }
 
   /**
-   * Updates the xTs that await restoring for a new canonical block. Returns the block, annotated
-   * with the xTs that are given up as broken.
+   * Updates the list of committed xTs missing from the chain for a new canonical block. Returns the
+   * block, annotated with the xTs that this rollup gives up on executing.
    *
-   * @param repeat the command that built the block, if it restores xTs
+   * @param repeat the command that built the block, if it re-executes missing xTs
    */
   L2Block applyBlock(L2Block block, Optional<Repeat> repeat) {
     var sources = all();
@@ -257,8 +259,9 @@ final class OwedXts {
   }
 
   /**
-   * Stops restoring the lost blocks and xTs that a block not built by us includes or skips. op-node
-   * may reinstate a reorged-out block by itself, or derive another block with its xTs.
+   * Cancels the re-execution of reorged-out blocks and xTs that a new block, not built by this
+   * sequencer, already includes or skips. op-node may reinstate a reorged-out block by itself, or
+   * derive another block with its xTs.
    */
   private void applyForeignBlock(L2Block block, Set<XtId> held) {
     while (dropped.stream()

@@ -24,7 +24,7 @@ final class PayloadHold {
   private final OpRules rules;
   private Optional<Duration> limit;
 
-  /** When the first getPayload arrived during the current wait for the publisher. */
+  /** When op-node's getPayload began waiting for the publisher to respond to the pending vote. */
   private Optional<Instant> since = Optional.empty();
 
   private Instant lastSeen = Instant.MIN;

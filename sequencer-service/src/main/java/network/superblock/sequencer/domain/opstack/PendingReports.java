@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.RewindReport;
 
-/** Keeps each {@link RewindReport} until a verdict shows that the block store is past it. */
+/** Keeps each reorg report until a verdict shows that the block store has processed it. */
 final class PendingReports {
 
   /**
@@ -38,8 +38,8 @@ final class PendingReports {
   }
 
   /**
-   * Stops resending reports of reorgs below this block, which the block store has accepted, unless
-   * the acceptance may be older than a report.
+   * Treats the block store's acceptance of this block as acknowledging the reports of reorgs below
+   * it, unless the block may have been accepted before one of those reorgs.
    */
   void accept(BlockRef block) {
     if (reports.stream().noneMatch(it -> it.earlier().contains(block))) {
@@ -48,8 +48,8 @@ final class PendingReports {
   }
 
   /**
-   * Returns whether an unacknowledged reorg report names this block as the old head. A block store
-   * that has the block will apply that report.
+   * Returns whether this block is the old head of a reorg that was reported to the block store but
+   * not yet acknowledged.
    */
   boolean endWith(BlockRef block) {
     return reports.stream().anyMatch(it -> it.report().dropped().equals(block.hash()));

@@ -15,7 +15,7 @@ import network.superblock.protocol.block.BlockAttributes;
  */
 public record BlockClock(Duration blockTime, Address feeRecipient) {
 
-  /** After a gap of up to this length, the rollup builds every block that it missed. */
+  /** After downtime of up to this length, the rollup builds every block that it missed. */
   private static final Duration MAX_CATCH_UP = Duration.ofMinutes(1);
 
   public BlockClock {

@@ -41,7 +41,7 @@ final class BlockProduction {
   /** The client is building the block, so the draft is final. */
   private record Building(Build build, Instant since) implements Stage {}
 
-  /** The client has built the block, and adopts it once it is due. */
+  /** The execution client has built the block, which becomes the head at its scheduled time. */
   private record Executed(L2Block block) implements Stage {}
 
   private final SequencerRules rules;
@@ -62,7 +62,7 @@ final class BlockProduction {
     stage = new NotStarted();
   }
 
-  /** Whether it is time to build the planned block, so that it is ready when it is due. */
+  /** Returns whether to start building the next block now, so that it is ready when due. */
   boolean mayBuildAhead(Instant now) {
     return next.buildAt().filter(at -> !now.isBefore(at)).isPresent();
   }
@@ -84,7 +84,7 @@ final class BlockProduction {
         || (number.equals(head.next()) && next.dueSince().isPresent());
   }
 
-  /** Returns the client's next command for this block. */
+  /** Returns the execution client command that builds the next block or makes it the head. */
   Optional<ClientCommand> command(boolean mayAdopt) {
     return switch (stage) {
       case Building building -> Optional.of(building.build());
@@ -126,7 +126,7 @@ final class BlockProduction {
       return;
     }
     if (rules.buildsAhead()) {
-      // Building starts early by twice the last build time, but not while votes may still be cast.
+      // Start the next build early by twice this build's duration, but not before voting ends.
       var twice = Duration.between(since, now).multipliedBy(2);
       next.noteHeadStart(Collections.min(List.of(twice, VotingTime.MARGIN)));
     }

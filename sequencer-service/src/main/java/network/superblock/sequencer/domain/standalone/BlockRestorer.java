@@ -24,7 +24,7 @@ final class BlockRestorer {
 
   private final KnownBlocks known;
 
-  /** The client is being asked whether its chain holds this block. */
+  /** The block that is being looked up in the execution client's canonical chain. */
   private Optional<BlockRef> unchecked = Optional.empty();
 
   /** The blocks that the execution client must still import, newest first. */
@@ -40,7 +40,7 @@ final class BlockRestorer {
     return unchecked.isEmpty() && path.isEmpty();
   }
 
-  /** Starts a check that the client's chain holds the block. */
+  /** Starts checking whether the block is in the execution client's canonical chain. */
   void verify(BlockRef block) {
     clear();
     unchecked = Optional.of(block);
@@ -115,7 +115,7 @@ final class BlockRestorer {
     nextRequestAt = Instant.MIN;
   }
 
-  /** Returns the block to fetch now; empty if none is missing or a retry is not due yet. */
+  /** Returns the missing block to request from the block store, unless it is too soon to retry. */
   Optional<BlockRef> request(Instant now) {
     if (now.isBefore(nextRequestAt)) {
       return Optional.empty();
@@ -127,7 +127,7 @@ final class BlockRestorer {
     return missing;
   }
 
-  /** Returns when to request the missing block again. */
+  /** Returns when to retry fetching a block that the execution client lacks. */
   Optional<Instant> wakeAt() {
     return missing().map(_ -> nextRequestAt);
   }

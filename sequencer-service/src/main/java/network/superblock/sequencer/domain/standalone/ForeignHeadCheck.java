@@ -28,10 +28,10 @@ final class ForeignHeadCheck {
 
   private Optional<BlockRef> named = Optional.empty();
 
-  /** When the block store was first asked for the block that is still missing. */
+  /** When the block store was first asked for the unknown head that the publisher reported. */
   private Optional<Instant> askedSince = Optional.empty();
 
-  /** A validly signed block whose chain forks from the chain that was sent. */
+  /** A validly signed block whose ancestors conflict with the blocks that this rollup sent. */
   private Optional<BlockRef> forked = Optional.empty();
 
   private Instant nextRequestAt = Instant.MIN;
@@ -49,15 +49,15 @@ final class ForeignHeadCheck {
   }
 
   /**
-   * Starts verifying a block that the rollup has no record of sending. Each slot that names such a
-   * block raises the alert again, so that it stays active.
+   * Starts verifying a block that the publisher reports as accepted but that the sequencer has no
+   * record of sending. An alert about it is repeated in each slot.
    */
   void start(BlockRef block) {
     named = Optional.of(block);
     isReported = false;
   }
 
-  /** Rejects and reports a verified block whose ancestors would replace a sent block. */
+  /** Rejects, with an alert, a validly signed block that conflicts with blocks already sent. */
   void refuse(BlockRef block) {
     start(block);
     forked = named;

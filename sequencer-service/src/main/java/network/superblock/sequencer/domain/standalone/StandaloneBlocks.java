@@ -18,7 +18,6 @@ import network.superblock.protocol.message.CandidateBlock;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
-import network.superblock.sequencer.domain.api.RecentHeads;
 import network.superblock.sequencer.domain.api.SequencerAlert;
 import network.superblock.sequencer.domain.api.SequencerRules;
 import network.superblock.sequencer.domain.api.SequencerState;
@@ -57,8 +56,8 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 public final class StandaloneBlocks implements RollupBlocks {
 
   /**
-   * The most blocks of an earlier sequencer process that may be reorged out as never sent. If the
-   * {@link RecentHeads} file is lost, only the untrusted Kafka brokers vouch for that.
+   * How many of a previous process's apparently unsent blocks may be reorged out. If the data
+   * directory is lost, only the untrusted Kafka brokers show that they were never sent.
    */
   private static final int MAX_INHERITED_REPLACED = 256;
 
@@ -71,16 +70,16 @@ public final class StandaloneBlocks implements RollupBlocks {
     UNJOINED,
 
     /**
-     * Blocks may be sent. Invariant: the outbox continues from one of the rollup's own blocks, or
-     * from a block still being checked. If that check fails, the phase becomes {@link #DIVERGED}.
+     * Blocks may be sent to the block store. Invariant: sending continues from one of the rollup's
+     * own blocks, or from a block still being looked up in its chain. If that lookup fails, the
+     * phase becomes {@link #DIVERGED}.
      */
     JOINED,
 
     /**
-     * The publisher reports an accepted head that is not known to be ours, so no block can be sent.
-     * Invariant: {@code foreign} is verifying a block, so the rollup refuses xTs and adopts no
-     * candidate block. The phase ends once a reported head is found in the execution client's chain
-     * or proven to be ours.
+     * The publisher reports an accepted head that this sequencer does not recognize. It sends no
+     * blocks, refuses xTs and adopts no candidate block until a reported head is found in the
+     * execution client's chain or proven to be this rollup's.
      */
     DIVERGED
   }
@@ -97,7 +96,7 @@ public final class StandaloneBlocks implements RollupBlocks {
 
   private Phase phase = Phase.UNJOINED;
 
-  /** The highest block that may have been sent. This process has withheld all later blocks. */
+  /** The highest block that may have been sent to the block store. No later block was sent. */
   private BlockNumber floor;
 
   public StandaloneBlocks(
@@ -265,8 +264,8 @@ public final class StandaloneBlocks implements RollupBlocks {
   }
 
   /**
-   * Adopts the candidate block of the outstanding xTs when it is due, unless the draft or an
-   * adopted block already contains them.
+   * Makes the committed candidate block the head at its scheduled time, unless the draft or a
+   * canonical block already contains its xTs.
    */
   private void include() {
     if (phase == Phase.JOINED && restoration.isIdle()) {
@@ -295,7 +294,7 @@ public final class StandaloneBlocks implements RollupBlocks {
     return number.compareTo(head().number()) <= 0 && outbox.hasUnsent(number, owed.xts().getLast());
   }
 
-  /** Sends, in order, the blocks that can be sent now. */
+  /** Sends queued blocks to the block store in order, as far as flow control allows. */
   private void send() {
     while (restoration.isIdle()) {
       var block = outbox.next(head()).flatMap(outbox::find);
@@ -316,7 +315,7 @@ public final class StandaloneBlocks implements RollupBlocks {
 
   @Override
   public Optional<ClientCommand> command(SequencerState state, Instant now) {
-    // Q7: a due block briefly waits for the response to the vote withdrawal.
+    // Q7: briefly delay the block so that the publisher can respond to our vote withdrawal.
     var mayAdopt = !(state instanceof BuildingLocked(Withdrawn vote) && now.isBefore(vote.until()));
     return restoration
         .command()
@@ -397,7 +396,10 @@ public final class StandaloneBlocks implements RollupBlocks {
     return Optional.empty();
   }
 
-  /** Moves to the head of a client that has lost blocks, and starts restoring the sent blocks. */
+  /**
+   * Falls back to the execution client's head after it has lost blocks, and starts reimporting
+   * those that were already sent to the block store.
+   */
   private void moveTo(BlockRef head, Instant timestamp) {
     production.moveTo(head, timestamp);
     floor = head.number();
@@ -415,8 +417,8 @@ public final class StandaloneBlocks implements RollupBlocks {
       lowerFloorIfLost(block.ref());
     } else if (checked.get().equals(block.ref())) {
       restoration.found();
-      // Blocks up to a newly registered start block get no verdict: remove them from the send
-      // window.
+      // The block store skips blocks up to the rollup's start block in the L1 registry, so stop
+      // waiting for their verdicts.
       if (!outbox.holds(block.ref()) || phase == Phase.DIVERGED) {
         continueAfter(block.ref());
       }

@@ -61,7 +61,7 @@ public record BundleLegs(
     return top.getFirst().leg().instance();
   }
 
-  /** Discards the results, because the state before the legs may have changed. */
+  /** Discards the legs' execution results, because their pre-state may have changed. */
   public BundleLegs toExecuteAgain() {
     return confirmedBy(List.of());
   }
@@ -74,12 +74,14 @@ public record BundleLegs(
     return !confirmed.isEmpty();
   }
 
-  /** Returns the digests to vote with. Call it only when the legs {@link #haveSucceeded()}. */
+  /**
+   * Returns the hashes of the legs' mailbox accesses, for the vote. All legs must have succeeded.
+   */
   Digests digests() {
     return Digests.of(confirmed.stream().map(Succeeded::accesses).toList());
   }
 
-  /** Finds the xTs whose binding keeps them out of a block with this timestamp, in order. */
+  /** Finds, in order, the xTs whose binding is invalid or expired at this block timestamp. */
   public SequencedMap<XtId, VoteRefusal> barredFrom(Instant timestamp, Instant now) {
     var barred = new LinkedHashMap<XtId, VoteRefusal>();
     for (var i = 0; i < top.size(); i++) {

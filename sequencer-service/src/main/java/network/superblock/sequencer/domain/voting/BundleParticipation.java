@@ -12,11 +12,11 @@ public sealed interface BundleParticipation {
 
   XtId xt();
 
-  /** The sequencer has executed the legs or will do so. */
+  /** The sequencer takes part in the bundle: it has executed its rollup's legs or will do so. */
   sealed interface Taken extends BundleParticipation {
     BundleLegs legs();
 
-    /** Returns the number of the last vote, 0 before the first. */
+    /** Returns the sequence number of the sequencer's last vote on the bundle; 0 if none. */
     VoteNumber number();
 
     @Override
@@ -39,7 +39,7 @@ public sealed interface BundleParticipation {
     VoteNumber number();
   }
 
-  /** The sequencer has not voted, or the publisher has released its votes. */
+  /** The sequencer has not voted on the bundle, or the publisher confirmed its vote withdrawal. */
   record Unvoted(BundleLegs legs, VoteNumber number) implements Taken {}
 
   /** The sequencer has voted to commit and awaits the decision. */
@@ -52,7 +52,7 @@ public sealed interface BundleParticipation {
   record Withdrawn(BundleLegs legs, VoteNumber number, Instant until)
       implements Taken, PendingCancellation {}
 
-  /** The sequencer has withdrawn all votes that an earlier process may have cast. */
+  /** The sequencer has withdrawn all votes that it may have cast before its restart. */
   record Inherited(InstanceId instance, XtId xt, VoteNumber number)
       implements PendingCancellation {}
 

@@ -34,9 +34,9 @@ public final class EarlierVotes {
   }
 
   /**
-   * Returns the undecided bundle on which an earlier process may have voted, with a vote number
-   * high enough to withdraw all such votes. Bundles from before {@code slot}, the latest slot, are
-   * always decided.
+   * Returns the undecided bundle on which the sequencer may have voted before its restart, with a
+   * sequence number high enough to withdraw all such votes. Bundles from before {@code slot}, the
+   * latest slot, are always decided.
    */
   public Optional<Inherited> running(Slot slot) {
     return started.entrySet().stream()
@@ -49,7 +49,7 @@ public final class EarlierVotes {
                 votes.getOrDefault(xt.getKey(), VoteNumber.NONE).next()));
   }
 
-  /** Prunes earlier slots, because an op-conductor follower may run for weeks without leading. */
+  /** Drops earlier slots' votes, which would otherwise pile up on a standby sequencer. */
   public void open(Slot slot) {
     started.keySet().removeIf(instance -> slot.isAfter(instance.slot()));
     votes.keySet().removeIf(instance -> slot.isAfter(instance.slot()));

@@ -16,7 +16,10 @@ final class StalePlans {
 
   private StalePlans() {}
 
-  /** Returns the abort reason to vote with: {@code why}, or STALE_PLAN if the state changed. */
+  /**
+   * Returns the reason for an abort vote: {@code why}, or STALE_PLAN if the failure may be due to a
+   * state change since the queue simulated the bundle.
+   */
   static VoteRefusal excuse(VoteRefusal why, BundleLegs legs, Build trial) {
     if (why.isTransient() || holdsOnAnyState(why, legs) || !isStale(legs, trial)) {
       return why;
@@ -32,9 +35,9 @@ final class StalePlans {
   }
 
   /**
-   * Returns whether the reason for an abort vote holds on any chain state, so that planning on
-   * outdated state cannot excuse the xT. Gas limits are checked before any leg runs, so if a leg's
-   * limits are too high, an over-budget vote concerns that leg.
+   * Returns whether an xT would fail on any chain state, so that it is blamed even if the queue
+   * simulated it on outdated state: its binding is invalid, its deadline has passed, or a leg's gas
+   * limits are too high.
    */
   private static boolean holdsOnAnyState(VoteRefusal why, BundleLegs legs) {
     return why.cause() == Cause.BAD_BINDING
@@ -55,7 +58,8 @@ final class StalePlans {
             block.randomness(),
             draft.stream().map(xt -> xt.leg().xt()).toList());
     var planned = legs.bundle().bases().getOrDefault(legs.top().getFirst().leg().chain(), base);
-    // The first deposit sets the L1 attributes. The planner does not run the users' deposits.
+    // Deposits after the first (L1 attributes) come from users. The queue's simulation omits them,
+    // so they can invalidate a bundle's plan.
     var hasUsersDeposits = block.depositCount() > 1;
     // An xT of the draft may execute differently than planned, and so make later xTs fail.
     return !planned.equals(base) || hasUsersDeposits || !draft.isEmpty();

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The time in which a sequencer tests bundles and votes for one block. See docs/policy/budgets.md,
- * "Time for voting".
+ * The window before each block in which a sequencer executes and votes on bundles. See
+ * docs/policy/budgets.md, "Time for voting".
  *
- * @param start the parent's timestamp
+ * @param start the parent block's timestamp
  * @param end {@link #MARGIN} before the block is due
  */
 public record VotingTime(Instant start, Instant end) {

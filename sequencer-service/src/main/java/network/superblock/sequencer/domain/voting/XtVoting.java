@@ -36,8 +36,8 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 public final class XtVoting {
 
   /**
-   * The abort reason for an xT that deviated from its plan and is blamed for a later xT's failure.
-   * It reveals no details of that failure.
+   * The abort reason for an xT whose logs differ from its simulation, and which is therefore blamed
+   * for a later xT's failure. It reveals no details of that failure.
    */
   private static final VoteRefusal BLAMED =
       new VoteRefusal(
@@ -52,7 +52,7 @@ public final class XtVoting {
     this.topics = topics;
   }
 
-  /** Starts a bundle, and votes to abort immediately if its message plan is invalid. */
+  /** Starts voting on a bundle. Votes to abort if its planned mailbox messages are invalid. */
   public BundleParticipation start(BundleLegs legs) {
     var participation = new Unvoted(legs, VoteNumber.NONE);
     var bundle = legs.bundle();
@@ -66,8 +66,8 @@ public final class XtVoting {
   }
 
   /**
-   * Checks a trial build's results, and votes to abort if an xT deviated from the plan. Only the
-   * first such xT is blamed, because all later xTs ran on an unplanned state.
+   * Checks a candidate block's results, and votes to abort if an xT deviated from the bundle's
+   * plan. Only the first such xT is blamed, because all later xTs ran on an unplanned state.
    */
   public BundleParticipation executed(Unvoted participation, Build trial, Built built) {
     var results = built.results();
@@ -106,14 +106,15 @@ public final class XtVoting {
   }
 
   /**
-   * Votes to abort a bundle whose trial build timed out. If the build started early enough, the
-   * vote blames the leg with the highest gas limit, provided that it was the only leg or has enough
-   * gas to explain the timeout.
+   * Votes to abort a bundle whose candidate block took too long to build. If the build started
+   * early enough, the vote blames the leg with the highest gas limit, provided that it was the only
+   * leg or has enough gas to explain the timeout.
    */
   public Refused timedOut(Unvoted participation, Build trial, Instant begunAt, VotingTime time) {
     var heaviest =
         Collections.max(participation.legs().top(), Comparator.comparingLong(XtVoting::gasLimitOf));
-    // The first deposit sets the L1 attributes. Further deposits run user code that may be slow.
+    // Blame no xT for the timeout if the block has user deposits, which may be slow themselves. The
+    // first deposit only sets the L1 attributes.
     var wasFair = time.isEarly(begunAt) && trial.attributes().depositCount() <= 1;
     var isLikelyOffender =
         trial.top().size() == 1 || LegBudget.mayOutlast(gasLimitOf(heaviest), time.length());
@@ -127,7 +128,10 @@ public final class XtVoting {
     return LegBudget.gasLimitOf(xt.leg().transactions());
   }
 
-  /** Votes against a bundle that the client has refused, and blames the first xT that it names. */
+  /**
+   * Votes to abort a bundle whose candidate block could not be built. Blames the first xT that the
+   * build's error names.
+   */
   public Refused refused(Unvoted participation, Build trial, TopRefused response) {
     return refuse(
         participation,
@@ -163,13 +167,19 @@ public final class XtVoting {
         new Ballot.Abort(refusal, blamed));
   }
 
-  /** Votes to abort the bundle. {@code last} numbers the previous vote or withdrawal on it. */
+  /**
+   * Votes to abort the bundle. {@code last} is the sequence number of the previous vote or
+   * withdrawal.
+   */
   public Refused refuse(InstanceId instance, XtId xt, VoteNumber last, Ballot.Abort ballot) {
     topics.accept(new Vote(instance, xt, chain, last.next(), ballot));
     return new Refused(instance, xt);
   }
 
-  /** Withdraws the vote. A due block waits for the publisher's response until {@code until}. */
+  /**
+   * Withdraws the sequencer's vote on a bundle. Block production waits for the publisher's
+   * response, at most until {@code until}.
+   */
   public Withdrawn withdraw(Voted participation, Instant until) {
     withdraw(participation.instance(), participation.number());
     return new Withdrawn(participation.legs(), participation.number(), until);

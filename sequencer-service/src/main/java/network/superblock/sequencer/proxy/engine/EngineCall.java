@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class EngineCall {
 
-  /** The methods that the proxy tells apart. Each has several versions. */
+  /** The Engine API methods that the proxy handles specially, regardless of their version. */
   public enum Kind {
     FORK_CHOICE("engine_forkchoiceUpdated"),
     GET_PAYLOAD("engine_getPayload"),
@@ -63,7 +63,7 @@ public final class EngineCall {
     return body;
   }
 
-  /** Returns the method with its version; empty for a batch and for a malformed request. */
+  /** Returns the Engine API method's full name; empty for a batch or a malformed request. */
   public String method() {
     return method;
   }
@@ -72,7 +72,7 @@ public final class EngineCall {
     return kind;
   }
 
-  /** Returns the time since the whole request has arrived. */
+  /** Returns the time since this Engine API request was fully received. */
   public Duration age() {
     return Duration.ofNanos(System.nanoTime() - receivedAtNanos);
   }

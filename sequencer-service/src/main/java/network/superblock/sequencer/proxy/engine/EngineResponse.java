@@ -82,7 +82,7 @@ public final class EngineResponse {
     return parseResult().findPath("status").asString("");
   }
 
-  /** Returns whether the result is null, without parsing responses large enough for a block. */
+  /** Returns whether the JSON-RPC result is null. Large responses are not parsed. */
   public boolean isNull() {
     return body.length < 256 && parseResult().isNull();
   }

@@ -55,7 +55,8 @@ public final class Leadership {
           Step.to(new LeaderState(s.claimed(), now), new BecomeLeader());
       case When(ClaimantState _, ClaimRead e) -> Step.to(new FollowerState(e.claim().term(), now));
       case When(ClaimantState s, AppendFailed _) -> Step.to(new FollowerState(s.term(), now));
-      // Restart the timeout once the claim is acknowledged: a Kafka outage may have delayed it.
+      // Restart the election timeout once Kafka acknowledges this replica's leadership claim, which
+      // an outage may have delayed.
       case When(ClaimantState s, Written _) ->
           Step.to(new ClaimantState(s.term(), s.claimed(), now));
       case When(ClaimantState s, Ticked _)

@@ -11,9 +11,9 @@ public sealed interface LeadershipEffect {
   /** Sends a heartbeat to show the other replicas that this leader is alive. */
   record WriteHeartbeat(LeaderClaim claim) implements LeadershipEffect {}
 
-  /** Takes over as leader, resuming from the slot log's state at the winning claim. */
+  /** Takes over as leader, from the slot topic's state at the time this replica was elected. */
   record BecomeLeader() implements LeadershipEffect {}
 
-  /** Steps down and stops writing. Only records read back from the log count as written. */
+  /** Steps down as leader. Its writes count only once they are read back from Kafka. */
   record StepDown() implements LeadershipEffect {}
 }

@@ -17,7 +17,7 @@ public sealed interface LeadershipEvent {
   /** Kafka acknowledged this replica's records. */
   record Written() implements LeadershipEvent {}
 
-  /** An append failed or timed out. Its records may or may not be in the log. */
+  /** A write to the slot topic failed or timed out. Kafka may still have stored it. */
   record AppendFailed() implements LeadershipEvent {}
 
   record Ticked() implements LeadershipEvent {}

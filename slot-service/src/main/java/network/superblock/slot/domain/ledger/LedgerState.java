@@ -54,13 +54,13 @@ public record LedgerState(
     Suspensions suspensions,
     Superblocks superblocks) {
 
-  /** Whether L1 has rolled back superblocks that the ledger builds on. */
+  /** Whether L1 has rolled back superblocks that the next superblock would build on. */
   public sealed interface Superblocks {
 
     /** No superblock was rolled back. */
     record Valid() implements Superblocks {}
 
-    /** Some superblocks are void. Nothing settles until the next slot applies the rollback. */
+    /** L1 has rolled back superblocks. Nothing settles until the next slot applies the rollback. */
     record RolledBack(RollBackFinalized by) implements Superblocks {}
   }
 
@@ -100,12 +100,12 @@ public record LedgerState(
         needed);
   }
 
-  /** Returns true if the last sealed slot is also closed, meaning its settlement is decided. */
+  /** Returns true if settlement is decided for the last slot that stopped accepting xTs. */
   public boolean isClosed() {
     return closed.equals(sealed);
   }
 
-  /** Returns true if a rollup has yet to include an xT committed in the last sealed slot. */
+  /** Returns true if a rollup has yet to include an xT from the last slot whose voting ended. */
   public boolean isSealedSlotOwed() {
     return rollups.values().stream()
         .flatMap(rollup -> rollup.outstanding().keySet().stream())
@@ -174,8 +174,8 @@ public record LedgerState(
   }
 
   /**
-   * Suspends xTs between two participants that signed different mailbox roots, because only a reset
-   * on both can reconcile them. Roots for non-participants are ignored.
+   * Suspends xTs between two of a bundle's rollups if it aborted because their mailbox roots
+   * differ. Only a mailbox reset on both can reconcile them.
    */
   public LedgerState aborted(Decision.AbortReason reason, Set<ChainId> participants) {
     return reason instanceof Decision.AbortReason.RootsDiffer(var one, var other)
@@ -253,7 +253,7 @@ public record LedgerState(
     return suspended.stream().filter(pair -> !lagging.contains(pair)).toList();
   }
 
-  /** Lists the rollup pairs that share one of the xTs and include one of the given chains. */
+  /** Lists the rollup pairs that share any of {@code xts} and have a member in {@code chains}. */
   static SortedSet<ChainPair> unsettledPairsOf(
       Set<ChainId> chains, Collection<CommittedBundle> xts) {
     return xts.stream()
@@ -266,9 +266,9 @@ public record LedgerState(
   }
 
   /**
-   * Updates the rollups from the registry. A rejoining rollup starts at its newly registered block
-   * if that is ahead of its accepted head and all its earlier xTs are settled. A retired rollup
-   * cannot rejoin.
+   * Updates the set of rollups from the L1 registry. A rejoining rollup starts at its newly
+   * registered block if that is ahead of its last accepted block and all its earlier xTs are
+   * settled. A rollup that was permanently excluded cannot rejoin.
    */
   public LedgerState registered(SortedMap<ChainId, BlockRef> anchors) {
     var next = each(rollups, LedgerState::leaving);

@@ -21,7 +21,7 @@ import network.superblock.protocol.message.settlement.RollupLedger;
  * new leader replays the open slot's verdicts.
  */
 public final class LedgerVerdicts {
-  /** Caps the rewound xTs listed for all rollups, so that the ledger fits one Kafka record. */
+  /** Caps the reorged-out xTs of all rollups, so the settlement state fits one Kafka record. */
   private static final int MAX_LOST_XTS = 2 * Rewinds.MAX_LOST_XTS;
 
   private LedgerVerdicts() {}
@@ -60,7 +60,7 @@ public final class LedgerVerdicts {
   }
 
   /**
-   * Rewinds the rollup's head, and makes the dropped blocks' xTs outstanding again.
+   * Applies a rollup's reorg: its head moves back, and it must include the dropped xTs again.
    *
    * @param open the slot that currently accepts xTs
    */
@@ -86,7 +86,10 @@ public final class LedgerVerdicts {
         .with(ledger.suspensions().with(pairsOf(ledger, chain, verdict.disturbed())));
   }
 
-  /** Suspends the rollup pairs of broken xTs, and excludes those xTs from future superblocks. */
+  /**
+   * Handles xTs that committed but never executed on one rollup: excludes them from future
+   * superblocks, and suspends further xTs among their rollups.
+   */
   public static LedgerState broken(LedgerState ledger, BlockVerdict.Broken verdict) {
     var rollup = ledger.rollups().get(verdict.chain());
     if (rollup == null) {
@@ -164,7 +167,7 @@ public final class LedgerVerdicts {
     return lost.values().stream().mapToInt(each -> each.xts().size()).sum();
   }
 
-  /** Filters chain ids to the other known rollups, because a mailbox accepts any id as a peer. */
+  /** Drops unknown chain ids and the rollup's own, as a mailbox accepts any id as a peer. */
   private static List<ChainId> peersOf(
       LedgerState ledger, ChainId chain, Collection<ChainId> named) {
     return named.stream()

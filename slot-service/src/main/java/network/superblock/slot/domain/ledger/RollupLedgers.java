@@ -22,7 +22,7 @@ import network.superblock.protocol.message.settlement.Rewinds;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 
-/** Updates one rollup's part of the ledger. */
+/** Updates one rollup's settlement state: its accepted blocks and the xTs it must include. */
 public final class RollupLedgers {
 
   /**
@@ -38,7 +38,7 @@ public final class RollupLedgers {
     return from(anchor, MailboxRoots.EMPTY, Rewinds.NONE);
   }
 
-  /** Restarts a rollup at a new anchor block. Keeps its mailbox roots, which only xTs change. */
+  /** Readmits a rollup at a new starting block. Keeps its mailbox roots, which only xTs change. */
   static RollupLedger returning(RollupLedger r, BlockRef anchor) {
     return from(anchor, r.settled().mailbox(), lostAmong(r, Set.of()));
   }
@@ -54,7 +54,7 @@ public final class RollupLedgers {
         rewinds);
   }
 
-  /** Returns the head for a rollup's starting block, whose unknown timestamp is set to 0. */
+  /** Returns a rollup's registered starting block as a chain head, with timestamp 0 (unknown). */
   static ChainHead headAt(BlockRef anchor, MailboxRoots mailbox) {
     return new ChainHead(anchor.number(), anchor.hash(), Instant.EPOCH, mailbox);
   }
@@ -77,7 +77,7 @@ public final class RollupLedgers {
     return with(r, r.accepted(), outstanding);
   }
 
-  /** Adds an accepted block. A block that is known already changes nothing. */
+  /** Adds a block that the block store accepted to the rollup's settlement state. Idempotent. */
   static RollupLedger accepting(RollupLedger r, BlockVerdict.Accepted block, Slot closed) {
     if (block.head().number().compareTo(r.head().number()) <= 0) {
       return r;
@@ -94,8 +94,8 @@ public final class RollupLedgers {
   }
 
   /**
-   * Rewinds the rollup's accepted head. The settled head stays until a later superblock replaces
-   * it, possibly with a lower block.
+   * Applies a reorg to the rollup's last accepted block. Its last settled block stays until a later
+   * superblock replaces it, possibly with a lower one.
    *
    * @param open the slot that currently accepts xTs
    */
@@ -110,8 +110,8 @@ public final class RollupLedgers {
     lost.forEach((instance, bundle) -> outstanding.put(instance, bundle.block().hash()));
     var allLost = new TreeMap<>(r.rewinds().lost());
     allLost.putAll(lost);
-    // After a reorg, the rollup may settle no earlier than with the current slot, because one new
-    // block may include the dropped xTs of several slots.
+    // After a reorg, the rollup's blocks may not enter an earlier slot's superblock, because one
+    // new block may include the reorged-out xTs of several slots.
     accepted.put(open, head);
     return new RollupLedger(
         r.anchor(),
@@ -128,7 +128,7 @@ public final class RollupLedgers {
     return with(r, r.accepted(), without(r.outstanding(), List.of(xt)));
   }
 
-  /** Returns the mailbox roots for a peer as of the last accepted block. */
+  /** Returns a rollup's mailbox roots for one peer rollup, as of its last accepted block. */
   static PairRoots rootsTowards(RollupLedger r, ChainId peer) {
     return r.accepted().values().stream()
         .reduce(r.settled(), RollupLedgers::followedBy)
@@ -195,8 +195,8 @@ public final class RollupLedgers {
   static RollupLedger settling(RollupLedger r, ChainHead head, Slot slot) {
     var accepted = new TreeMap<>(r.accepted());
     accepted.values().removeIf(block -> block.number().compareTo(head.number()) <= 0);
-    // Stop waiting for xTs committed up to this slot. The settled chain contains them all,
-    // including those that had settled before and were included again after a reorg.
+    // Stop tracking the xTs committed up to the settled slot. The rollup's settled blocks contain
+    // them all, even those that were included again after a reorg.
     var owed = new TreeMap<>(r.outstanding());
     owed.keySet().removeIf(xt -> !xt.slot().isAfter(slot));
     return new RollupLedger(
@@ -209,10 +209,7 @@ public final class RollupLedgers {
         lostAmong(r, owed.keySet()));
   }
 
-  /**
-   * Keeps the rollup's accepted blocks that did not settle with the closed slot eligible for any
-   * later superblock.
-   */
+  /** Lets the rollup's accepted blocks that missed this slot's superblock enter any later one. */
   static RollupLedger closed(RollupLedger r, Slot slot) {
     var old = r.accepted().headMap(slot.next());
     if (old.isEmpty() || old.lastKey().equals(CLOSED)) {

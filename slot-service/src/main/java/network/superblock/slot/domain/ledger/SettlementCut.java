@@ -19,15 +19,15 @@ import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.superblock.Superblock;
 
 /**
- * Chooses what settles when a slot closes: the accepted blocks with all xTs decided before its
- * seal, and with none decided later. See docs/spec/publisher.md, "The settlement cut".
+ * Chooses the rollup blocks for a slot's superblock: accepted blocks that contain all xTs committed
+ * up to that slot, and no later ones. See docs/spec/publisher.md, "The settlement cut".
  */
 public final class SettlementCut {
 
   private SettlementCut() {}
 
   /**
-   * Closes the last sealed slot, and builds its superblock if one is due.
+   * Decides what settles with the last slot whose voting ended, and builds a superblock if due.
    *
    * @param settleAfter the number of slots after which a superblock is built even without xTs
    * @param maxMissedSeals how many slots a rollup may be late before its partners settle without it

@@ -42,7 +42,7 @@ public record Suspensions(TreePMap<ChainPair, SortedSet<ChainId>> pairs) {
     return new Suspensions(next);
   }
 
-  /** Suspends the given rollup pairs, leaving already suspended pairs unchanged. */
+  /** Suspends xTs between each given pair of rollups, unless they are already suspended. */
   Suspensions withNew(Collection<ChainPair> suspended) {
     return with(suspended.stream().filter(pair -> !pairs.containsKey(pair)).toList());
   }

@@ -33,7 +33,7 @@ public record SlotRules(
     }
   }
 
-  /** Returns {@link #settleAfter}, counted in slots. */
+  /** Returns the number of slots after which a superblock is built even without xTs. */
   public long settleAfterSlots() {
     return settleAfter.dividedBy(schedule.duration());
   }

@@ -45,7 +45,7 @@ public enum Attack {
     return Duration.ofMillis(pauseMillis);
   }
 
-  /** Returns the gas that each wallet pays for before the attack, to earn reputation. */
+  /** Returns the gas that each attacker wallet spends first, to earn reputation with the queue. */
   long reputation() {
     return reputation;
   }

@@ -67,7 +67,7 @@ final class Attacker {
     }
   }
 
-  /** Earns reputation for each wallet by committing xTs that pay for gas. */
+  /** Builds each attacker wallet's reputation with the queue by sending xTs that pay for gas. */
   void earnReputation() {
     for (var left = attack.reputation(); left > 0; left -= Griefer.MAX_EARNED) {
       var gas = Math.min(left, Griefer.MAX_EARNED);
@@ -139,7 +139,7 @@ final class Attacker {
     return xt.id();
   }
 
-  /** Summarizes the xTs' outcomes, to distinguish an ineffective attack from a good defence. */
+  /** Summarizes what became of the attacker's xTs, to tell a weak attack from a good defence. */
   String describeXts() {
     var events = new TreeMap<String, Integer>();
     var described = admitted.stream().distinct().limit(XTS_DESCRIBED).toList();

@@ -61,7 +61,7 @@ public final class Bytecode {
     return new Bytecode().store(runtime).op(Op.RETURN, 0, runtime.size()).bytes();
   }
 
-  /** Appends an instruction. The first argument ends on top of the stack. */
+  /** Appends an EVM opcode after pushing its arguments, with the first on top of the stack. */
   public Bytecode op(Op op, long... arguments) {
     for (var i = arguments.length - 1; i >= 0; i--) {
       push(arguments[i]);
@@ -86,7 +86,7 @@ public final class Bytecode {
     return this;
   }
 
-  /** Writes {@code data} to the start of the memory. */
+  /** Appends instructions that write {@code data} to EVM memory at offset 0. */
   public Bytecode store(Bytes data) {
     var bytes = data.toArray();
     for (var at = 0; at < bytes.length; at += WORD) {

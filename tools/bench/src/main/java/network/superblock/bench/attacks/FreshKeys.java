@@ -69,7 +69,7 @@ public final class FreshKeys {
   }
 
   /**
-   * Takes the next account.
+   * Returns the key of a funded account that was never used.
    *
    * @throws java.util.NoSuchElementException if all are taken
    */
@@ -77,7 +77,7 @@ public final class FreshKeys {
     return keys.remove();
   }
 
-  /** Returns an account's first transaction, which runs {@code program}. */
+  /** Builds a contract creation with nonce 0 that runs {@code program} as its init code. */
   public static Transaction running(Bytes program, long gas) {
     return DevKey.unsigned(0, Optional.empty(), program, gas);
   }

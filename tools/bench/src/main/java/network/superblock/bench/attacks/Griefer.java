@@ -30,13 +30,13 @@ import network.superblock.protocol.mailbox.InboxLimits;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.scp.LegBudget;
 
-/** Signs the xTs and orders of each {@link Attack}. They call contracts/bench/Griefer.sol. */
+/** Signs the attacker's xTs and orders in a benchmark. They call contracts/bench/Griefer.sol. */
 final class Griefer {
 
   static final ChainId A = Rollup.number(0).chain();
   static final ChainId B = Rollup.number(1).chain();
 
-  /** The most gas that one xT can pay for to build up its signer's reputation in the queue. */
+  /** The most gas that the attacker spends in one xT to build up reputation in the queue. */
   static final long MAX_EARNED = 5_000_000;
 
   private static final long MAX_GAS = 4_500_000;
@@ -44,9 +44,7 @@ final class Griefer {
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final Wei TIP = FreshKeys.GWEI.times(10);
 
-  /**
-   * An attacker's xTs expire this long after the attack ends, so they do not affect the next one.
-   */
+  /** An attacker's xTs expire this long after its attack, so they cannot skew the next run. */
   private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(4);
 
   private record Legs(Bytes input, long gasOnA, long gasOnB) {}
@@ -56,7 +54,7 @@ final class Griefer {
   private final Address contract;
   private final Market.LocalSale sale;
 
-  /** Deploys the contract from an unused key, so it has the same address on both rollups. */
+  /** Deploys the attack contract from an unused key, so both rollups give it the same address. */
   Griefer(SuperblockClient console, RollupClient client, SigningKey deployer, Market market) {
     this.network =
         new NetworkId(
@@ -101,7 +99,7 @@ final class Griefer {
     return sign(key, nonce, legs, Wei.of(tip + sendIndex), end.plus(EXPIRY_MARGIN));
   }
 
-  /** Signs an order that executes slowly. It spends no tokens, so the user needs none. */
+  /** Signs an attacker's relayer order that executes slowly. The signer needs no tokens. */
   SignedOrder order(SigningKey user, long nonce, Instant end) {
     var token = ChainSetup.ON_ROLLUPS.token();
     var deadline = end.plus(ApiLimits.MIN_ORDER_LIFETIME).getEpochSecond();

@@ -59,7 +59,7 @@ public enum HostileInput {
   }
 
   /**
-   * The endpoints that a Superblock network has and a plain geth lacks.
+   * The sequencer and queue that a benchmark's attacker targets.
    *
    * @param xt builds an xT from new accounts, with the given transactions on the attacked rollup
    */
@@ -79,7 +79,7 @@ public enum HostileInput {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Sends the attack's mempool transactions, which a plain geth would also have to mine. */
+  /** Sends a benchmark attacker's mempool transactions, which also work against a plain geth. */
   public void fillMempool(RollupEndpoints rollup) {
     switch (this) {
       case LOGS -> logs(rollup);
@@ -101,7 +101,7 @@ public enum HostileInput {
     }
   }
 
-  /** Sends this attack's xTs, simulation requests or RPC calls, and returns after {@code time}. */
+  /** Attacks the network with xTs, simulation requests or RPC calls for the given time. */
   public void attack(Network network, Duration time) throws IOException, InterruptedException {
     var end = System.nanoTime() + time.toNanos();
     var sockets = new ArrayList<Socket>();
@@ -207,7 +207,7 @@ public enum HostileInput {
         .send(SignedTransaction.sign(body, rollup.keys().next(), rollup.chain()).raw());
   }
 
-  /** Requests twenty 4 MB responses (2 MB of revert data each) and never reads them. */
+  /** Attacks a sequencer by requesting twenty 4 MB eth_call responses and never reading them. */
   private static Socket requestWithoutReading(URI sequencer) throws IOException {
     var call =
         """

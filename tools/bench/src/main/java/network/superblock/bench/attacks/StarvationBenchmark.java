@@ -24,8 +24,8 @@ import network.superblock.market.Trade;
 import network.superblock.market.TraderRole;
 
 /**
- * Measures honest throughput and block delay under each {@link Attack}. Honest users arrive at a
- * fixed rate, and the first run has no attack.
+ * Measures honest users' throughput and block delay, first without an attacker and then under each
+ * denial-of-service attack.
  *
  * @param name the prefix of the measurement ids
  */
@@ -123,10 +123,10 @@ public record StarvationBenchmark(
     numbers.addSwaps();
   }
 
-  /** Monitors block delay and reports the worst rollup's p99, in ms. */
+  /** Measures how late blocks appear after their timestamps, as the worst rollup's p99 in ms. */
   private static final class Blocks implements AutoCloseable {
 
-    /** The polling interval. A shorter one would take CPU time from the network. */
+    /** How often to poll for new blocks. Faster polling would take CPU time from the devnet. */
     private static final Duration INTERVAL = Duration.ofMillis(100);
 
     private final List<HeadMonitor> rollups;

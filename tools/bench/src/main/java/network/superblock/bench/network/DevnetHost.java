@@ -12,15 +12,15 @@ import network.superblock.devnet.network.RollupClient;
 import network.superblock.embedded.ForkedJvm;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs the devnet of a {@link DevnetProcess}. System properties choose its options. */
+/** Runs a benchmark's devnet in a child JVM. System properties choose its options. */
 public final class DevnetHost {
-  /** The system property that selects the {@link RollupClient}. */
+  /** The system property that selects the rollups' execution client. */
   public static final String CLIENT = "superblock.devnet.client";
 
   /** The system property for the one-way latency between Kafka and each rollup. */
   public static final String DISTANCE = "superblock.devnet.distance";
 
-  /** The system property that selects the {@link Hosting}. */
+  /** The system property that selects whether services share a JVM or each get a process. */
   public static final String HOSTING = "superblock.devnet.hosting";
 
   /** The block time of standalone rollups. It does not apply to the OP Stack. */

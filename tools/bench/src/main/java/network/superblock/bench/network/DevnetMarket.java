@@ -42,7 +42,7 @@ public final class DevnetMarket implements AutoCloseable {
   private final Map<TraderRole, Integer> users = new EnumMap<>(TraderRole.class);
   private boolean isWarm;
 
-  /** Opens a market whose background traders run until it is closed. */
+  /** Sets up a simulated swap market, whose background traders run until it is closed. */
   public DevnetMarket(DevnetProcess devnet, RollupClient client, Crowd crowd) {
     var network =
         MarketNetwork.of(
@@ -57,9 +57,7 @@ public final class DevnetMarket implements AutoCloseable {
     market.start();
   }
 
-  /**
-   * Picks the richest dev account as funder, since each large market costs a third of its ether.
-   */
+  /** Picks the richest dev account to fund simulated users, which can cost a third of its ether. */
   private static DevKey richestUser(DevnetProcess devnet) {
     var rollup = new NodeClient(devnet.nodes().firstEntry().getValue());
     return IntStream.range(0, Accounts.USERS)
@@ -72,7 +70,7 @@ public final class DevnetMarket implements AutoCloseable {
     return market;
   }
 
-  /** Warms the network up on the first call, and funds enough users for the given runs. */
+  /** Funds enough simulated users for each arrival rate. The first call also runs warm-up swaps. */
   public void prepare(List<ArrivalRate> rates, Duration length, Duration warmUp)
       throws InterruptedException {
     var warming = isWarm ? List.<ArrivalRate>of() : WARM_UP;
@@ -97,7 +95,7 @@ public final class DevnetMarket implements AutoCloseable {
   }
 
   /**
-   * Starts swaps at {@code rate} for {@code length}, then waits for the network to recover.
+   * Sends swaps at {@code rate} for {@code length}, then waits until the backlog has cleared.
    *
    * @throws IllegalStateException if a swap does not finish within {@link #TIMEOUT}
    */

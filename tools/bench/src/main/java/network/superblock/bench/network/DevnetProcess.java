@@ -78,7 +78,7 @@ public final class DevnetProcess implements AutoCloseable {
   }
 
   /**
-   * Starts a devnet with the {@link ChartJvm} options and waits until all services are ready.
+   * Starts a devnet with the Helm chart's JVM options and waits until all services are ready.
    *
    * @param options JVM flags with settings of the services or of {@link DevnetHost}
    */

@@ -18,7 +18,7 @@ import network.superblock.market.Trade;
 public record MarketRun(
     List<Trade> trades, Instant begin, Instant end, Duration threeBlocks, Duration recovery) {
 
-  /** Returns the throughput, counting only commits before the end of the run. */
+  /** Returns the committed swaps per second, counting only commits before the load ended. */
   public double commitsPerSecond() {
     var commits = committed().stream().filter(it -> it.endedAt().isBefore(end)).count();
     return 1e3 * commits / Duration.between(begin, end).toMillis();

@@ -55,7 +55,7 @@ public record ServiceWork(
     }
   }
 
-  /** Returns the increase of all counters since an earlier snapshot. */
+  /** Returns the services' call counts and CPU time since an earlier snapshot. */
   public ServiceWork since(ServiceWork earlier) {
     var added = new TreeMap<String, SortedMap<String, Long>>();
     calls.forEach((kind, counts) ->

@@ -15,14 +15,14 @@ public final class Submissions {
 
   private Submissions() {}
 
-  /** Returns a warmed-up client, so that measurements exclude class loading. */
+  /** Returns a warmed-up client of the queue's API, so that benchmarks exclude class loading. */
   public static SuperblockClient connect(URI queue) {
     var client = new SuperblockClient(queue).withTimeout(RESPONSE_TIMEOUT);
     client.xts().admission();
     return client;
   }
 
-  /** Returns true if this call queued the xT. Throws if the queue does not respond. */
+  /** Submits an xT, and returns true if it was newly queued. Throws if the queue is down. */
   public static boolean tryToSubmit(SuperblockClient queue, XtRequest xt) {
     try {
       return queue

@@ -6,8 +6,8 @@ import network.superblock.devnet.network.RollupClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps this build's devnet running from one benchmark to the next. Its JVMs need minutes to start,
- * and more minutes of load until they have compiled their code.
+ * Keeps one devnet running from one benchmark to the next. Its JVMs need minutes to start, and more
+ * minutes of load for JIT compilation.
  */
 public final class WarmDevnet implements AutoCloseable {
 
@@ -16,7 +16,7 @@ public final class WarmDevnet implements AutoCloseable {
   private @Nullable Running running;
   private @Nullable DevnetMarket market;
 
-  /** Returns a multi-process devnet on {@code client}, replacing one that uses another client. */
+  /** Returns the benchmarks' shared devnet, replacing it if it runs another execution client. */
   public DevnetProcess on(RollupClient client, Consumer<String> progress) throws IOException {
     if (running == null || running.client() != client) {
       close();

@@ -32,7 +32,7 @@ final class CommitmentChain {
 
   private long number;
 
-  /** Returns the default settings without their rate limits. */
+  /** Returns the gossip node's default settings, with the outbound rate limit lifted. */
   static SdkConfig config() {
     var settings = new SdkConfig.Builder();
     settings.outboundRate = new SdkConfig.RequestRate(1 << 20, 1 << 20, Duration.ofSeconds(10));

@@ -42,7 +42,7 @@ record LocalNode(P2pNode node, PreconfirmationSdk sdk) implements AutoCloseable 
     return node.host();
   }
 
-  /** Connects, and waits until commitments are gossiped both ways. */
+  /** Connects to another P2P node, and waits until each is in the other's gossip mesh. */
   void connect(LocalNode other) {
     var address = other.host().addresses().getFirst();
     host().dial(address).toCompletableFuture().join();

@@ -7,7 +7,7 @@ import java.time.Instant;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes the results as JSON. */
+/** Writes benchmark results as JSON. */
 public final class JsonReport {
 
   private JsonReport() {}

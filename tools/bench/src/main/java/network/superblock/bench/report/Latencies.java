@@ -18,7 +18,7 @@ public final class Latencies {
   }
 
   /**
-   * Returns the percentile in milliseconds.
+   * Returns the given percentile of the recorded latencies, in milliseconds.
    *
    * @throws IllegalStateException if there are no samples
    */

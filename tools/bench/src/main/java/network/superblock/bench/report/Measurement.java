@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record Measurement(String id, String what, double value, String unit, Target target) {
 
-  /** Makes a measurement without a target. */
+  /** Creates a benchmark result that has no target value to meet. */
   public static Measurement of(String id, String what, double value, String unit) {
     return new Measurement(id, what, value, unit, Target.none());
   }
@@ -20,12 +20,12 @@ public record Measurement(String id, String what, double value, String unit, Tar
     return new Measurement(id, what, value, unit, other);
   }
 
-  /** Returns the measured value divided by the target. */
+  /** Returns the benchmark's measured value divided by its target value. */
   public Optional<Double> ratio() {
     return target.bound().map(bound -> value / bound);
   }
 
-  /** Returns whether the target is met, or empty without a target or a finite value. */
+  /** Returns whether this benchmark result meets its target; empty if it cannot be compared. */
   public Optional<Boolean> isMet() {
     return Double.isFinite(value) ? target.isMetBy(value) : Optional.empty();
   }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats the results as a text table. */
+/** Formats benchmark results as a text table. */
 public final class Table {
 
   private static final String ROW = "%-104s %12s %12s %7s  %s";

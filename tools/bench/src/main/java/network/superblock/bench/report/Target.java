@@ -2,10 +2,10 @@ package network.superblock.bench.report;
 
 import java.util.Optional;
 
-/** The bound that a measurement should meet. */
+/** The upper or lower bound that a benchmark result should meet. */
 public sealed interface Target {
 
-  /** No target: the measurement is informational. */
+  /** Marks a benchmark result that is informational and has no target to meet. */
   record None() implements Target {}
 
   record AtMost(double value) implements Target {}
@@ -32,7 +32,7 @@ public sealed interface Target {
     };
   }
 
-  /** Returns whether {@code measured} meets the target, or empty if there is no target. */
+  /** Returns whether a benchmark result meets this target, or empty if there is no target. */
   default Optional<Boolean> isMetBy(double measured) {
     return switch (this) {
       case None _ -> Optional.empty();

@@ -1,2 +1,2 @@
-/** Prints results and their targets as a table and as JSON. */
+/** Prints benchmark results and their targets as a table and as JSON. */
 package network.superblock.bench.report;

@@ -34,14 +34,14 @@ public record BaselineBenchmark(
     String name, RollupClient client, WarmDevnet warm, Optional<Path> baseline)
     implements Benchmark {
 
-  /** Each wallet commits this many transfers first, so that both builds are equally warm. */
+  /** The warm-up transfers that each wallet commits before a build is benchmarked. */
   private static final int HISTORY = 12;
 
   private static final Duration LOAD = Duration.ofSeconds(30);
   private static final int LONE_XTS = 20;
   private static final int ARRIVALS = 13;
 
-  /** A metric measured on both builds. Its target applies to the ratio this build / baseline. */
+  /** A metric compared with a baseline build. Its target is a ratio: this build / baseline. */
   private enum Compared {
     TRANSFERS("transfers a second", Target.atLeast(1)),
     DECISION("ms to a lone PingPong's decision, p50", Target.atMost(1)),
@@ -50,8 +50,8 @@ public record BaselineBenchmark(
     private final String what;
 
     @SuppressWarnings(
-        "ImmutableEnumChecker") // The warning about a mutable enum field is a false positive: the
-                                // type is immutable.
+        "ImmutableEnumChecker") // Error Prone's warning about a mutable enum field is wrong: Target
+                                // is immutable.
     private final Target target;
 
     Compared(String what, Target target) {

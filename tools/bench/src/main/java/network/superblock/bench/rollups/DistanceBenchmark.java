@@ -16,7 +16,7 @@ import network.superblock.market.Crowd;
 /** Measures the extra latency of a single swap when the rollups are 40 ms away from Kafka. */
 public final class DistanceBenchmark implements Benchmark {
 
-  /** A rate so low that swaps rarely overlap. */
+  /** An arrival rate so low that two swaps are rarely in flight at once. */
   private static final ArrivalRate RATE = ArrivalRate.withKeys(0.5);
 
   @Override

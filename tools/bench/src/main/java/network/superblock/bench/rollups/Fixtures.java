@@ -46,23 +46,23 @@ public final class Fixtures {
 
   private Fixtures() {}
 
-  /** Returns the init code of NumberedPing, which accepts PingPong's {@code ping} call. */
+  /** Returns the init code of the benchmark contract NumberedPing, a variant of PingPong. */
   public static Bytes numberedPingCreation() {
     return withWords(bytecode("NumberedPing"), MAILBOX);
   }
 
-  /** Returns the init code of StampedPing, which accepts PingPong's {@code ping} call. */
+  /** Returns the init code of the benchmark contract StampedPing, a variant of PingPong. */
   public static Bytes stampedPingCreation() {
     return withWords(bytecode("StampedPing"), MAILBOX);
   }
 
-  /** Returns the init code of ConstructorPing, whose constructor pings {@code peer}. */
+  /** Returns the init code of a benchmark contract whose constructor sends a mailbox message. */
   public static Bytes constructorPingCreation(ChainId chain, Address peer, Hash32 session) {
     return withWords(
         bytecode("ConstructorPing"), MAILBOX, AbiWord.of(chain), AbiWord.of(peer), session);
   }
 
-  /** Returns the init code of ChainedPing, which accepts both of PingPong's calls. */
+  /** Returns the init code of the benchmark contract ChainedPing, a variant of PingPong. */
   public static Bytes chainedPingCreation() {
     return withWords(bytecode("ChainedPing"), MAILBOX);
   }

@@ -21,7 +21,7 @@ public final class HeadMonitor implements AutoCloseable {
     this(node, Duration.ofMillis(25));
   }
 
-  /** Starts polling the node at the given interval. */
+  /** Starts polling the execution client for new heads at the given interval. */
   public HeadMonitor(URI node, Duration interval) {
     this.interval = interval;
     this.node = new NodeClient(node);

@@ -28,7 +28,7 @@ import network.superblock.market.TraderRole;
 public record MarketBenchmark(
     String name, RollupClient client, WarmDevnet warm, MarketOptions options) implements Benchmark {
 
-  /** A rate counts as sustainable if this percentage of swaps commits within three blocks. */
+  /** A swap rate is sustainable if this percentage of swaps commits within three blocks. */
   private static final double PERCENT_TIMELY = 95;
 
   @Override
@@ -65,7 +65,7 @@ public record MarketBenchmark(
     market.checkBooks(results::reportProgress);
   }
 
-  /** Runs a new market for up to a minute, for benchmarks that compare two setups. */
+  /** Runs simulated users' swaps on a devnet for up to a minute, and returns the results. */
   static MarketRun runOnce(
       DevnetProcess devnet,
       RollupClient client,

@@ -11,13 +11,13 @@ import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 
 /**
- * Converts one market run into measurements.
+ * Converts the outcome of one swap load test into benchmark measurements.
  *
  * @param name the prefix of the measurement ids, such as {@code market.keys.4}
  */
 public record MarketNumbers(String name, MarketRun run, Results results) {
 
-  /** Adds the user-visible results: throughput, latency, failures and recovery time. */
+  /** Reports a swap benchmark's throughput, latency, failures and recovery time. */
   public void addSwaps() {
     var trades = run.trades();
     add("commits", "commits", run.commitsPerSecond(), "/s");
@@ -71,7 +71,7 @@ public record MarketNumbers(String name, MarketRun run, Results results) {
   }
 
   private void addForEachSwap(String id, Map<String, Long> parts, String unit) {
-    // Add one for the probe swap that confirmed the network's recovery.
+    // Also count the swap sent after the load test to check that the network had recovered.
     var swaps = run.committed().size() + 1.0;
     add(id, id + " for each swap", parts.values().stream().mapToLong(it -> it).sum() / swaps, unit);
     results.reportProgress(

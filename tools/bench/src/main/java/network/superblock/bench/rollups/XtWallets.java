@@ -54,7 +54,7 @@ public final class XtWallets implements AutoCloseable {
     long nonce;
   }
 
-  /** Deploys the bridge and funds the wallets. */
+  /** Deploys the benchmark's bridge contract and funds the wallets that generate the load. */
   public XtWallets(DevnetProcess devnet) {
     this.devnet = devnet;
     this.a = devnet.sequencers().firstKey();
@@ -102,7 +102,7 @@ public final class XtWallets implements AutoCloseable {
     rollup.awaitSuccess(last);
   }
 
-  /** Sends from all wallets for {@code time}, awaits the decisions and returns the commit count. */
+  /** Sends transfer xTs from all wallets for {@code time}, and returns how many committed. */
   public int saturate(Duration time) throws Exception {
     var end = Instant.now().plus(time);
     var committed = new AtomicInteger();
@@ -131,7 +131,7 @@ public final class XtWallets implements AutoCloseable {
     return rate;
   }
 
-  /** Commits {@code count} transfers from each wallet. */
+  /** Sends {@code count} cross-rollup transfers from each wallet, and waits for their commits. */
   public void commitEach(int count) throws Exception {
     var tasks = new ArrayList<Callable<Account>>();
     for (var wallet : wallets) {

@@ -55,7 +55,10 @@ final class PublisherProcesses {
   private final Map<PublisherRole, ServiceSpec> services = new TreeMap<>();
   private final SortedMap<String, ProcessHandle> processes = new TreeMap<>();
 
-  /** Starts all processes and waits until they are ready. Closing {@code shutdown} stops them. */
+  /**
+   * Starts L1, Kafka, Postgres and the publisher, and waits until they are ready. Closing {@code
+   * shutdown} stops them.
+   */
   PublisherProcesses(NetworkFacts facts, ShutdownSequence shutdown, Consumer<String> progress)
       throws IOException {
     this.facts = facts;
@@ -69,7 +72,7 @@ final class PublisherProcesses {
     this.database = postgres.createDatabase("superblock");
     this.l1 = shutdown.add("L1", EthereumNode.start(NodeOptions.l1(Chains.L1_CHAIN, L1_INTERVAL)));
     ChainSetup.prepareL1(l1Client(), facts.genesisHash(), new NetworkId(facts.id()));
-    // Mine two L1 blocks to finalize the setup, because the services read only finalized blocks.
+    // Mine two L1 blocks to finalize the deployment: services read only finalized blocks.
     l1Client().call("anvil_mine", "0x2");
     this.kafka = broker.awaitReady();
     ROLES.forEach(role -> services.put(role, service(role)));

@@ -66,7 +66,7 @@ public final class ScaleBenchmark implements Benchmark {
     }
   }
 
-  /** Adds the measurements for one network size to the results. */
+  /** Reports the scale benchmark's measurements for one number of rollups. */
   private record SizeReport(int rollups, Results results) {
 
     void resources(ResourceUse before, ResourceUse after) {

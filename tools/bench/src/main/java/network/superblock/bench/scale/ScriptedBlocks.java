@@ -106,7 +106,7 @@ final class ScriptedBlocks {
         evidence);
   }
 
-  /** Builds proofs against a minimal state: only the mailbox, with only the changed roots. */
+  /** Builds a fake block's Merkle proofs, from a state with only the changed mailbox roots. */
   private BlockEvidence evidence(MailboxRoots changed, List<Bytes> receipts) {
     var words = new TreeMap<Hash32, Hash32>();
     changed

@@ -25,8 +25,8 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.CandidateRef;
 
 /**
- * A fake sequencer that sends one block per second and votes to commit every bundle. It never
- * withdraws a vote, so a due block waits for the decision. Thread-safe.
+ * A fake sequencer that sends one block per second and votes to commit every bundle. After a vote,
+ * it delays its next block until the publisher's decision arrives. Thread-safe.
  */
 final class ScriptedSequencer {
 

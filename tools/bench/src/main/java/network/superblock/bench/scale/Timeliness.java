@@ -9,10 +9,10 @@ final class Timeliness {
   /** The latency from sending a block to reading its Accepted verdict. */
   final Latencies verdicts = new Latencies();
 
-  /** The latency from a slot's seal deadline to reading its RequestSeal record. */
+  /** The time from a slot's cutoff for new xTs until its RequestSeal record is read from Kafka. */
   final Latencies seals = new Latencies();
 
-  /** The latency from a slot's seal deadline to reading its SlotClosed record. */
+  /** The time from a slot's cutoff for new xTs until its SlotClosed record is read from Kafka. */
   final Latencies closings = new Latencies();
 
   final AtomicInteger acceptedBlocks = new AtomicInteger();

@@ -34,13 +34,13 @@ final class Audit {
   private static final Duration ROUND = Duration.ofSeconds(10);
   private static final Duration TIME_SLICE = Duration.ofSeconds(1);
 
-  /** The audit pauses reading L1 while this many of a rollup's recorded blocks are unchecked. */
+  /** The audit stops reading L1 while this many of a rollup's settled blocks await checking. */
   private static final int BACKLOG = 1_000;
 
   /**
-   * The state of the audit after a round.
+   * The audit's results after one pass over L1 and the rollups.
    *
-   * @param isReading true if the round ran out of time before it had read everything
+   * @param isReading true if the pass ran out of time before it had read all logs
    * @param progress how far each node has been read
    */
   record Report(

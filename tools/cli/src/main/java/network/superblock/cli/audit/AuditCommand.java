@@ -89,7 +89,7 @@ public final class AuditCommand implements Callable<Integer> {
 
   private int once(Audit audit) throws InterruptedException {
     var report = readToTheEnd(audit);
-    // Retry, because a reorg or a short outage can make one round fail.
+    // Retry, because a reorg or a node's short outage can make one audit pass fail.
     for (var tries = 1; tries < TRIES && hasFailed(report); tries++) {
       Thread.sleep(RETRY);
       report = readToTheEnd(audit);

@@ -25,7 +25,7 @@ final class AuditMetrics implements AutoCloseable {
       textOf(new Audit.Report(List.of(new Observation(Kind.UNREAD, "")), 0, true, ""));
 
   /**
-   * Listens on all interfaces.
+   * Starts the audit's metrics server on all interfaces.
    *
    * @throws IOException if the port is taken
    */

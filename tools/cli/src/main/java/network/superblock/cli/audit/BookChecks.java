@@ -31,7 +31,7 @@ final class BookChecks {
    */
   private static final Duration PAUSE = Duration.ofSeconds(30);
 
-  /** The maximum number of reported tokens per rollup, peer and kind of finding. */
+  /** The most tokens that an audit reports per rollup pair, direction and kind of finding. */
   private static final int MAX_LINES = 20;
 
   private static final String NARROW = "Name the tokens that matter with --token.";
@@ -41,9 +41,7 @@ final class BookChecks {
 
   private record Side(ChainId chain, BridgeBooks read) {
 
-    /**
-     * Returns the wrapped supplies or the locked amounts, keyed by the original token's address.
-     */
+    /** Returns a bridge's wrapped supplies or locked amounts, by the original token's address. */
     SequencedMap<Address, BigInteger> amounts(boolean ofWrappers) {
       var amounts = new LinkedHashMap<Address, BigInteger>();
       read.books().stream()
@@ -57,7 +55,7 @@ final class BookChecks {
   private final List<Address> only;
   private final SortedMap<ChainPair, Result> results = new TreeMap<>();
 
-  /** Creates bridge balance checks for the given unwrapped tokens, or for all tokens if empty. */
+  /** Creates the audit's checks of bridge balances for the given tokens, or for all if none. */
   BookChecks(Auditor auditor, List<Address> only) {
     this.auditor = auditor;
     this.only = only;
@@ -151,13 +149,13 @@ final class BookChecks {
 
   /**
    * Reports each token whose locked amount on its home rollup differs from its wrapped supply on
-   * the other rollup. The messages omit the totals, so ordinary transfers do not change them.
+   * the other rollup. Reports only the difference, which ordinary transfers do not change.
    */
   private static List<Observation> compare(Side home, Side away) {
     var locked = home.amounts(false);
     var wrapped = away.amounts(true);
-    // Check tokens that only one bridge lists, since a first transfer may have run on only one
-    // rollup. Skip them if the other bridge's list is truncated, because it may have them too.
+    // Also audit a token that only one of the two bridges lists: its first transfer may have run on
+    // only one rollup. Skip it if we could not read the other bridge's whole token list.
     var tokens = new LinkedHashSet<>(locked.keySet());
     tokens.addAll(wrapped.keySet());
     tokens.removeIf(token -> !home.read().isComplete() && !locked.containsKey(token));

@@ -84,7 +84,7 @@ final class RollupReader {
   }
 
   private void followReorg() {
-    // Search backwards in doubling steps, so that a deep reorg costs few RPC calls.
+    // Search for the common ancestor in doubling steps, so a deep reorg costs few RPC calls.
     for (var steps = 1; !ends.isEmpty() && !node.isCanonical(ends.getLast()); steps *= 2) {
       for (var i = 0; i < steps; i++) {
         ends.pollLast();
@@ -98,9 +98,7 @@ final class RollupReader {
     }
   }
 
-  /**
-   * Checks one block recorded on L1 against the rollup's node, or else fetches more mailbox logs.
-   */
+  /** Compares the next block hash recorded on L1 with the rollup's, or reads more mailbox logs. */
   void step() {
     if (start > 1 && auditor.nextHead(chain).filter(number -> number < start).isPresent()) {
       // L1 records a block from before the rollup's current registration, so the rollup has left
@@ -136,7 +134,7 @@ final class RollupReader {
     return auditor.nextHead(chain).filter(number -> number <= read()).isPresent();
   }
 
-  /** Returns true if this reader has not caught up with the given L1 timestamp. */
+  /** Returns true if the audit has not yet read this rollup up to the given L1 timestamp. */
   boolean isBehind(Instant l1) {
     return hasDueHead() || ends.isEmpty() || ends.getLast().time().isBefore(l1);
   }
@@ -146,10 +144,10 @@ final class RollupReader {
   }
 
   /**
-   * Checks that replaying the logs yields the mailbox's stored roots. A node may omit old logs
-   * without an error, which must not be reported as a finding.
+   * Checks that replaying a mailbox's event logs yields its stored roots. A node may silently omit
+   * old logs, which the audit must not mistake for a protocol violation.
    *
-   * @return the timestamp of the latest block
+   * @return the timestamp of the rollup's latest block
    */
   Instant verify() {
     var tip = target.orElseThrow();
@@ -162,15 +160,16 @@ final class RollupReader {
       wasVerified = true;
       return tip.time();
     }
-    // The logs do not reproduce the mailbox's roots, so read them again. If they never have, start
-    // at block 1, because a rollup that left and rejoined has xTs from before its registration.
+    // Replaying the logs did not yield the mailbox's stored roots, so read the logs again. If no
+    // replay has matched yet, start at block 1: a rollup that left and rejoined the network has xTs
+    // from before its registration.
     start = wasVerified ? start : 1;
     startAgain();
     throw node.unread(
         "shows logs that do not lead to the mailbox's roots. Use a node that has all logs since the rollup joined.");
   }
 
-  /** Reads the bridge's token balances at a recent block of the verified chain. */
+  /** Reads the bridge's token balances at a recent rollup block that the audit has checked. */
   BridgeBooks books(ChainId peer, long number, List<Address> only) {
     var address = BridgeContract.address(mailbox);
     var block = node.block(number);
@@ -198,7 +197,7 @@ final class RollupReader {
     auditor.forget(chain);
   }
 
-  /** Returns the number of the last block that was read. */
+  /** Returns the number of the last rollup block whose logs the audit has read. */
   long read() {
     return ends.isEmpty() ? start - 1 : ends.getLast().number();
   }

@@ -20,7 +20,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.superblock.SettlementLog;
 
-/** Feeds the auditor the registry and the settlement contract's finalized logs. */
+/** Reads the registry and the settlement contract's finalized logs from L1 for the audit. */
 final class SettlementReader {
 
   private final UntrustedNode node;
@@ -28,7 +28,7 @@ final class SettlementReader {
   private final Auditor auditor;
   private final SortedMap<ChainId, RegisteredRollup> rollups = new TreeMap<>();
 
-  /** Fetched logs by block number, whose block timestamps are still to be read. */
+  /** The settlement contract's logs by L1 block, until that block's timestamp is fetched. */
   private final TreeMap<Long, List<ContractLog>> fetched = new TreeMap<>();
 
   private Optional<Block> target = Optional.empty();
@@ -159,12 +159,12 @@ final class SettlementReader {
     return fetched.isEmpty() && target.filter(block -> next > block.number()).isPresent();
   }
 
-  /** Returns the finalized block's timestamp, once all logs up to it are applied. */
+  /** Returns L1's finalized block's timestamp, once the audit has read all logs up to it. */
   Optional<Instant> finalizedTime() {
     return target.filter(_ -> isCaughtUp()).map(Block::time);
   }
 
-  /** Returns the L1 timestamp up to which the logs are applied. */
+  /** Returns the L1 timestamp up to which the audit has read the settlement contract's logs. */
   Instant time() {
     return time;
   }

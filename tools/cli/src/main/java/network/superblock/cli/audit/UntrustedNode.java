@@ -43,7 +43,7 @@ final class UntrustedNode {
   private static final int SUCCESSES_TO_GROW = 8;
   private static final int MAX_BYTES = 16 << 20;
 
-  /** Limits JSON values per response: 2 or 3 bytes of JSON can take 100 bytes of heap. */
+  /** The most JSON values in an RPC response: a 3-byte value can take 100 bytes of heap. */
   private static final int MAX_VALUES = 600_000;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -60,10 +60,10 @@ final class UntrustedNode {
   record Block(long number, Hash32 hash, Instant time) {}
 
   /**
-   * The logs of some blocks.
+   * A contract's event logs in a range of blocks.
    *
-   * @param last the last of these blocks
-   * @param logs by block number; a block without any has no entry
+   * @param last the range's last block
+   * @param logs by block number; a block without logs has no entry
    */
   record Range(Block last, SortedMap<Long, List<ContractLog>> logs) {}
 
@@ -72,7 +72,7 @@ final class UntrustedNode {
   private int range = Auditor.MAX_RANGE;
   private int successes;
 
-  /** Creates a client. Its error messages start with {@code name}. */
+  /** Creates a JSON-RPC client whose error messages call the node {@code name}. */
   UntrustedNode(String name, URI url) {
     this.name = name;
     this.rpc = new JsonRpcClient(url, TIMEOUT, MAX_BYTES, CallGuard.NONE, UntrustedNode::bounded);
@@ -236,7 +236,7 @@ final class UntrustedNode {
     return response;
   }
 
-  /** Parses up to 12 hex digits: enough for heights and times, and sums cannot overflow. */
+  /** Parses a block number or timestamp of at most 12 hex digits, so sums cannot overflow. */
   private static long quantity(JsonNode hex) {
     return quantity(hex, 12);
   }

@@ -12,7 +12,7 @@ public final class ApiKeyOption {
 
   private static final String VARIABLE = "SUPERBLOCK_API_KEY";
 
-  // The key itself is never an argument, because arguments appear in the process list.
+  // The API key itself is never a command-line argument, because those appear in the process list.
   @Option(
       names = "--api-key-file",
       paramLabel = "<file>",

@@ -34,9 +34,9 @@ public record BridgeBooks(List<Book> books, boolean isComplete) {
   }
 
   /**
-   * Reads the per-token balances. Exceptions from {@code bridge} propagate.
+   * Reads a bridge's locked or wrapped amount of each token, for one peer rollup.
    *
-   * @param only the original addresses of the wanted tokens; empty for all
+   * @param only the wanted tokens' addresses on their home rollups; empty for all
    */
   public static BridgeBooks read(Bridge bridge, ChainId peer, List<Address> only) {
     var books = new ArrayList<Book>();
@@ -55,7 +55,7 @@ public record BridgeBooks(List<Book> books, boolean isComplete) {
     return new BridgeBooks(List.copyOf(books), isComplete);
   }
 
-  /** Formats an hourly limit in the syntax of the {@code rollup limit} command. */
+  /** Formats a bridge's hourly token limit as a number, or as {@code none} if unlimited. */
   public static String textOf(BigInteger limit) {
     return limit.equals(BridgeContract.NO_LIMIT) ? "none" : limit.toString();
   }

@@ -5,13 +5,13 @@ public final class Exit {
 
   public static final int OK = 0;
 
-  /** A negative result: not found, rejected, or a check found a problem. */
+  /** The exit code if something was not found, a request was rejected or a check failed. */
   public static final int NO = 1;
 
-  /** An option or argument is invalid. */
+  /** The exit code if an option or argument is invalid. */
   public static final int USAGE = 2;
 
-  /** A broker or a service does not respond. */
+  /** The exit code if a Kafka broker or a service does not respond. */
   public static final int UNREACHABLE = 3;
 
   private Exit() {}

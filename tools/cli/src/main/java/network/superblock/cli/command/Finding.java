@@ -10,7 +10,7 @@ public record Finding(String subject, boolean good, String what, String remedy) 
 
   private static final int MAX_LENGTH = 2_000;
 
-  /** Sanitizes the texts, so that a third-party sequencer cannot inject terminal escapes. */
+  /** Strips control characters, so that a remote sequencer cannot inject terminal escapes. */
   public Finding {
     what = printable(what);
     remedy = printable(remedy);
@@ -21,7 +21,7 @@ public record Finding(String subject, boolean good, String what, String remedy) 
     return shown.replaceAll("\\p{Cc}", " ");
   }
 
-  /** Creates a finding, which includes the remedy only if the check failed. */
+  /** Creates the result of a health check, with the suggested fix only if the check failed. */
   public static Finding of(boolean good, String subject, String what, String remedy) {
     return good ? good(subject, what) : bad(subject, what, remedy);
   }

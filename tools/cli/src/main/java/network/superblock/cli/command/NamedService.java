@@ -66,12 +66,12 @@ public final class NamedService {
     return explained(() -> call.apply(client));
   }
 
-  /** Calls the service like {@link #call}, with a timeout of 30 s per request. */
+  /** Calls the service's REST API with a longer timeout, 30 s per request. */
   public <T> T callWithLongTimeout(Function<SuperblockClient, T> call) {
     return explained(() -> call.apply(longTimeoutClient));
   }
 
-  /** Calls the service's health and metrics endpoints. Throws like {@link #call}. */
+  /** Calls the service's health or metrics endpoint, and names the service in any error. */
   public <T> T callActuator(Function<ActuatorApi, T> call) {
     return explained(() -> call.apply(actuator.actuator()));
   }

@@ -30,7 +30,7 @@ public final class Output {
     spec.commandLine().getErr().println(line);
   }
 
-  /** Prints a record of the API, a list or a page of such records, or a tree of JSON. */
+  /** Prints a REST API response or a JSON tree, as text or as JSON. */
   public void print(Object result) {
     JsonNode response = ApiJson.MAPPER.valueToTree(result);
     if (json) {
@@ -62,7 +62,7 @@ public final class Output {
     item(ApiJson.MAPPER.createObjectNode().put(name, text));
   }
 
-  /** Prints a record or a tree of JSON in one line. */
+  /** Prints a Java record or a JSON tree on one line. */
   public void item(Object result) {
     JsonNode item = ApiJson.MAPPER.valueToTree(result);
     println(json ? item : line(item));
@@ -81,7 +81,7 @@ public final class Output {
         .collect(Collectors.joining("  "));
   }
 
-  /** Flattens nested objects to names such as {@code closing.outcome}, and skips empty values. */
+  /** Flattens nested JSON objects to dot-separated field names, and skips empty values. */
   private static Stream<Fact> facts(String name, JsonNode value) {
     if (value.isNull() || (value.isContainer() && value.isEmpty())) {
       return Stream.empty();

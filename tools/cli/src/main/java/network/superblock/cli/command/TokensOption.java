@@ -5,7 +5,7 @@ import java.util.List;
 import network.superblock.ethereum.Address;
 import picocli.CommandLine.Option;
 
-/** The option that restricts checks to given tokens, so that spam tokens cannot hide them. */
+/** The option that limits bridge checks to given tokens, so spam tokens cannot crowd them out. */
 public final class TokensOption {
 
   @Option(
@@ -14,7 +14,7 @@ public final class TokensOption {
       description = "check only this token of the bridge, by its original address; may be repeated")
   private List<Address> tokens = new ArrayList<>();
 
-  /** Returns the selected tokens; empty means all. */
+  /** Returns the tokens named with --token; an empty list means that all tokens are checked. */
   public List<Address> only() {
     return List.copyOf(tokens);
   }

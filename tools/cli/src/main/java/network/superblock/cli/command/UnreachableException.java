@@ -1,6 +1,6 @@
 package network.superblock.cli.command;
 
-/** A broker or a service does not respond. The message names it and suggests a fix. */
+/** Thrown if a Kafka broker or a service does not respond. The message suggests a fix. */
 public final class UnreachableException extends RuntimeException {
 
   public UnreachableException(String message) {

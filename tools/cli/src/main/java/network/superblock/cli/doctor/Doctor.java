@@ -27,12 +27,12 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.KeyFile;
 
-/** Checks the parts of a network, and says what is wrong and what to do. */
+/** Runs the {@code doctor} command's health checks, and suggests a fix for each failure. */
 final class Doctor {
 
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMillis(500);
 
-  /** Allowed clock skew of blocks. Timestamps run ahead if a node mines several per second. */
+  /** How far a block's timestamp may be off. It runs ahead if a node mines several a second. */
   private static final Duration MAX_BLOCK_SKEW = Duration.ofSeconds(3);
 
   private static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);

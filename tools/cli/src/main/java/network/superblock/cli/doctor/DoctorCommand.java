@@ -101,7 +101,7 @@ public final class DoctorCommand implements Callable<Integer> {
   @Option(names = "--key", paramLabel = "<file>", description = "a signing key; may be repeated")
   private List<Path> keys = new ArrayList<>();
 
-  /** The statuses that the command can wait for its test xT to reach. */
+  /** The statuses that {@code doctor} can wait for its test xT to reach. */
   enum Goal {
     COMMITTED,
     INCLUDED,
@@ -123,8 +123,7 @@ public final class DoctorCommand implements Callable<Integer> {
     var test = testXt();
     var round = awaitGoodRound(test);
     round.findings().forEach(output::finding);
-    // The checks of the bridges' hourly limits only produce warnings, so --wait does not retry
-    // them.
+    // Check the bridges' hourly token limits only once, even with --wait: they only cause warnings.
     LimitChecks.of(network.service("the network").url(), tokens.only()).forEach(output::finding);
     if (round.xt().isEmpty()) {
       return round.bad().isEmpty() ? Exit.OK : Exit.NO;
@@ -221,8 +220,8 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns true if the user set an option, on the command line or in the environment. The defaults
-   * point at the devnet, so they must not be checked for another network.
+   * Returns true if the user set an option, on the command line or in the environment. Default URLs
+   * point at the devnet, so {@code doctor} must not probe them for another network.
    */
   private boolean isGiven(String option, String variable) {
     return spec.commandLine().getParseResult().hasMatchedOption(option)

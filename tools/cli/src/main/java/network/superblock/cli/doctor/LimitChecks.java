@@ -45,7 +45,7 @@ final class LimitChecks implements BridgeBooks.Bridge {
   }
 
   /**
-   * Checks the bridge of each active rollup of the network at this address.
+   * Checks the hourly token limits of each active rollup's bridge, through the network's URL.
    *
    * @param only the tokens to check; empty for all
    */

@@ -24,7 +24,7 @@ import tools.jackson.core.JacksonException;
 /** Checks a network through its public URL. It only reads, so it needs no API key. */
 final class NetworkChecks {
 
-  /** The balance below which an account counts as empty. The BalanceLow alert fires earlier. */
+  /** The ether balance below which {@code doctor} reports an account as out of funds. */
   private static final double MIN_ETHER = 0.001;
 
   private static final String NO_PROGRESS = "blocks are stalled, are not accepted, or hold no xTs";
@@ -98,8 +98,7 @@ final class NetworkChecks {
   private void registration(NamedService service) {
     var subject = "the key of " + service.name();
     try {
-      // The health check for a registered key may be absent: a P2P gateway that runs without Kafka
-      // signs nothing.
+      // A P2P gateway without Kafka has no key in the L1 registry, and so no health check for it.
       findHealth(service, "registration")
           .map(health ->
               health.isUp()
@@ -313,7 +312,7 @@ final class NetworkChecks {
     }
   }
 
-  /** Reports whether a service's "progress" health checks pass, and returns their details if so. */
+  /** Reports whether a service is making progress, and if so returns its health details. */
   private Optional<HealthReport> progress(
       NamedService service, String subject, String up, String down) {
     try {
@@ -334,12 +333,12 @@ final class NetworkChecks {
     }
   }
 
-  /** Returns a health check, and throws a {@link RefusedException} with the reason if it fails. */
+  /** Fetches a service's health report, and throws a {@link RefusedException} if it is failing. */
   private static HealthReport health(NamedService service, String check) {
     return passed(service, service.callActuator(it -> it.health(check)));
   }
 
-  /** Returns a health report like {@link #health}, or empty if the check does not exist. */
+  /** Fetches one of a service's health checks, or returns empty if it has no such check. */
   private static Optional<HealthReport> findHealth(NamedService service, String check) {
     return service.callActuator(it -> {
       try {

@@ -28,7 +28,7 @@ final class TestXt {
 
   static final String SUBJECT = "the test xT";
 
-  /** Caps the test xT's legs, so that it stays cheap on a large network. */
+  /** The most legs in {@code doctor}'s test xT, so that it stays cheap on a large network. */
   private static final int MAX_ROLLUPS = 8;
 
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -46,10 +46,10 @@ final class TestXt {
   }
 
   /**
-   * Submits a new xT, and returns its id.
+   * Submits the {@code doctor} command's test xT, and returns its id.
    *
-   * @throws RefusedException if the key lacks ether, or the queue does not take the xT
-   * @throws XtException if the xT would not commit, or the signer refuses it
+   * @throws RefusedException if the sender lacks ether, or the queue rejects the xT
+   * @throws XtException if the xT would not commit, or the SDK refuses to sign it
    */
   XtId submit() {
     var rollups = fundedRollups();
@@ -59,8 +59,8 @@ final class TestXt {
           "an xT needs two active rollups on which %s has ether, but it has ether on %s. Fund it"
               .formatted(key.address(), chains.isEmpty() ? "none" : "only " + chains.getFirst()));
     }
-    // The test xT moves no funds, so it does no harm if one leg runs without the others. The
-    // mailbox address that the network reports can be trusted too: a fake one would only waste gas.
+    // The test xT moves no funds, so it does no harm if one leg runs without the others. Nor need
+    // we verify the mailbox address that the API reports: a fake one would only waste gas.
     var signer =
         new XtSigner(rollups.getFirst().mailbox(), List.of(key), ThisMachine::now)
             .withMaxFee(maxFee)
@@ -105,7 +105,7 @@ final class TestXt {
     }
   }
 
-  /** Builds an xT of self-calls. Random calldata makes each xT unique. */
+  /** Builds a test xT in which the sender calls itself. Random calldata makes it unique. */
   private UnsignedXt calls(List<ChainId> chains) {
     var data = Bytes.fromHex(HexFormat.of().toHexDigits(RANDOM.nextLong()));
     var calls = List.of(UnsignedXt.UnsignedCall.of(key.address(), key.address(), data));

@@ -51,7 +51,7 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
     }
   }
 
-  /** Opens a consumer without a group. */
+  /** Opens a Kafka consumer on the given partitions, without a consumer group. */
   public KafkaConsumer<byte[], byte[]> consumer(List<TopicPartition> partitions, String reset) {
     var settings = settings(Map.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, reset));
     settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
@@ -75,7 +75,7 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
     }
   }
 
-  /** Returns the client properties: bootstrap servers, credentials and {@code more}. */
+  /** Returns Kafka client properties: bootstrap servers, credentials and {@code more}. */
   public Map<String, Object> settings(Map<String, Object> more) {
     var settings = new HashMap<String, Object>(login);
     settings.putAll(more);

@@ -30,7 +30,7 @@ public final class KafkaOption {
       })
   private @Nullable Path config;
 
-  /** Returns the cluster, or throws a {@link RefusedException} if the file cannot be read. */
+  /** Returns the Kafka cluster that the options select. Throws if --kafka-config is unreadable. */
   public Broker broker() {
     return new Broker(bootstrapServers, config == null ? Map.of() : read(config));
   }

@@ -32,7 +32,7 @@ final class KafkaSetup implements AutoCloseable {
   /** The same SCRAM iteration count as in Kafka's own tools. */
   private static final int SCRAM_ITERATIONS = 4096;
 
-  /** The request quota per user: the time of two broker threads, out of eleven by default. */
+  /** Each Kafka user's request quota: the time of two of a broker's eleven default threads. */
   private static final double REQUEST_PERCENTAGE = 200;
 
   private final Admin admin;
@@ -59,7 +59,7 @@ final class KafkaSetup implements AutoCloseable {
     }
   }
 
-  /** Creates the user, or replaces its password. */
+  /** Creates a Kafka SCRAM user, or replaces its password. */
   void setPassword(String user, ScramMechanism mechanism, String password) throws IOException {
     var credential = new ScramCredentialInfo(mechanism, SCRAM_ITERATIONS);
     var change = new UserScramCredentialUpsertion(user, credential, password);

@@ -27,9 +27,9 @@ public final class LogFile {
   }
 
   /**
-   * Reads a file.
+   * Reads a dump of the slot topic, one record per line.
    *
-   * @throws RefusedException if it is not one that {@link #write} has written
+   * @throws RefusedException if the file is not such a dump
    */
   static void read(Path file, Reader reader) throws IOException {
     try (var lines = Files.newBufferedReader(file)) {

@@ -17,7 +17,7 @@ public record LogLine(long offset, Instant at, String sender, long term, Bytes v
   private static final Pattern FORM =
       Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\S+) (\\d{1,18}) (0x[0-9a-f]*)");
 
-  /** Parses a line, or throws an {@link IllegalArgumentException}. */
+  /** Parses one line of a slot topic dump, or throws an {@link IllegalArgumentException}. */
   static LogLine parse(String line) {
     var parts = FORM.matcher(line);
     if (!parts.matches()) {

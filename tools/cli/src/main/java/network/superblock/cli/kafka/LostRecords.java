@@ -40,8 +40,8 @@ public record LostRecords(long from, long next) {
 
   /** Finds the records that Kafka's slot topic has lost but the block store's backup still has. */
   static Optional<LostRecords> of(Broker broker, NamedService blockStore) {
-    // Read the backup's end offset before Kafka's. In the other order, records written between the
-    // two reads would look as if Kafka had lost them.
+    // Read the end offset of the slot topic's backup before Kafka's own. Otherwise records written
+    // between the two reads would look as if Kafka had lost them.
     var next = blockStore.call(client -> client.blocks().slotLog()).next();
     var end = SlotTopic.end(broker);
     return end < next ? Optional.of(new LostRecords(end, next)) : Optional.empty();
@@ -77,7 +77,7 @@ public record LostRecords(long from, long next) {
   }
 
   /**
-   * Appends the lost records at their original offsets.
+   * Restores the slot topic's lost records from the block store's backup, at their old offsets.
    *
    * @param progress receives the offset up to which the records are restored
    * @throws RefusedException if the topic was written to after the loss; use {@link #rebuild}
@@ -101,8 +101,8 @@ public record LostRecords(long from, long next) {
   }
 
   /**
-   * Recreates the topic from the backup, with each record at its original offset. Can be retried
-   * after a failure, once the topic exists.
+   * Recreates the slot topic from the block store's backup, with each record at its original
+   * offset. Can be retried after a failure, once the topic exists.
    */
   static void rebuild(Broker broker, NamedService blockStore, LongConsumer progress)
       throws IOException {
@@ -168,7 +168,7 @@ public record LostRecords(long from, long next) {
     return records;
   }
 
-  /** Fetches a page, shrinking it while the response is too large. One record always fits. */
+  /** Fetches a page of the slot topic's backup, with fewer records if the response is too big. */
   private static List<CopiedRecord> page(BlockApi store, long from, int limit) {
     try {
       return store.slotRecords(from, limit);

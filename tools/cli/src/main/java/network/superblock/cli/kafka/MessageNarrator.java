@@ -20,7 +20,7 @@ public final class MessageNarrator {
 
   private final Set<Term> terms = new HashSet<>();
 
-  /** Returns the message as one line, or empty if the message is routine. */
+  /** Formats a protocol message as one line, or returns empty if it is too routine to show. */
   public Optional<String> describe(ProtocolMessage message) {
     return isNotable(message) ? Optional.of(MessageText.of(message)) : Optional.empty();
   }

@@ -10,8 +10,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * Writes protocol types as JSON for tools. A record becomes an object, or its only component, and
- * bytes become 0x-hex. The output cannot be read back.
+ * Writes protocol types as JSON for tools. A Java record becomes an object, or a plain value if it
+ * has one field. Bytes become 0x-hex. The output cannot be read back.
  */
 final class PlainJson {
 

@@ -6,8 +6,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.MessageFormatter;
 
 /**
- * Shows records in Kafka's own console consumer: {@code kafka-console-consumer --formatter
- * network.superblock.cli.kafka.ReadableRecords}, with the property {@code json=true} as JSON.
+ * Formats our records for Kafka's console consumer: {@code kafka-console-consumer --formatter
+ * network.superblock.cli.kafka.ReadableRecords}. The property {@code json=true} selects JSON.
  */
 public final class ReadableRecords implements MessageFormatter {
 

@@ -24,7 +24,7 @@ public final class Replay {
   private boolean hasLeader;
 
   /**
-   * Applies the next record.
+   * Applies the slot topic's next record to the replayed publisher state.
    *
    * @return the record, or empty if it is malformed or not from the current leader
    * @throws IllegalStateException if the record contradicts the earlier log
@@ -62,7 +62,7 @@ public final class Replay {
   }
 
   /**
-   * Applies the next record and describes it. Returns empty for a repeated leader claim.
+   * Replays and describes a slot topic record. Returns empty if a leader only renews its claim.
    *
    * @throws IllegalStateException if the record contradicts the earlier log
    */
@@ -78,14 +78,14 @@ public final class Replay {
         .map(words -> new ReplayedRecord(line.offset(), words, record, Optional.of(state())));
   }
 
-  /** Returns the name of the publisher's state after the records applied so far. */
+  /** Returns the name of the publisher's state after the Kafka records replayed so far. */
   String state() {
     return state
         .map(known -> known.getClass().getSimpleName())
         .orElse("unknown until a slot starts");
   }
 
-  /** Returns the number of records read, including ignored ones. */
+  /** Returns the number of Kafka records that the replay has read, including ignored ones. */
   long records() {
     return records;
   }

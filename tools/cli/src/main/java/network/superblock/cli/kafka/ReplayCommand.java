@@ -57,7 +57,7 @@ public final class ReplayCommand implements Callable<Integer> {
       SlotTopic.read(kafka.broker(), reader);
       return;
     }
-    // Save the topic before replaying it, because the replay stops at an inconsistent record.
+    // Save the whole slot topic to the file first, because a replay stops at an invalid record.
     if (saved.save != null) {
       LogFile.write(file, writer -> SlotTopic.read(kafka.broker(), writer));
     }

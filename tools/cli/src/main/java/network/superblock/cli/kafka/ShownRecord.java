@@ -80,7 +80,7 @@ final class ShownRecord {
         || names(chain, "chain", "from", "source", "destination", "requests", "blocks", "heads");
   }
 
-  /** Returns true if any of the fields, at any depth of the message, contains the value. */
+  /** Returns true if one of the named fields, anywhere in the Kafka message, holds the value. */
   boolean names(String value, String... fields) {
     return Stream.of(fields)
         .flatMap(field -> message.findValues(field).stream())

@@ -72,7 +72,7 @@ public final class SlotTopic {
       throw new RefusedException(
           "there is no topic %s at %s".formatted(PARTITION.topic(), broker.bootstrapServers()));
     }
-    // No offset reset: the read must fail if retention deletes unread records.
+    // Disable auto.offset.reset, so the consumer fails if retention deletes unread records.
     return broker.consumer(List.of(PARTITION), "none");
   }
 

@@ -20,7 +20,7 @@ import org.apache.kafka.common.errors.TopicExistsException;
 /** Recreates a single-partition topic, so that it is empty and starts at offset 0. */
 record TopicRenewal(Admin admin, TopicPartition partition) implements AutoCloseable {
 
-  /** Retries the creation while the brokers are still deleting the old topic. */
+  /** Retries creating a topic while the brokers are still deleting the old one of that name. */
   private static final RetryConfig UNTIL_DELETED =
       RetryConfig.custom()
           .maxAttempts(150)
@@ -32,7 +32,7 @@ record TopicRenewal(Admin admin, TopicPartition partition) implements AutoClosea
     return new TopicRenewal(Admin.create(broker.settings(Map.of())), partition);
   }
 
-  /** Deletes the topic and creates it with the settings that it had. */
+  /** Deletes the Kafka topic and recreates it empty, with the same settings. */
   void recreate() throws IOException {
     var name = partition.topic();
     var resource = new ConfigResource(ConfigResource.Type.TOPIC, name);

@@ -236,7 +236,7 @@ public final class TopicsCommand implements Callable<Integer> {
         return text;
       }
     } catch (IllegalArgumentException | KafkaException | SecurityException _) {
-      // Drop the parser's exception, because its message may contain the password.
+      // Drop the JAAS parser's exception, because its message may contain the password.
     }
     throw new RefusedException(
         "%s must be a sasl.jaas.config with username=\"%s\" and a password".formatted(file, user));

@@ -74,7 +74,7 @@ public final class InitCommand implements Callable<Integer> {
   private static void createFiles(NetworkFolder folder, NetworkSettings settings)
       throws IOException {
     folder.writeIfMissing(folder.file(".gitignore"), "*\n");
-    // Generate keys only before the first L1 transaction; later, L1 may refer to the old ones.
+    // Generate missing keys only before the L1 deployment; afterwards L1 may name the lost ones.
     if (!settings.has(Setting.REGISTRY)) {
       folder.keyOrNew(folder.ownerKey());
       folder.keyOrNew(folder.secret("publisher.key"));

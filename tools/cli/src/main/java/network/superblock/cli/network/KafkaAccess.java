@@ -27,7 +27,7 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
   private static final Pattern CERTIFICATE =
       Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
-  /** Imports the admin's credentials and CA certificates from a client properties file. */
+  /** Imports the Kafka admin's credentials and CA certificates from a client properties file. */
   void adopt(Path file) throws IOException {
     var config = KafkaOption.read(file);
     var protocol =
@@ -89,7 +89,7 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
       while (cause.getCause() != null) {
         cause = cause.getCause();
       }
-      // The message of a malformed sasl.jaas.config may quote the password.
+      // Hide other exceptions' messages: a sasl.jaas.config parse error may quote the password.
       var why = cause instanceof KafkaException ? cause.getMessage() : "unusable --kafka-config";
       throw new UnreachableException(
           "cannot count the brokers at %s (%s). Check --kafka and --kafka-config. If only the"

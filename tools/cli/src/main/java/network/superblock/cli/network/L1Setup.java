@@ -49,7 +49,7 @@ public final class L1Setup {
   private static final long ADMISSION_GAS = 1_000_000;
   private static final long TRANSFER_GAS = 21_000;
 
-  /** A transaction of the owner's key; it creates a contract if {@code to} is empty. */
+  /** An L1 transaction that sets up a new network. An empty {@code to} creates a contract. */
   private record Step(String what, Optional<Address> to, Wei value, Bytes input, long gas) {}
 
   private final NetworkFolder folder;
@@ -100,7 +100,7 @@ public final class L1Setup {
     planFunds(publisher);
   }
 
-  /** Returns the name under which the chart and Kafka know a service. */
+  /** Returns a publisher service's name in the Helm chart and in Kafka. */
   static String service(PublisherRole role) {
     return role.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -124,14 +124,14 @@ public final class L1Setup {
   }
 
   /**
-   * Describes the funds that the owner's key lacks for the plan and for admitting the rollups.
-   * Suggests twice the required fees, so that one transfer suffices even if the gas price rises.
+   * Describes the ether that the deploying key lacks to set up the network on L1 and register its
+   * rollups. Suggests twice the fees, so that one transfer suffices even if the gas price rises.
    */
   public Optional<String> shortfall() {
     var admissions = owner.equals(key.address()) ? settings.rollups().size() : 0;
     var gas = steps.stream().mapToLong(Step::gas).sum() + admissions * ADMISSION_GAS;
     var largest = steps.stream().mapToLong(Step::gas).max().orElse(0);
-    // Each transaction needs funds up front for twice its gas at twice the gas price.
+    // Transactions are sent with twice their gas at twice the gas price, and need those funds.
     var fees = l1.gasPrice().times(2 * (gas + largest));
     var needed = steps.stream().map(Step::value).reduce(fees, Wei::plus);
     var balance = l1.balance(key.address(), block).amount();
@@ -163,7 +163,7 @@ public final class L1Setup {
     }
   }
 
-  /** Returns true if both contracts and the services' keys exist in the finalized L1 state. */
+  /** Returns true if finalized L1 has the settlement contract, registry and services' keys. */
   boolean isFinal() {
     return !l1.codeAt(settlement, FINALIZED).isEmpty()
         && l1.read(registry, RegistryContract.publisherKeys(), FINALIZED).containsAll(keys);

@@ -81,7 +81,7 @@ public record L1Slots(Instant start, Duration length) {
             .formatted(genesis.minusMillis(late)));
   }
 
-  /** Returns {@code start}, moved back by whole slots until it is not after {@code now}. */
+  /** Returns the start time of an L1 slot that began no later than {@code now}. */
   Instant startBy(Instant now) {
     var ahead = Math.max(0, start.getEpochSecond() - now.getEpochSecond());
     return start.minus(length.multipliedBy(Math.ceilDiv(ahead, length.toSeconds())));

@@ -47,7 +47,7 @@ public record NetworkFolder(Path root) {
     return file("owner.key");
   }
 
-  /** Creates the folder if needed, and locks it until the result is closed. */
+  /** Creates the network's key folder if needed, and locks it until the result is closed. */
   Closeable lock() throws IOException {
     var owner = PosixFilePermissions.fromString("rwx------");
     Files.createDirectories(file("secret"), PosixFilePermissions.asFileAttribute(owner));
@@ -126,8 +126,8 @@ public record NetworkFolder(Path root) {
   }
 
   /**
-   * Throws if the Secret manifest contains a key whose file is missing. The manifest may be the
-   * last copy, and overwriting it would also remove the key from the cluster.
+   * Throws if the Kubernetes Secret manifest holds a private key whose key file is missing.
+   * Regenerating the manifest would drop the key from the cluster, and perhaps its last copy.
    */
   private void requireNoLostKey() throws IOException {
     var manifest = file("secret.yaml");

@@ -19,7 +19,7 @@ import network.superblock.ethereum.ChainId;
 /** Persists the options of 'network init', and its progress on L1, in the network's folder. */
 public final class NetworkSettings {
 
-  /** The keys of network.properties. */
+  /** The settings that 'network init' saves in network.properties. */
   public enum Setting {
     NAME,
     L1,
@@ -41,7 +41,7 @@ public final class NetworkSettings {
     DEPLOYED_AT,
     REGISTRY,
     SETTLEMENT,
-    /** Set once both contracts were seen on L1, so that they are never deployed again. */
+    /** Set once the registry and settlement contracts exist on L1, to prevent redeployment. */
     DEPLOYED,
     /**
      * Marks the network's setup on L1 as finalized, so that rerunning 'network init' does not
@@ -98,7 +98,7 @@ public final class NetworkSettings {
     }
   }
 
-  /** Returns the L1 client. Throws if the node's chain id differs from the saved one. */
+  /** Connects to L1. Throws if its chain id is not the one that the network was created on. */
   public NodeClient l1(Optional<URI> given) {
     var l1 = new NodeClient("L1", "--l1", given.orElseGet(() -> URI.create(get(Setting.L1))));
     var chain = l1.chain().toString();

@@ -9,7 +9,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 
-/** Reads the rollup registry at L1's latest block, to see the previous run's transactions. */
+/** Reads the rollup registry at L1's latest block, so commands see unfinalized changes too. */
 public record Registry(NodeClient l1, Address address) {
 
   /** A transaction that only the registry's owner may send. */

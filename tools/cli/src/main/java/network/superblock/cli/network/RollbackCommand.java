@@ -18,7 +18,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Rolls back superblocks on L1, as the settlement authority. Needs only L1 with --settlement. */
+/**
+ * Rolls back superblocks on L1, signing with the key that the settlement contract authorizes. Given
+ * the contract's address with --settlement, it works while the services are down.
+ */
 @Command(
     name = "rollback",
     description = "Voids the superblocks on L1 after the last valid one, within three days.")
@@ -62,8 +65,8 @@ public final class RollbackCommand implements Callable<Integer> {
 
   private void rollBack(Address contract) throws IOException {
     var head = l1.node().read(contract, SettlementContract.head()).number().value();
-    // A rollback to L1's latest superblock is allowed only once that superblock is too old to be
-    // voided. It voids nothing on L1, but makes a halted publisher drop its unpublished
+    // The user may name L1's latest superblock as the last valid one only after its rollback window
+    // has passed. That undoes nothing on L1, but makes a halted publisher drop its unpublished
     // superblocks.
     if (lastValid < 0 || lastValid > head || (lastValid == head && isInWindow(contract, head))) {
       throw new RefusedException("the last superblock on L1 is " + head + ". Name an earlier one");

@@ -13,7 +13,7 @@ public final class SafeBatch {
 
   private SafeBatch() {}
 
-  /** Writes the batch file and returns instructions for the operator. */
+  /** Writes registry calls to a Safe multisig batch file, and returns how to submit it. */
   public static String write(Path file, Registry registry, List<Registry.Call> calls)
       throws IOException {
     var owner = registry.owner();

@@ -1,2 +1,2 @@
-/** Sets up a network's folder, keys and contracts, and shows and controls a running network. */
+/** CLI commands that create a network's keys and contracts, and inspect and control it. */
 package network.superblock.cli.network;

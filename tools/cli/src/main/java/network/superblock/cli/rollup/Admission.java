@@ -77,8 +77,8 @@ record Admission(
     }
     var wasWaived =
         registry.l1().read(registry.address(), RegistryContract.verificationWaived(chain));
-    // An active rollup stays exempt from block re-execution if it was before. Otherwise rerunning
-    // the command could stall a rollup that has no verifying client.
+    // If the block store need not re-execute this active rollup's blocks, keep that exemption.
+    // Otherwise rerunning 'rollup admit' could stall a rollup without a verifying client.
     var isWaived = unverified || (wasWaived && known.isPresent());
     var calls = new ArrayList<Registry.Call>();
     if (isWaived != wasWaived) {
@@ -122,8 +122,8 @@ record Admission(
   }
 
   /**
-   * Chooses the block from which the network follows the rollup: the requested one, or the latest
-   * allowed. On the OP Stack it must be finalized, because a reorg below it is not recoverable.
+   * Chooses the block at which a joining rollup's history in the network starts. On the OP Stack it
+   * must be finalized, because the network cannot recover from a reorg below it.
    */
   private BlockRef anchorAt(NodeClient node, Optional<Long> wanted) {
     var tag = kind == RollupKind.OP_STACK ? "finalized" : "latest";

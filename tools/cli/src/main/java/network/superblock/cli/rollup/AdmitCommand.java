@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Registers a rollup as the network's owner. See {@link Admission}. */
+/** The command with which the network's owner adds a rollup to the L1 registry. */
 @Command(
     name = "admit",
     description = {
@@ -94,8 +94,8 @@ final class AdmitCommand implements Callable<Integer> {
     var batch = keyFile.resolveSibling("admit-" + chain + ".safe.json");
     var owner = registry.owner();
     if (!plan.calls().isEmpty() && !owner.equals(key.address())) {
-      // This key no longer owns the registry, so write the calls to a file for the new owner, such
-      // as a multisig. The mailbox contract always keeps its original owner.
+      // The user's key still owns the mailbox, but no longer the registry. So write the registry
+      // calls to a file for its new owner, such as a multisig, to send.
       output.print(facts.put("next", SafeBatch.write(batch, registry, plan.calls())));
       return Exit.NO;
     }

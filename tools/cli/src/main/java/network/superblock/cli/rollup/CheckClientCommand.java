@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Checks an execution client with {@link ClientCheck}. Needs no sequencer, network or key. */
+/** Checks that an execution client has the features Superblock needs, without a network. */
 @Command(
     name = "check-client",
     description = {
@@ -79,7 +79,7 @@ final class CheckClientCommand implements Callable<Integer> {
     }
   }
 
-  /** Runs the checks that need no Engine API. */
+  /** Runs the compatibility checks of an execution client that need no Engine API. */
   static List<Finding> reading(URI node) {
     return findings(checkOf(node).checkReads());
   }

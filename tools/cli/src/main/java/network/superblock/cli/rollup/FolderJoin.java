@@ -36,11 +36,11 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.protocol.RollupKind;
 
 /**
- * Joins all rollups of a network's folder, acting as both network owner and rollup admin.
+ * Adds all rollups that 'network init' configured to the network, acting as both network owner and
+ * rollup admin.
  *
  * <p>Deploys the mailboxes before registering, so L1 lists only rollups that produce blocks and can
- * run xTs. The network follows each rollup from block 0: the sequencer sends its earlier blocks
- * once it is registered.
+ * run xTs. Once registered, each sequencer sends the block store its earlier blocks too.
  */
 final class FolderJoin {
 
@@ -160,7 +160,7 @@ final class FolderJoin {
   private RollupSetup plan(NewRollup rollup, List<Registry.Call> calls) throws IOException {
     var node = node(rollup.chain());
     var admin = KeyFiles.read(rollup.adminKey());
-    // 'keys rotate' keeps a new key in this file until the registry's change is final.
+    // 'keys rotate' keeps the new key in a .next file until the registry update is final on L1.
     var next = folder.secret(rollup.sequencer() + ".key.next");
     var sequencer = KeyFiles.read(Files.exists(next) ? next : rollup.sequencerKey()).address();
     var coordinator = KeyFiles.read(rollup.coordinatorKey()).address();

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sets an hourly limit of the bridge. See docs/rollups/limits.md. */
+/** Limits how much of a token the bridge releases or mints hourly. See docs/rollups/limits.md. */
 @Command(
     name = "limit",
     description = {

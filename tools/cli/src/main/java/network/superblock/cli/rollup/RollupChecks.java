@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 /** Read-only checks that a rollup's nodes are configured as the sequencer requires. */
 final class RollupChecks {
 
-  /** The default of the sequencer's max-safe-lag setting. */
+  /** The sequencer's default limit on how far the safe head may lag behind the unsafe head. */
   private static final Duration LONGEST_SAFE_LAG = Duration.ofMinutes(30);
 
   private RollupChecks() {}
@@ -27,10 +27,7 @@ final class RollupChecks {
     return client.codeAt(Deposit.L1_BLOCK).isEmpty() ? RollupKind.STANDALONE : RollupKind.OP_STACK;
   }
 
-  /**
-   * Checks that the rollup's gas limit is within the network's. This check works through a
-   * sequencer's public JSON-RPC too.
-   */
+  /** Checks that the rollup's block gas limit does not exceed the protocol's maximum. */
   static Finding gasLimit(NodeClient client) {
     var head = client.call("eth_getBlockByNumber", "latest", false);
     var gasLimit = Long.decode(head.required("gasLimit").asString());
@@ -65,10 +62,10 @@ final class RollupChecks {
   }
 
   /**
-   * Checks op-node, and the sequencer between it and the client.
+   * Checks the setup of op-node, and of the sequencer that proxies its Engine API calls.
    *
-   * @param mode the sequencer's report on its mode
-   * @param unsafeInterval op-conductor's setting in seconds, which no API exposes
+   * @param mode the sequencer's operating mode, as its API reports it
+   * @param unsafeInterval op-conductor's unsafe-head health interval in seconds; no API exposes it
    */
   static List<Finding> opStack(
       ChainId chain,
@@ -121,8 +118,8 @@ final class RollupChecks {
   }
 
   /**
-   * Checks that op-node's L1 origin is old enough. Measures against the L1 head's timestamp,
-   * because the origin is youngest right after a new L1 block.
+   * Checks that op-node's L1 origin is at least {@code minSeconds} older than the L1 head.
+   * Comparing with the wall clock instead would overstate the origin's minimum age.
    */
   private static Finding l1Depth(JsonNode status, NodeClient l1, long minSeconds) {
     var origin = status.at("/unsafe_l2/l1origin/number").asLong(0);

@@ -29,7 +29,7 @@ final class RollupSetup {
   private static final long DEPLOYMENT_GAS = 3_500_000;
   private static final long CALL_GAS = 150_000;
 
-  /** Gas for {@code setKeys}, which stores a copy of the whole registry entry. */
+  /** Gas for changing a rollup's keys on L1, which stores a copy of its whole registry entry. */
   private static final long SET_KEYS_GAS = 550_000;
 
   /**
@@ -50,7 +50,7 @@ final class RollupSetup {
   private final List<Step> steps = new ArrayList<>();
   private boolean changesKeys;
 
-  /** A planned transaction of the rollup's admin. */
+  /** A transaction that the rollup's admin must send for the rollup to join the network. */
   private record Step(String what, NodeClient at, Address to, Bytes input, long gas) {}
 
   RollupSetup(
@@ -84,13 +84,13 @@ final class RollupSetup {
     planSharedContracts(entry.mailbox());
   }
 
-  /** Checks the prerequisites of {@link #plan} for a rollup that is not registered yet. */
+  /** Checks, before a rollup is registered, that its admin can deploy the contracts on it. */
   void checkBeforeAdmission() {
     checkDeployer();
     checkFunds("admin", admin, client, DEPLOYMENT_GAS + CALL_GAS + SharedContract.TOTAL_GAS);
   }
 
-  /** Returns true if the plan replaces keys in the registry. */
+  /** Returns true if the planned transactions replace the rollup's keys in the L1 registry. */
   boolean changesKeys() {
     return changesKeys;
   }
@@ -180,8 +180,8 @@ final class RollupSetup {
       }
       return;
     }
-    // The permit to activate the mailbox must be signed by the mailbox's owner. The mailbox's
-    // address derives from its owner, so derive it from the signer and compare.
+    // Activating a rollup's mailbox needs a permit signed by the mailbox's owner. The mailbox's
+    // address derives from its owner, so check that the permit's signer yields that address.
     var owner =
         permit
             .flatMap(it -> it.signerOf(MailboxContract.permitHash(chain, admin)))

@@ -1,2 +1,2 @@
-/** Adds rollups to the network, removes them, and switches their sequencer's mode. */
+/** CLI commands that add a rollup to the network, remove it, or turn its xTs on and off. */
 package network.superblock.cli.rollup;

@@ -21,7 +21,7 @@ final class WaitOption {
       description = "follow the xT at most this long (1h)")
   private Duration limit = Duration.ZERO;
 
-  /** Calls one of the SDK's wait methods with this timeout. */
+  /** Waits for an xT's status through the SDK, up to the timeout given on the command line. */
   XtReport follow(
       NamedService queue, XtId xt, BiFunction<SuperblockClient, Duration, XtReport> wait) {
     try {

@@ -33,9 +33,9 @@ final class XtFiles {
   }
 
   /**
-   * Reads unsigned calls. With a single sender, a call may leave out {@code from}.
+   * Reads an unsigned xT from JSON. With a single sender, its calls may omit {@code from}.
    *
-   * @throws RefusedException if they are malformed, or need another account than {@code senders}
+   * @throws RefusedException if a call is malformed, or is not from one of {@code senders}
    */
   static UnsignedXt calls(String file, List<Address> senders) throws IOException {
     var json = read(file);

@@ -25,7 +25,7 @@ public final class XtProgress implements Consumer<EventReport> {
     }
   }
 
-  /** Returns the last printed line, or {@code unknown}. */
+  /** Returns the last status line printed for the xT, or {@code unknown}. */
   public String last() {
     return last;
   }

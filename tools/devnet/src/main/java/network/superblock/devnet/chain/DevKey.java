@@ -42,20 +42,18 @@ public record DevKey(String name, String privateKey) {
     return KEYS.computeIfAbsent(privateKey, SigningKey::fromHex);
   }
 
-  /**
-   * Returns a transaction with the devnet's usual fees; it creates a contract without {@code to}.
-   */
+  /** Builds a transaction with the devnet's fees. An empty {@code to} creates a contract. */
   public static Transaction unsigned(long nonce, Optional<Address> to, Bytes data, long gas) {
     return new Transaction(
         Transaction.Type.DYNAMIC_FEE, nonce, gas, MAX_FEE, TIP, to, Wei.ZERO, data, List.of());
   }
 
-  /** Signs an {@link #unsigned} transaction, and does not send it. */
+  /** Builds and signs a transaction, and returns its raw bytes without sending it. */
   public Bytes sign(ChainId chain, long nonce, Optional<Address> to, Bytes data, long gas) {
     return SignedTransaction.sign(unsigned(nonce, to, data, gas), signingKey(), chain).raw();
   }
 
-  /** Signs with the next nonce, sends, and waits as {@link NodeClient#awaitSuccess} does. */
+  /** Sends a transaction with this key's next nonce, and waits until it is mined successfully. */
   public MinedTransaction transact(NodeClient node, Optional<Address> to, Bytes data, long gas) {
     var signed = sign(node.chain(), node.nextNonce(address()), to, data, gas);
     return node.awaitSuccess(node.send(signed));

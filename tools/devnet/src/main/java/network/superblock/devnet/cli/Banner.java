@@ -12,7 +12,7 @@ final class Banner {
 
   private Banner() {}
 
-  /** Prints the banner. With {@code freePorts} it includes the L1 and Kafka addresses. */
+  /** Prints the devnet's addresses, including L1's and Kafka's if their ports are not fixed. */
   static void print(Endpoints endpoints, boolean freePorts, Terminal out) {
     var l1 = ChainSetup.ON_L1;
     var l2 = ChainSetup.ON_ROLLUPS;

@@ -21,7 +21,7 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
 
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
-  /** Creates a run on the first two rollups of the network at {@code url}. */
+  /** Prepares to send demo xTs to the first two rollups of the network at {@code url}. */
   static DemoRun at(URI url, Terminal terminal) {
     var network = new SuperblockClient(url);
     var rollups = network.network().rollups();
@@ -31,7 +31,7 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
     return new DemoRun(network, rollups.get(0), rollups.get(1), terminal);
   }
 
-  /** Submits the xT and waits. Returns 0 if it reaches the expected status, otherwise 1. */
+  /** Submits a demo xT and waits. Returns exit code 0 if it ends as expected, otherwise 1. */
   int run(Demo demo, DevKey user) {
     terminal.say(
         "sending the xT %s to the rollups %s (A) and %s (B): %s"
@@ -49,7 +49,7 @@ record DemoRun(SuperblockClient network, ChainId a, ChainId b, Terminal terminal
     }
   }
 
-  /** Prints the signed request as JSON without submitting it. */
+  /** Prints the signed demo xT as JSON without submitting it. */
   void print(Demo demo, DevKey user) {
     terminal.line(ApiJson.MAPPER.writeValueAsString(XtSubmission.of(sign(demo, user))));
   }

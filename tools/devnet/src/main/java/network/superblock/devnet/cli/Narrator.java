@@ -31,10 +31,10 @@ final class Narrator implements AutoCloseable {
   private final Terminal terminal;
   private final Thread thread;
 
-  /** Starts with the records written since {@code begin}. The topics must exist. */
+  /** Starts printing the Kafka records written since {@code begin}. The topics must exist. */
   Narrator(Instant begin, String kafka, Terminal terminal) {
     this.terminal = terminal;
-    // Fetch about once per second, which is enough for a human reader.
+    // Fetch Kafka records about once per second, which is enough for printing them to a user.
     var settings =
         Map.<String, Object>of(
             "bootstrap.servers",

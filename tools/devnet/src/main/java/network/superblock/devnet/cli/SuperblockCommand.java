@@ -22,7 +22,7 @@ public final class SuperblockCommand {
     System.exit(commandLine().execute(args.length == 0 ? new String[] {"--help"} : args));
   }
 
-  /** Returns all commands, ready to execute in this JVM. */
+  /** Builds the {@code superblock} command line, including the devnet's subcommands. */
   public static CommandLine commandLine() {
     var line =
         SuperblockCli.commandLine(DevnetCommand.class, DemoCommand.class, PrepareCommand.class);

@@ -7,7 +7,7 @@ import network.superblock.protocol.queue.StatusName;
 
 /** The demo xTs between two rollups, A and B, by their names on the command line. */
 public enum Demo {
-  /** A cyclic dependency: each rollup needs the other's message. */
+  /** A demo xT with a cyclic dependency: each leg needs the other leg's message. */
   PINGPONG("A sends PING and B replies PONG"),
   BRIDGE("A burns 5 tokens and calls B, which mints them"),
   BRIDGE_NO_FUNDS("the user bridges too many tokens, so the xT aborts"),
@@ -17,7 +17,7 @@ public enum Demo {
   OUT_OF_ORDER("B reads A's messages in another order, so the xT aborts"),
   NON_PARTICIPANT("A writes to a chain outside the xT, so the xT aborts");
 
-  /** {@link #BRIDGE} moves this amount, in the token's smallest unit. */
+  /** The amount that the bridge demo transfers, in the token's smallest unit. */
   public static final BigInteger BRIDGED = BigInteger.valueOf(5_000_000_000_000_000_000L);
 
   private final String description;
@@ -26,7 +26,7 @@ public enum Demo {
     this.description = description;
   }
 
-  /** Returns the status that the xT reaches on a healthy network. */
+  /** Returns the final status that this demo xT reaches on a healthy network. */
   public StatusName end() {
     return switch (this) {
       case PINGPONG, BRIDGE, RELAY -> StatusName.FINALIZED;
@@ -35,7 +35,7 @@ public enum Demo {
     };
   }
 
-  /** Returns the name on the command line, such as {@code bridge-no-funds}. */
+  /** Returns the demo's name on the command line, such as {@code bridge-no-funds}. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -43,7 +43,7 @@ public final class DemoSigner implements AutoCloseable {
 
   private final AtomicInteger signed = new AtomicInteger();
 
-  /** Listens on loopback. The demos run on the first two rollups. */
+  /** Starts a loopback HTTP server that signs demo xTs between the first two rollups. */
   public DemoSigner(Port port, SortedMap<ChainId, URI> sequencers) {
     this.demos = new Demos(sequencers, new SecureRandom());
     this.chains = List.copyOf(sequencers.keySet());

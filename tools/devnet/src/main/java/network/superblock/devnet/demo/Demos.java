@@ -31,7 +31,7 @@ public final class Demos {
   private volatile @Nullable NetworkId network;
 
   /**
-   * Creates a signer that connects lazily and gives each xT a ten-minute deadline.
+   * Creates a signer of demo xTs that expire after ten minutes. It connects on first use.
    *
    * @param sequencers each sequencer's JSON-RPC URL
    * @param random generates a unique session id for each xT

@@ -38,9 +38,10 @@ public final class Chains {
   public static final String NOTE_FILE = "restart-note";
 
   /**
-   * A rollup's execution clients.
+   * A devnet rollup's execution clients.
    *
-   * @param builder the same process as {@code node}; empty on anvil
+   * @param builder the geth that builds the blocks, the same process as {@code node}; empty on
+   *     anvil
    * @param verifier a second client that re-executes the blocks
    */
   public record RollupNode(
@@ -149,7 +150,7 @@ public final class Chains {
     return new RollupNode(rollup, builder.node(), Optional.of(builder), Optional.of(verifier));
   }
 
-  /** Returns the file in which an OP rollup's sequencer keeps its mode. */
+  /** Returns the file that stores whether an OP rollup's sequencer takes part in xTs. */
   public Path modeFile(Rollup rollup) {
     return sequencerData(rollup).resolve("mode");
   }

@@ -32,7 +32,7 @@ final class FetchedDecisions {
 
   private FetchedDecisions() {}
 
-  /** Returns true if the bytes contain a final decision, whose xTs will not be retried. */
+  /** Returns true if a raw Kafka fetch response holds a commit, or an abort without a retry. */
   static boolean containsFinalDecision(byte[] fetched) {
     var text = new String(fetched, ISO_8859_1);
     return AFTER_VALUE

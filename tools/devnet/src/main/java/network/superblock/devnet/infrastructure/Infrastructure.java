@@ -20,7 +20,7 @@ public final class Infrastructure {
   private final Chains chains;
 
   /**
-   * Starts all components in parallel.
+   * Starts Kafka, Postgres and the chains in parallel.
    *
    * @param l1 the L1 node's options, except for its directory and port
    * @param l1Confs the L1 confirmation depth of the OP rollups

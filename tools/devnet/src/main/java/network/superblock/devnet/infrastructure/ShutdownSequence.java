@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes components in reverse start order, even if some fail to close. Another thread may close it
- * while components are still starting.
+ * Closes a devnet's components in reverse start order, even if some fail to close. Another thread
+ * may begin the shutdown while components are still starting.
  */
 public final class ShutdownSequence implements AutoCloseable {
 

@@ -66,8 +66,8 @@ public record NetworkFacts(
   }
 
   /**
-   * Returns the slot timing. A slot is sealed after two thirds. The vote timeout is a quarter of a
-   * slot, but short slots raise it to 3 s or half a slot, whichever is less.
+   * Returns the slot timing. New xTs start only in a slot's first two thirds. The vote timeout is a
+   * quarter of a slot, but short slots raise it to 3 s or half a slot, whichever is less.
    */
   public SlotSchedule schedule() {
     var vote =

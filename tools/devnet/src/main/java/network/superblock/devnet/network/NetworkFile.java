@@ -58,7 +58,7 @@ public record NetworkFile(Path directory) {
             .toList());
   }
 
-  /** Replaces the file atomically. */
+  /** Writes the devnet's settings to {@code network.json} atomically. */
   public void write(NetworkFacts facts) {
     var json =
         JSON.createObjectNode()
@@ -79,9 +79,9 @@ public record NetworkFile(Path directory) {
   }
 
   /**
-   * Deletes everything in the directory except its lock.
+   * Deletes everything in the devnet's data directory except the lock file.
    *
-   * @throws StartFailedException if the directory holds something other than a network
+   * @throws StartFailedException if the directory holds something other than a devnet
    */
   public void deleteNetwork() {
     try (var entries = Files.list(directory)) {

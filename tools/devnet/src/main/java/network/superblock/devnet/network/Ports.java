@@ -13,7 +13,7 @@ import network.superblock.embedded.StartFailedException;
 
 /** Assigns a stable port to each component of a devnet. */
 public final class Ports {
-  /** The default ports. Per-rollup components add the rollup's index. */
+  /** The devnet's default ports. A per-rollup component adds its rollup's index to the port. */
   public enum Use {
     KAFKA(19_092),
     POSTGRES(15_432),

@@ -8,7 +8,7 @@ public enum RollupClient {
   ANVIL,
   /** A standalone rollup on two geths: one builds the blocks, the other re-executes them. */
   GETH,
-  /** op-node, op-batcher and two op-geths. op-node drives block production. */
+  /** An OP Stack rollup: op-node, op-batcher, and a building and a verifying op-geth. */
   OP_STACK;
 
   /**

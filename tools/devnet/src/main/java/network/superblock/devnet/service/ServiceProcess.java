@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ServiceProcess implements ServiceHost.StartedService {
   static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-  /** These flags make a JVM start quickly. The serial collector's pauses would delay blocks. */
+  /** JVM flags for fast startup. They pick G1, because serial GC pauses would delay blocks. */
   public static final List<String> FLAGS =
       List.of(
           "-XX:+UseG1GC",
@@ -54,7 +54,7 @@ public final class ServiceProcess implements ServiceHost.StartedService {
   private boolean closed;
 
   /**
-   * Starts the process.
+   * Starts the service in a child process.
    *
    * @param data the absolute path of the devnet's directory, for the log and the PID file
    * @param environment extra environment variables

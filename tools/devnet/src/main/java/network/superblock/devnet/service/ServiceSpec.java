@@ -21,7 +21,7 @@ public record ServiceSpec(
     settings = Map.copyOf(settings);
   }
 
-  /** Creates a spec that uses the jars of the current checkout. */
+  /** Describes a service that runs from a jar built in the current Git checkout. */
   public ServiceSpec(String label, Program program, Port port, Map<String, String> settings) {
     this(label, program, port, settings, Path.of(""));
   }
@@ -42,12 +42,12 @@ public record ServiceSpec(
     return new ServiceSpec(label, program, port, more, checkout);
   }
 
-  /** Returns a copy of this spec that runs the jar from another checkout. */
+  /** Returns the same service, set to run from a jar built in another Git checkout. */
   public ServiceSpec builtIn(Path other) {
     return new ServiceSpec(label, program, port, settings, other);
   }
 
-  /** Returns the label and URL, but not the settings, which contain private keys. */
+  /** Returns the service's name and URL, but not its settings, which contain private keys. */
   @Override
   public String toString() {
     return label + " at " + http();

@@ -17,7 +17,7 @@ import network.superblock.embedded.StartFailedException;
 final class UnpackedJar {
   private UnpackedJar() {}
 
-  /** Returns the jar to start. Each build is unpacked once. */
+  /** Returns a service's unpacked jar, extracting it on the first use of each build. */
   static Path of(Program program, Path checkout) throws IOException {
     var jar = find(program, checkout);
     var directory =

@@ -36,7 +36,7 @@ public final class ChainSetup {
 
   private ChainSetup() {}
 
-  /** Creates the contracts on L1 if they are not there yet. */
+  /** Deploys the registry and the settlement contract on L1, unless they exist already. */
   public static L1Deployment prepareL1(NodeClient l1, Hash32 genesisHash, NetworkId network) {
     if (!l1.codeAt(ON_L1.settlement()).isEmpty()) {
       return ON_L1;
@@ -68,7 +68,7 @@ public final class ChainSetup {
     return ON_ROLLUPS;
   }
 
-  /** Prepares a rollup and writes anvil's state file at once, so that a kill cannot undo it. */
+  /** Deploys a rollup's contracts on anvil, and saves the state at once to survive a crash. */
   public static void prepareRollup(NodeClient l2, Rollup rollup, Path state) {
     if (l2.height() > 0) {
       return;
@@ -78,9 +78,9 @@ public final class ChainSetup {
   }
 
   /**
-   * Registers new rollups, updates changed endpoints, and mines until the changes are final.
+   * Registers new rollups on L1, updates changed URLs, and mines until the changes are final.
    *
-   * @param verified the rollups that have a verifying client; the others are exempted
+   * @param verified the rollups whose blocks the block store must re-execute
    */
   public static void register(
       NodeClient l1, List<RegisteredRollup> rollups, Set<ChainId> verified) {

@@ -24,7 +24,9 @@ public final class EtherReserve {
 
   private static final DevKey FUNDER = DevKey.named("reserve funder");
 
-  /** The reserve's address on both rollups. The SDK exports it as {@code devnetEtherReserve}. */
+  /**
+   * The ether liquidity reserve's address on both rollups: the SDK's {@code devnetEtherReserve}.
+   */
   public static final Address ADDRESS =
       Address.fromHex(
           ContractUtils.generateContractAddress(FUNDER.address().toString(), BigInteger.ZERO));
@@ -34,12 +36,15 @@ public final class EtherReserve {
   private static final long FEE_IN_MILLIONTHS = 500;
   private static final long GAS = 2_000_000;
 
-  /** A bridge limit too high to matter. Without any limit, {@code doctor} would warn. */
+  /** An hourly bridge limit too high to matter, set only so that {@code doctor} does not warn. */
   private static final BigInteger HOURLY_LIMIT = BigInteger.TEN.pow(18 + 6);
 
   private EtherReserve() {}
 
-  /** Deploys and funds the reserve on a scratch anvil with the bridge. Returns the new accounts. */
+  /**
+   * Deploys and funds the ether liquidity reserve on the temporary anvil that builds a rollup's
+   * genesis state. The bridge must exist there. Returns the new accounts.
+   */
   static List<Address> open(NodeClient anvil, Rollup rollup) {
     if (rollup.index() > 1) {
       return List.of();

@@ -21,7 +21,7 @@ record AnvilCommand(Path program, NodeOptions options, StateFile state, Port por
         "--port=" + port.number(),
         "--quiet",
         "--no-request-size-limit",
-        // Pin the fork whose header fields and rules Superblock supports.
+        // Pin anvil to the hard fork whose header fields and rules Superblock supports.
         "--hardfork=osaka",
         "--slots-in-an-epoch=" + options.epoch(),
         "--chain-id=" + options.genesis().chainId(),
@@ -34,7 +34,7 @@ record AnvilCommand(Path program, NodeOptions options, StateFile state, Port por
         "--prune-history=128",
         "--cache-path=" + state.path().resolveSibling("cache"));
     line.addAll(mining());
-    // Keep arrival order, because the sequencer orders the transactions itself.
+    // Make anvil mine transactions in arrival order, because the sequencer orders them.
     if (options.sequenced()) {
       Collections.addAll(line, "--order=fifo", "--disable-pool-balance-checks");
     }
@@ -43,7 +43,7 @@ record AnvilCommand(Path program, NodeOptions options, StateFile state, Port por
     if (!(options.mining() instanceof Mining.Every)) {
       line.add("--preserve-historical-states");
     }
-    // Set the timestamp only on the first start; later it would rewind the node's clock.
+    // Pass the genesis timestamp only on anvil's first start; later it would set its clock back.
     if (state.isEmpty()) {
       options.genesis().timestamp().ifPresent(at -> line.add("--timestamp=" + at.getEpochSecond()));
     }

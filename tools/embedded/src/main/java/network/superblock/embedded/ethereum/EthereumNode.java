@@ -18,7 +18,7 @@ public final class EthereumNode extends SupervisedProcess {
 
   private final long chainId;
 
-  /** Starts the node and returns when it responds. */
+  /** Starts the Ethereum node and waits until its JSON-RPC responds. */
   public EthereumNode(
       String program,
       ServerCommand command,

@@ -48,7 +48,7 @@ public record GethOptions(
     overrides = List.copyOf(overrides);
   }
 
-  /** Returns options for a temporary node on free ports, with only the test accounts. */
+  /** Returns options for a temporary geth on free ports, with only the test accounts. */
   public static GethOptions of(Genesis genesis) {
     return new GethOptions(
         genesis, new TreeMap<>(), DataDirectory.temporary(), Port.FREE, Port.FREE, List.of());

@@ -40,10 +40,10 @@ public final class KafkaCluster implements AutoCloseable {
   private final Admin admin;
 
   /**
-   * Starts a new cluster, and returns when all brokers listen.
+   * Starts a new Kafka cluster, and returns when all brokers listen.
    *
    * @param common settings for all brokers, in addition to those of {@link EmbeddedKafka}
-   * @param delays the one-way latency of each proxied link, by name
+   * @param delays the one-way latency of each named set of TCP proxies to the brokers
    */
   public KafkaCluster(
       Path data, int size, Map<String, String> common, Map<String, Duration> delays) {
@@ -74,7 +74,7 @@ public final class KafkaCluster implements AutoCloseable {
     this.admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()));
   }
 
-  /** Configures one listener per proxy, because clients connect to the advertised address. */
+  /** Gives a broker one listener per TCP proxy, since clients use the advertised address. */
   private Map<String, String> listeners(Port own, Port controller, Map<String, Duration> delays) {
     var bound =
         new StringBuilder("CONTROLLER://" + controller.address() + ",PLAINTEXT://" + own.address());

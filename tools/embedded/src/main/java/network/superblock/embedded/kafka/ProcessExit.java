@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Intercepts Kafka's JVM exit after a fatal error. Only the exiting thread fails. All watchers are
- * notified, because Kafka does not say which broker failed.
+ * Keeps an embedded Kafka broker from exiting the JVM after a fatal error: only the calling thread
+ * fails. Reports the error for all brokers in this JVM, as Kafka does not say which one failed.
  */
 final class ProcessExit implements AutoCloseable {
 

@@ -37,7 +37,7 @@ public final class FaultProof {
             "--l2.blocknumber=" + claimed);
   }
 
-  /** Returns the last block's output root, as reported by the sequencer's op-node. */
+  /** Returns the output root of the last block to prove, according to the sequencer's op-node. */
   public Hash32 outputRoot() {
     return outputRoot;
   }

@@ -94,7 +94,7 @@ public final class OpChain implements AutoCloseable {
     if (!Polling.until(DERIVATION_TIMEOUT, () -> rpc.height() >= HISTORY)) {
       throw new StartFailedException("op-node makes no blocks; see its log in " + directory.root());
     }
-    // Stop sequencing before the kill, or the client might still import one more block.
+    // Stop sequencing before killing op-node, or the execution client may import another block.
     node.call("admin_stopSequencer");
     node.process().stop();
   }
@@ -126,7 +126,7 @@ public final class OpChain implements AutoCloseable {
     return config.options().chainId;
   }
 
-  /** Returns the folder with {@code rollup.json}, and with a folder and a log for each program. */
+  /** Returns the OP chain's folder, with {@code rollup.json} and each process's data and log. */
   public Path directory() {
     return directory.root();
   }
@@ -136,12 +136,12 @@ public final class OpChain implements AutoCloseable {
     return client;
   }
 
-  /** Returns the sequencer's op-node, which runs after {@link #sequence}. */
+  /** Returns the sequencer's op-node, which is not running until block production starts. */
   public OpNode node() {
     return node;
   }
 
-  /** Returns op-batcher, which runs after {@link #sequence}. */
+  /** Returns op-batcher, which is not running until block production starts. */
   public SupervisedProcess batcher() {
     return batcher;
   }
@@ -157,12 +157,15 @@ public final class OpChain implements AutoCloseable {
     return OpClientProgram.savedIn(directory.resolve("client")).orElse(config.options().client);
   }
 
-  /** Starts another execution client of the sequencer's type, without an op-node. */
+  /** Starts an extra op-geth or op-reth, whichever the sequencer uses, without an op-node. */
   public Geth startClient(String name, Port rpc, Port engine) {
     return startClient(name, program(), rpc, engine);
   }
 
-  /** Starts another execution client without an op-node. Existing data determines its type. */
+  /**
+   * Starts an extra execution client without an op-node. If its data directory exists, the client
+   * that created it (op-geth or op-reth) runs instead of {@code wanted}.
+   */
   public Geth startClient(String name, OpClientProgram wanted, Port rpc, Port engine) {
     var program = OpClientProgram.savedIn(directory.resolve(name)).orElse(wanted);
     var data = SupervisedProcess.lock(DataDirectory.kept(directory.resolve(name)), program.label());

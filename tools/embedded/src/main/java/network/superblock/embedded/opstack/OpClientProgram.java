@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The execution clients on which an {@link OpChain} can run. */
+/** The execution clients on which a local OP Stack chain can run. */
 public enum OpClientProgram {
   OP_GETH("geth"),
 
@@ -27,7 +27,7 @@ public enum OpClientProgram {
     return "op-" + engineKind;
   }
 
-  /** Returns the client that created a data directory, since their databases are incompatible. */
+  /** Returns whether op-geth or op-reth created a data directory; neither can read the other's. */
   static Optional<OpClientProgram> savedIn(Path directory) {
     return Stream.of(values())
         .filter(it -> Files.exists(directory.resolve(it.label() + ".pid")))

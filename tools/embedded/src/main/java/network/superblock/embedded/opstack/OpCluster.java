@@ -18,8 +18,8 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs several sequencers of a new {@link OpChain} under op-conductor, in place of {@link
- * OpChain#sequence}. One leads, and the others get its blocks by gossip. The chain closes them.
+ * Runs several sequencers of a new OP Stack chain under op-conductor. One leads, and the others get
+ * its blocks by gossip. Use it instead of {@link OpChain#sequence}; closing the chain stops it.
  */
 public final class OpCluster {
   /** op-conductor fails over when the leader's latest block is older than this. */
@@ -85,8 +85,8 @@ public final class OpCluster {
   }
 
   /**
-   * Starts the cluster, and waits until the first member leads and all are healthy. Three members
-   * tolerate one failure.
+   * Starts an op-conductor cluster, and waits until the first sequencer leads and all are healthy.
+   * Three members tolerate one failure.
    *
    * @throws StartFailedException if a process fails, or the cluster does not form
    */
@@ -132,8 +132,8 @@ public final class OpCluster {
                 "--paused=" + !isFormed,
                 "--raft.bootstrap=" + members.isEmpty(),
                 "--raft.server.id=" + name,
-                // Without round-robin, two unhealthy members may keep passing leadership to each
-                // other.
+                // Without round-robin, two unhealthy op-conductors may pass leadership back and
+                // forth.
                 "--raft.round-robin-leader-transfer",
                 "--raft.storage.dir=" + config.root().resolve(name + "-conductor"),
                 "--consensus.addr=127.0.0.1",
@@ -180,12 +180,12 @@ public final class OpCluster {
     return batcher;
   }
 
-  /** Returns the members in the order in which their sequencers were passed to {@link #start}. */
+  /** Returns the op-conductor cluster's members, in the order given to {@link #start}. */
   public List<Member> members() {
     return List.copyOf(members);
   }
 
-  /** Transfers leadership, and waits until the new leader's op-node is sequencing. */
+  /** Transfers op-conductor leadership, and waits until the new leader is sequencing. */
   public void transferLead(Member from, Member to) {
     from.callConductor("transferLeaderToServer", to.name(), to.raft().address());
     await(to.name() + " does not take over", to::isSequencing);

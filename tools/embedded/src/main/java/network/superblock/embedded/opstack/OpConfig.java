@@ -89,7 +89,10 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     return key("portal").address();
   }
 
-  /** Prepares L1, and writes all files except rollup.json, which needs the genesis hash. */
+  /**
+   * Installs an OP Stack chain's L1 contracts, and writes its genesis and configuration files,
+   * except rollup.json, which needs the genesis hash.
+   */
   void writeGenesis() throws IOException {
     var origin = prepareL1(new NodeClient(l1.rpc()));
     var secret = new byte[32];

@@ -25,7 +25,7 @@ record OpGethCommand(OpConfig config, LockedDirectory directory, Port port, Port
           "--syncmode=full",
           "--state.scheme=hash",
           "--gcmode=archive",
-          // By default op-geth reads its mempool only once for each block.
+          // Rebuild payloads often: by default op-geth reads its mempool only once per block.
           "--miner.recommit=100ms",
           "--cache=128",
           "--history.logs.disable",

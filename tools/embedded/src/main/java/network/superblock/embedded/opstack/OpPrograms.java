@@ -54,8 +54,8 @@ public final class OpPrograms {
   }
 
   /**
-   * Returns the program of a new verifying client. It is {@link #client}, unless {@code
-   * OP_VERIFIER} names the other one.
+   * Returns whether blocks are verified with op-geth or op-reth: as {@code OP_VERIFIER} says, or by
+   * default with the same client that sequences.
    *
    * @throws StartFailedException if that variable names neither
    */
@@ -97,7 +97,7 @@ public final class OpPrograms {
   }
 
   /**
-   * Builds the programs that are missing, and fetches the contracts.
+   * Builds the missing OP Stack binaries, and fetches the OP Stack's contracts.
    *
    * @param progress gets a line for each step
    * @throws StartFailedException if Go is missing or the build fails

@@ -34,7 +34,7 @@ record OpService(String program, Port port, Supplier<List<String>> flags) implem
     return new SupervisedProcess(program, command, directory, port, () -> responds(rpc));
   }
 
-  /** Returns a program's JSON-RPC URL. op-supernode has one path per chain. */
+  /** Returns an OP Stack service's JSON-RPC URL. op-supernode has one path per chain. */
   static URI addressOf(OpConfig config, String program, Port port) {
     return program.equals(SUPERNODE)
         ? port.http().resolve("/" + config.options().chainId)

@@ -33,7 +33,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
           "full_page_writes", "on",
           "checkpoint_timeout", "30min",
           "listen_addresses", "127.0.0.1",
-          // No Unix socket: a kill would leave it and its lock file in a shared directory.
+          // No Unix socket: a killed Postgres would leave it and its lock file behind.
           "unix_socket_directories", "",
           "timezone", "UTC",
           "log_timezone", "UTC");
@@ -72,7 +72,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         options.port(), port -> new EmbeddedPostgres(directory, port, timeout));
   }
 
-  /** Finds the main process of the server that runs in a directory. */
+  /** Finds the main process of the Postgres server that runs in a directory. */
   public static Optional<ServerProcess> processIn(Path directory) {
     return ServerProcess.find(directory.resolve("data/postmaster.pid"), directory);
   }
@@ -101,7 +101,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     try {
       return builder.start();
     } catch (IOException | RuntimeException _) {
-      // Retry: the first start after a kill may fail and leave the library's lock file held.
+      // Retry: the first start after Postgres was killed may fail and leave a lock file behind.
       Files.deleteIfExists(data.resolve("epg-lock"));
       return builder.start();
     }
@@ -121,7 +121,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     return database(name).create();
   }
 
-  /** Takes a base backup while the server runs. A server can then start in that directory. */
+  /** Takes an online Postgres base backup into a directory, from which a server can start. */
   public void backUpTo(Path other) {
     var source = directory.resolve("data");
     var target = other.resolve("data");

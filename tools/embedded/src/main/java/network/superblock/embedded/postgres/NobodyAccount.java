@@ -43,7 +43,7 @@ final class NobodyAccount {
     return Path.of(System.getProperty("java.io.tmpdir", "/tmp"), "superblock-postgres");
   }
 
-  /** Unpacks the binaries if necessary, and wraps them in launcher scripts. */
+  /** Unpacks the Postgres binaries, and wraps them in scripts that run them as {@code nobody}. */
   static void unpack() throws IOException {
     Files.createDirectories(binaries());
     if (unpacked().isEmpty()) {
@@ -104,7 +104,7 @@ final class NobodyAccount {
         .formatted(program, NOBODY);
   }
 
-  /** Makes {@code nobody} the owner of the server's files. */
+  /** Makes the Unix user {@code nobody} the owner of Postgres's data directory. */
   static void own(Path data) throws IOException {
     if (Files.getAttribute(data, "unix:uid").equals(Integer.parseInt(NOBODY))) {
       return;

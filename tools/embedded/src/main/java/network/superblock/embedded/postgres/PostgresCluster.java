@@ -19,7 +19,7 @@ import network.superblock.embedded.TcpProxy;
  */
 public final class PostgresCluster implements AutoCloseable {
 
-  /** The index of the primary among the servers. */
+  /** The index of the Postgres primary among the cluster's servers. */
   public static final int PRIMARY = 0;
 
   private record Server(Path directory, EmbeddedPostgres postgres) {
@@ -45,13 +45,13 @@ public final class PostgresCluster implements AutoCloseable {
   private final TcpProxy link;
   private final TcpProxy replication;
 
-  /** Starts a new cluster in this absolute directory. */
+  /** Starts a Postgres primary and two standbys under this absolute path. */
   public PostgresCluster(Path data) {
     var primary = new Server(data.resolve("server-0"), Port.FREE);
     servers.add(primary);
     this.link = TcpProxy.to(primary.postgres().port());
     this.replication = TcpProxy.to(primary.postgres().port());
-    // The standbys inherit these settings through their base backups.
+    // The Postgres standbys inherit the replication settings through their base backups.
     List.of(
             "synchronous_standby_names = 'ANY 1 (*)'",
             "wal_keep_size = '256MB'",
@@ -73,7 +73,7 @@ public final class PostgresCluster implements AutoCloseable {
     servers.add(new Server(directory, Port.FREE));
   }
 
-  /** Creates a database, which clients reach through {@link #link}. */
+  /** Creates a database, which clients reach through a proxy to the current primary. */
   public PostgresDatabase createDatabase(String name) {
     return new PostgresDatabase(Port.fixed(link.port()), name).create();
   }
@@ -82,19 +82,19 @@ public final class PostgresCluster implements AutoCloseable {
     return link;
   }
 
-  /** Returns a server's main process. */
+  /** Returns a Postgres server's main process. */
   public ProcessHandle process(int server) {
     return EmbeddedPostgres.processIn(servers.get(server).directory()).orElseThrow().handle();
   }
 
-  /** Restarts a server in the same role, even after a kill. */
+  /** Restarts a Postgres primary or standby in the same role, even if it was killed. */
   public void restart(int server) {
     var old = servers.get(server);
     old.postgres().close();
     servers.set(server, new Server(old.directory(), old.postgres().port()));
   }
 
-  /** Returns true if both standbys are streaming from the primary. */
+  /** Returns true if both Postgres standbys are streaming from the primary. */
   public boolean isInSync() {
     return servers
             .get(PRIMARY)

@@ -12,12 +12,12 @@ import network.superblock.embedded.Port;
  */
 public record PostgresOptions(DataDirectory data, Port port) {
 
-  /** Returns options for a server on a free port, whose data is deleted on close. */
+  /** Returns options for Postgres on a free port, with data that is deleted on close. */
   public static PostgresOptions temporary() {
     return new PostgresOptions(DataDirectory.temporary(), Port.FREE);
   }
 
-  /** Returns options for a server on a free port, whose data persists in the directory. */
+  /** Returns options for Postgres on a free port, with data that persists in the directory. */
   public static PostgresOptions keptIn(Path directory) {
     return new PostgresOptions(DataDirectory.kept(directory), Port.FREE);
   }

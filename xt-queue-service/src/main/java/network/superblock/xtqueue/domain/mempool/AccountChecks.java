@@ -14,12 +14,12 @@ import network.superblock.protocol.queue.AccountStates;
 /** Checks the transactions of an xT against the nonces, balances and fees of their rollups. */
 public record AccountChecks(AccountStates accounts) {
 
-  /** Returns whether every account of the transactions is known. */
+  /** Returns whether the sequencers reported the nonce and balance of every sender in an xT. */
   public boolean covers(List<NonceUse> uses) {
     return uses.stream().allMatch(use -> accounts.states().containsKey(use.account()));
   }
 
-  /** Returns the lowest tip that any of the transactions would pay now, for each gas. */
+  /** Returns the lowest effective tip per gas of an xT's transactions at current base fees. */
   public BigInteger lowestTip(List<NonceUse> uses) {
     return uses.stream()
         .map(use -> use.tip().amount().min(use.feeCap().amount().subtract(baseFee(use).amount())))

@@ -29,7 +29,7 @@ public enum AdmissionRefusal {
   NONCE_TOO_HIGH,
   /** A non-replaceable xT holds the nonce. If that xT fails, the nonce becomes free. */
   NONCE_TAKEN,
-  /** A waiting xT holds a nonce, and the tip is not 10 % higher. */
+  /** The xT reuses a waiting xT's nonce, without the 10 % higher tip needed to replace it. */
   REPLACEMENT_UNDERPRICED,
   QUEUE_FULL,
   /** Too many xTs are waiting for these rollups. */

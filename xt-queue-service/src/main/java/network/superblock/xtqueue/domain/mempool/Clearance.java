@@ -5,7 +5,7 @@ import java.time.Instant;
 /** Whether a waiting xT is eligible for a bundle. See docs/policy/order.md, "Nonces". */
 public sealed interface Clearance {
 
-  /** Returns whether the xT is ready and its signers' reputation covers its gas limits. */
+  /** Returns whether the xT may join a bundle, and has priority from its signers' reputation. */
   default boolean isCovered() {
     return this instanceof Ready(var covered) && covered;
   }

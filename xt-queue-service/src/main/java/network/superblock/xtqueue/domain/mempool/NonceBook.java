@@ -31,10 +31,7 @@ public final class NonceBook {
 
   /** The lifecycle stage of the xT that holds a nonce. */
   public enum Stage {
-    /**
-     * The xT holding the nonce is still being admitted. Another xT in the same admission batch
-     * cannot be meant as its replacement.
-     */
+    /** The xT holding the nonce was submitted in the current batch, so cannot be replaced yet. */
     ENTERING,
     WAITING,
     OFFERED,
@@ -72,9 +69,9 @@ public final class NonceBook {
   private final Set<XtId> replaced = new LinkedHashSet<>();
 
   /**
-   * Starts from the stored state.
+   * Creates an index of which xT holds which nonce, from database rows.
    *
-   * @param held the holders of the batch's nonces, and of the nonce before each
+   * @param held the xTs that hold the nonces to be checked, or the nonce before one of them
    */
   public NonceBook(Collection<HeldNonce> held, Collection<Reserved> reserved) {
     held.forEach(each -> this.held.put(new Nonce(each.account(), each.nonce()), each));
@@ -215,9 +212,10 @@ public final class NonceBook {
   }
 
   /**
-   * Decides whether an xT is eligible for a bundle, and records the result for later nonces.
+   * Decides whether an xT's nonces let it join a bundle now, and remembers the result for its
+   * signers' later xTs.
    *
-   * @param hasReputation whether its signers' reputation covers its gas limits
+   * @param hasReputation whether its signers have enough reputation to give it priority
    */
   public Clearance clear(
       XtId xt,
@@ -254,7 +252,8 @@ public final class NonceBook {
     if (before.isEmpty()) {
       return next.isPresent() ? behindGap : ready;
     }
-    // A solo simulation runs on the latest block, so the previous nonce must be mined first.
+    // An xT whose signers lack reputation is first simulated alone on the latest block, so it must
+    // wait until the previous nonce is mined.
     return switch (stageOf(before.get())) {
       case LEAVING -> behindGap;
       case COMMITTED -> isCovered || next.isEmpty() ? ready : heldBack;
@@ -267,8 +266,8 @@ public final class NonceBook {
                 first.checkAt().isAfter(now)
                     ? first
                     : new Clearance.HeldBack(later, first.behindGap());
-            // This xT waits unless both it and the xT with the previous nonce are backed by
-            // reputation. Other xTs are ranked separately, so nonces could run out of order.
+            // The xT waits for the xT with the previous nonce, unless both have enough signer
+            // reputation. Otherwise the queue's ranking could run their nonces out of order.
             case Clearance.Ready first -> isCovered && first.covered() ? ready : heldBack;
           };
     };

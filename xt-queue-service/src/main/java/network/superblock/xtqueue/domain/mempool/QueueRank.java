@@ -10,7 +10,7 @@ import java.time.Instant;
  */
 public final class QueueRank {
 
-  // The head start in the queue grows with log2 of the tip, up to 2^49 wei (563,000 gwei).
+  // An xT's priority boost grows with log2 of its tip, up to 2^49 wei (563,000 gwei).
   private static final int TIP_BITS = 50;
 
   /**
@@ -22,10 +22,9 @@ public final class QueueRank {
   private QueueRank() {}
 
   /**
-   * Returns the rank in milliseconds; the lowest goes first.
+   * Returns an xT's sort key in the queue: its arrival time in ms, minus a bonus for its tip.
    *
-   * @param lowestTip the lowest effective tip (wei per gas) signed in any leg: nothing unsigned can
-   *     buy priority
+   * @param lowestTip the lowest effective tip (wei per gas) of its signed transactions
    */
   public static long of(Instant queuedAt, BigInteger lowestTip, boolean covered, QueueRules rules) {
     if (lowestTip.signum() < 0) {

@@ -3,8 +3,8 @@ package network.superblock.xtqueue.domain.mempool;
 import java.time.Duration;
 
 /**
- * A signer's reputation: gas paid for and not forfeited. See docs/policy/reputation.md,
- * "Reputation".
+ * A signer's reputation, which gives its xTs priority: the gas it has paid for, minus what it
+ * forfeited by making bundles fail. See docs/policy/reputation.md, "Reputation".
  */
 public record Reputation(long gas) {
 

@@ -17,8 +17,9 @@ import network.superblock.xtqueue.domain.status.XtStatus;
 import network.superblock.xtqueue.domain.status.XtTransition;
 
 /**
- * Holds the reputations loaded by one database transaction, stakes them on xTs and refunds them,
- * and tracks the changes to persist. See docs/policy/reputation.md, "Reputation".
+ * Tracks changes to signers' reputation within one database transaction. Reputation is earned by
+ * paying for gas, and put up as a refundable deposit to give an xT priority. See
+ * docs/policy/reputation.md, "Reputation".
  */
 public final class ReputationBook {
 
@@ -29,12 +30,12 @@ public final class ReputationBook {
   public record Key(Address signer, SortedSet<ChainId> chains) {}
 
   /**
-   * The fields of an xT that reputation accounting needs.
+   * The fields of an xT that are needed to update its users' reputation.
    *
    * @param owners its signers, or the user of a relayed order. Empty if a third party may have
-   *     submitted the xT, which reputation then never covers
+   *     submitted the xT, which then gets no priority from reputation
    * @param gasUsed the gas used by its latest execution
-   * @param stake the refundable reputation, in gas, that it has taken from each owner
+   * @param stake the reputation, in gas, that each owner has put up as a refundable deposit
    */
   public record SignedXt(
       XtId id,
@@ -49,7 +50,7 @@ public final class ReputationBook {
     }
 
     /**
-     * Returns one owner's equal share of the gas. Without the split, one payment would earn full
+     * Splits an xT's gas equally among its users. Otherwise one gas payment would earn full
      * reputation for many keys.
      */
     private long shareOf(long gas) {
@@ -66,15 +67,15 @@ public final class ReputationBook {
   }
 
   /**
-   * Returns whether each of the xT's owners has enough reputation to back its share of the xT's gas
-   * limits, counting what it has already staked on this xT.
+   * Returns whether each of the xT's users has earned enough reputation, measured in gas, for its
+   * share of the xT's gas limits. Reputation already reserved for this xT counts.
    */
   public boolean covers(SignedXt xt) {
     return !xt.owners().isEmpty()
         && xt.keys().stream().allMatch(key -> reputationOf(key).covers(missingStake(xt)));
   }
 
-  /** Stakes the owners' reputation on the xT, up to its gas limits. Idempotent. */
+  /** Reserves its users' reputation as a deposit for the xT's gas limits. Idempotent. */
   public void stake(SignedXt xt) {
     var gas = missingStake(xt);
     stakes.put(xt.id(), stakeOf(xt) + gas);
@@ -85,15 +86,15 @@ public final class ReputationBook {
     return stakes.getOrDefault(xt.id(), xt.stake());
   }
 
-  /** Returns whether the status change affects reputation, and must go to {@link #apply}. */
+  /** Returns whether an xT's status change affects its signers' reputation. */
   public static boolean counts(XtChange change) {
     return isBlamed(change) || hasCommitted(change) || hasExpired(change);
   }
 
   /**
-   * Updates reputation after status changes. An xT that made a bundle fail permanently loses the
-   * reputation staked on it, and must stake again to regain priority. An expiry refunds the stake,
-   * and a commit refunds it and adds the gas used.
+   * Settles the reputation that signers put up as a deposit for their xTs' priority. An xT that
+   * made a bundle fail forfeits its deposit, and needs a new one to regain priority. An expiry
+   * refunds the deposit, and a commit refunds it and adds the gas used.
    */
   public void apply(List<XtChange> changes, Map<XtId, SignedXt> xts) {
     for (var change : changes) {
@@ -113,12 +114,15 @@ public final class ReputationBook {
     return changed;
   }
 
-  /** Returns the staked reputation of each xT whose stake has changed. */
+  /** Returns the signer reputation reserved for each xT, where that amount has changed. */
   public Map<XtId, Long> stakes() {
     return stakes;
   }
 
-  /** Returns whether the xT and its signers' later xTs must wait for a new eligibility check. */
+  /**
+   * Returns whether the xT is leaving the queue or made a bundle fail, so that it and its signers'
+   * later xTs must have their nonces and reputation checked again.
+   */
   public static boolean needsNewCheck(XtChange change) {
     return (change.after().isLeaving() && !change.before().isLeaving()) || isBlamed(change);
   }
@@ -144,8 +148,8 @@ public final class ReputationBook {
   }
 
   /**
-   * Returns whether the xT expired, or was voted down because its deadline had passed. Both refund
-   * its staked reputation, because the network caused the delay and not the user.
+   * Returns whether the xT expired, or was voted down because its deadline had passed. Neither
+   * costs its signers any reputation, because the network caused the delay.
    */
   private static boolean isExpired(XtStatus status) {
     return status instanceof XtStatus.Expired

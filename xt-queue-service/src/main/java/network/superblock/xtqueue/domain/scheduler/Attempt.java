@@ -13,10 +13,10 @@ import network.superblock.protocol.SlotSchedule;
  */
 record Attempt(Instant beganAt, Duration time, Instant dueAt, long draftGas, boolean isFull) {
 
-  /** How long an offer may block its rollups without starting. Equals the vote timeout. */
+  /** How long the queue waits for voting on an offered bundle to start: one vote timeout. */
   static final Duration TIMEOUT = Duration.ofSeconds(SlotSchedule.DEFAULT_SCP_SECONDS);
 
-  /** Returns a placeholder for an attempt begun by a previous queue leader. */
+  /** Returns placeholder timings for a bundle that a previous queue leader offered. */
   static Attempt inherited(Instant now) {
     return new Attempt(now, TIMEOUT, now, 0, false);
   }

@@ -22,9 +22,9 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 
 /**
- * Decides which of several overlapping rollup groups gets the next attempt. The longest-waiting
- * group goes first, unless it has wasted time. See docs/policy/order.md, "Attempts", and
- * docs/policy/reputation.md, "Waste".
+ * Decides which of several overlapping sets of rollups gets the next bundle. The longest-waiting
+ * set goes first, unless it has wasted time on failed bundles. See docs/policy/order.md,
+ * "Attempts", and docs/policy/reputation.md, "Waste".
  */
 final class AttemptOrder {
 
@@ -44,8 +44,8 @@ final class AttemptOrder {
   private final SequencedMap<SortedSet<ChainId>, RollupGroup> groups = new LinkedHashMap<>();
 
   /**
-   * The rollup groups that keep rollups idle by reserving them for their next bundle. The idle time
-   * since {@code checkedAt} is charged to these groups as wasted time.
+   * The sets of rollups that are reserved for an upcoming bundle, and so partly idle. Each set is
+   * charged for the idle time since {@code checkedAt}, which lowers its scheduling priority.
    */
   private final List<RollupGroup> holding = new ArrayList<>();
 
@@ -65,9 +65,9 @@ final class AttemptOrder {
   }
 
   /**
-   * Begins an attempt for each rollup group that can start one now.
+   * Starts planning a bundle for each set of rollups that is ready for one.
    *
-   * @param busy the groups with an attempt in progress
+   * @param busy the sets of rollups whose bundle is still being planned or voted on
    */
   List<RollupGroup.Plan> begin(Set<SortedSet<ChainId>> busy, Slot slot, Instant now) {
     holding.forEach(it -> it.charge(List.of(), Set.of(), Duration.between(checkedAt, now), now));
@@ -106,7 +106,7 @@ final class AttemptOrder {
     return plans;
   }
 
-  /** Returns the overloaded rollup groups, as of the last {@link #begin}. */
+  /** Returns the backlogs of the overloaded sets of rollups, as of the scheduler's last run. */
   List<Backlog> backlogs(Instant now) {
     var backlogs = new ArrayList<Backlog>();
     byGroup(xt -> xt.isInBacklog(now))
@@ -117,7 +117,7 @@ final class AttemptOrder {
     return backlogs;
   }
 
-  /** Updates the penalty levels of the window's xTs, and returns those ready for a bundle. */
+  /** Updates how severely each in-memory xT is throttled, and returns those ready for a bundle. */
   private Map<RollupGroup, List<PendingXt>> readyByGroup(Instant now) {
     for (var xt : window.byRank()) {
       xt.setPenaltyLevel(group(xt.chains).penalties.levelOf(xt, now));

@@ -15,8 +15,8 @@ import network.superblock.protocol.queue.CallerName;
 public record Backlog(SortedSet<ChainId> chains, int capacity, Map<CallerName, Integer> waiting) {
 
   /**
-   * The kind of request that overload may reject. Signed xTs are accepted up to four times the
-   * backlog of quotes, so that users who have already signed can finish.
+   * The kinds of request that load shedding rejects. Quotes are rejected first, and signed xTs only
+   * at four times that backlog, so that users who have already signed can finish.
    */
   public enum Work {
     QUOTE,

@@ -13,9 +13,9 @@ import network.superblock.protocol.message.Bundle;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 
 /**
- * The xTs selected for one plan, in order. See docs/policy/order.md, "Bundles".
+ * The xTs selected for one bundle, in order. See docs/policy/order.md, "Bundles".
  *
- * @param isFull whether the gas allowance excluded an xT
+ * @param isFull whether an xT was left out because of the bundle's gas budget
  */
 record Batch(List<PendingXt> xts, boolean isFull) {
 
@@ -25,10 +25,11 @@ record Batch(List<PendingXt> xts, boolean isFull) {
   private static final int LOW_PRIORITY_DIVISOR = 4;
 
   /**
-   * Selects reputation-backed xTs by rank, then low-priority xTs round-robin by caller. Each lane
-   * gets at least one xT. Throttled xTs go last, where they cannot affect the others.
+   * Selects a bundle's xTs: by rank those whose signers have reputation, then the others
+   * round-robin by submitter. Each class gets at least one xT. Throttled xTs go last, where they
+   * cannot affect the others.
    *
-   * @param ready the group's eligible xTs, by rank
+   * @param ready the xTs to choose from, by rank
    * @param allowance the maximum sum of gas limits
    */
   static Batch of(List<PendingXt> ready, Penalties penalties, long allowance, Instant now) {

@@ -12,12 +12,12 @@ import java.util.List;
  */
 final class GasRate {
 
-  /** The initial gas rate, about twenty swaps per second. */
+  /** The initial estimate of xT throughput in gas per second: about twenty swaps. */
   private static final long INITIAL_RATE = 16_000_000;
 
   /**
-   * Each commit moves a lower gas-per-second estimate at least halfway up to this value, because
-   * such small bundles are late through fixed latency rather than through their size.
+   * If the estimated gas throughput is below this value, each commit closes at least half the gap.
+   * Bundles sized for so low a rate are late because of fixed latency, not because of their size.
    */
   private static final long RECOVERY_RATE = INITIAL_RATE / 4;
 
@@ -33,9 +33,9 @@ final class GasRate {
   private long gasPerBlock = Long.MAX_VALUE;
   private Duration lastAttempt = Duration.ZERO;
 
-  /** Returns how much gas can be decided within this time and still fits in the blocks. */
+  /** Returns a bundle's gas budget: what can be voted on in this time and fits in the blocks. */
   long allowance(Duration time) {
-    // Leave headroom, since the next xTs may use slightly more gas than the last ones.
+    // Leave headroom in the block, as the next xTs may use more gas than the last ones.
     return Math.min(gasPerSecond / 1000 * time.toMillis(), gasPerBlock / 8 * 7);
   }
 
@@ -59,8 +59,9 @@ final class GasRate {
    * increment, or to the rate that the bundle achieved if that is higher.
    */
   void grow(Attempt attempt, long gas, Duration blockTime, Instant now) {
-    // Measure the bundle's duration only until its block was due. Otherwise, after a process pause,
-    // no block would ever seem to leave enough time for another bundle.
+    // Cap the bundle's measured duration at its block's deadline. The scheduler expects the next
+    // bundle to take as long, so after a process pause no block would ever seem to have time for
+    // one.
     lastAttempt =
         Duration.between(attempt.beganAt(), Collections.min(List.of(now, attempt.dueAt())));
 
@@ -72,7 +73,7 @@ final class GasRate {
     gasPerSecond = Math.max(raised, perSecond(gas, Duration.between(attempt.beganAt(), now)));
   }
 
-  /** Lowers the gas rate below the rate that this attempt tried, by at most half. */
+  /** Lowers the gas-per-second estimate below what this bundle needed, by at most half. */
   void shrink(Attempt attempt, long gas) {
     var tried = Math.min(gasPerSecond, perSecond(gas, attempt.time()));
     gasPerSecond = Math.max(gasPerSecond / 2, tried * 7 / 10);

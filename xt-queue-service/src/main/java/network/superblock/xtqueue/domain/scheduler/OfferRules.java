@@ -9,7 +9,7 @@ package network.superblock.xtqueue.domain.scheduler;
  */
 public record OfferRules(int maxOffers, int maxPerChain) {
 
-  // The default limits of the scheduling window.
+  // The default limits on how many xTs the queue keeps in memory for planning.
   public static final int DEFAULT_MAX_OFFERS = 1_024;
   public static final int DEFAULT_MAX_PER_CHAIN = 256;
 

@@ -44,11 +44,11 @@ import network.superblock.xtqueue.domain.status.XtEventApplier;
 public final class OfferScheduler {
 
   /**
-   * An xT that the store has marked as offered in the open slot.
+   * An xT that is flagged in the database as one that may be offered in the current slot.
    *
    * @param owners the accounts whose reputation and penalties apply: its signers, or the user of a
    *     relayed order. Empty if anyone may have resubmitted the xT
-   * @param reputation the owners' unstaked reputation, in gas
+   * @param reputation the owners' reputation that is not reserved for xTs, in gas
    * @param queued false if the xT is running or its user has cancelled it
    */
   public record WindowXt(
@@ -66,7 +66,10 @@ public final class OfferScheduler {
   public record WaitingXt(
       XtId id, long rank, SortedSet<ChainId> chains, boolean covered, CallerName caller) {}
 
-  /** A query for a chain's best-ranked xTs in one priority lane, excluding some callers. */
+  /**
+   * A database query for a rollup's highest-priority waiting xTs, either with or without signer
+   * reputation, excluding the given submitters.
+   */
   public record CandidateQuery(
       ChainId chain, boolean covered, int capacity, List<String> without) {}
 
@@ -79,22 +82,24 @@ public final class OfferScheduler {
     /** Returns the slot's offered xTs that have been cancelled or replaced. */
     List<XtId> toCancel(Slot slot);
 
-    /** Returns each query's best-ranked xTs that are eligible and not yet marked as offered. */
+    /** Returns each requested rollup's highest-priority xTs that are ready but not yet offered. */
     List<WaitingXt> candidates(List<CandidateQuery> queries, Instant now);
 
-    /** Marks the given xTs as offered in the slot if they are still eligible, and returns them. */
+    /** Flags those of these xTs that are still ready as offered in the slot, and returns them. */
     List<WindowXt> mark(List<XtId> xts, Slot slot);
 
-    /** Returns the cached messages of an xT that passed a solo simulation before it was signed. */
+    /** Returns the mailbox messages cached when the xT was simulated to prepare it for signing. */
     default Optional<List<MailboxMessage>> prepared(XtRequest xt) {
       return Optional.empty();
     }
 
-    /** Aborts a waiting xT that failed its solo simulation. The xT must have no open offer. */
+    /**
+     * Aborts a waiting xT that failed when simulated alone. It must not be in an offered bundle.
+     */
     void abort(XtId xt, AbortReason reason, Instant now);
   }
 
-  /** The stage of a rollup group's current attempt to commit a bundle. */
+  /** The progress of a bundle: being planned, planned, offered, or being voted on. */
   private sealed interface Stage {
     Attempt attempt();
   }
@@ -123,7 +128,7 @@ public final class OfferScheduler {
   private OpenSlot slot;
   private XtTraffic traffic = XtTraffic.NOT_READ_YET;
 
-  /** Creates a scheduler that starts in the last slot applied to the store. */
+  /** Creates a bundle scheduler that starts in the last slot recorded in the database. */
   public OfferScheduler(OfferRules rules, Store store, OpenSlot slot) {
     this.window = new XtWindow(rules, store);
     this.order = new AttemptOrder(window, rollups, work);
@@ -131,9 +136,7 @@ public final class OfferScheduler {
     this.slot = slot;
   }
 
-  // The following methods handle input from the Kafka slot topic and from the xT store.
-
-  /** Handles slot records that the store has applied, in order, and the resulting xT changes. */
+  /** Tells the scheduler of persisted slot topic records, and the xT changes that they caused. */
   public void applied(
       List<SlotRecord> records, List<XtEventApplier.XtChange> changes, Instant now) {
     for (var record : records) {
@@ -159,8 +162,8 @@ public final class OfferScheduler {
   }
 
   /**
-   * Marks a bundle as running, and voids all other offers for its rollups. An earlier leader may
-   * have offered that bundle.
+   * Records that voting on a bundle has started, and voids all other offers for its rollups. A
+   * previous queue leader may have offered that bundle.
    */
   private void started(SlotRecord.StartSc instance, Instant now) {
     var chains = instance.bundle().chains();
@@ -208,23 +211,21 @@ public final class OfferScheduler {
     attempts.values().removeIf(stage -> stage instanceof Offered);
   }
 
-  // The following methods hand out the scheduler's I/O tasks and receive their results.
-
-  /** Returns the tasks that must start now. */
+  /** Returns the simulations and sequencer calls that the service must start now. */
   public List<PlanningTask> takeTasks() {
     return work.takeTasks();
   }
 
   /**
-   * Completes a {@link PlanningTask.Announce} with the rollup's next block.
+   * Gives the scheduler the attributes of a rollup's next block, which it had requested.
    *
-   * @param respondedAt when the sequencer responded, before the wait for the planning node
+   * @param respondedAt when the sequencer responded, which may be well before {@code now}
    */
   public void announced(ChainId chain, AnnouncedBlock block, Instant respondedAt, Instant now) {
     rollups.get(chain).announced(block, respondedAt, now);
   }
 
-  /** Completes a bundle plan or solo simulation whose planner has finished. */
+  /** Handles the completed simulation of a bundle or of a single xT. */
   public void finished(PlanningTask task, Instant now) {
     switch (task) {
       case PlanningTask.Plan(var planner) -> planOf(planner).ifPresent(plan -> planned(plan, now));
@@ -240,7 +241,7 @@ public final class OfferScheduler {
     bundle.ifPresent(it -> attempts.put(plan.chains(), new Planned(plan.attempt(), it)));
   }
 
-  /** Completes a task that produced no definite result. This never aborts an xT. */
+  /** Handles a simulation or sequencer call that gave no result. This never aborts an xT. */
   public void failed(PlanningTask task, Optional<ChainId> offender, Instant now) {
     switch (task) {
       case PlanningTask.Plan(var planner) -> {
@@ -263,8 +264,6 @@ public final class OfferScheduler {
         .filter(plan -> plan.planner().equals(planner))
         .findFirst();
   }
-
-  // The following methods decide which bundles to plan, offer or abandon.
 
   /** Returns the cancellations and offers that are due, in the order to publish them. */
   public List<ProtocolMessage> advance(Instant now) {
@@ -305,14 +304,14 @@ public final class OfferScheduler {
   }
 
   /**
-   * Returns the rollups whose planning nodes are busy with a block's first bundle (importing the
-   * parent, planning, or validating the candidate block), as of the last {@link #advance}.
+   * Returns the rollups whose execution clients were, in the scheduler's last run, busy with a
+   * block's first bundle: importing the parent, simulating, or validating the candidate block.
    */
   public Set<ChainId> neededNodes() {
     return Set.copyOf(neededNodes);
   }
 
-  /** Lists the groups that are overloaded, as of the last {@link #advance}. */
+  /** Lists the backlogs of the overloaded sets of rollups, as of the scheduler's last run. */
   public List<Backlog> backlogs(Instant now) {
     return order.backlogs(now);
   }

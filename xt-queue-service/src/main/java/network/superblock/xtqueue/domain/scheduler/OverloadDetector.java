@@ -11,8 +11,8 @@ import java.util.Set;
 import network.superblock.protocol.queue.CallerName;
 
 /**
- * Tells a standing queue from a burst, as CoDel does: by how long xTs wait, not by their number.
- * See docs/policy/order.md, "Overload".
+ * Detects sustained overload from how long xTs wait rather than from the queue's length, like
+ * CoDel. See docs/policy/order.md, "Overload".
  */
 final class OverloadDetector {
 
@@ -24,17 +24,17 @@ final class OverloadDetector {
   private final Deque<Served> attempts = new ArrayDeque<>();
   private Instant overloadedUntil = Instant.MIN;
 
-  /** Records an attempt that the rollups worked on, and how many xTs it committed. */
+  /** Records a finished bundle and how many of its xTs committed, to estimate throughput. */
   void served(int xts, Instant now) {
     evictOldAttempts(now);
     attempts.add(new Served(now, xts));
   }
 
   /**
-   * Returns the backlog if the rollup group is overloaded. A group without recent attempts is
-   * unhealthy rather than overloaded, and its xTs can wait in the store.
+   * Returns the backlog of a set of rollups if it is overloaded. Rollups that have processed no
+   * bundle recently count as unhealthy instead, and their xTs can wait in the database.
    *
-   * @param waiting the xTs that are in an attempt or ready for one
+   * @param waiting the xTs that are in a bundle or ready for one
    */
   Optional<Backlog> backlog(
       List<PendingXt> waiting, Set<CallerName> callersAtQuota, Duration blockTime, Instant now) {

@@ -13,7 +13,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.protocol.queue.CallerName;
 
 /**
- * Tracks who has wasted the attempts of one group of rollups. New wallets are free, so a penalty
+ * Tracks whose xTs have made bundles fail on one set of rollups. New wallets are free, so a penalty
  * also throttles xTs that may have the same origin. See docs/policy/reputation.md, "Penalties".
  */
 final class Penalties {
@@ -27,7 +27,7 @@ final class Penalties {
    */
   private static final int SYBIL_THRESHOLD = 8;
 
-  /** The penalty level of an xT whose owner has one penalty. */
+  /** The throttling level of an xT whose user has been penalized once. */
   static final int ONE_PENALTY = 2;
 
   private record Penalty(
@@ -65,7 +65,10 @@ final class Penalties {
     add(xt, List.of(), now);
   }
 
-  /** Penalizes an xT, and records the callers of the xTs before it, which may be the cause. */
+  /**
+   * Penalizes an xT, and records who submitted the xTs before it in its bundle, since those may
+   * have made it fail.
+   */
   void add(PendingXt xt, List<PendingXt> ahead, Instant now) {
     var callers =
         ahead.stream()
@@ -81,7 +84,8 @@ final class Penalties {
   }
 
   /**
-   * Returns an xT's penalty level: 1 if it resembles an offender, 2 for one penalty, 3 for more.
+   * Returns how severely to throttle an xT: 0 not at all, 1 if its submitter is suspected of making
+   * bundles fail, 2 if the xT or its users were penalized once, and 3 if more often.
    */
   int levelOf(PendingXt xt, Instant now) {
     recent.removeIf(penalty -> penalty.until().isBefore(now));

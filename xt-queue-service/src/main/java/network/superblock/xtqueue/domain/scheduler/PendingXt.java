@@ -18,13 +18,13 @@ import network.superblock.protocol.queue.CallerName;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 
-/** An xT in the scheduling window, with the results of its simulations so far. */
+/** An xT that the bundle scheduler holds in memory, with its simulation results so far. */
 final class PendingXt {
 
   static final Comparator<PendingXt> BY_RANK =
       Comparator.<PendingXt>comparingLong(it -> it.stored.rank()).thenComparing(it -> it.id);
 
-  /** How often a low-gas xT that passes alone may fail in a bundle without a penalty. */
+  /** How often a low-gas xT that succeeds on its own may fail in bundles without a penalty. */
   private static final int FREE_RETRIES = 2;
 
   /** Above this total gas limit, each execution of an xT can take over a second. */
@@ -52,12 +52,12 @@ final class PendingXt {
   boolean isQueued;
   boolean isCancelled;
 
-  /** Whether the publisher may still start an offer with this xT, which forbids aborting it. */
+  /** Whether an offered bundle with this xT may still start, so the queue must not abort it. */
   boolean mayStart;
 
   boolean isCancellationSent;
 
-  /** The xTs in the scheduling window that hold earlier nonces of this xT's signers. */
+  /** The scheduler's other xTs that hold earlier nonces of this xT's signers. */
   List<PendingXt> predecessors = List.of();
 
   SoloState soloState;
@@ -65,8 +65,8 @@ final class PendingXt {
   Instant notBefore = Instant.MIN;
 
   /**
-   * Per rollup, the block of the last commit before this xT was simulated alone. The xT may depend
-   * on that commit, so only a failed simulation in a later block may abort it.
+   * Per rollup, the block with the latest xT that committed before this xT was simulated alone.
+   * This xT may depend on that one, so only a failed simulation in a later block may abort it.
    */
   final Map<ChainId, BlockNumber> conclusiveAfter = new HashMap<>();
 
@@ -77,7 +77,7 @@ final class PendingXt {
 
   int penalties;
 
-  /** The penalty level; see {@link Penalties#levelOf}. Above 0, the xT is throttled. */
+  /** How severely the xT is throttled because of earlier failed bundles; 0 means not at all. */
   int penaltyLevel;
 
   boolean isPaused;
@@ -124,7 +124,7 @@ final class PendingXt {
         && (soloState == SoloState.NOT_NEEDED || soloState == SoloState.PASSED);
   }
 
-  /** Returns whether each leg meets its rollup's policy and fees, given its last messages. */
+  /** Returns whether each leg, with its predicted messages, meets its rollup's limits and fees. */
   boolean meetsPolicy(Map<ChainId, BundlePlanner.Base> bases) {
     return bases.entrySet().stream()
         .allMatch(on -> {
@@ -136,12 +136,12 @@ final class PendingXt {
         });
   }
 
-  /** Returns whether a failed solo simulation in this block is grounds to abort the xT. */
+  /** Returns whether the xT may be aborted if it fails when simulated alone in this block. */
   boolean isConclusiveIn(ChainId chain, BlockNumber block) {
     return block.compareTo(conclusiveAfter.getOrDefault(chain, block)) > 0;
   }
 
-  /** Returns whether the xT is ready and not paused, and records when it became so. */
+  /** Returns whether the xT may join a bundle now, and records since when it could. */
   boolean checkReady(Instant now) {
     var mayRun = !isPaused && isReady(now);
     if (isPaused || !predecessors.isEmpty()) {
@@ -152,7 +152,7 @@ final class PendingXt {
     return mayRun;
   }
 
-  /** Returns whether the xT is in an attempt, or waits only for its rollups to be free. */
+  /** Returns whether the xT is being planned or voted on, or waits only for busy rollups. */
   boolean isInBacklog(Instant now) {
     var isRunning = !isQueued && !isCancelled;
     return (isRunning || isReady(now)) && !isPaused && retries == 0 && predecessors.isEmpty();
@@ -176,8 +176,8 @@ final class PendingXt {
   }
 
   /**
-   * Returns the reputation, measured in gas, of the xT's owners. It is zero if they could not cover
-   * the xT's gas limits, and otherwise at least the sum of those limits.
+   * Returns the reputation that the xT's users earned by paying for gas, in gas. It is zero if it
+   * did not cover the xT's gas limits, and otherwise at least their sum.
    */
   long reputation() {
     return stored.covered() ? Math.max(stored.reputation(), gas) : 0;
@@ -210,7 +210,7 @@ final class PendingXt {
         .forEach(xt -> xt.waitingSince = now);
   }
 
-  /** Records a successful solo simulation and the messages that it found. */
+  /** Records that the xT succeeded when simulated alone, and the mailbox messages it sent. */
   void passed(List<MailboxMessage> messages) {
     soloState = SoloState.PASSED;
     seeds = messages;
@@ -218,7 +218,8 @@ final class PendingXt {
   }
 
   /**
-   * Schedules a solo simulation. Returns true if the xT passes alone but keeps failing in bundles.
+   * Schedules an xT that failed in a bundle to be simulated alone. Returns true if it succeeds
+   * alone but keeps failing in bundles.
    */
   boolean failedInPlan(Instant nextBlockAt, boolean wasLate, Instant now) {
     var worksAlone = soloState == SoloState.PASSED;
@@ -234,15 +235,15 @@ final class PendingXt {
   }
 
   /**
-   * Defers the next solo simulation with exponential backoff, at least until {@code earliest}. An
-   * xT that never gets a definite result is simulated about 15 times in an hour.
+   * Schedules another simulation of the xT alone, with exponential backoff and not before {@code
+   * earliest}. An xT whose simulations stay inconclusive gets about 15 in an hour.
    */
   void deferSoloSimulation(Instant earliest, Instant now) {
     soloState = SoloState.NEEDED;
     soloSimulationAt = Collections.max(List.of(earliest, nextBackoff(now)));
   }
 
-  /** Schedules a solo simulation to find the xT's messages, unless it already had one. */
+  /** Has the xT simulated alone to find its mailbox messages, unless that was already done. */
   void requireSoloSimulation() {
     soloState = soloState == SoloState.NOT_NEEDED ? SoloState.NEEDED : soloState;
   }

@@ -27,10 +27,10 @@ final class PlannedRollup {
   /** A sequencer's announcement of its next block, with times on the queue's clock. */
   record NextBlock(AnnouncedBlock block, Instant requestedAt, Instant votesUntil, Instant dueAt) {}
 
-  /** The budget of time that this rollup may lose in failed attempts. */
+  /** Limits the time that this rollup may lose on failed bundles before its xTs are throttled. */
   final TokenBucket waste = new TokenBucket();
 
-  /** The budget of time that all throttled xTs together may waste on this rollup. */
+  /** Limits how much of this rollup's time all throttled xTs may waste with failed bundles. */
   final TokenBucket throttledBudget = new TokenBucket();
 
   private final ChainId chain;
@@ -50,14 +50,17 @@ final class PlannedRollup {
     this.chain = chain;
   }
 
-  /** Estimates the block time: the longest announced voting time, capped at the vote timeout. */
+  /**
+   * Estimates a rollup's block time as the longest time that its sequencer has allowed for voting
+   * before a block, capped at the vote timeout.
+   */
   Duration blockTime() {
     return Duration.ofSeconds(blockSeconds);
   }
 
   /**
-   * Returns the sequencer's cached announcement of its next block. Returns empty if it may have
-   * been outdated at {@code since}: it was requested earlier, and the block was due by then.
+   * Returns the cached attributes of the rollup's next block. Returns empty if they may be stale:
+   * both their request and the block's due time precede {@code since}.
    */
   Optional<NextBlock> next(Instant since) {
     return next.filter(it -> since.isBefore(it.dueAt()) || !it.requestedAt().isBefore(since));
@@ -91,7 +94,7 @@ final class PlannedRollup {
     hasFailed = false;
   }
 
-  /** Records that the sequencer or the planning node did not respond. */
+  /** Records that the rollup's sequencer, or the node that simulates for it, did not respond. */
   void failed(boolean wasAnnouncement, Instant now) {
     next = Optional.empty();
     nextRequestAt = now.plus(AFTER_FAILURE);
@@ -103,7 +106,7 @@ final class PlannedRollup {
     return hasFailed;
   }
 
-  /** Invalidates the cached next block after a vote has shown it to be stale. */
+  /** Discards the cached attributes of the rollup's next block, which a vote showed to be stale. */
   void invalidateNext() {
     next = Optional.empty();
     nextRequestAt = Instant.MIN;

@@ -25,7 +25,7 @@ final class PlannedRollups {
     return byChain.computeIfAbsent(chain, PlannedRollup::new);
   }
 
-  /** Returns the rollups whose next-block request still awaits the sequencer or planning node. */
+  /** Returns the rollups for which a request for the next block's attributes is in flight. */
   List<ChainId> withPendingRequest() {
     return byChain.keySet().stream().filter(chain -> get(chain).isRequestPending()).toList();
   }

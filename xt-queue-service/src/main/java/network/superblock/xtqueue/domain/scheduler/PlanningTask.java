@@ -8,20 +8,19 @@ import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 
 /**
- * An I/O task issued by {@link OfferScheduler}. The caller runs tasks concurrently with a timeout,
- * and reports each completion exactly once. Until then, the caller owns the task and its planner.
+ * A simulation or sequencer call that the bundle scheduler asks its service to run. The service
+ * runs tasks concurrently with a timeout, and reports each completion exactly once. Until then, the
+ * scheduler must not access the task's state.
  */
 public sealed interface PlanningTask {
 
-  /**
-   * Ask the rollup's sequencer for its next block, and wait until the planning node has the parent.
-   */
+  /** Asks a sequencer for its next block, and waits until the simulating node has the parent. */
   record Announce(ChainId chain) implements PlanningTask {}
 
   /** Plans a bundle by running simulation rounds until the planner has finished. */
   record Plan(BundlePlanner planner) implements PlanningTask {}
 
-  /** Simulates one xT alone in these blocks until the planner has finished. */
+  /** Simulates one xT outside any bundle, in its rollups' next blocks, to find its messages. */
   record SoloSimulation(XtRequest xt, Planner planner, SortedMap<ChainId, AnnouncedBlock> blocks)
       implements PlanningTask {}
 }

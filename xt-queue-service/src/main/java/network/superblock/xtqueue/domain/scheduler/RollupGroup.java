@@ -27,12 +27,12 @@ import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
  */
 final class RollupGroup {
 
-  /** The minimum time assumed when sizing a bundle, even if it is too late for its block. */
+  /** A bundle is sized as if at least this much time remained until its voting deadline. */
   private static final Duration MIN_TIME = Duration.ofMillis(200);
 
   /**
-   * How long a committed xT still counts as competing for its rollups, so that more penalized xTs
-   * stay throttled in the gap before the same wallet's next xT.
+   * How long after an xT commits the queue keeps throttling xTs with heavier penalties on the same
+   * rollups. This covers the pause before the same wallet's next xT.
    */
   private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
 
@@ -56,12 +56,12 @@ final class RollupGroup {
   final OverloadDetector overload = new OverloadDetector();
 
   /**
-   * Per penalty level, until when its xTs count as competing for these rollups. An xT is throttled
-   * only while less penalized xTs compete with it.
+   * For each penalty severity, until when such xTs count as waiting for these rollups. A penalized
+   * xT is throttled only while less penalized xTs are waiting too.
    */
   private final SortedMap<Integer, Instant> demandExpiry = new TreeMap<>();
 
-  /** When the group started waiting for an attempt with xTs ready. */
+  /** Since when this set of rollups has had xTs ready but no bundle in progress. */
   Instant waitsSince = Instant.MAX;
 
   Instant notBefore = Instant.MIN;
@@ -75,14 +75,14 @@ final class RollupGroup {
     this.rollups = rollups;
   }
 
-  /** Returns the block time of the group's slowest rollup. */
+  /** Returns the longest block time among this set of rollups. */
   Duration blockTime() {
     return Collections.max(chains.stream().map(it -> rollups.get(it).blockTime()).toList());
   }
 
   /**
-   * Counts the group's rollups that have lost more time on failed bundles than their budget allows.
-   * Each such rollup throttles the group's xTs by one more penalty level.
+   * Counts the rollups of this set that have lost too much time on failed bundles. Each one makes
+   * the throttling of the set's xTs one level stricter.
    */
   private int countOverBudget(Instant now) {
     return (int) chains.stream().filter(it -> !rollups.get(it).waste.holds(0, now)).count();
@@ -93,8 +93,8 @@ final class RollupGroup {
   }
 
   /**
-   * Returns the penalty level of the least throttled xT that is waiting for this group of rollups
-   * or has recently committed on it.
+   * Returns the lowest throttling level of the xTs that are waiting for this set of rollups or have
+   * recently committed on it.
    */
   Optional<Integer> lowestPenaltyLevel(Instant now) {
     demandExpiry.values().removeIf(now::isAfter);
@@ -102,9 +102,9 @@ final class RollupGroup {
   }
 
   /**
-   * Returns whether xTs of this penalty level may run now. The least penalized xTs on a rollup
-   * ({@code least}) always may. The higher the level, the more must remain of the rollup's budget
-   * for wasted time, so the worst xTs cannot starve the others.
+   * Returns whether xTs that are penalized this severely may run now. The least penalized xTs on a
+   * rollup ({@code least}) always may. The others share a budget of time lost to failed bundles,
+   * and need more of it left the worse their penalty, so the worst xTs cannot starve the rest.
    */
   boolean hasTimeFor(int penaltyLevel, Map<ChainId, Integer> least, Instant now) {
     var own = penaltyLevel + countOverBudget(now);
@@ -142,7 +142,7 @@ final class RollupGroup {
       return Optional.empty();
     }
     var dueAt = Collections.min(next.stream().map(NextBlock::dueAt).toList());
-    // Policy or prices may have changed since an xT's quote. Defer such xTs without a penalty.
+    // Defer, without a penalty, xTs that no longer meet a rollup's limits or prices.
     if (batch.xts().stream().anyMatch(xt -> !xt.meetsPolicy(bases))) {
       ready.stream()
           .filter(xt -> !xt.meetsPolicy(bases))
@@ -192,7 +192,7 @@ final class RollupGroup {
     return fits ? batch : new Batch(List.of(), false);
   }
 
-  /** Applies the planner's results to the xTs, and returns the bundle to offer. */
+  /** Penalizes xTs that kept failing during planning, and returns the bundle to offer. */
   Optional<Bundle> planned(Plan plan, Instant now) {
     var planner = plan.planner();
     var seeds = planner.seeds();
@@ -218,8 +218,8 @@ final class RollupGroup {
       // the next block.
       notBefore = plan.attempt().dueAt();
     }
-    // Abandon a bundle that was planned too late for its block, since offering it would waste the
-    // next block too. Offer every second one anyway, or a slow machine would never commit an xT.
+    // Abandon a bundle planned too late for its block, since offering it would waste the next block
+    // too. Offer every second late bundle anyway, or a slow machine would never commit an xT.
     var isGivenUp = isLate && lateInARow % 2 == 0;
     if (hasWasted) {
       chargeThrottled(plan.attempt().costAt(now), now);
@@ -229,7 +229,7 @@ final class RollupGroup {
     return bundle.filter(_ -> !isGivenUp);
   }
 
-  /** Updates the gas rate, penalties and time budgets according to an attempt's outcome. */
+  /** Updates the throughput estimate and the xTs' penalties after a bundle commits or fails. */
   void ended(AttemptOutcome outcome, Attempt attempt, List<PendingXt> xts, Instant now) {
     var gas = attempt.draftGas() + Batch.gasOf(xts);
     switch (outcome) {
@@ -267,12 +267,12 @@ final class RollupGroup {
   }
 
   /**
-   * Charges lost time to the budgets that limit wasted rollup time. Throttled xTs share one budget,
-   * which pays if a throttled or newly penalized xT may be the cause. If none was throttled before,
-   * the rollups' own budgets pay too, since a malicious rollup could blame one honest xT after
-   * another.
+   * Deducts the time lost on a failed bundle from token buckets that limit such waste. The bucket
+   * shared by throttled xTs pays if a throttled or newly penalized xT may be the cause. If no
+   * suspected xT was throttled before, the rollups' own buckets pay too, since a malicious rollup
+   * could blame one honest xT after another.
    *
-   * @param responsible the rollups to charge; empty means the whole group
+   * @param responsible the rollups to charge; empty means all of the bundle's rollups
    */
   void charge(List<PendingXt> causes, Set<ChainId> responsible, Duration lost, Instant now) {
 

@@ -19,11 +19,12 @@ import network.superblock.xtqueue.domain.scheduler.PlannedRollup.NextBlock;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 
 /**
- * Schedules solo simulations with limited concurrency. See docs/spec/queue.md, "Solo simulation".
+ * Schedules simulations of single xTs outside any bundle, with limited concurrency. See
+ * docs/spec/queue.md, "Solo simulation".
  */
 final class SoloSimulations {
 
-  // Concurrency limits, so that a slow rollup or caller cannot block all solo simulations.
+  // Limits on concurrent single-xT simulations, so no slow rollup or caller blocks the rest.
   private static final int OPEN_TO_ALL = 2;
   private static final int PER_GROUP = 6;
   private static final int PER_CHAIN = 8;
@@ -41,7 +42,7 @@ final class SoloSimulations {
     this.work = work;
   }
 
-  /** Starts due solo simulations: high-priority xTs first, retries last, callers round-robin. */
+  /** Starts due simulations of single xTs: by priority, retries last, submitters round-robin. */
   void start(Instant now) {
     var needing =
         window.byRank().stream()
@@ -81,13 +82,13 @@ final class SoloSimulations {
     xt.soloState = SoloState.RUNNING;
     xt.soloSimulationAt = now;
     var chains = xt.request().transactions().stream().map(TransactionRequest::chain).toList();
-    // A solo simulation uses no cached messages, so that no other xT affects its result.
+    // Simulate the xT without cached mailbox messages, so no other xT affects the result.
     var task = new PlanningTask.SoloSimulation(xt.request(), new Planner(chains), blocks);
     running.put(task, xt);
     work.start(task);
   }
 
-  /** Completes a solo simulation. Penalizes the xT if the simulation was slow and failed. */
+  /** Completes the simulation of a single xT, and penalizes the xT if it was slow and failed. */
   void ended(PlanningTask.SoloSimulation task, boolean hasResponse, Instant now) {
     var xt = requireNonNull(running.remove(task));
     var took = Duration.between(xt.soloSimulationAt, now);

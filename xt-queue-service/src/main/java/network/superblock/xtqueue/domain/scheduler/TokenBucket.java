@@ -5,28 +5,31 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 
-/** Limits wasted rollup time to a fixed share. See docs/policy/reputation.md, "Waste". */
+/**
+ * A token bucket that limits the share of a rollup's time lost to failed bundles. See
+ * docs/policy/reputation.md, "Waste".
+ */
 final class TokenBucket {
 
-  /** The budget for wasted rollup time regains one second every this many seconds. */
+  /** Failing bundles may waste one in this many seconds of the rollups' time. */
   private static final int PARTS = 8;
 
   /**
-   * The time to refill an empty budget for wasted rollup time. A full budget is 4 s, enough to
-   * absorb the single timeout that a crash causes.
+   * The refill time of the token bucket that limits time lost to failed bundles. It holds 4 s,
+   * enough to absorb the single timeout that a crash causes.
    */
   private static final long MILLIS_TO_FILL = 4_000 * PARTS;
 
   private Instant fullAt = Instant.EPOCH;
 
   /**
-   * Deducts wasted rollup time from the budget. The balance goes negative by at most one deduction,
-   * so failures on an idle network, where nothing is throttled, build up no debt.
+   * Takes the time lost on a failed bundle from the token bucket. It goes negative by at most one
+   * deduction, so failures on an idle network, where nothing is throttled, build up no debt.
    */
   void take(Duration waste, Instant now) {
     var missing = Math.clamp(Duration.between(now, fullAt).toMillis(), 0, MILLIS_TO_FILL);
-    // Deduct at most one vote timeout from the budget for wasted time, so that a long pause of this
-    // process is not held against xTs or rollups.
+    // Charge a failed bundle at most one vote timeout, so that a long pause of this process is not
+    // held against xTs or rollups.
     var taken = Math.clamp(waste.toMillis(), 0, Attempt.TIMEOUT.toMillis());
     fullAt = Collections.max(List.of(fullAt, now.plusMillis(missing + taken * PARTS)));
   }

@@ -32,14 +32,14 @@ import network.superblock.xtqueue.domain.status.XtEntry;
 import network.superblock.xtqueue.domain.status.XtStatus;
 
 /**
- * The scheduling window: the xTs that the store has marked as offered in the open slot. Only these
- * are planned, so every queue replica can tell from the store whether an xT may still start.
+ * The xTs that the scheduler holds in memory. Each is flagged in the database as offered in the
+ * current slot before it is planned, so every queue replica can tell whether it may still start.
  */
 final class XtWindow {
 
   /**
-   * Capacity shared among callers. A caller may add an xT only while it holds less than is free
-   * (dynamic thresholds, as in a network switch's buffer), so a few callers cannot take it all.
+   * Shares the scheduler's capacity among submitters. Each may add an xT only while it holds fewer
+   * entries than remain free, so a few submitters cannot take them all.
    */
   private static final class Quota {
     private final Map<CallerName, Integer> held = new HashMap<>();
@@ -60,8 +60,8 @@ final class XtWindow {
   }
 
   /**
-   * The quotas for in-memory xTs of one priority class. xTs backed by reputation have separate
-   * quotas, so spam from new accounts cannot displace them.
+   * Limits how many xTs of one priority class the scheduler holds in memory. Signers with
+   * reputation have their own class, so spam from new accounts cannot displace their xTs.
    */
   private record Lane(Quota all, Map<ChainId, Quota> byChain) {
     boolean admits(ChainId chain, CallerName caller) {
@@ -104,7 +104,7 @@ final class XtWindow {
     return Optional.ofNullable(byId.get(id));
   }
 
-  /** Finds an xT that is in the scheduling window, or that left it and may soon return. */
+  /** Finds an xT that the scheduler holds in memory, or recently unloaded and still caches. */
   Optional<PendingXt> recall(XtId id) {
     return find(id).or(() -> Optional.ofNullable(unmarked.get(id)));
   }
@@ -137,8 +137,8 @@ final class XtWindow {
   }
 
   /**
-   * Loads the best-ranked waiting xTs into memory, up to the capacity and only if {@code isOpen}.
-   * Also flags the loaded xTs that have been cancelled.
+   * Fills the scheduler's memory with the highest-priority waiting xTs, if {@code isOpen}. Also
+   * flags the xTs in memory that have been cancelled.
    */
   void refill(OpenSlot slot, boolean isOpen, Instant now) {
     if (!hasInherited) {
@@ -184,8 +184,8 @@ final class XtWindow {
   }
 
   /**
-   * Counts the in-memory xTs of one priority class (with or without reputation), and adds a store
-   * query for each rollup that has capacity for more.
+   * Counts the scheduler's in-memory xTs of one priority class (with or without signer reputation),
+   * and prepares a database query for each rollup that has capacity for more.
    */
   private Lane count(boolean covered, OpenSlot slot, List<CandidateQuery> queries) {
     var lane = new Lane(new Quota(rules.maxOffers()), new TreeMap<>());

@@ -6,13 +6,13 @@ import network.superblock.protocol.SequenceNumber;
 import network.superblock.protocol.Slot;
 
 /**
- * The last slot of the log and its rollups. Before the first slot there are no rollups.
+ * The latest slot read from Kafka, and its rollups (none before the first slot).
  *
- * @param next the sequence number of the slot's first instance whose start was not read yet
+ * @param next the sequence number expected of the slot's next two-phase commit instance
  */
 public record OpenSlot(Slot slot, SortedSet<ChainId> chains, SequenceNumber next) {
 
-  /** Describes a slot in which no instance has started. */
+  /** Describes a slot in which no two-phase commit has started yet. */
   public OpenSlot(Slot slot, SortedSet<ChainId> chains) {
     this(slot, chains, new SequenceNumber(0));
   }

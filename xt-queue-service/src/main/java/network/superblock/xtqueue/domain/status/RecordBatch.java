@@ -39,10 +39,10 @@ public final class RecordBatch {
 
   public final Set<Hash32> superblocks = new HashSet<>();
 
-  /** The two-phase commit instances included by the batch's accepted blocks. */
+  /** The two-phase commit instances whose xTs are in the blocks that these records accept. */
   public final Set<InstanceId> inBlocks = new HashSet<>();
 
-  /** The instances whose stored block inclusions must be loaded to apply the batch. */
+  /** The two-phase commit instances whose including blocks must be looked up in Postgres. */
   public final Set<InstanceId> instances = new HashSet<>();
 
   /** The superblocks whose L1 status has changed, which affects all their xTs. */
@@ -58,7 +58,7 @@ public final class RecordBatch {
   private Optional<OpenSlot> openedSlot = Optional.empty();
   private long lastValid = Long.MAX_VALUE;
 
-  /** Adds a record, unless it cannot affect an xT, like a leader claim or a block without xTs. */
+  /** Adds a Kafka record to the batch. Skips those that affect no xT, such as leader changes. */
   public void add(ProtocolMessage message, Instant at) {
     switch (message) {
       case StartSc start -> {
@@ -116,17 +116,17 @@ public final class RecordBatch {
     return records.isEmpty();
   }
 
-  /** Returns the last slot that starts in the batch. A new slot affects all offered xTs. */
+  /** Returns the last slot that these Kafka records open, which ends earlier slots' offers. */
   public Optional<OpenSlot> openedSlot() {
     return openedSlot;
   }
 
-  /** Lists the pairs that are suspended in the {@link #openedSlot() opened slot}. */
+  /** Lists the rollup pairs whose xTs are suspended in the slot that these records opened. */
   public Set<ChainPair> suspended() {
     return suspended;
   }
 
-  /** Returns the number above which a rollback in the batch voids all superblocks. */
+  /** Returns the last superblock that survives any rollback among these Kafka records. */
   public long lastValid() {
     return lastValid;
   }

@@ -35,11 +35,11 @@ public sealed interface XtEvent {
   record LostOn(ChainId chain) implements XtEvent {}
 
   /**
-   * An OP rollup will never execute the xT. This event may arrive before the start and the
-   * decision.
+   * An OP rollup reorged the committed xT out and will never execute it. This event may arrive
+   * before the xT's start and commit events.
    *
-   * @param ranIn the block in which the xT ran before
-   * @param detail says how the next run differed
+   * @param ranIn the block that included the xT before the reorg
+   * @param detail how its re-execution differed
    */
   record BrokeOn(InstanceId instance, ChainId chain, Hash32 ranIn, String detail)
       implements XtEvent {}
@@ -58,12 +58,12 @@ public sealed interface XtEvent {
   /** The next slot has started, so offers for the previous slot have ended. */
   record SlotStarted() implements XtEvent {}
 
-  /** The user cancels the xT. {@code offered} is true if the xT has an open offer. */
+  /** The user cancels the xT. If already {@code offered}, it may still start in this slot. */
   record CancellationRequested(boolean offered) implements XtEvent {}
 
-  /** The queue's simulation shows that the xT would be aborted. It has no open offer. */
+  /** The queue's simulation shows that an xT, which is in no offered bundle, would abort. */
   record FailedSimulation(Decision.AbortReason reason) implements XtEvent {}
 
-  /** The xT has expired. If it has an open offer, the current slot may still start it. */
+  /** The xT's deadline has passed. If already offered, it may still start in this slot. */
   record ExpiryPassed(boolean offered) implements XtEvent {}
 }

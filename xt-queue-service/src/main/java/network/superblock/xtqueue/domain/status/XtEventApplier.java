@@ -44,7 +44,7 @@ import network.superblock.xtqueue.domain.status.XtEvent.ReorgedOut;
  */
 public final class XtEventApplier {
 
-  /** An xT whose row must be written. It has no transitions if only its offer ended. */
+  /** An xT whose row must be updated: its status changed, or it is no longer offered. */
   public record XtChange(XtEntry before, XtEntry after, List<XtTransition> transitions) {}
 
   private final XtLifecycle lifecycle;
@@ -75,8 +75,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Registers the rollups that can rewind. For each of their loaded xTs that may become final, the
-   * superblock and block inclusions must be loaded too.
+   * Supplies each OP rollup's finalized block. For every xT on these rollups that may become final,
+   * the caller must also have loaded its superblock and the blocks that include it.
    */
   public XtEventApplier with(Collection<RollupFinality> rollups) {
     rollups.forEach(each -> finality.put(each.chain(), each));
@@ -126,7 +126,7 @@ public final class XtEventApplier {
     }
   }
 
-  /** Applies an event to every loaded xT. */
+  /** Applies an event to every xT that this database transaction has loaded. */
   public XtEventApplier applyToAll(XtEvent event, Instant at) {
     for (var id : loaded.keySet()) {
       apply(id, event, at);
@@ -134,7 +134,7 @@ public final class XtEventApplier {
     return this;
   }
 
-  /** Cancels every loaded xT, at its user's request or because it was replaced. */
+  /** Cancels the xTs that this database transaction loaded, on request or on replacement. */
   public XtEventApplier cancelAll(Instant at) {
     for (var id : loaded.keySet()) {
       apply(id, new XtEvent.CancellationRequested(entry(id).offeredIn().isPresent()), at);
@@ -172,8 +172,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Returns the new head of each rewound rollup. Stored inclusions above these blocks must be
-   * deleted before the new ones are stored.
+   * Returns the new head of each rewound rollup. The rows that link xTs to higher blocks must be
+   * deleted before new ones are stored.
    */
   public SortedMap<ChainId, BlockNumber> rewoundTo() {
     return rewoundTo;
@@ -183,10 +183,7 @@ public final class XtEventApplier {
     return superblocks.values();
   }
 
-  /**
-   * Ends the offers of earlier slots when a slot opens, because an offer counts only in the slot
-   * that it names.
-   */
+  /** Clears the xTs' "offered" flags when a new slot opens, as an offer is valid for one slot. */
   private void open(Slot slot, Instant at) {
     for (var id : loaded.keySet()) {
       if (!entry(id).offeredIn().orElse(slot).equals(slot)) {
@@ -210,8 +207,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Applies a decision to its xTs and ends their offer. A deferred xT stays marked as offered,
-   * because the scheduler keeps it and plans it again.
+   * Applies a commit or abort to a bundle's xTs, and clears their "offered" flag. A deferred xT
+   * keeps the flag, because the scheduler will put it in another bundle.
    */
   private void decide(SlotRecord.Decided decided, Instant at) {
     for (var id : decided.xts()) {
@@ -282,8 +279,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Marks the xTs of a finalized superblock as finalized. An xT stays published while a rewind can
-   * still drop one of its legs.
+   * Marks the xTs of a finalized superblock as FINALIZED. An xT keeps the status PUBLISHED while an
+   * OP rollup's reorg can still drop one of its legs.
    */
   private void finalizeXts(SuperblockStatus.Finalized superblock, Instant at) {
     var finalized = new FinalizedOnL1(superblock.number(), superblock.l1Transaction());
@@ -355,7 +352,7 @@ public final class XtEventApplier {
       return;
     }
     entries.put(id, before.with(status));
-    // A block inclusion counts as a transition only if it changes the xT's status.
+    // Add a block inclusion to the xT's history only if it changes the xT's status.
     if (!(event instanceof XtEvent.IncludedIn) || status.getClass() != before.status().getClass()) {
       transitions.add(new XtTransition(entry(id), event, at));
     }

@@ -53,7 +53,7 @@ public final class XtLifecycle {
 
   private record When(XtStatus status, XtEvent event) {}
 
-  /** Returns the status after {@code event}; the same one when the event changes nothing. */
+  /** Returns an xT's status after {@code event}, which may leave it unchanged. */
   XtStatus on(XtStatus status, XtEvent event, XtConstraints constraints, Instant now) {
     var isExpired = !now.isBefore(constraints.expiresAt());
     return switch (new When(status, event)) {
@@ -146,10 +146,7 @@ public final class XtLifecycle {
         : new Committed(blocks);
   }
 
-  /**
-   * Returns an xT's status after a rollback, which voids only the superblock. The xT stays in its
-   * blocks.
-   */
+  /** Returns an xT's status after its superblock is rolled back. It stays in its rollup blocks. */
   private static Included unsettled(Final status) {
     return new Included(status.blocks());
   }

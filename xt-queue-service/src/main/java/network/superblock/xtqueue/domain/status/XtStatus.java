@@ -21,13 +21,16 @@ public sealed interface XtStatus {
    */
   record Queued(int attempts) implements XtStatus {}
 
-  /** The user has cancelled the xT, but the publisher may still start its offer in this slot. */
+  /** The user has cancelled the xT, but it is already offered, so may still run in this slot. */
   record Cancelling(int attempts) implements XtStatus {}
 
   /** The xT's rollups are voting on it. */
   record Started(int attempts, InstanceId instance) implements XtStatus {}
 
-  /** The xT has committed and never restarts. Every rollup executes it, unless it is broken. */
+  /**
+   * The xT has committed and is never retried. Every rollup executes it, unless an OP rollup reorgs
+   * and cannot include it again.
+   */
   sealed interface Final extends XtStatus {
     XtBlocks blocks();
   }

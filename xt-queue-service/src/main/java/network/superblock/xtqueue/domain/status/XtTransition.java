@@ -6,8 +6,8 @@ import java.time.Instant;
 public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
 
   /**
-   * Returns the event name for the xT's timeline: its new status, or a name such as REQUEUED or
-   * REORGED if the xT was set back.
+   * Returns the event name for the xT's history: its new status, or a name such as REQUEUED or
+   * REORGED if it returned to an earlier status.
    */
   public String name() {
     if (event instanceof XtEvent.PutOff) {

@@ -63,8 +63,8 @@ public final class AnvilClient implements ExecutionClient {
       new Invalid("the block's header names other transactions");
 
   /**
-   * Once in this many blocks, a block is rolled back and mined again to keep anvil's saved states
-   * small. Each state holds the hashes of all blocks since the last rollback, and of 256 before it.
+   * The interval, in blocks, at which we revert and re-mine a block to keep anvil's state snapshots
+   * small. Each holds the hashes of all blocks since the last revert, plus 256.
    */
   private static final int ROLLBACK_INTERVAL = 256;
 
@@ -302,7 +302,7 @@ public final class AnvilClient implements ExecutionClient {
     return rpc.callUntrusted(method, parameters);
   }
 
-  /** Runs a query on a block. If the block was rolled back, it is mined again first. */
+  /** Reads from a block on anvil, first mining the block again if it was rolled back. */
   private <T> T at(Payload payload, Function<Hash32, T> read) {
     if (!(execute(payload) instanceof Valid)) {
       throw new IllegalStateException("the anvil cannot execute %s now".formatted(payload.hash()));
@@ -408,7 +408,7 @@ public final class AnvilClient implements ExecutionClient {
       prepare(block);
     }
     var refusals = new HashMap<Bytes, String>();
-    // Send sequentially, because anvil runs the calls of a batch concurrently, in any order.
+    // Send the transactions one by one, because anvil runs a batch's calls in any order.
     for (var transaction : top) {
       try {
         rpc.callOnce("eth_sendRawTransaction", transaction.toString());
@@ -444,7 +444,7 @@ public final class AnvilClient implements ExecutionClient {
     filters.submitted(Keccak256.hash(transaction));
   }
 
-  /** Copies the mempool to anvil, so that it gives wallets the right next nonce. */
+  /** Copies our in-memory mempool to anvil, so that anvil gives wallets the right next nonce. */
   private void refill() {
     sendAll(mempool.transactions());
   }

@@ -34,14 +34,14 @@ final class AnvilFilters {
   private record Pending(ArrayNode hashes) implements Filter {}
 
   private final EthereumRpc rpc;
-  // In LRU order: the least recently polled filter comes first, and is evicted first.
+  // Users' JSON-RPC filters by id. The least recently polled one is evicted first.
   private final SequencedMap<String, Filter> filters = new LinkedHashMap<>();
 
   AnvilFilters(EthereumRpc rpc) {
     this.rpc = rpc;
   }
 
-  /** Handles an RPC request; empty if it is not a filter method. */
+  /** Handles {@code eth_newFilter} and related RPC methods; returns empty for any other method. */
   Optional<JsonNode> handle(String method, ArrayNode parameters) {
     var first = parameters.path(0);
     var id = first.isString() ? first.stringValue() : "";
@@ -71,7 +71,7 @@ final class AnvilFilters {
     }
   }
 
-  /** Rewinds the filters to {@code head} after a reorg, so that they report the new blocks. */
+  /** Resets users' block and log filters to {@code head}, so they report a reorg's new blocks. */
   void rewindTo(BlockNumber head) {
     filters.replaceAll((_, filter) ->
         switch (filter) {

@@ -6,7 +6,7 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 
-/** Handles users' calls as geth does where anvil differs, since wallets are written for geth. */
+/** Adapts users' RPC calls so that anvil behaves like geth, which wallets are written for. */
 final class AnvilReads {
 
   private static final String WORD = "0x\\p{XDigit}{1,64}";

@@ -26,7 +26,7 @@ record ContractCodeBackup(EthereumRpc rpc, SortedMap<Address, Bytes> codes) {
 
   private static final Logger log = LoggerFactory.getLogger(ContractCodeBackup.class);
 
-  /** Takes a snapshot of the code of every contract. */
+  /** Backs up the code of every contract, because anvil can lose it in a rollback. */
   static ContractCodeBackup before(EthereumRpc rpc) {
     var codes = new TreeMap<Address, Bytes>();
     var accounts = Hex.required(dump(rpc), "accounts");

@@ -43,8 +43,8 @@ public final class EngineApi {
   }
 
   /**
-   * Builds a block on the head, without making it canonical. The method uses the Engine API's
-   * types, but geth serves it on its ordinary endpoint.
+   * Builds a block on the head, without making it canonical. Geth serves {@code
+   * testing_buildBlockV1} on its ordinary RPC endpoint, although it uses Engine API types.
    *
    * @param transactions the block's transactions, in order; if absent, the client uses its mempool
    */

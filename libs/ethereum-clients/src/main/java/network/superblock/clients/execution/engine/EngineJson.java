@@ -18,10 +18,10 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-/** Reads and writes this package's records. Every number and every byte string is in 0x-hex. */
+/** Maps the Engine API's types to and from JSON, with numbers and byte strings in 0x-hex. */
 public final class EngineJson {
 
-  /** Ignores unknown fields, and refuses a missing one unless it is an {@link Optional}. */
+  /** Ignores unknown JSON fields, and rejects a missing one unless it is an {@link Optional}. */
   public static final JsonMapper MAPPER =
       JsonMapper.builder()
           .addModule(hex())

@@ -108,7 +108,7 @@ public record ExecutionPayloadV3(
         : Optional.empty();
   }
 
-  /** Returns the hash of a block's requests. See EIP-7685. */
+  /** Computes a block header's {@code requestsHash} from its execution requests (EIP-7685). */
   public static Hash32 requestsHash(List<Bytes> requests) {
     var hashes = requests.stream().map(request -> Bytes.of(Hash.sha256(request.toArray())));
     return Hash32.of(Hash.sha256(hashes.reduce(Bytes.EMPTY, Bytes::concat).toArray()));

@@ -22,8 +22,8 @@ public record PayloadAttributesV3(
   }
 
   /**
-   * Converts our attributes to those of the Engine API. A rollup has no beacon chain, so there are
-   * no withdrawals and the beacon root is zero.
+   * Converts our block parameters to Engine API payload attributes. A rollup has no beacon chain,
+   * so there are no withdrawals and the beacon root is zero.
    */
   public static PayloadAttributesV3 of(BlockAttributes attributes) {
     return new PayloadAttributesV3(

@@ -42,7 +42,8 @@ public final class EngineToken implements Interceptor {
   }
 
   /**
-   * Signs with the secret of a file, 32 bytes in hex, as {@code --authrpc.jwtsecret} names it.
+   * Loads the Engine API's JWT secret from a file: 32 bytes in hex, as for geth's {@code
+   * --authrpc.jwtsecret}.
    *
    * @throws IllegalArgumentException if the file holds something else
    */
@@ -52,7 +53,7 @@ public final class EngineToken implements Interceptor {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the execution client's secret " + file, e);
     } catch (IllegalArgumentException _) {
-      // Drop the original exception, whose message would reveal the secret.
+      // Drop the original exception, whose message would reveal the JWT secret.
       throw new IllegalArgumentException(file + " does not hold 32 bytes in hex");
     }
   }
@@ -64,8 +65,8 @@ public final class EngineToken implements Interceptor {
   }
 
   /**
-   * Checks a caller's token as a client would. Only HS256 can match, whatever the token's header
-   * says, and nothing is parsed before the signature has matched.
+   * Verifies an Engine API caller's JWT. Always uses HS256, whatever the JWT's header says, and
+   * parses nothing before the signature has matched.
    *
    * @param authorization the value of the HTTP header; empty if there is none
    * @return why the request must be refused; empty if the token is good

@@ -71,25 +71,22 @@ public final class GethClient implements ExecutionClient {
   /** The last block that the client validated, which can become the head without re-execution. */
   private volatile Hash32 executed = Hash32.ZERO;
 
-  /**
-   * Caches the last speculative build, which is often the next block if the mempool adds nothing.
-   */
+  /** Caches the last candidate block, to reuse it if the real block has the same transactions. */
   private volatile @Nullable CachedBuild lastTrial;
 
   private record CachedBuild(BlockAttributes attributes, List<Bytes> transactions, Built built) {}
 
   /**
-   * Makes a client from its two endpoints.
+   * Creates a geth adapter from geth's Engine API and JSON-RPC endpoints.
    *
-   * @param engine the Engine API, with an {@link EngineToken}. A verifying client needs only this
-   *     one
+   * @param engine the Engine API, with an {@link EngineToken}; enough for re-executing blocks
    * @param rpc the endpoint with {@code --http.api eth,debug,txpool,testing}
    */
   public GethClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain) {
     this(engine, rpc, chain, START_HINT);
   }
 
-  /** Creates a client whose errors give {@code startHint} as the hint on how to start the node. */
+  /** Creates a geth adapter whose errors include {@code startHint}: how to start the node. */
   public GethClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain, String startHint) {
     this.engine = new EthereumRpc(engine, chain, startHint);
     this.rpc = new EthereumRpc(rpc, chain, startHint);
@@ -113,7 +110,7 @@ public final class GethClient implements ExecutionClient {
     return rpc.header(number).map(header -> new Payload(body(header), requests(header)));
   }
 
-  /** Reads a whole block in one call, because geth limits a batch to 1,000 calls. */
+  /** Fetches a block as RLP. One call per transaction could exceed geth's batch limit of 1,000. */
   private EthereumBlock body(BlockHeader header) {
     try {
       return EthereumBlock.decode(
@@ -124,8 +121,9 @@ public final class GethClient implements ExecutionClient {
   }
 
   /**
-   * Recovers a stored block's EIP-7685 requests, or returns none if that fails. Only other clients
-   * need them, so the rollup continues, and the block's failed verification alerts an operator.
+   * Recovers a stored block's EIP-7685 requests, or returns none if that fails. The rollup can
+   * continue without them; the block store then fails to verify the block, which alerts an
+   * operator.
    */
   private List<Bytes> requests(BlockHeader header) {
     var why = "they are of an unknown kind";
@@ -151,8 +149,8 @@ public final class GethClient implements ExecutionClient {
   }
 
   /**
-   * Builds the top, followed by admitted mempool transactions. Geth builds either from a list or
-   * from its mempool, so a first build selects the mempool transactions.
+   * Builds a block of the top, then the mempool transactions that pass the filter. Geth cannot
+   * combine a given list with its mempool, so a preliminary build selects from the mempool.
    */
   @Override
   public BuildResult build(
@@ -242,7 +240,7 @@ public final class GethClient implements ExecutionClient {
   @Override
   public PayloadStatus adopt(Payload payload) {
     var hash = payload.hash();
-    // A block that is already canonical needs no execution, and so no EIP-7685 requests.
+    // Do not re-execute a block that is already canonical: its EIP-7685 requests may be missing.
     if (!hash.equals(executed) && !isAdopted(payload.header())) {
       var status = execute(payload);
       if (!(status instanceof Valid)) {
@@ -252,7 +250,7 @@ public final class GethClient implements ExecutionClient {
     // Forget that the client has executed this block. If setting the head fails because the client
     // has restarted, the retry must execute the block again.
     executed = Hash32.ZERO;
-    // Verify the head, because some clients return VALID without moving it.
+    // Read the head back: some clients return VALID for a fork choice without applying it.
     if (updateForkChoice(hash) && isHead(hash)) {
       return new Valid();
     }

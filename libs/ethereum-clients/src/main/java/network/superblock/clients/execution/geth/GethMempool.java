@@ -35,7 +35,7 @@ final class GethMempool {
 
   private static final int BATCH = 250;
 
-  /** The maximum bytes per batch of mempool reads. No new batch starts after this total. */
+  /** The byte limit for one RPC batch of mempool reads, and the total at which reading stops. */
   private static final long BYTES = 2 << 20;
 
   /**
@@ -64,7 +64,7 @@ final class GethMempool {
     this.rpc = rpc;
   }
 
-  /** Selects admitted transactions to append to the block, skipping senders in {@code excluded}. */
+  /** Selects mempool transactions to append to a block, skipping the {@code excluded} senders. */
   List<PoolTransaction> selectAfter(
       Payload block, Set<Address> excluded, Predicate<PoolTransaction> admitted) {
     var gasLeft = block.header().gasLimit() - block.header().gasUsed();
@@ -149,7 +149,7 @@ final class GethMempool {
     return calls;
   }
 
-  /** Fetches the eligible raw transactions, skipping any that have left the mempool. */
+  /** Fetches the raw mempool transactions that fit the gas left, except from skipped senders. */
   private Map<Pending, PoolTransaction> fetch(
       List<Pending> batch, long gasLeft, Set<Address> skipped) {
     var wanted =

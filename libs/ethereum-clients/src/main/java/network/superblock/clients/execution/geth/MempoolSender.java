@@ -30,7 +30,7 @@ record MempoolSender(Address address, List<Line> pending, List<Line> queued) {
   /** The minimum gas per byte of calldata (EIP-7623). */
   private static final long GAS_PER_BYTE = 10;
 
-  /** One transaction, with its gas limit and its fee cap in wei. */
+  /** One mempool transaction from {@code txpool_inspect}, with its gas limit and fee cap in wei. */
   record Line(long nonce, long gas, BigInteger feeCap) {}
 
   /** Reads the senders that have a pending transaction. */

@@ -51,11 +51,11 @@ public final class PoolFiller {
   private record Filled(BuildResult result, MempoolSection pool) {}
 
   /**
-   * Prepares to fill one block.
+   * Prepares to fill one block with mempool transactions.
    *
    * @param rpc lists the mempool
    * @param build builds the block with exactly the given signed transactions
-   * @param execute runs a built block without adopting it
+   * @param execute runs a built block without making it canonical
    */
   public PoolFiller(
       EthereumRpc rpc,
@@ -89,12 +89,12 @@ public final class PoolFiller {
         : first.result();
   }
 
-  /** Builds the top, followed by as many of these transactions as the client accepts. */
+  /** Builds a block of the top, then as many of these transactions as the client accepts. */
   public BuildResult fromList(List<Bytes> offered) {
     return fill(MempoolSection.of(offered, top, _ -> true), offered.size()).result();
   }
 
-  /** Fills the gas freed by excluded transactions with transactions of other senders. */
+  /** Gives the block gas freed by excluded mempool transactions to other senders' transactions. */
   private Built refill(Built built, MempoolSection pool, Predicate<PoolTransaction> admitted) {
     // Skip senders that have a transaction in the top, which may have used their nonce or funds.
     var leftOut = new HashSet<>(pool.excluded());
@@ -130,7 +130,7 @@ public final class PoolFiller {
         return new Filled(result, pool);
       }
       var rest = withoutOffender(pool, refused, leftOut > 2 * MAX_SENDER_REBUILDS, mempool);
-      // If no mempool transaction is to blame for the failed build, the top is, so stop retrying.
+      // Stop retrying if no mempool transaction caused the build to fail: the block's xTs did.
       if (rest.transactions().size() == pool.transactions().size()) {
         return new Filled(result, pool);
       }

@@ -12,19 +12,20 @@ import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.jsonrpc.JsonRpcClient.Call;
 
 /**
- * Finds at once all senders whose transactions a top has made invalid. The client names only one
- * for each build, and one cheap leg can use the nonces or the funds of many accounts (EIP-7702).
+ * Finds in one pass all senders whose mempool transactions the block's top has invalidated. The
+ * execution client reports only one per failed build, and one cheap leg can use up the nonces or
+ * funds of many accounts (EIP-7702).
  */
 final class SenderFilter {
 
-  /** Keeps a batch within geth's limit of 1,000 calls, at five calls per sender. */
+  /** Senders per JSON-RPC batch: each needs five calls, and geth allows 1,000 in a batch. */
   private static final int SENDERS_IN_A_BATCH = 200;
 
   private SenderFilter() {}
 
   /**
-   * Drops the mempool transactions of senders whose nonce or funds the top has used. Senders with
-   * code (EIP-7702) move to the end, because another mempool transaction can still spend theirs.
+   * Drops the mempool transactions of senders whose nonce or funds the block's top has used. Moves
+   * EIP-7702 senders to the end, because other transactions can still spend their funds.
    *
    * @param topOnly an executed block that has the top and no mempool transactions
    */

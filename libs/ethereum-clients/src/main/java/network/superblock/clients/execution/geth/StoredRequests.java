@@ -30,7 +30,7 @@ final class StoredRequests {
       "0x649bbc62d0e31342afea4e5cd82d4049e7e1ee912fc0889aa790803be39038c5";
 
   /**
-   * A system contract with a queue of requests.
+   * A system contract that queues execution requests (EIP-7685).
    *
    * @param size of one request, in bytes
    * @param perBlock how many requests a block takes at most
@@ -110,7 +110,7 @@ final class StoredRequests {
         .reduce(Bytes.EMPTY, Bytes::concat);
   }
 
-  /** Extracts the key, credentials, amount, signature and index from a deposit event. */
+  /** Extracts the fields of an EIP-6110 deposit request from the deposit contract's event. */
   private static Stream<Bytes> depositFields(Bytes event) {
     return Stream.of(
         event.slice(192, 240),

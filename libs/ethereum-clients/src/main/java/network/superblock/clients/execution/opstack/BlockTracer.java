@@ -18,8 +18,8 @@ import network.superblock.ethereum.transaction.Deposit;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Traces a built block, up to the first transaction whose calls pass more than {@link
- * Tracers#MAX_INPUT_BYTES}. Tracing that one could use up op-reth's memory.
+ * Traces a built block, but stops before the first transaction whose inner calls pass over {@link
+ * Tracers#MAX_INPUT_BYTES} of calldata, since tracing it could exhaust op-reth's memory.
  */
 final class BlockTracer {
 
@@ -35,8 +35,8 @@ final class BlockTracer {
   private final List<JsonNode> selectors;
 
   /**
-   * Measures the calldata of each transaction's calls with a cheap trace, to learn which of the
-   * block's transactions are safe to trace in full.
+   * Runs a cheap trace that measures the calldata of a block's inner calls, to learn which
+   * transactions can be traced in full without exhausting the execution client's memory.
    *
    * @param execute makes the client import the block
    */
@@ -58,8 +58,8 @@ final class BlockTracer {
   }
 
   /**
-   * Reconstructs the block's receipts from a trace. The caller must check them against the header,
-   * because some or all are missing if the block's calls have too much input.
+   * Reconstructs a block's receipts from a trace. The caller must check the receipts root, because
+   * receipts are missing if the block's inner calls pass too much calldata to trace.
    */
   List<Bytes> receipts() {
     // A trace with logs also returns the input of every call. To bound the response, give up if the
@@ -117,7 +117,7 @@ final class BlockTracer {
                 : last + 1);
   }
 
-  /** Returns a tracer's result for each transaction that is safe to trace. */
+  /** Traces the block's transactions, up to the first whose calls pass too much calldata. */
   List<JsonNode> trace(Map<String, ?> options) {
     return trace(selectors.size(), options);
   }
@@ -127,8 +127,8 @@ final class BlockTracer {
     if (sent.size() > LARGEST_BLOCK_SENT && count == block.transactions().size()) {
       execute.run();
       var hash = block.header().hash().toString();
-      // The block is too large to send for tracing, so refer to it by hash. op-reth cannot find a
-      // non-canonical block by hash, but accepts larger requests, so it gets the whole block.
+      // The block is too large for an op-geth trace request, so try tracing it by hash. op-reth
+      // cannot find a non-canonical block by hash, but accepts larger requests, so it gets the RLP.
       if (!rpc.call("eth_getHeaderByHash", hash).isNull()) {
         return rpc.traceBlock("debug_traceBlockByHash", hash, options);
       }

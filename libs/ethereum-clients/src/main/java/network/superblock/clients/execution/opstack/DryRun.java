@@ -22,21 +22,21 @@ import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionSender;
 
 /**
- * Times mempool transactions or a bundle with a trace before the client builds them. op-geth cannot
- * cancel a build, which blocks op-node's next call, whereas a trace blocks nothing. The trace must
- * run the exact block, because a transaction may be slow only after a particular top.
+ * Measures a block's execution time with a trace before building it. op-geth cannot cancel a slow
+ * build, which blocks op-node's next call, whereas a trace blocks nothing. The trace must run the
+ * exact block, because a transaction may be slow only after particular xTs.
  */
 final class DryRun {
 
   /**
-   * The time limit for the trial execution of a block. Building and importing the block each take
-   * as long again, and op-node waits only 500 ms.
+   * The time limit for the trace that measures a block's execution time. Building and importing the
+   * block each execute it again, and op-node waits only 500 ms.
    */
   private static final Duration LIMIT = Duration.ofMillis(250);
 
   /**
-   * Mempool transactions with at most this much gas in total are built into a block without being
-   * timed first, because even the slowest code uses that gas in about {@link #LIMIT}.
+   * If a block's mempool transactions have at most this much gas, we skip measuring their execution
+   * time: even the slowest code would finish in about the time limit.
    */
   private static final long MAX_UNTIMED_GAS = 3_000_000;
 
@@ -46,17 +46,17 @@ final class DryRun {
 
   private record Ran() implements Outcome {}
 
-  /** The trace has ended at an invalid transaction. */
+  /** The trial execution of a block stopped at an invalid transaction. */
   private record Invalid(String reason) implements Outcome {}
 
-  /** The client did not respond before the deadline. */
+  /** The execution client did not finish a block's trial execution before the deadline. */
   private record Late() implements Outcome {}
 
   private DryRun() {}
 
   /**
-   * Builds a block only if a trial execution shows that its mempool transactions are fast enough.
-   * Transactions beyond the request size limit are omitted.
+   * Builds a block only if a timed trace shows that its mempool transactions execute fast enough.
+   * Omits transactions that would make the trace request too large.
    *
    * @param header of any block with the same attributes
    * @param before the deposits and the top
@@ -88,8 +88,8 @@ final class DryRun {
         BlockTracer.LARGEST_BLOCK_SENT - new EthereumBlock(header, before).encoded().size();
     var sendable = pool.subList(0, countWithin(capacity, pool, Bytes::size));
     for (var timed = 0; timed < sendable.size(); ) {
-      // Time the transactions in growing prefixes. A trace ignores the block gas limit, so each
-      // prefix adds at most one block's worth of gas.
+      // Measure the execution time of ever longer prefixes of the mempool transactions. A trace
+      // ignores the block gas limit, so each step adds at most one block's worth of gas.
       var end =
           timed
               + Math.max(
@@ -144,9 +144,9 @@ final class DryRun {
   }
 
   /**
-   * Returns true if a trial execution of the block finishes, or hits an invalid transaction, within
-   * the time limit. A block too large to send for that trial counts as too slow, because building
-   * it untimed could stall the client for transactions that never pay.
+   * Returns true if a trace of the block finishes, or hits an invalid transaction, within the time
+   * limit. A block too large for a trace request counts as too slow, because building it unmeasured
+   * would let an attacker stall the execution client for free.
    */
   static boolean endsWithin(EthereumRpc rpc, Bytes block, Duration limit) {
     return block.size() <= BlockTracer.LARGEST_BLOCK_SENT
@@ -170,8 +170,8 @@ final class DryRun {
   }
 
   /**
-   * Traces a block until the deadline, a value of {@link System#nanoTime}. op-geth's timeout cannot
-   * stop a precompile, so we stop waiting then, and are free for the next block.
+   * Traces a block, and stops waiting at the deadline (a {@link System#nanoTime} value). We cannot
+   * rely on op-geth's own timeout, because it cannot interrupt a precompile.
    */
   private static Outcome run(EthereumRpc rpc, Bytes block, long deadline) {
     var left = deadline - System.nanoTime();
@@ -183,7 +183,7 @@ final class DryRun {
             .completeOnTimeout(new Late(), left, TimeUnit.NANOSECONDS)
             .join();
     // A trace that ends after the deadline counts as too slow, whatever its result. Otherwise the
-    // client's own timeout error could be mistaken for a verdict on the block.
+    // execution client's own timeout error could make the traced block look invalid.
     return System.nanoTime() - deadline < 0 ? outcome : new Late();
   }
 
@@ -194,9 +194,7 @@ final class DryRun {
         : Optional.empty();
   }
 
-  /**
-   * Starts a trace that only executes the block. op-geth applies the timeout to each transaction.
-   */
+  /** Starts executing a block with {@code noopTracer}. op-geth's timeout is per transaction. */
   private static CompletableFuture<Outcome> trace(EthereumRpc rpc, Bytes block, Duration timeout) {
     var options = Map.of("tracer", "noopTracer", "timeout", timeout.toMillis() + "ms");
     return CompletableFuture.supplyAsync(

@@ -52,7 +52,7 @@ public record ForkSchedule(Optional<Fork> unsupported) {
    */
   public record Fork(String name, Instant start) {
 
-    /** Describes the unsupported fork, for use in an error message. */
+    /** Says which unsupported hard fork op-node activates and when, for an error message. */
     public String text() {
       return "op-node activates the fork %s at %s, which this version does not support"
           .formatted(name, start);

@@ -34,7 +34,7 @@ public final class KnownForks {
           "eip1559Params",
           "minBaseFee");
 
-  /** Legacy transactions, EIP-2930, EIP-1559, EIP-7702, and deposits. */
+  /** The supported transaction types: legacy, EIP-2930, EIP-1559, EIP-7702 and deposits. */
   private static final Set<Integer> TRANSACTION_TYPES = Set.of(0, 1, 2, 4, (int) Deposit.TYPE);
 
   /**
@@ -45,7 +45,7 @@ public final class KnownForks {
 
   private KnownForks() {}
 
-  /** Checks the version of a fork choice, a getPayload or a newPayload. */
+  /** Describes an Engine API method if its version is unsupported; otherwise returns empty. */
   public static Optional<String> unknownMethod(String method) {
     return METHODS.contains(method) ? Optional.empty() : Optional.of("the method " + method);
   }
@@ -58,7 +58,7 @@ public final class KnownForks {
         .map(name -> "the payload attribute " + name);
   }
 
-  /** Checks the types of encoded transactions (EIP-2718). The first byte of each is enough. */
+  /** Describes the first unsupported EIP-2718 type among these transactions, if there is one. */
   public static Optional<String> unknownType(List<Bytes> transactions) {
     return transactions.stream()
         .map(KnownForks::typeOf)

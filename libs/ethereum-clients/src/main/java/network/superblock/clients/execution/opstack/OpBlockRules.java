@@ -19,7 +19,7 @@ import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.protocol.block.OpAttributes;
 import network.superblock.protocol.scp.LegBudget;
 
-/** Reads the prices and limits of an OP Stack block, and checks a block that a client has built. */
+/** Reads an OP Stack block's fee parameters and DA limit, and sanity-checks built blocks. */
 final class OpBlockRules {
 
   /** The offset of the two-byte DA footprint scalar that Jovian appends to the L1 attributes. */
@@ -45,7 +45,7 @@ final class OpBlockRules {
     return new DaLimit(gasLimit, perByte.longValue());
   }
 
-  /** Returns true if the transactions fit after the deposits even if they use all their gas. */
+  /** Returns true if the transactions fit in the block after its deposits, even at full gas. */
   static boolean surelyFit(OpAttributes attributes, List<Bytes> transactions) {
     var da = daLimitOf(attributes);
     var ofDeposits = attributes.deposits().stream().mapToLong(it -> deposit(it).gasLimit()).sum();
@@ -78,7 +78,8 @@ final class OpBlockRules {
   }
 
   /**
-   * Checks a built block for unknown types, unrequested transactions and an excessive DA footprint.
+   * Checks a built block for unknown transaction types, transactions that we did not request, and
+   * an excessive DA footprint.
    */
   static BuildResult checked(Payload built, List<Bytes> listed) {
     var header = built.header();

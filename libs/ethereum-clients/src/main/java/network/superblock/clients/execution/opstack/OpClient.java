@@ -72,7 +72,7 @@ public final class OpClient implements ExecutionClient {
   private final EthereumRpc rpc;
   private final OpEngine engine;
 
-  /** Handles the calls in which an OP Stack execution client behaves like plain geth. */
+  /** The delegate for operations in which an OP Stack execution client behaves like plain geth. */
   private final GethClient geth;
 
   private volatile @Nullable KnownProof lastProof;
@@ -86,9 +86,9 @@ public final class OpClient implements ExecutionClient {
   private record Estimate(Hash32 parent, BlockStart start) {}
 
   /**
-   * Makes a client from its two endpoints.
+   * Creates an adapter for op-reth or op-geth from its Engine API and JSON-RPC endpoints.
    *
-   * @param engine the Engine API, with a token
+   * @param engine the Engine API, with JWT authentication
    * @param rpc the endpoint with {@code --http.api eth,debug,txpool}
    */
   public OpClient(JsonRpcClient engine, JsonRpcClient rpc, ChainId chain) {
@@ -138,7 +138,7 @@ public final class OpClient implements ExecutionClient {
     return new BlockStart(new Wei(Hex.integer(history.at("/baseFeePerGas/1"))), 0, feesOf(first));
   }
 
-  /** Reads the prices from a block's first transaction, which a genesis block lacks. */
+  /** Reads the L1 fee parameters from a block's first deposit; zero for a genesis block. */
   private static L1Fees feesOf(JsonNode first) {
     var deposit = first.isNull() ? Bytes.EMPTY : Hex.bytes(first);
     return deposit.isEmpty() ? L1Fees.NONE : OpBlockRules.feesOf(deposit);
@@ -192,8 +192,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Returns a refusal for the first required transaction that the built block lacks. op-reth skips
-   * invalid transactions without an error, so a trace supplies the reason.
+   * Returns a build failure for the first required transaction that the built block lacks. op-reth
+   * skips invalid transactions without an error, so a trace supplies the reason.
    */
   private Optional<BuildResult> firstOmitted(Payload built, List<Bytes> wanted) {
     var held = built.block().transactions();
@@ -238,7 +238,7 @@ public final class OpClient implements ExecutionClient {
 
   /**
    * Builds a block of all {@code forced} transactions, followed by the valid {@code optional} ones.
-   * After several senders with invalid transactions, the remaining ones are dropped.
+   * Stops adding optional ones once several senders' transactions have proved invalid.
    *
    * @param optional signed transactions, in nonce order per sender
    */
@@ -248,8 +248,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Restricts a mempool filter to so little gas that the block is never too slow. The result is
-   * stateful, so use it for one build only.
+   * Adds a total gas cap to a mempool filter, so low that the block always executes in time. The
+   * result is stateful, so use it for one build only.
    */
   public static Predicate<PoolTransaction> lowGasOnly(Predicate<PoolTransaction> admitted) {
     return admitted.and(DryRun.lowGasFilter());
@@ -257,8 +257,8 @@ public final class OpClient implements ExecutionClient {
 
   /**
    * Builds a block of the top and the valid transactions of {@code pool}, unless they execute too
-   * slowly. Even a subset of a fast block must be timed, because a transaction can be written to
-   * run slowly when another one is missing.
+   * slowly. They are timed even if they ran fast in an earlier block build, because a transaction
+   * can be written to run slowly when another one is missing.
    */
   public BuildResult buildInTime(BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
     var header = depositsOnly(attributes).header();
@@ -305,8 +305,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Returns the read and write sets of a built block's non-deposit transactions. The results have
-   * no xT id, and are truncated like those of {@link #trace}.
+   * Returns the state that each non-deposit transaction of a built block reads and writes, without
+   * xT ids. Stops before the first transaction that is too large to trace.
    *
    * @param ignored accounts to omit, besides the L1 attributes and the fee vaults
    */

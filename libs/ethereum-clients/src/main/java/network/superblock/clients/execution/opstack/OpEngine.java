@@ -18,7 +18,8 @@ import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Starts payload builds in the client and fetches their blocks, without evicting op-node's build.
+ * Runs our own Engine API payload builds, while keeping the execution client from losing the build
+ * that op-node requested.
  */
 final class OpEngine {
 
@@ -40,7 +41,10 @@ final class OpEngine {
   private Hash32 countedParent = Hash32.ZERO;
   private int jobs;
 
-  /** The {@link System#nanoTime} by which op-node's payload build has read the mempool. */
+  /**
+   * When ({@link System#nanoTime}) we expect the payload that op-node requested to be filled with
+   * mempool transactions.
+   */
   private volatile long filledAt = System.nanoTime();
 
   OpEngine(EthereumRpc engine) {
@@ -119,8 +123,8 @@ final class OpEngine {
   }
 
   /**
-   * Fetches a built block, and tries the method's other version if need be. We do not know the
-   * rollup's schedule of forks, so the client's error tells us the version.
+   * Calls {@code engine_getPayloadV4} or {@code V5}. We do not know which fork is active, so we
+   * switch versions when the execution client responds with "unsupported fork".
    */
   private JsonNode getPayload(String id) {
     var guess = isKarst;

@@ -48,8 +48,8 @@ public final class OpJson {
   }
 
   /**
-   * Makes attributes for a child of this block, without op-node. The child has the same L1
-   * attributes and fee parameters. Clients build and execute it, but no op-node would take it.
+   * Creates payload attributes for a child block by copying this block's L1 attributes and fee
+   * parameters. Execution clients can build that child, but op-node would reject it.
    */
   public static BlockAttributes attributesAfter(EthereumBlock parent) {
     var header = parent.header();
@@ -108,14 +108,14 @@ public final class OpJson {
     return data.startsWith("{") ? MAPPER.readTree(data).path("err").asString(data) : data;
   }
 
-  /** Returns the attributes as op-node has sent them. */
+  /** Returns the JSON of the payload attributes exactly as op-node sent it. */
   static ObjectNode unchanged(OpAttributes attributes) {
     return (ObjectNode) MAPPER.readTree(attributes.json().toArray());
   }
 
   /**
-   * Returns the attributes for a block of exactly these transactions. They always forbid the
-   * mempool: otherwise one invalid transaction locks op-geth's Engine API until it is restarted.
+   * Returns payload attributes for a block of exactly these transactions. Always sets {@code
+   * noTxPool}: otherwise one invalid transaction locks op-geth's Engine API until a restart.
    */
   static ObjectNode withOnly(OpAttributes attributes, List<Bytes> transactions) {
     return unchanged(attributes)

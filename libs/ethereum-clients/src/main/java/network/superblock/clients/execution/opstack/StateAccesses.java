@@ -56,7 +56,7 @@ final class StateAccesses {
         keys.add(key(account.getKey()));
       }
     }
-    // Accounts that are missing from the post-state have self-destructed.
+    // Accounts missing from the "post" half of the tracer's state diff have self-destructed.
     before.propertyNames().stream().filter(it -> !after.has(it)).forEach(it -> keys.add(key(it)));
     return counted(keys);
   }

@@ -1,7 +1,8 @@
 /**
  * Drives the execution client of an OP Stack rollup, beside its op-node.
  *
- * <p>{@code OpClient} first times a block's mempool section with a {@code DryRun}, because op-node
- * would wait for a slow build. {@code KnownForks} lists what it can build.
+ * <p>Before {@code OpClient} builds a block, it measures how long the mempool transactions take
+ * ({@code DryRun}), because a slow build would stall op-node. {@code KnownForks} lists the
+ * supported hard forks' features.
  */
 package network.superblock.clients.execution.opstack;

@@ -24,9 +24,9 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Runs transactions as if they were in the next block. They need no signature, the client stores
- * nothing, and a new head does not disturb it. The block has no deposits, so none can fail the
- * simulation. Confined to one thread.
+ * Simulates transactions as if they were in the next block. They need no signature, and the
+ * execution client stores nothing. A new head does not affect a running simulation. Deposits are
+ * left out, so that they cannot make it fail. Confined to one thread.
  */
 public final class BlockSimulation {
 
@@ -60,7 +60,7 @@ public final class BlockSimulation {
       }\
       """;
 
-  /** Calls a method of the client. */
+  /** Makes a JSON-RPC call to the execution client. */
   public interface Rpc {
     JsonNode call(String method, Object... parameters);
   }
@@ -72,13 +72,13 @@ public final class BlockSimulation {
     ANVIL
   }
 
-  /** A transaction without a signature. It runs with its sender's next nonce. */
+  /** An unsigned transaction to simulate. It runs with its sender's next nonce. */
   public record Call(Address sender, Transaction body) {}
 
   /** The outcome of simulating one transaction. */
   public sealed interface Outcome {}
 
-  /** The transaction ran. It may have reverted. */
+  /** The simulated transaction was valid and was executed, although it may have reverted. */
   public record Ran(TracedTransaction transaction) implements Outcome {}
 
   /** The transaction cannot be included in a block. {@code reason} is the client's error. */
@@ -106,12 +106,12 @@ public final class BlockSimulation {
     state.withObjectProperty(next.coordinator().toString()).put("balance", Hex.of(AMPLE_FUNDS));
   }
 
-  /** Returns an account's nonce after the transactions so far. */
+  /** Returns an account's nonce after the transactions simulated so far. */
   public long nonce(Address account) {
     return current(account, "nonce", "eth_getTransactionCount").longValue();
   }
 
-  /** Returns an account's balance in wei after the transactions so far. */
+  /** Returns an account's balance in wei after the transactions simulated so far. */
   public BigInteger balance(Address account) {
     return current(account, "balance", "eth_getBalance");
   }
@@ -123,7 +123,8 @@ public final class BlockSimulation {
   }
 
   /**
-   * Runs calls in one {@code eth_simulateV1}, after the traced calls, and discards their changes.
+   * Runs calls in one {@code eth_simulateV1}, on the state left by this simulation's earlier traced
+   * calls, and discards their state changes.
    *
    * @return the calls' results, whose summaries count no inner calls; empty if the response is too
    *     large or the client rejects the request: for an invalid transaction, too much gas or, on
@@ -181,9 +182,9 @@ public final class BlockSimulation {
       implements ExecutedTransaction {}
 
   /**
-   * Runs the next transaction as a {@code debug_traceCall}, which gets the changes of the earlier
-   * ones as state overrides. It counts as failed if its calls pass more than {@link
-   * Tracers#MAX_INPUT_BYTES}.
+   * Simulates the next transaction with {@code debug_traceCall}, passing the earlier ones' changes
+   * as state overrides. It counts as failed if its inner calls pass over {@link
+   * Tracers#MAX_INPUT_BYTES} of calldata.
    */
   public Outcome run(Call call) {
     var json = Tracers.call(call.sender(), call.body());
@@ -208,7 +209,7 @@ public final class BlockSimulation {
   }
 
   private void apply(JsonNode changes) {
-    // A storage slot that became zero appears only in the diff's pre-state.
+    // A storage slot that became zero appears only in the "pre" half of the tracer's state diff.
     for (var account : changes.path("pre").properties()) {
       for (var slot : account.getValue().path("storage").propertyNames()) {
         storageOf(account.getKey()).put(slot, Hash32.ZERO.toString());

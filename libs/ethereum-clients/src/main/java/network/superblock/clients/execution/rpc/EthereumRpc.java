@@ -51,12 +51,12 @@ public final class EthereumRpc {
     this.startHint = startHint;
   }
 
-  /** Calls an idempotent method. */
+  /** Calls an idempotent JSON-RPC method, which may be retried. */
   public JsonNode call(String method, Object... params) {
     return translateErrors(() -> client.call(method, params));
   }
 
-  /** Calls a method at most once. */
+  /** Calls a JSON-RPC method without retrying it. */
   public JsonNode callOnce(String method, Object... params) {
     return translateErrors(() -> client.callOnce(method, params));
   }
@@ -156,7 +156,7 @@ public final class EthereumRpc {
     return BlockJson.receipts(call("eth_getBlockReceipts", block.toString()));
   }
 
-  /** Calls a method that runs a user's code. See {@link JsonRpcClient#callUntrusted}. */
+  /** Makes an RPC call that runs a user's code: no retries, and no circuit breaker penalty. */
   public JsonNode callUntrusted(String method, Object... params) {
     return translateErrors(() -> client.callUntrusted(method, params));
   }

@@ -39,7 +39,10 @@ public final class Tracers {
   /** Makes {@code callTracer} return logs, along with all inner calls and their inputs. */
   public static final Map<String, Object> WITH_LOGS = Map.of("withLog", true);
 
-  /** The maximum total call input for tracers that copy inputs. A leg's limit is far lower. */
+  /**
+   * The most calldata in inner calls that we trace, since tracers copy it all into memory. A valid
+   * leg passes far less.
+   */
   public static final long MAX_INPUT_BYTES = 16 << 20;
 
   /**
@@ -53,7 +56,7 @@ public final class Tracers {
 
   private Tracers() {}
 
-  /** Returns the options that select one tracer. */
+  /** Returns the options of a {@code debug_trace*} request for one tracer. */
   public static Map<String, Object> options(String tracer, Map<String, ?> configuration) {
     return Map.of("tracer", tracer, "tracerConfig", configuration);
   }
@@ -86,8 +89,8 @@ public final class Tracers {
   }
 
   /**
-   * Counts the calls of each selector. A key is the selector, a dash, and the size of the rest of
-   * the input.
+   * Counts the calls per selector in a {@code 4byteTracer} result, whose keys have the form {@code
+   * selector-size}.
    */
   private static Map<Bytes, Long> callsBySelector(JsonNode selectors) {
     var calls = new HashMap<Bytes, Long>();
@@ -106,7 +109,10 @@ public final class Tracers {
     return bytes;
   }
 
-  /** Lists the logs of a call and its inner calls. A log's position counts the calls before it. */
+  /**
+   * Lists the logs of a {@code callTracer} frame and its inner calls in execution order. A log's
+   * {@code position} is the number of inner calls that precede it.
+   */
   public static List<ContractLog> logsOf(JsonNode call) {
     var logs = new ArrayList<ContractLog>();
     if (call.has("error")) {
@@ -124,7 +130,7 @@ public final class Tracers {
     return logs;
   }
 
-  /** Returns a JavaScript tracer that finds the first failed call of the watched function. */
+  /** Returns a JavaScript tracer that finds the first failed call of a given contract function. */
   public static String script(CallWatch watch) {
     // The tracer throws once a transaction exceeds the call or byte limit. Geth copies every call's
     // input for the tracer, and only an exception stops that.

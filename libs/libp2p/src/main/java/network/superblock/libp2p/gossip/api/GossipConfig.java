@@ -13,7 +13,7 @@ public record GossipConfig(
 
   public static final int MAX_RPC_BYTES = 10 << 20;
 
-  /** Enough for every peer of a full mesh to send a 2 MiB transaction list concurrently. */
+  /** The buffer for incomplete gossip frames: enough for 2 MiB from every mesh peer at once. */
   private static final long REASSEMBLY_BYTES = 32L << 20;
 
   private static final long OUTBOUND_BYTES = 16L << 20;

@@ -1,11 +1,11 @@
 package network.superblock.libp2p.gossip.api;
 
-/** The result of validating a message. Only accepted messages are forwarded. */
+/** The result of validating a gossip message. Only accepted messages are forwarded. */
 public enum Verdict {
-  /** Forward the valid message, and reward the peer that delivered it first. */
+  /** Forward the valid gossip message, and raise the score of the peer that delivered it first. */
   ACCEPT,
-  /** Drop the message without a penalty. */
+  /** Drop the gossip message without penalizing the peer that sent it. */
   IGNORE,
-  /** Drop the invalid message, and penalize every peer that delivered it. */
+  /** Drop the invalid gossip message, and penalize every peer that delivered it. */
   REJECT
 }

@@ -14,13 +14,12 @@ import network.superblock.protocol.mailbox.PairRoots;
 /**
  * The data with which the block store checks a block without executing it.
  *
- * @param receipts the block's first receipts as their trie holds them (EIP-2718): at least those of
- *     the top
- * @param laterReceipts the hashes that stand for the other receipts in that trie ({@link
+ * @param receipts the block's first receipts in EIP-2718 encoding: at least those of the top
+ * @param laterReceipts the trie hashes that replace the other receipts ({@link
  *     network.superblock.ethereum.trie.OrderedRoot#proveFirst}); empty with all receipts or none
  * @param mailboxAccount the EIP-1186 account proof of the mailbox under the block's state root
- * @param mailboxSlots EIP-1186 proofs of the used pairs' roots, and of how often the block has
- *     opened the mailbox if the later receipts may hide that
+ * @param mailboxSlots EIP-1186 proofs of the inbox and outbox roots that the block used, and of the
+ *     mailbox's count of {@code begin} calls if the omitted receipts could hide one
  */
 public record BlockEvidence(
     List<Bytes> receipts,
@@ -37,7 +36,7 @@ public record BlockEvidence(
     mailboxSlots = List.copyOf(mailboxSlots);
   }
 
-  /** Makes evidence with all of a block's receipts, or with none. */
+  /** Creates the data for checking a block, with either all of its receipts or none. */
   public BlockEvidence(
       List<Bytes> receipts, List<Bytes> mailboxAccount, List<StorageProof> mailboxSlots) {
     this(receipts, List.of(), mailboxAccount, mailboxSlots);
@@ -51,16 +50,16 @@ public record BlockEvidence(
     return !receipts.isEmpty() && mailboxAccount.isEmpty();
   }
 
-  /** Returns the total size of a block, its requests and receipts. Ignores the small proofs. */
+  /** Returns the size of a block, its EIP-7685 requests and receipts, without Merkle proofs. */
   public long sizeWith(Bytes block, List<Bytes> requests) {
     return block.size()
         + Stream.concat(requests.stream(), receipts.stream()).mapToLong(Bytes::size).sum();
   }
 
   /**
-   * Reads the mailbox's roots after the block. It does not check their proofs.
+   * Reads the mailbox roots from the block's storage proofs, without verifying the proofs.
    *
-   * @throws IllegalArgumentException if the evidence lacks the roots towards one of the peers
+   * @throws IllegalArgumentException if the proofs lack the roots for one of the peer rollups
    */
   public MailboxRoots rootsTowards(Collection<ChainId> peers) {
     var pairs = new TreeMap<ChainId, PairRoots>();

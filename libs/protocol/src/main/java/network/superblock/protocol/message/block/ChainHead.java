@@ -19,7 +19,7 @@ public record ChainHead(
     MailboxRoots mailbox,
     HeadSignature signature) {
 
-  /** Creates an unsigned head, such as a rollup's registered starting block. */
+  /** Creates a chain head without a sequencer's signature, as for a rollup's starting block. */
   public ChainHead(BlockNumber number, Hash32 hash, Instant timestamp, MailboxRoots mailbox) {
     this(number, hash, timestamp, mailbox, HeadSignature.NONE);
   }

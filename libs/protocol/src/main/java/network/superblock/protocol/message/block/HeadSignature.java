@@ -4,8 +4,8 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A sequencer signs each block's head. This record holds the signature and the two signed values
- * that the block itself lacks. See docs/spec/settlement.md, "Signed heads".
+ * A sequencer signs each new block. This record holds the signature and the two signed values that
+ * the block itself lacks. See docs/spec/settlement.md, "Signed heads".
  *
  * @param rewinds how often the sequencer had abandoned blocks that it had sent, before this one
  * @param mailboxRoots the {@link network.superblock.protocol.mailbox.MailboxRoots#hash() hash} of
@@ -20,7 +20,7 @@ public record HeadSignature(long rewinds, Hash32 mailboxRoots, Bytes signature) 
    */
   public static final Hash32 UNKNOWN_ROOTS = Hash32.ZERO;
 
-  /** The placeholder signature of anchor blocks, candidate blocks and blocks not yet signed. */
+  /** The placeholder for blocks without a sequencer's signature, such as candidate blocks. */
   public static final HeadSignature NONE = new HeadSignature(0, UNKNOWN_ROOTS, Bytes.EMPTY);
 
   public HeadSignature {

@@ -5,7 +5,7 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
 
 /**
- * The xTs of an instance that a rewind took out of a rollup's chain.
+ * The xTs of a committed bundle that a reorg removed from a rollup's chain.
  *
  * @param block the dropped block that held them; the block store returns it on request
  */

@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
 
 /**
- * Mailbox changes not caused by a committed xT. Each suspends xTs with the affected peer.
+ * Mailbox changes not caused by a committed xT. Each suspends xTs with the affected peer rollup.
  *
  * @param reset the peers whose mailbox roots the rollup's admin has reset
  * @param disturbed the peers whose mailbox roots may now be incorrect

@@ -21,7 +21,7 @@ public record ChainPair(ChainId first, ChainId second) implements Comparable<Cha
     return one.compareTo(other) < 0 ? new ChainPair(one, other) : new ChainPair(other, one);
   }
 
-  /** Lists every pair of the chains. */
+  /** Lists every unordered pair of the given rollups. */
   public static List<ChainPair> among(Collection<ChainId> chains) {
     return chains.stream()
         .flatMap(one ->

@@ -25,18 +25,18 @@ public record CommittedBundle(
     broken = Collections.unmodifiableSortedSet(new TreeSet<>(broken));
   }
 
-  /** Creates a committed bundle with no broken xTs. */
+  /** Creates a committed bundle whose xTs are all expected to execute on all its rollups. */
   public CommittedBundle(List<XtId> ids, SortedSet<ChainId> participants) {
     this(ids, participants, Collections.emptySortedSet());
   }
 
-  /** Returns the bundle without its broken xTs; empty if none is left. */
+  /** Returns the bundle without the xTs that a rollup will never execute, if any remain. */
   public Optional<CommittedBundle> unbroken() {
     var rest = ids.stream().filter(id -> !broken.contains(id)).toList();
     return rest.isEmpty() ? Optional.empty() : Optional.of(new CommittedBundle(rest, participants));
   }
 
-  /** Lists the xTs of these bundles in the order of the log. */
+  /** Lists the xTs of the given bundles in commit order. */
   public static List<XtId> idsOf(SortedMap<InstanceId, CommittedBundle> bundles) {
     return bundles.values().stream().flatMap(bundle -> bundle.ids().stream()).toList();
   }

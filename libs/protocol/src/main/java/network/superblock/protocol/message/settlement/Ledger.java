@@ -52,7 +52,7 @@ public record Ledger(
     commits = Collections.unmodifiableSortedMap(new TreeMap<>(commits));
   }
 
-  /** Creates a ledger without suspended rollup pairs or commit proofs. */
+  /** Creates a settlement state with no suspended rollup pairs and no signed commit votes. */
   public Ledger(
       SuperblockNumber number,
       Hash32 hash,
@@ -75,7 +75,7 @@ public record Ledger(
         Collections.emptySortedMap());
   }
 
-  /** Returns the ledger as it is before the first slot. */
+  /** Returns the settlement state at genesis, before the first slot. */
   public static Ledger genesis(Hash32 genesisHash) {
     var none = new Slot(0);
     return new Ledger(

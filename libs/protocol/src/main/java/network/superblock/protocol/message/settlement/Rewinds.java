@@ -8,11 +8,11 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.message.block.LostBundle;
 
 /**
- * The ledger's record of an OP rollup's rewinds.
+ * The reorgs of an OP rollup, as tracked for settlement.
  *
- * @param count how many the block store has applied
- * @param last the slot of the log in which the leader read the last one; 0 before the first
- * @param lost the outstanding xTs that were in a dropped block
+ * @param count the number of reorgs that the block store has applied
+ * @param last the slot in which the leader learned of the last reorg; 0 before the first
+ * @param lost the committed xTs that were reorged out and are still outstanding
  */
 public record Rewinds(long count, Slot last, SortedMap<InstanceId, LostBundle> lost) {
   /**

@@ -35,9 +35,9 @@ public record RollupLedger(
   public enum Membership {
     /** The registry lists the rollup as active in this slot. */
     ACTIVE,
-    /** The rollup is deactivated, but remains in slots until it has included its committed xTs. */
+    /** The rollup is deactivated, but participates until it has included its committed xTs. */
     LEFT,
-    /** A settlement rollback excluded the rollup permanently. See docs/spec/publisher.md, P10. */
+    /** A superblock rollback on L1 removed the rollup for good. See docs/spec/publisher.md, P10. */
     RETIRED
   }
 

@@ -1,2 +1,2 @@
-/** Defines the settlement ledger in messages: what is committed, accepted and settled. */
+/** Defines the settlement state: committed xTs, accepted blocks and what has settled. */
 package network.superblock.protocol.message.settlement;

@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The offsets from which a new leader reads its inputs again, keyed by {@code topic-partition}. The
- * protocol does not interpret them.
+ * The Kafka offsets at which a new slot service leader resumes consuming, keyed by {@code
+ * topic-partition}. The protocol does not interpret them.
  */
 public record InputOffsets(SortedMap<String, Long> next) {
 

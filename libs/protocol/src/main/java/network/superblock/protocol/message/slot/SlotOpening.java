@@ -14,11 +14,11 @@ import network.superblock.protocol.message.settlement.Ledger;
 /**
  * The state with which a slot starts.
  *
- * @param version the protocol that the publisher speaks; a rollup with an older one keeps making
- *     blocks and takes no xT
+ * @param version the leader's protocol version; a rollup with an older one keeps producing blocks
+ *     but accepts no xTs
  * @param heads the last accepted block of every active rollup
- * @param l1Block the finalized L1 block whose registry holds in this slot
- * @param inputs the input offsets that the ledger reflects; a new leader reads on from there
+ * @param l1Block the finalized L1 block at which the registry is read during this slot
+ * @param inputs the Kafka offsets that the settlement state reflects; a new leader resumes there
  */
 public record SlotOpening(
     Slot slot,
@@ -41,8 +41,8 @@ public record SlotOpening(
   }
 
   /**
-   * Returns the timestamp of the chain's last accepted block, if the ledger knows it. A starting
-   * sequencer reads its topics from that time on.
+   * Returns the timestamp of the rollup's last accepted block, if known. A starting sequencer
+   * replays its Kafka topics from that time on.
    */
   public Optional<Instant> acceptedUpTo(ChainId chain) {
     return Optional.ofNullable(ledger.rollups().get(chain))

@@ -11,7 +11,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.XtId;
 
-/** The publisher's decision to commit or abort a bundle. */
+/** The leader's decision to commit or abort a bundle. */
 public sealed interface Decision {
 
   /**
@@ -38,7 +38,7 @@ public sealed interface Decision {
       blamed = List.copyOf(blamed);
     }
 
-    /** Returns true if the abort is the fault of the bundle's only xT, or of the blamed xTs. */
+    /** Returns true if an xT, rather than a rollup or the network, made the bundle abort. */
     public boolean isCausedByAnXt() {
       return !reason.mayRunAgain() || isForNonceGap();
     }
@@ -116,10 +116,10 @@ public sealed interface Decision {
       }
     }
 
-    /** The slot was sealed before the decision. */
+    /** The bundle aborted because its slot ended before the leader had decided. */
     record CutOff() implements AbortReason {}
 
-    /** The leader changed before the decision. */
+    /** The bundle aborted because the leader changed while the vote was still open. */
     record LeaderChanged() implements AbortReason {}
 
     /** Returns true if the xT may be retried, because it did not cause the abort. */

@@ -33,7 +33,7 @@ public final class ReasonText {
     };
   }
 
-  /** Describes a vote's refusal as a clause that can follow "because". */
+  /** Describes why a rollup voted to abort, as a clause that can follow "because". */
   public static String of(VoteRefusal refusal) {
     var transaction =
         refusal.transaction().map(it -> "transaction " + it.index()).orElse("a transaction");

@@ -17,9 +17,9 @@ import network.superblock.protocol.mailbox.MailboxRoots;
  * A commit vote in the compact form that its sequencer signs. See docs/spec/sequencer.md, "A commit
  * proves itself".
  *
- * @param exchanges towards each other participant, the {@link MailboxRoots#exchanges hash of the
- *     running roots} hashed with the plan. It covers all xTs and messages of that pair, up to and
- *     including this bundle's, and two rollups that agree on it have confirmed the same plan
+ * @param exchanges for each other rollup of the bundle, a hash of the {@link MailboxRoots#exchanges
+ *     mailbox roots shared with it} and the planned messages. Two rollups with equal hashes agree
+ *     on the plan, and on all xTs and messages between them up to and including this bundle
  * @param signature 64 bytes as in EIP-2098
  */
 public record SignedVote(

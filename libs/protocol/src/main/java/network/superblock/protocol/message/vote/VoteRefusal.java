@@ -31,19 +31,19 @@ public record VoteRefusal(
   public static final int MAX_LABEL = 256;
 
   public enum Cause {
-    /** A transaction reverted or ran out of gas, or the leg did not repeat its planned messages. */
+    /** A transaction reverted or ran out of gas, or the leg's messages differ from the plan. */
     EXECUTION_FAILED,
     /** The execution client rejects a transaction's signature, nonce, fee, balance or chain ID. */
     INVALID_TRANSACTION,
-    /** The xT writes to a chain that takes no part in it. */
+    /** The xT sends a mailbox message to a chain on which it has no leg. */
     WRITE_TO_NON_PARTICIPANT,
-    /** A message's label is not UTF-8, so it cannot be serialized. */
+    /** A mailbox message's label is not UTF-8, so it cannot be serialized. */
     LABEL_NOT_UTF8,
-    /** The xT waits for a message that no leg writes. */
+    /** A leg of the xT reads a mailbox message that no other leg writes. */
     MESSAGE_MISSING,
     /** The xT's gas limits do not fit what is left of the block. */
     BLOCK_FULL,
-    /** The sequencer has not caught up with the publisher. */
+    /** The sequencer is still catching up with the leader's Kafka log. */
     RECOVERING,
     /** The sequencer's execution client does not respond. */
     NODE_UNAVAILABLE,
@@ -52,17 +52,17 @@ public record VoteRefusal(
      * other xTs ran before it in the block. The xT may be retried.
      */
     STALE_PLAN,
-    /** An earlier transaction of the same account must come first. */
+    /** A transaction of the leg has a higher nonce than its sender's next one. */
     NONCE_TOO_HIGH,
-    /** The leg needs more gas, steps, bytes or messages than a leg may have. */
+    /** The leg exceeds a per-leg limit, such as on gas, size or mailbox messages. */
     OVER_BUDGET,
-    /** The leg's tips do not cover what the coordinator pays for {@code begin} and {@code end}. */
+    /** The leg's tips do not cover the fees of the coordinator's mailbox transactions. */
     TIPS_TOO_LOW,
     /** A transaction lacks the xT's binding entry, or carries a wrong one. */
     BAD_BINDING,
-    /** The next block would come after the deadline that the transactions carry. */
+    /** The next block's timestamp would be after the xT's deadline. */
     DEADLINE_PASSED,
-    /** The coordinator's {@code begin} or {@code end} failed, which is the rollup's fault. */
+    /** The coordinator's mailbox call before or after the legs failed; the rollup is at fault. */
     MAILBOX_FAILED,
     /** The trial execution missed the block's deadline, due to a slow leg or a slow machine. */
     TOO_SLOW,
@@ -71,7 +71,7 @@ public record VoteRefusal(
   }
 
   /**
-   * A transaction of the refusing rollup's leg.
+   * The transaction of a leg that made its rollup vote to abort.
    *
    * @param index its position in the leg, from 0
    */
@@ -92,13 +92,13 @@ public record VoteRefusal(
     }
   }
 
-  /** Creates a refusal with only a cause and text. The {@code with} methods add other fields. */
+  /** Creates the reason for an abort vote from only a cause and a description. */
   public VoteRefusal(Cause cause, String detail) {
     this(cause, detail, Optional.empty(), Bytes.EMPTY, Optional.empty(), Wei.ZERO);
   }
 
   /**
-   * Returns a copy that identifies the transaction which caused the refusal.
+   * Returns a copy of this reason for an abort vote that names the transaction at fault.
    *
    * @param index its position in the leg, from 0
    * @param raw the signed transaction, encoded as in EIP-2718
@@ -128,13 +128,13 @@ public record VoteRefusal(
     return new VoteRefusal(cause, detail, transaction, revertData, missingMessage, amount);
   }
 
-  /** Creates the refusal for a leg that reads a message which is never delivered. */
+  /** Creates the abort reason for a leg that reads a mailbox message that is never delivered. */
   public static VoteRefusal waitingFor(MailboxHeader header) {
     return new VoteRefusal(Cause.MESSAGE_MISSING, "it waits for " + header.text())
         .withMissingMessage(header);
   }
 
-  /** Returns true if the xT may be retried, because it did not cause the refusal. */
+  /** Returns true if the xT may be retried, because the abort vote was not its fault. */
   public boolean isTransient() {
     return switch (cause) {
       case EXECUTION_FAILED,

@@ -41,7 +41,7 @@ public final class Auditor {
   /** Bridge balances are read at most this far behind the tip, so no archive node is needed. */
   private static final Duration MAX_BALANCE_AGE = Duration.ofSeconds(10);
 
-  /** The approximate number of xTs kept in memory across all rollup pairs. */
+  /** The approximate number of xTs that the audit keeps in memory across all rollup pairs. */
   private static final int KEPT_XTS = 100_000;
 
   private static final int FEWEST_KEPT_XTS = 32;
@@ -93,12 +93,12 @@ public final class Auditor {
     this.lagTimeout = lagTimeout;
   }
 
-  /** Records a rollup's registry entry. Must precede all other calls for that rollup. */
+  /** Adds a registered rollup to the audit. Must precede all other calls for that rollup. */
   public void registered(ChainId chain, RollupKind kind, boolean isActive) {
     rollups.computeIfAbsent(chain, _ -> new Rollup(chain, kind)).isActive = isActive;
   }
 
-  /** Enables the comparison of a rollup's blocks on L1 with its chain, which needs its node. */
+  /** Notes that the audit has a node of this rollup, to check the block hashes recorded on L1. */
   public void hasNode(ChainId chain) {
     withNode.add(chain);
   }
@@ -111,7 +111,7 @@ public final class Auditor {
     }
   }
 
-  /** Applies a settlement rollback, which voids the heads of the later superblocks. */
+  /** Applies a rollback on L1 by discarding the rollup heads of the rolled-back superblocks. */
   public void rolledBack(SuperblockNumber lastValid) {
     rollups.values().forEach(rollup -> rollup.heads.rollBack(lastValid));
     lastRollBack =
@@ -123,7 +123,7 @@ public final class Auditor {
   }
 
   /**
-   * Applies the mailbox logs of the chain's next blocks, keyed by block number.
+   * Feeds the audit the mailbox event logs of a rollup's next blocks, keyed by block number.
    *
    * @throws MalformedAbiException if they are not valid mailbox logs; call {@link #forget} then
    */
@@ -148,7 +148,7 @@ public final class Auditor {
     }
   }
 
-  /** Returns the mailbox roots computed from the chain's logs so far. */
+  /** Returns a rollup's mailbox roots, computed from the event logs that the audit has read. */
   public MailboxRoots roots(ChainId chain) {
     return rollup(chain).mailbox.roots();
   }
@@ -191,7 +191,7 @@ public final class Auditor {
     rollup.heads.compare(block, rollup.mailbox.hashAt(nextHead(chain).orElseThrow()));
   }
 
-  /** Returns how many settled heads were compared with their rollup's chain. */
+  /** Returns how many blocks recorded on L1 the audit has compared with the rollups' chains. */
   public long checkedHeads() {
     return rollups.values().stream().mapToLong(rollup -> rollup.heads.checked()).sum();
   }
@@ -273,8 +273,8 @@ public final class Auditor {
   }
 
   private SortedSet<ChainPair> pairsOf(SortedMap<ChainId, Instant> tips) {
-    // Also recheck the rollup pairs of earlier reports. A reorg may have removed all their xTs,
-    // which would make their findings obsolete.
+    // Also recheck the rollup pairs that the audit reported on earlier. A reorg may have removed
+    // all their xTs, which would make those findings obsolete.
     var pairs = new TreeSet<>(ofPairs.keySet());
     for (var chain : tips.keySet()) {
       rollup(chain).mailbox.pairs().keySet().stream()

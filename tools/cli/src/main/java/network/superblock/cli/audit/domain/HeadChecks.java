@@ -136,7 +136,7 @@ final class HeadChecks {
     }
   }
 
-  /** Queues the settled heads above a block for rechecking, after a reorg. */
+  /** After a rollup reorg, queues its heads recorded on L1 above {@code block} for rechecking. */
   void checkAgainAbove(long block) {
     Predicate<SettledHead> isAbove = head -> head.number() > block;
     for (var heads : List.of(good, offChain, wrongRoots)) {
@@ -187,8 +187,8 @@ final class HeadChecks {
    */
   List<Observation> report(Instant tip, Instant l1, Duration lagTimeout) {
     var found = new ArrayList<Observation>();
-    // A block exists before L1 records it. So if the rollup's chain is well past that time and
-    // still has not reached the block's height, report the block as missing.
+    // Report a rollup block recorded on L1 as missing if, long after L1 recorded it, the rollup's
+    // chain still has not reached its height.
     var beyond = waiting.stream().filter(head -> tip.isAfter(head.publishedAt().plus(lagTimeout)));
     Stream.concat(offChain.stream(), beyond.limit(MAX_FAULTS))
         .forEach(

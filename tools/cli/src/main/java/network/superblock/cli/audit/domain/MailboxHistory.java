@@ -20,7 +20,7 @@ final class MailboxHistory {
   /** The maximum number of rollups in a network. */
   private static final int MAX_PEERS = 4096;
 
-  /** For how many blocks the mailbox roots' hash is kept: twice the range of one log query. */
+  /** For how many blocks the audit keeps the hash of the mailbox roots: two eth_getLogs ranges. */
   private static final int KEPT_BLOCKS = 2 * Auditor.MAX_RANGE;
 
   private final ChainId chain;

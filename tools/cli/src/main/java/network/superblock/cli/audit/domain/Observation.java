@@ -11,9 +11,9 @@ public record Observation(Kind kind, String text) {
 
   /** The severity of an audit observation. */
   public enum Level {
-    /** One of the network's guarantees was violated. */
+    /** The severity of an audit result that shows a violation of the network's guarantees. */
     FINDING,
-    /** The audit could not check something. */
+    /** The severity of an audit result that says a check could not be performed. */
     UNCHECKED,
     /** The audit saw a discrepancy that is no violation, as it also occurs in an honest network. */
     NOTE
@@ -53,7 +53,7 @@ public record Observation(Kind kind, String text) {
       return level;
     }
 
-    /** Returns the name that users see, such as {@code split-xt}. */
+    /** Returns the name of this kind of audit result as users see it: {@code split-xt}. */
     public String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -57,9 +57,8 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration lagTim
   }
 
   /**
-   * Reports two rollups of which only one has reset its mailbox roots, a repair that both must
-   * make. The other has not made it if its history still has an xT from before that reset, because
-   * no xT runs between the two resets.
+   * Reports a half-done repair: one rollup of a pair has reset its mailbox roots, but its partner's
+   * roots still cover an xT from before that reset. No xT runs between the two rollups' resets.
    */
   private Optional<Observation> halfReset(Side reset, Side kept) {
     var block = reset.history.resetBlock();
@@ -110,9 +109,9 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration lagTim
   }
 
   /**
-   * Decides whether a rollup has really skipped an xT that its partner executed, given that it
-   * executed a different xT at that position. If each rollup lacks the other's xT, the later xT
-   * counts as skipped only after a timeout, because it may still be in flight.
+   * Decides whether a rollup has skipped an xT, where the two rollups' xT histories first differ.
+   * If each lacks the other's xT, the later xT counts as skipped only after a timeout, because it
+   * may still be in flight.
    */
   private boolean wasSkipped(Side has, Checkpoint own, Side lacks, Checkpoint instead) {
     var at = times.of(has.chain, own.block());

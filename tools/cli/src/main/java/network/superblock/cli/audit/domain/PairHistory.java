@@ -30,7 +30,7 @@ final class PairHistory {
   private final long resetBlock;
   private long firstBlock;
 
-  /** Starts an empty xT history at the block that last reset the mailbox's roots, or at 0. */
+  /** Starts a rollup pair's xT history at the block that last reset its mailbox roots, or 0. */
   PairHistory(long resetBlock) {
     this.resetBlock = resetBlock;
     checkpoints.put(0L, new Checkpoint(0, resetBlock, new XtId(Hash32.ZERO), PairRoots.NONE));
@@ -41,9 +41,8 @@ final class PairHistory {
   }
 
   /**
-   * Updates the mailbox roots with a message that an xT sent or received. Adds the xT to the
-   * history if it is not the latest entry, which happens only if a dishonest rollup did not list
-   * this partner when it began the xT.
+   * Updates a rollup pair's mailbox roots with a message that an xT sent or received. Also adds the
+   * xT to the pair's history if a dishonest rollup began the xT without naming the other rollup.
    */
   void access(long block, XtId xt, MailboxAccess access) {
     var last = last();
@@ -134,12 +133,12 @@ final class PairHistory {
             .isPresent();
   }
 
-  /** Returns the block of the last mailbox reset; 0 if there was none. */
+  /** Returns the block that last reset this rollup pair's mailbox roots, or 0 if none has. */
   long resetBlock() {
     return resetBlock;
   }
 
-  /** Returns the block of the first xT since the last mailbox reset, if any. */
+  /** Returns the block of two rollups' first shared xT since their mailbox roots were reset. */
   Optional<Long> firstBlock() {
     return last().position() == 0 ? Optional.empty() : Optional.of(firstBlock);
   }

@@ -34,21 +34,24 @@ import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.scp.LegBudget;
 
 /**
- * Predicts the mailbox messages of a batch of xTs for the same rollups. The caller simulates each
- * {@link #next} round on that rollup's planning node and passes the results in. Not thread-safe.
- * See docs/spec/queue.md, "Plans".
+ * Predicts the mailbox messages of a bundle's xTs. The caller runs each simulation that {@link
+ * #next} returns on an execution client, and passes the results in. Not thread-safe. See
+ * docs/spec/queue.md, "Plans".
  *
  * <p>An xT has <i>converged</i> when it and all earlier xTs have run on each rollup with the latest
- * messages of the other legs. No later round can change its result, so the converged xTs, minus the
- * failed ones, always form a valid plan.
+ * messages of the other legs. No later simulation can change its result, so the converged xTs,
+ * minus the failed ones, always form a valid bundle.
  */
 public final class BundlePlanner {
 
-  /** Simulation rounds per rollup before the batch is truncated. An uncached swap needs four. */
+  /**
+   * The simulations per rollup after which a bundle is truncated. A swap needs four if its messages
+   * are not cached.
+   */
   static final int ROUNDS = 6;
 
   /**
-   * How often an xT may be simulated per rollup once the results of all xTs before it are final.
+   * The most simulations of an xT per rollup, counted once the bundle's earlier xTs are planned.
    */
   static final int ROUNDS_PER_XT = 3;
 
@@ -59,14 +62,13 @@ public final class BundlePlanner {
   private static final int DIGEST_BYTES = 80;
 
   /**
-   * An xT of the batch.
+   * An xT to be planned into a bundle.
    *
-   * @param after the xTs of the batch that hold its signers' earlier nonces
-   * @param seeds the messages from its last simulation, used as an initial guess
+   * @param after the bundle's xTs that hold its signers' earlier nonces
+   * @param seeds the mailbox messages from its last simulation, used as an initial guess
    * @param passedSoloSimulation whether a trace has shown that no contract catches a failed mailbox
    *     read
-   * @param isLowPriority whether it is low-priority, and so is dropped first if the node rejects a
-   *     round
+   * @param isLowPriority whether it is dropped first if a node rejects the simulation request
    */
   public record Candidate(
       XtId id,
@@ -76,7 +78,7 @@ public final class BundlePlanner {
       boolean passedSoloSimulation,
       boolean isLowPriority) {}
 
-  /** The state on which a rollup runs the batch: its next block, and that block's draft. */
+  /** The state on which a bundle is simulated: a rollup's next block, and that block's draft. */
   public record Base(AnnouncedBlock block, List<SignedLeg> draft) {
 
     /**
@@ -97,26 +99,23 @@ public final class BundlePlanner {
   private final List<Member> batch;
 
   /**
-   * Per rollup, how many xTs at the start of the bundle were last simulated in their current order.
+   * Per rollup, the length of the bundle's prefix that is unchanged since it was simulated there.
    * The least recently simulated rollup comes first.
    */
   private final SequencedMap<ChainId, Integer> ran = new LinkedHashMap<>();
 
   private final List<XtId> failed = new ArrayList<>();
 
-  /**
-   * Per xT, the number of simulation rounds in which it was the bundle's first xT without a final
-   * result.
-   */
+  /** Per xT, in how many simulations it was the bundle's first whose messages still changed. */
   private final Map<XtId, Integer> ownRounds = new HashMap<>();
 
   private final Set<XtId> overRoundLimit = new HashSet<>();
   private int rounds;
 
   /**
-   * Creates a planner for these xTs, in this order.
+   * Creates a planner for a bundle of these xTs, in this order.
    *
-   * @param stopAt when an xT that exceeds its round limit is dropped even if it is alone
+   * @param stopAt when an xT that needs too many simulations is dropped even if it is alone
    */
   public BundlePlanner(List<Candidate> xts, SortedMap<ChainId, Base> bases, Instant stopAt) {
     var chains =
@@ -133,7 +132,7 @@ public final class BundlePlanner {
     }
   }
 
-  /** Returns the next simulation round, or empty when planning is complete. */
+  /** Returns the bundle's next simulation on one rollup, or empty once planning is complete. */
   public Optional<BundleRound> next(Instant now) {
     removeFailed(_ -> false);
     var converged = countConverged();
@@ -147,7 +146,7 @@ public final class BundlePlanner {
   }
 
   /**
-   * Records the planning node's results for the last simulation round.
+   * Records the results of simulating the bundle on one rollup.
    *
    * @throws IllegalArgumentException unless there is one result for each leg
    */
@@ -165,8 +164,8 @@ public final class BundlePlanner {
   }
 
   /**
-   * Handles a simulation round that the node rejected without identifying an xT. Halves the
-   * low-priority xTs (or the whole batch, if there are none) until a single xT is left to blame.
+   * Bisects a bundle whose simulation a node rejected without naming an xT. Drops half of its
+   * low-priority xTs (or of all, if there are none) each time, until a single xT is left to blame.
    */
   public void refused() {
     var covered = (int) batch.stream().takeWhile(it -> !it.candidate().isLowPriority()).count();
@@ -236,10 +235,10 @@ public final class BundlePlanner {
   }
 
   /**
-   * Limits the simulation rounds for one bundle. An xT whose messages keep changing is dropped,
-   * unless it is alone and time remains. The xTs before it, if any, then form the bundle. A bundle
-   * over its total limit is also cut to the xTs with final results, but keeps at least one, so that
-   * even the slowest machine finishes a plan.
+   * Limits how often a bundle is simulated. An xT whose messages keep changing is dropped, unless
+   * it is alone and time remains. The xTs before it, if any, then form the bundle. A bundle
+   * simulated too often in total is also cut to the xTs whose messages are stable, but keeps at
+   * least one, so that even the slowest machine makes progress.
    */
   private void limitRounds(int converged, Instant now) {
     var first = batch.get(converged);
@@ -256,7 +255,7 @@ public final class BundlePlanner {
     }
   }
 
-  /** Returns the plan once there is no {@link #next} round; empty if no xT is left. */
+  /** Returns the planned bundle once all simulations are done; empty if every xT was dropped. */
   public Optional<Bundle> bundle() {
     var xts = new ArrayList<XtRequest>();
     var messages = new ArrayList<List<MailboxMessage>>();
@@ -336,12 +335,15 @@ public final class BundlePlanner {
     return gas;
   }
 
-  /** Returns the failed xTs. They need a solo simulation, since another xT may be the cause. */
+  /**
+   * Returns the xTs that failed in the bundle's simulation. Each must be simulated alone, since
+   * another xT may be the cause.
+   */
   public List<XtId> failed() {
     return List.copyOf(failed);
   }
 
-  /** Returns whether an xT exceeded its limit of simulation rounds. */
+  /** Returns whether an xT's messages still changed after the allowed number of simulations. */
   public boolean exceededRoundLimit(XtId xt) {
     return overRoundLimit.contains(xt);
   }
@@ -353,7 +355,7 @@ public final class BundlePlanner {
     return seeds;
   }
 
-  /** Returns the number of completed simulation rounds across all rollups. */
+  /** Returns how many simulations the bundle's planning has completed, over all rollups. */
   public int rounds() {
     return rounds;
   }

@@ -20,9 +20,9 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 final class PlannedLeg {
 
   /**
-   * The leg's last simulation round.
+   * A leg's latest simulation.
    *
-   * @param result the node's result, or a failure if that result violates a message rule
+   * @param result the node's result, or a failure if the leg broke a rule for mailbox messages
    */
   record Run(Round round, SimulatedLeg response, SimulationResult result) {}
 
@@ -118,8 +118,8 @@ final class PlannedLeg {
   }
 
   /**
-   * Returns whether a transaction of the last run did not use the mailbox. Such a transaction may
-   * have caught the revert for a missing message, as an ERC-4337 EntryPoint does.
+   * Returns whether a transaction of the leg showed no mailbox access when last simulated. It may
+   * have caught the revert from reading an undelivered message, as an ERC-4337 EntryPoint does.
    */
   boolean hasTransactionWithoutMessage() {
     return last.stream()

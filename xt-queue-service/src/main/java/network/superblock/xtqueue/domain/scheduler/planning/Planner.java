@@ -28,12 +28,12 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
 /**
  * Predicts the mailbox messages of one xT, or finds why it cannot commit. The caller simulates each
- * {@link #next} round on that rollup's planning node, always in the same block, and passes the
+ * leg that {@link #next} returns on an execution client, always in the same block, and passes the
  * result in. Not thread-safe. See docs/spec/queue.md, "Solo simulation".
  *
- * <p>A leg runs again whenever its incoming messages have changed. Rounds are cheap because they
- * return only logs and revert data. A contract can hide a failed {@code read} from both, so the
- * planner rejects an xT only after tracing every leg.
+ * <p>A leg runs again whenever its incoming messages have changed. Simulations are cheap because
+ * they return only logs and revert data. A contract can hide a failed mailbox read from both, so
+ * the planner rejects an xT only after tracing every leg.
  */
 public final class Planner {
 
@@ -57,12 +57,15 @@ public final class Planner {
   /** The xT's rollups, least recently simulated first. */
   private final SequencedSet<ChainId> simulationOrder = new LinkedHashSet<>();
 
-  /** Plans an xT on these rollups. Listing the first writer first saves one simulation. */
+  /**
+   * Creates a planner for an xT on these rollups. It saves one simulation if the rollup that sends
+   * the first message is listed first.
+   */
   public Planner(List<ChainId> chains) {
     this(chains, List.of());
   }
 
-  /** Starts from the messages of an earlier plan. Each one still valid saves a simulation. */
+  /** Creates a planner that starts from the xT's previously found messages, to save simulations. */
   Planner(List<ChainId> chains, List<MailboxMessage> seeds) {
     for (var chain : chains) {
       var own = seeds.stream().filter(it -> it.header().source().equals(chain));
@@ -77,7 +80,7 @@ public final class Planner {
     simulationOrder.add(chain);
   }
 
-  /** Returns the next simulation round, or empty when planning is complete. */
+  /** Returns the next leg to simulate, with its incoming messages; empty once planning is done. */
   public Optional<Round> next() {
     if (isOverBudget()) {
       return Optional.empty();
@@ -87,7 +90,7 @@ public final class Planner {
         .or(() -> first(this::mayHideMissingMessage).map(chain -> round(chain, true)));
   }
 
-  /** Records the planning node's result for a simulation round. */
+  /** Records the result of simulating one leg. */
   public void recordResult(Round round, SimulatedLeg response) {
     leg(round.chain()).recordRun(round, response);
     simulationOrder.addLast(round.chain());
@@ -192,8 +195,8 @@ public final class Planner {
   }
 
   /**
-   * Finds the first pair of legs whose reads differ from what they wrote to each other. Mailbox
-   * roots are running hashes, so a leg must read all of a peer's messages, in order.
+   * Finds the first pair of legs of which one did not read exactly the messages that the other sent
+   * it. Mailbox roots are running hashes, so a leg must read them all, in order.
    */
   private Optional<AbortReason> mismatch() {
     for (var one : legs.keySet()) {
@@ -219,7 +222,7 @@ public final class Planner {
             .toList());
   }
 
-  /** Returns the messages, each written before it is read. Planning must have succeeded. */
+  /** Returns a successfully planned xT's mailbox messages in causal order. */
   public List<MailboxMessage> messages() {
     return order().written();
   }
