@@ -277,7 +277,7 @@ class MempoolIT {
   @Test
   void aRowOfXtsGoesOnAsSoonAsCommitsBringReputation() throws SQLException {
     var xts = LongStream.range(0, 4).mapToObj(nonce -> submit(xt(nonce))).toList();
-    scene.putOffChecks();
+    scene.deferChecks();
 
     scene.settleFor(xts.getFirst(), 2 * GAS);
     publisher.passTimeUntil(() -> client.xts().get(xts.get(2)).heldBack() == null);

@@ -302,7 +302,7 @@ class QueueLifecycleIT {
   }
 
   @Test
-  void aBundleThatIsPutOffCostsNoAttemptAndSaysWhy() throws SQLException {
+  void aBundleThatIsDeferredCostsNoAttemptAndSaysWhy() throws SQLException {
     var ofGood = scene.trusted(482).xt(Wallet.A, B);
     var blamed = scene.trusted(483);
     var ofBad = blamed.xt(Wallet.A, B);
@@ -320,8 +320,8 @@ class QueueLifecycleIT {
       var report = client.xts().get(xt);
       assertThat(timeline(client, xt)).isEqualTo("QUEUED STARTED DEFERRED STARTED COMMITTED");
       assertThat(report.attempts()).isOne();
-      var putOff = requireNonNull(report.timeline()).get(2);
-      assertThat(requireNonNull(putOff.reason()).blamed()).isEqualTo(xt.equals(bad));
+      var deferred = requireNonNull(report.timeline()).get(2);
+      assertThat(requireNonNull(deferred.reason()).blamed()).isEqualTo(xt.equals(bad));
     }
     var bundles = requireNonNull(client.xts().get(good).bundles());
     assertThat(bundles.getFirst().ranWith()).containsExactly(bad);

@@ -169,7 +169,7 @@ final class QueueScene {
   }
 
   /** Moves the next check of all xTs that are held back beyond the end of the test. */
-  void putOffChecks() throws SQLException {
+  void deferChecks() throws SQLException {
     try (var connection =
             DriverManager.getConnection(database.jdbcUrl(), database.user(), database.password());
         var statement = connection.createStatement()) {

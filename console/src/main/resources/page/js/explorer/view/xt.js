@@ -22,7 +22,7 @@ const MOST_EVENTS = 100;
 const EVENT_WORDS = {
   QUEUED: 'Entered the queue',
   REQUEUED: 'Returned to the queue',
-  DEFERRED: 'Put off',
+  DEFERRED: 'Deferred',
   STARTED: 'The rollups began to vote',
   COMMITTED: 'Committed',
   CORRECTED: 'Results corrected',

@@ -92,8 +92,8 @@ class SuperblockClientTest {
   @Test
   void aCauseOfAnotherVersionDoesNotEndAWait() {
     var reason = "'reason': {'kind': 'VOTED_DOWN', 'summary': 'No.', 'cause': 'NEW'}, 'final'";
-    var putOff = event(1, QUEUED).replace("'final'", reason);
-    streams.add(begun(200, EVENTS, putOff + event(2, COMMITTED)));
+    var deferred = event(1, QUEUED).replace("'final'", reason);
+    streams.add(begun(200, EVENTS, deferred + event(2, COMMITTED)));
     responses.add(report(COMMITTED));
 
     assertThat(client.waitFor(XT, COMMITTED, LONG).status()).isEqualTo(COMMITTED);

@@ -43,9 +43,9 @@ public final class PublicCalls {
   private final Set<String> extraMethods;
 
   /**
-   * Creates the call queues.
+   * Creates the queues for users' JSON-RPC calls to the execution client.
    *
-   * @param timeout limits a search for logs. A call that runs twice as long fails for its caller
+   * @param timeout the time limit of a log search. Any call fails after twice this time
    * @param extraMethods further methods to forward; nothing bounds the work of one such call
    */
   public PublicCalls(

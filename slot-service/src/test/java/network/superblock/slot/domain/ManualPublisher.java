@@ -117,7 +117,7 @@ public final class ManualPublisher {
     return state().openSlot().slot();
   }
 
-  /** Returns the time at which the leader seals the current slot and opens the next. */
+  /** Returns when the current slot is sealed. */
   public Instant cutover() {
     return schedule.cutoverOf(slot());
   }

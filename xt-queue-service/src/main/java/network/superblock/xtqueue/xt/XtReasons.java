@@ -49,7 +49,7 @@ public final class XtReasons {
   /** Returns why a transition aborted an xT or undid its progress; empty for a normal step. */
   public static Optional<XtReason> of(XtTransition transition) {
     var event = transition.event();
-    if (event instanceof XtEvent.PutOff(_, var abort)) {
+    if (event instanceof XtEvent.Deferred(_, var abort)) {
       return Optional.of(
           inBundle(of(abort.reason()), abort.blamed().contains(transition.xt().id())));
     }

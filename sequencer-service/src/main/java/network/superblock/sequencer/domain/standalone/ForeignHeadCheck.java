@@ -57,7 +57,7 @@ final class ForeignHeadCheck {
     isReported = false;
   }
 
-  /** Rejects, with an alert, a validly signed block that conflicts with blocks already sent. */
+  /** Rejects, with an alert, a validly signed head that forks from this sequencer's sent blocks. */
   void refuse(BlockRef block) {
     start(block);
     forked = named;

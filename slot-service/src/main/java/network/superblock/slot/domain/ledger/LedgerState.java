@@ -38,7 +38,8 @@ import org.pcollections.TreePMap;
  * or verdict stays cheap with thousands of rollups and unsettled xTs. Accepted blocks and rollbacks
  * come from the input topics; all other state derives from the slot log.
  *
- * @param commits the proofs of the commits that were outstanding at the slot's start or came later
+ * @param commits the signed votes for each commit that was not yet in all its blocks when the slot
+ *     began
  * @param superblocks whether L1 has rolled back superblocks that the ledger builds on
  */
 public record LedgerState(

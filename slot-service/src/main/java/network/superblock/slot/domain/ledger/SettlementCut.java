@@ -27,10 +27,11 @@ public final class SettlementCut {
   private SettlementCut() {}
 
   /**
-   * Decides what settles with the last slot whose voting ended, and builds a superblock if due.
+   * Closes the last sealed slot: chooses the blocks to settle, and builds a superblock if due.
    *
    * @param settleAfter the number of slots after which a superblock is built even without xTs
-   * @param maxMissedSeals how many slots a rollup may be late before its partners settle without it
+   * @param maxMissedSeals how many slots a rollup may take to include a committed xT before its
+   *     partners settle without it
    */
   public static SlotClosed close(LedgerState ledger, long settleAfter, int maxMissedSeals) {
     var slot = ledger.sealed();

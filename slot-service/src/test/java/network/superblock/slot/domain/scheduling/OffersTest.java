@@ -105,7 +105,7 @@ class OffersTest {
   }
 
   @Test
-  void aBundleThatIsPutOffRunsAgainOnlyWithANewOffer() {
+  void aBundleThatIsDeferredRunsAgainOnlyWithANewOffer() {
     var running = start(AB, xt("second", A, B));
 
     leader.whenVotingTimedOut(running.instance());

@@ -133,7 +133,7 @@ public final class ReputationBook {
 
   private static boolean isBlamed(XtTransition transition) {
     return switch (transition.event()) {
-      case XtEvent.PutOff(_, var abort) ->
+      case XtEvent.Deferred(_, var abort) ->
           (abort.isCausedByAnXt() || abort.isForSlowTrial())
               && !abort.isForDeadline()
               && abort.blamed().contains(transition.xt().id());

@@ -16,12 +16,12 @@ public sealed interface XtEvent {
   record DecidedAs(InstanceId instance, Decision decision) implements XtEvent {}
 
   /** The xT's bundle was aborted, but the xT itself is only deferred and stays offered. */
-  record PutOff(InstanceId instance, Decision.Abort decision) implements XtEvent {}
+  record Deferred(InstanceId instance, Decision.Abort decision) implements XtEvent {}
 
   /** Returns what a decision means for each xT of its bundle. */
   static XtEvent of(SlotRecord.Decided end) {
     return end.defersXts() && end.decision() instanceof Decision.Abort abort
-        ? new PutOff(end.instance(), abort)
+        ? new Deferred(end.instance(), abort)
         : new DecidedAs(end.instance(), end.decision());
   }
 

@@ -75,8 +75,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Supplies each OP rollup's finalized block. For every xT on these rollups that may become final,
-   * the caller must also have loaded its superblock and the blocks that include it.
+   * Sets each OP rollup's finalized block. For every xT on these rollups that may become final, the
+   * constructor must have received its superblock and the blocks that include it.
    */
   public XtEventApplier with(Collection<RollupFinality> rollups) {
     rollups.forEach(each -> finality.put(each.chain(), each));

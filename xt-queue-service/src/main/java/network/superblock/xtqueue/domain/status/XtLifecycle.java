@@ -68,7 +68,7 @@ public final class XtLifecycle {
       case When(Queued _, SlotStarted _) when isExpired -> new Expired();
       case When(Queued _, ExpiryPassed e) when !e.offered() && isExpired -> new Expired();
 
-      case When(Started s, XtEvent.PutOff e) when e.instance().equals(s.instance()) ->
+      case When(Started s, XtEvent.Deferred e) when e.instance().equals(s.instance()) ->
           constraints.cancelled() ? new Cancelling(s.attempts() - 1) : new Queued(s.attempts() - 1);
       case When(Started s, DecidedAs e) when e.instance().equals(s.instance()) ->
           switch (e.decision()) {
@@ -124,7 +124,7 @@ public final class XtLifecycle {
       case When(_, StartedAs _),
           When(_, XtEvent.LostOn _),
           When(_, DecidedAs _),
-          When(_, XtEvent.PutOff _),
+          When(_, XtEvent.Deferred _),
           When(_, IncludedIn _),
           When(_, SettledBy _),
           When(_, PublishedOnL1 _),

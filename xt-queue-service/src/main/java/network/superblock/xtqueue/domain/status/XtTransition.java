@@ -10,7 +10,7 @@ public record XtTransition(XtEntry xt, XtEvent event, Instant at) {
    * REORGED if it returned to an earlier status.
    */
   public String name() {
-    if (event instanceof XtEvent.PutOff) {
+    if (event instanceof XtEvent.Deferred) {
       return "DEFERRED";
     }
     if (xt.status() instanceof XtStatus.Queued) {

@@ -182,7 +182,7 @@ class ReputationBookTest {
 
   private void blame(VoteRefusal.Cause cause, SignedXt blamed, List<SignedXt> neighbours) {
     var reason = new Decision.AbortReason.VotedDown(A, new VoteRefusal(cause, ""));
-    var event = new XtEvent.PutOff(RUN, new Decision.Abort(reason, List.of(blamed.id())));
+    var event = new XtEvent.Deferred(RUN, new Decision.Abort(reason, List.of(blamed.id())));
     var bundle = Stream.concat(Stream.of(blamed), neighbours.stream()).toList();
     var changes = new ArrayList<XtChange>();
     for (var xt : bundle) {

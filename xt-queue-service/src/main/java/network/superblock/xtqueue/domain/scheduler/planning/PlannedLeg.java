@@ -119,7 +119,8 @@ final class PlannedLeg {
 
   /**
    * Returns whether a transaction of the leg showed no mailbox access when last simulated. It may
-   * have caught the revert from reading an undelivered message, as an ERC-4337 EntryPoint does.
+   * have caught the revert from reading an undelivered message, as an ERC-4337 EntryPoint does. A
+   * reverted read leaves no log.
    */
   boolean hasTransactionWithoutMessage() {
     return last.stream()
