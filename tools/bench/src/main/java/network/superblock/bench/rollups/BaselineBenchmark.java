@@ -49,9 +49,7 @@ public record BaselineBenchmark(
 
     private final String what;
 
-    @SuppressWarnings(
-        "ImmutableEnumChecker") // Error Prone's warning about a mutable enum field is wrong: Target
-                                // is immutable.
+    @SuppressWarnings("ImmutableEnumChecker") // Target is immutable.
     private final Target target;
 
     Compared(String what, Target target) {
