@@ -33,8 +33,8 @@ final class MailboxProofs {
   /**
    * Checks that a block's storage proofs show exactly the expected roots in the mailbox contract.
    *
-   * @param begins the number of xTs (mailbox {@code begin} calls) that the proofs must also show;
-   *     empty if the block's receipts or logs bloom already establish it
+   * @param begins the number of xTs (mailbox {@code Mailbox.begin} calls) that the proofs must also
+   *     show; empty if the block's receipts or logs bloom already establish it
    */
   static void requireState(
       MailboxRoots roots,
