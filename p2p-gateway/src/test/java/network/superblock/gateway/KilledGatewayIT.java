@@ -77,7 +77,7 @@ class KilledGatewayIT {
     var log = Path.of("target", "killed-gateway.log");
     var killed = open(KillableGateway.start(settings, log));
     var steadyClient = RunningService.of(steady).client();
-    until("an answer, see " + log, () -> headOf(killed.client()) == 0);
+    until("a response, see " + log, () -> headOf(killed.client()) == 0);
     for (var peer : List.of(middle, right)) {
       until("a mesh", () -> hasInMeshes(peer, id));
     }

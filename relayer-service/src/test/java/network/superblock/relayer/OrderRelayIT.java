@@ -209,9 +209,9 @@ class OrderRelayIT {
 
   @Test
   void anOrderOutlastsARisingBaseFeeAndItsUserIsNotBlamed() {
-    for (var dearer : List.of(30, 90, 150)) {
+    for (var feeCap : List.of(30, 90, 150)) {
       end(relayed(SIGNED), StatusName.EXPIRED);
-      queue.feeCap = dearer;
+      queue.feeCap = feeCap;
     }
     assertThat(post(SIGNED)).asString().contains("waits for cheaper gas");
 

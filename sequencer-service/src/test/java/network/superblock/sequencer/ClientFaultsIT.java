@@ -194,7 +194,7 @@ class ClientFaultsIT {
       InvocationHandler syncing =
           (_, method, arguments) ->
               method.getName().equals("execute")
-                  ? new PayloadStatus.Syncing("it answers SYNCING")
+                  ? new PayloadStatus.Syncing("it returns SYNCING")
                   : method.invoke(rollup.client(), arguments);
       var builder = rollup.builder(syncing);
       var head = rollup.anchor();
@@ -203,7 +203,7 @@ class ClientFaultsIT {
 
       assertThat(
               builder.run(new ClientCommand.Build(next, List.of(), new ClientCommand.Pool.Empty())))
-          .isEqualTo(new CommandResponse.Failed("it answers SYNCING"));
+          .isEqualTo(new CommandResponse.Failed("it returns SYNCING"));
     }
   }
 

@@ -105,7 +105,7 @@ final class Replica {
       var before = observer.roles.size();
       outwaitLeader();
       eventually(
-          "its claim has an answer",
+          "its claim has a response",
           () -> observer.roles.size() > before && !(role() instanceof ClaimantState));
     } while (!isLeader());
     return this;

@@ -190,11 +190,11 @@ final class PublisherWorld {
       for (var effect : publisher.on(input, now)) {
         switch (effect) {
           case Append append -> {
-            assertThat(appending).as("batches that were not answered").isEmpty();
+            assertThat(appending).as("batches that were not acknowledged").isEmpty();
             appending.add(append);
           }
           case SendHeartbeat(var claim) -> {
-            assertThat(appending).as("batches that were not answered").isEmpty();
+            assertThat(appending).as("batches that were not acknowledged").isEmpty();
             appending.add(new Append(claim.term(), List.of()));
           }
           case ReadInputs reading -> {

@@ -90,7 +90,7 @@ class CallsIT {
 
   @Test
   void aNewUsersFourOrdersShareOnePermitAndEachCommitsInItsFirstXt() {
-    // A token's own first transfer is dearer still, so orders beside it may need a second xT.
+    // A token's own first transfer costs still more, so orders beside it may need a second xT.
     var _ = token.relay(token.order(token.newUser(100), 0, 10, 10));
     var user = token.newUser(100);
     var orders = IntStream.range(0, 4).mapToObj(nonce -> token.order(user, nonce, 10, 10)).toList();

@@ -80,7 +80,7 @@ public final class NodeProxy implements AutoCloseable {
       }
       var result = JsonRpcClient.of(node).call(method, call.path("params").valueStream().toArray());
       if (method.equals("eth_sendRawTransaction") && losesResponses.get()) {
-        throw JsonRpcException.internal("the answer is lost");
+        throw JsonRpcException.internal("the response is lost");
       }
       if (showsBeaconChain.get() && result instanceof ObjectNode block && block.has("miner")) {
         block.set("parentBeaconBlockRoot", block.get("hash"));

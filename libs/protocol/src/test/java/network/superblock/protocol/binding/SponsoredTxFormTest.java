@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Whoever wraps a sponsored transaction can do nothing but carry its calls. */
 class SponsoredTxFormTest {
 
-  private static final NetworkId NETWORK = new NetworkId("guests");
+  private static final NetworkId NETWORK = new NetworkId("sponsored");
   private static final ChainId A = new ChainId(1);
   private static final ChainId B = new ChainId(2);
   private static final SigningKey USER = SigningKey.fromHex("51".repeat(32));

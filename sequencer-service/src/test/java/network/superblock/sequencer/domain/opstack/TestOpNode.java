@@ -163,7 +163,7 @@ final class TestOpNode {
 
   /** Makes a block that must not be held, and returns its content. */
   String makeBlock() {
-    assertThat(ask()).as("the answer to getPayload").isPresent();
+    assertThat(ask()).as("the response to getPayload").isPresent();
     return adopt();
   }
 

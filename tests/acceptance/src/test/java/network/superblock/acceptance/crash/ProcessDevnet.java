@@ -179,7 +179,7 @@ public final class ProcessDevnet extends TestDevnet {
   void submitWhenTheQueueIsBack(XtRequest xt) {
     var refusal =
         Await.within(LIMIT)
-            .alias("the queue answers")
+            .alias("the queue responds")
             .ignoreException(ApiException.Unreachable.class)
             .until(
                 () -> Refusals.of(() -> queue().submit(xt)),

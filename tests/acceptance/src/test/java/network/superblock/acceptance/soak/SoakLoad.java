@@ -134,7 +134,7 @@ final class SoakLoad implements AutoCloseable {
 
   private synchronized void failed(RuntimeException e) {
     var reason = String.valueOf(e.getMessage()).replaceAll("0x[0-9a-f]+", "0x..");
-    ends.merge("no answer: " + reason, 1, Integer::sum);
+    ends.merge("no response: " + reason, 1, Integer::sum);
   }
 
   private synchronized void note(String what) {

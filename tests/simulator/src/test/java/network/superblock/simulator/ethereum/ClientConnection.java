@@ -99,7 +99,7 @@ public final class ClientConnection {
       return;
     }
     var call = new Call(caller, command, response);
-    clock.after(TIMEOUT, () -> call.respond(new CommandResponse.Failed("no answer in time")));
+    clock.after(TIMEOUT, () -> call.respond(new CommandResponse.Failed("no response in time")));
     if (command instanceof ClientCommand.Build build && build.isTrial()) {
       runTrial(build, call);
       return;

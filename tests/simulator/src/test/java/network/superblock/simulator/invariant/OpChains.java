@@ -93,7 +93,7 @@ final class OpChains extends Invariant {
     if (verdict instanceof BlockVerdict.Broken report) {
       require(
           node != null || leftOverdue.contains(chain),
-          () -> on(chain, "is on our own clock, and breaks " + report));
+          () -> on(chain, "is standalone, and breaks " + report));
       report.xts().forEach(xt -> brokenOn(chain).add(xt.xt()));
       brokenPairs.addAll(ChainPair.among(report.participants()));
     }
@@ -121,7 +121,7 @@ final class OpChains extends Invariant {
   void ended() {
     nodes.forEach((chain, node) -> {
       var owed = owedBy(chain);
-      require(owed.isEmpty(), () -> on(chain, "has neither put back nor broken " + owed));
+      require(owed.isEmpty(), () -> on(chain, "has neither restored nor broken " + owed));
       require(
           accepted.contains(node.finalized().hash()),
           () -> on(chain, "has finalized " + node.finalized().ref() + ", which is not accepted"));

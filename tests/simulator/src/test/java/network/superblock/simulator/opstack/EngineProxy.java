@@ -108,7 +108,7 @@ public final class EngineProxy {
   public void respond(SequencerEffect.ReturnPayload effect) {
     var request = open.remove(effect.request());
     if (request == null) {
-      throw new Violation("each getPayload gets one answer", effect.toString());
+      throw new Violation("each getPayload gets one response", effect.toString());
     }
     if (maxBlockDelay.filter(limit -> hasHeld(request.job().parent(), limit)).isPresent()) {
       holdEnded.accept(request.job().parent().hash());

@@ -112,7 +112,7 @@ class InitCommandIT {
     var owner = network.address("owner.key");
     network.proxy.losesResponses.set(true);
     for (var run = 1; run <= TRANSACTIONS; run++) {
-      assertThat(network.init("--yes").err()).contains("the answer is lost");
+      assertThat(network.init("--yes").err()).contains("the response is lost");
       var sent = run;
       await().until(() -> l1.minedNonce(owner) == sent);
     }
@@ -127,7 +127,7 @@ class InitCommandIT {
     network.prepare("");
     var _ = l1.call("evm_setAutomine", false);
     network.proxy.losesResponses.set(true);
-    assertThat(network.init("--yes").err()).contains("the answer is lost");
+    assertThat(network.init("--yes").err()).contains("the response is lost");
     network.proxy.losesResponses.set(false);
     network.proxy.requests.clear();
 
@@ -147,7 +147,7 @@ class InitCommandIT {
     network.prepare("");
     var _ = l1.call("evm_setAutomine", false);
     network.proxy.losesResponses.set(true);
-    assertThat(network.init("--yes").err()).contains("the answer is lost");
+    assertThat(network.init("--yes").err()).contains("the response is lost");
     network.proxy.losesResponses.set(false);
     var _ = l1.call("anvil_dropAllTransactions");
     var _ = l1.call("evm_setAutomine", true);

@@ -114,7 +114,7 @@ class WasteTest {
     }
 
     assertThat(commits).as("blocks with a commit, of 600").isGreaterThan(420);
-    assertThat(scene.aborted).as("no answer is no verdict").isEmpty();
+    assertThat(scene.aborted).as("a missing response aborts nothing").isEmpty();
   }
 
   @Test
