@@ -37,7 +37,7 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
     /// @notice The most that a peer rollup may mint here beyond what was sent to it, in the token's smallest unit.
     mapping(uint256 chainId => uint256) public mintLimit;
 
-    /// @notice The tokens received from a rollup, less those sent to it.
+    /// @notice The tokens received from a peer rollup, minus those sent to it.
     mapping(uint256 chainId => int256) public netMinted;
 
     mapping(uint256 chainId => HourlyLimit.Allowance) private _hourly;
@@ -73,9 +73,9 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         return (_hourly[chainId].limit(), _hourly[chainId].available());
     }
 
-    /// @dev Returns this token's peer contract on another chain, or nothing if the peer is the zero address.
-    /// OpenZeppelin cannot remove a peer, so zero marks a removed one, and a hostile rollup could forge messages from
-    /// that address.
+    /// @dev Returns this token's peer contract on another chain, or nothing if the peer was removed. OpenZeppelin
+    /// cannot delete a peer, so removal stores the zero address. Returning that would let a hostile rollup pose as the
+    /// peer.
     function getLink(bytes memory chain) public view override returns (address gateway, bytes memory counterpart) {
         (gateway, counterpart) = super.getLink(chain);
         // slither-disable-next-line unused-return: a failed parse yields the zero address, which is handled below.

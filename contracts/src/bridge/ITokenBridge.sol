@@ -39,7 +39,7 @@ interface ITokenBridge {
     /// @notice `msg.value` must equal the amount when bridging ether, and be zero for any other token.
     error WrongValue(uint256 value, uint256 expected);
 
-    /// @notice The receiver's address cannot spend tokens, so they would be lost.
+    /// @notice The receiver is an address that can never spend tokens, so the transfer would lose them.
     error ReceiverCannotSpend(address receiver);
 
     /// @notice The address is not an ERC-20 token, or is a wrapped token where the original is required.
@@ -48,7 +48,7 @@ interface ITokenBridge {
     /// @notice The token charges its sender a fee on top of the amount, which would come out of others' deposits.
     error TokenTookMore(address token);
 
-    /// @notice The wrapped token is not deployed here. Call the bridge's `introduce` on the token's home rollup.
+    /// @notice The wrapped token is not deployed here. To deploy it, call `introduce` on its home rollup's bridge.
     error NoWrapper(uint256 home, address token);
 
     /// @notice The caller is not the token bridge of the rollup `chainId`.

@@ -31,7 +31,7 @@ contract Reserve is ReentrancyGuardTransient {
     /// @notice The token exchange would pay the receiver less than the caller's minimum.
     error ReturnedTooLittle(uint256 returned, uint256 minimum);
 
-    /// @notice The receiver's address cannot spend tokens, so they would be lost.
+    /// @notice The receiver is an address that can never spend tokens, so the payment would lose them.
     error ReceiverCannotSpend(address receiver);
 
     /// @notice The token charges its sender a fee on top of the amount, which the liquidity provider would pay.
@@ -87,9 +87,9 @@ contract Reserve is ReentrancyGuardTransient {
     }
 
     /// @notice Lets the liquidity provider withdraw any tokens, including those sent here by mistake.
-    /// @param tokens list both tokens of the pair to empty this contract, because an exchange between two calls could
-    /// refill the side that was just emptied. Omit a token that is frozen
-    /// @param amount per token. It is capped at the balance, so that a concurrent exchange cannot make this call fail
+    /// @param tokens the tokens to withdraw. To empty the reserve, list both of its tokens, because a swap between two
+    /// withdrawals could refill the first. Omit a token whose transfers are frozen
+    /// @param amount how much of each token, capped at its balance so that a concurrent swap cannot make this call fail
     function withdraw(address[] calldata tokens, uint256 amount, address to) external nonReentrant {
         require(msg.sender == funder, NotTheFunder(msg.sender));
         require(to != address(0), ReceiverCannotSpend(to));

@@ -90,8 +90,8 @@ contract Route is ReentrancyGuardTransient {
         holding.executor.run(IERC20(holding.token), amount, address(reserve), data);
     }
 
-    /// @dev Pays the tokens that a call gained or left unspent to `msg.sender`. Returns the amount that arrived, which
-    /// is less for a fee-on-transfer token.
+    /// @dev Pays `msg.sender` what its executor contract has gained of one token during the route. Returns the amount
+    /// that arrived, which is less for a fee-on-transfer token.
     function _payCaller(Holding memory holding) private returns (uint256) {
         uint256 amount = _added(holding);
         if (amount == 0) return 0;

@@ -37,8 +37,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     }
 
     /// @dev The bridge's accounting of one token for one peer rollup. `isIntroduced` means that the peer was told to
-    /// deploy the token's wrapper, and is cleared when all tokens have returned. A non-zero `locked` does not imply it,
-    /// because a donation locks tokens without deploying a wrapper.
+    /// deploy the token's wrapper, and is cleared when all tokens have returned. It can be false while tokens are
+    /// locked, because anybody may donate collateral without a transfer to the peer.
     struct Book {
         uint232 locked;
         bool isListed;

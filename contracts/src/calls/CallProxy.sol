@@ -9,7 +9,8 @@ import {ICallRouter} from "./ICallRouter.sol";
 /// @title A local proxy for an account of another rollup. Each clone stores that account's chain id and address.
 /// @dev It declares no functions, so no selector can shadow a function of the remote account.
 contract CallProxy {
-    /// @dev Gas for a trial state write that fails only in a static call. Low, because a failure consumes all of it.
+    /// @dev The gas limit of the trial write that detects a static call. Low, because a failed write consumes all of
+    /// it.
     uint256 private constant PROBE_GAS = 5_000;
 
     CallRouter private immutable _router = CallRouter(msg.sender);
@@ -24,8 +25,8 @@ contract CallProxy {
         try _router.probeWrite{gas: PROBE_GAS}() {
             return _router.forward(chainId, account, msg.sender, input);
         } catch {
-            // A trial state write failed, so this is a static call: return the cached result of the other rollup's view
-            // function. Starving the write of gas cannot fake this, as under 80 gas would remain (EIP-150).
+            // The trial write failed, so this is a static call: return the cached result of the remote view function. A
+            // caller cannot fake that failure with a low gas limit, because this code would then run out of gas too.
             return _router.lookUp(abi.encodePacked(uint64(chainId), msg.sender, account, input));
         }
     }

@@ -51,8 +51,8 @@ contract CallRouter is ICallRouter {
     IMailbox public immutable mailbox;
     address private immutable _proxyCode = address(new CallProxy());
 
-    /// @dev The xT for which other rollups' view function results are cached, and its message count at that time. The
-    /// storage slot is never zero, so that writing it always costs the same gas.
+    /// @dev Identifies when the cached results of remote views are valid: in this xT, at this mailbox message count.
+    /// The initial value is not zero, so that every write to this storage slot costs the same gas.
     uint64 private _cachedXt = 1;
     uint64 private _cachedMessages;
 
@@ -232,15 +232,15 @@ contract CallRouter is ICallRouter {
         session = _advance(chainId, chainId, message);
     }
 
-    /// @dev Returns this mailbox message's session id, and derives the next id from a hash of the messages so far. A
-    /// revert would roll back a plain counter, so a reverting call frame could read a message meant for a later frame.
+    /// @dev Returns the session id of a message between two routers, and derives the next id by hashing the messages so
+    /// far. With a plain counter, a call frame that later reverts could read a message meant for another frame.
     function _advance(uint256 chainId, uint256 writer, bytes memory message) private returns (uint256 session) {
         session = _session(chainId).tload();
         uint256 open = uint8(session >> 8);
         if (bytes1(message) == CALL) open++;
         if (bytes1(message) == RETURN) open = Math.saturatingSub(open, 1);
-        // A router message's session id hashes the earlier messages, except the result of an outermost cross-rollup
-        // call. Otherwise a changed result, such as a swap's price, would change the ids of all later messages.
+        // Leave the result of an outermost cross-rollup call out of the session id's hash. Otherwise a changed result,
+        // such as a swap's price, would change the session ids of all later messages.
         uint256 history = bytes1(message) == RETURN && open == 0
             ? session >> 16
             : uint256(keccak256(abi.encodePacked(session, writer, message)));

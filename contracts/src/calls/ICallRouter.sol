@@ -45,7 +45,7 @@ interface ICallRouter {
     /// @notice Only a remote contract's local proxy may send a cross-rollup call on behalf of another caller.
     error NotAProxy(address caller);
 
-    /// @notice The rollup's next mailbox message is neither a cross-rollup call nor the pending call's result.
+    /// @notice The next message from the other rollup's router is neither a call nor the pending call's result.
     error UnexpectedMessage(uint256 chainId, uint256 number);
 
     event ProxyCreated(uint256 indexed chainId, address indexed account, address proxy);
@@ -76,9 +76,9 @@ interface ICallRouter {
     /// @param requests at most eight view requests, copied from `ViewMissing` errors
     function runViews(uint256 home, bytes[] calldata requests) external;
 
-    /// @notice Reads and caches the results of view functions that ran on other rollups. Static calls to those
-    /// contracts' local proxies return them until the xT's next message on this rollup. Must precede all other
-    /// messages. Anybody may call this.
+    /// @notice Reads the results of view functions that ran on other rollups from the mailbox, and caches them. Static
+    /// calls to the remote contracts' proxies return these results until the xT next uses this rollup's mailbox.
+    /// Anybody may call this, but only before the leg has read or written any other message.
     /// @param requests at most eight view requests, in the order in which each rollup responds to them
     function readViewResults(bytes[] calldata requests) external;
 }

@@ -52,7 +52,7 @@ contract RollupRegistry is Ownable2Step {
         address key;
     }
 
-    /// @notice A copy of an event in storage, because nodes prune old logs and states but always have the latest state.
+    /// @notice A registry event, copied to storage because nodes prune old logs but always have the latest state.
     /// @param selector the event's first topic
     /// @param arguments all of the event's arguments, indexed or not, ABI-encoded
     struct Change {
@@ -106,7 +106,7 @@ contract RollupRegistry is Ownable2Step {
 
     Change[] private _changes;
 
-    /// @notice The account that may call `acceptAdmin` for a rollup, or zero.
+    /// @notice A rollup's nominated next admin, who has yet to accept; zero if there is none.
     mapping(uint256 chainId => address) public pendingAdmin;
 
     constructor(address initialOwner, bytes32 codeHash) Ownable(initialOwner) {
@@ -158,7 +158,7 @@ contract RollupRegistry is Ownable2Step {
         emit AdminTransferStarted(chainId, next);
     }
 
-    /// @notice Makes the caller the rollup's admin, if `transferAdmin` has named it.
+    /// @notice Completes a transfer of a rollup's admin role. Only the nominated account may call this.
     function acceptAdmin(uint256 chainId) external {
         Rollup storage rollup_ = _active(chainId);
         require(msg.sender == pendingAdmin[chainId], NotPendingAdmin(chainId, msg.sender));

@@ -25,8 +25,8 @@ contract SuperblockSettlement is Ownable2Step {
 
     /// @notice A rollup's block, with its sequencer's EIP-712 signature of all fields except `r` and `vs`.
     /// @param mailboxRoots keccak256 of the words (peer, inboxRoot, outboxRoot), by ascending peer, of each registered
-    /// peer whose roots are not both zero. It is zero if the sequencer's client could not provide them
-    /// @param rewinds how often the sequencer had abandoned blocks that it had sent
+    /// peer whose roots are not both zero. It is zero if the execution client could not provide the roots
+    /// @param rewinds how many reorgs had dropped blocks that the sequencer had already sent to the block store
     /// @param r with `vs`, the signature as in EIP-2098
     struct SignedHead {
         uint256 chainId;
@@ -187,9 +187,9 @@ contract SuperblockSettlement is Ownable2Step {
         );
     }
 
-    /// @notice Rolls back all superblocks after `lastValidNumber`, which must have been published within
-    /// ROLLBACK_WINDOW. Once the latest superblock is older than that, `lastValidNumber` may be its own number. That
-    /// removes nothing on L1, but tells a halted network to drop the superblocks that it could not publish.
+    /// @notice Rolls back all superblocks after `lastValidNumber`. They must have been published within
+    /// ROLLBACK_WINDOW. If the latest superblock is older than that, the owner may pass its number. That removes
+    /// nothing on L1, but tells a halted network to drop the superblocks that it could not publish.
     function rollBack(uint64 lastValidNumber) external onlyOwner {
         uint64 previous = _headNumber;
         if (lastValidNumber < previous) {

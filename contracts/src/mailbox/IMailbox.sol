@@ -23,13 +23,13 @@ interface IMailbox {
         bytes writtenBefore
     );
 
-    /// @notice The running xT has read the message with this key before.
+    /// @notice The current xT has already read this mailbox message.
     error MessageAlreadyRead(bytes32 key);
 
-    /// @notice A message with this key was already written by this xT.
+    /// @notice The current xT has already written a mailbox message with the same header.
     error MessageExists(bytes32 key);
 
-    /// @notice The recipient must be another chain, with an id that is valid under EIP-2294.
+    /// @notice A message's destination must be another chain, with an id that is valid under EIP-2294.
     error InvalidRecipientChain(uint256 chainId);
 
     /// @notice Only the chain's coordinator delivers messages and opens and closes the mailbox.

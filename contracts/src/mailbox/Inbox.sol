@@ -23,7 +23,7 @@ library Inbox {
     /// @notice Deploying the contract that stores large messages failed.
     error NotStored();
 
-    /// @dev Makes each storage slot non-zero, so that no xT pays for the expensive first write.
+    /// @dev Makes the inbox's storage slots non-zero, so that no xT pays for an expensive zero-to-non-zero write.
     function initialize(bytes32[SLOTS] storage slots) internal {
         for (uint256 i = 0; i < SLOTS; i++) slots[i] = overwrite(0, 0);
     }

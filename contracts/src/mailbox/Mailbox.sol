@@ -23,7 +23,7 @@ contract Mailbox is IMailbox {
         bytes data;
     }
 
-    /// @notice The messages of one xT exceed what the mailbox can hold. A sequencer refuses such an xT earlier.
+    /// @notice An xT's incoming messages exceed the mailbox's capacity. Sequencers refuse such an xT before this call.
     error DeliveryTooLarge(uint256 size);
 
     /// @notice The call that opens the mailbox for an xT ran in a different block than it was built for.
@@ -58,11 +58,11 @@ contract Mailbox is IMailbox {
     /// @param count the number of resets so far, including this one
     event RootsReset(uint256 indexed partner, uint256 count);
 
-    /// @notice The following transactions are this xT's legs. Its id is hashed into each partner's inbox and outbox
-    /// root.
+    /// @notice The mailbox was opened for an xT, whose leg follows. The xT's id is hashed into the inbox and outbox
+    /// roots for each of its other rollups.
     event XtBegun(bytes32 indexed xtId, uint256[] partners);
 
-    /// @notice The block's last leg has run.
+    /// @notice The mailbox was closed, after the last xT of the block.
     event XtsEnded();
 
     /// @notice The key that opens and closes the mailbox, or zero if nobody may. Storage slot 0, low 20 bytes.
@@ -104,14 +104,15 @@ contract Mailbox is IMailbox {
     /// reveal a reset without the block's receipts. Storage slot 37.
     mapping(uint256 partner => uint256) public resets;
 
-    /// @notice The account that may call acceptAdmin(), or zero. Storage slot 38.
+    /// @notice The nominated next admin, who has yet to accept, or zero. Storage slot 38.
     address public pendingAdmin;
 
     /// @notice The network's owner. As the only constructor argument, it gives the same CREATE2 address on every
     /// rollup.
     address public immutable owner;
 
-    /// @dev The transient slot with the size, in words, of this transaction's outgoing messages, which follow it.
+    /// @dev The start of the transient storage that logs this transaction's outgoing messages. This slot holds the
+    /// log's length in words.
     uint256 private constant WRITES = 0x100000000;
 
     /// @dev The fee recipient of every OP Stack block: the predeploy SequencerFeeVault.
@@ -139,8 +140,8 @@ contract Mailbox is IMailbox {
         // slither-disable-next-line missing-zero-check: with a zero owner, nobody could ever activate the mailbox.
         owner = networkOwner;
         Inbox.initialize(_inbox);
-        // Make the storage slots that track used messages non-zero from the start. Otherwise a leg could be simulated
-        // with the expensive first write, and then use less gas and tip less because another xT wrote first.
+        // Make the storage slots that detect duplicate messages non-zero. Otherwise a leg's simulation could include an
+        // expensive first write that another xT then makes, and the leg would pay less in tips than predicted.
         for (uint256 i = 0; i < 16; i++) _fingerprints[i] = 1;
     }
 
@@ -241,7 +242,7 @@ contract Mailbox is IMailbox {
         emit AdminTransferStarted(next);
     }
 
-    /// @notice Makes the caller the admin, if transferAdmin() has named it.
+    /// @notice Completes a transfer of the mailbox's admin role. Only the nominated account may call this.
     function acceptAdmin() external {
         require(msg.sender == pendingAdmin, NotPendingAdmin(msg.sender));
         delete pendingAdmin;

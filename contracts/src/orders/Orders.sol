@@ -104,9 +104,9 @@ contract Orders is ReentrancyGuardTransient {
             result = _callApp(user, permit.permitted, order);
             _requireGain(order.receiveToken, order.receiver, before, order.receiveAtLeast);
         } else {
-            // Enclose the app's call in two messages, between which the receiving rollup measures the receiver's
-            // balance. An xT commits only if all its messages are read in order, so a relayer can neither skip that
-            // check nor make it count a call that this rollup makes before or after the app's.
+            // Write one message before and one after the app's call. The receiving rollup measures the receiver's
+            // balance when it reads each. An xT commits only if all its messages are read in order, so a relayer can
+            // neither skip this minimum output check nor have an unrelated payment count toward it.
             bytes memory minimum = abi.encode(order.receiver, order.receiveToken, order.receiveAtLeast);
             _mailbox.write(order.receiveChainId, address(this), MINIMUM, "", minimum);
             result = _callApp(user, permit.permitted, order);

@@ -19,9 +19,7 @@ export type Network = {
 /** The network that `./superblock devnet` starts. */
 export const devnet: Network = { url: 'http://127.0.0.1:8080', mailbox: devnetMailbox };
 
-/**
- * The reserve on devnet rollups 77777 and 88888 that exchanges the other's wrapped ether and native ether for 0.05 %.
- */
+/** The devnet's ether reserve on rollups 77777 and 88888. It swaps bridged and native ether for a 0.05 % fee. */
 export const devnetEtherReserve: Address = etherReserve;
 
 /** Creation code of `Reserve`. Arguments: the wrapped token, the local token, the fee in millionths, the funder. */

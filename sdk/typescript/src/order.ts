@@ -184,8 +184,7 @@ async function sign(
   await requireReceivers(network, payment);
   const { relayer, fee: asked, leastFee } = await askRelayer(client, network, parameters, signal);
   if (leastFee > maxFee) throw refused(`its fee is ${leastFee}, and maxFee allows ${maxFee}`);
-  // Offer the relayer at most `maxFee`, even if it now quotes more. A quote includes a safety margin, and `maxFee`
-  // still covers the relayer's minimum.
+  // The relayer's quote includes a safety margin, so cap it at `maxFee`, which still covers its minimum fee.
   const fee = asked < maxFee ? asked : maxFee;
 
   const amount = forApp + fee;
@@ -193,8 +192,8 @@ async function sign(
   const rollup = rollupClient(network, chainId);
   const need = { account, chainId, token, owner: user, spender: permit2, amount, deadline: deadline(), signal };
   const approval = await allowPermit2(client, rollup, need);
-  // Check again that the order pays no smart wallet on a rollup where it does not exist. A new smart wallet looks like
-  // an EOA until its first transaction, such as the `approve` above, deploys it.
+  // Check again that the order's receiver exists on its rollup. An undeployed smart wallet passes as an EOA, and
+  // approving Permit2 may just have deployed the user's.
   await requireReceivers(network, payment);
 
   const nonce = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32)));
@@ -317,7 +316,7 @@ async function post(
   }
 }
 
-/** Reads the result from this order's own event, because a dishonest relayer could name any committed xT. */
+/** Reads an order's return data from its `OrderExecuted` event, since a dishonest relayer could name any xT. */
 async function returnedBy(network: Network, signed: SignedOrder, xt: CommittedXt, signal: AbortSignal): Promise<Hex> {
   const { chainId, user, permit: { nonce } } = signed;
   const { orders } = getAddresses(network);

@@ -23,7 +23,7 @@ export type RouteParameters = {
   reserveIn?: Address;
   /** The contract to call on the destination rollup, such as a pool's router. */
   target: Address;
-  /** Encodes the call to `target`, which may spend `amount` and must pay `recipient`. */
+  /** Encodes the calldata for the target contract, which may spend `amount` and must pay its output to `recipient`. */
   data: (given: { amount: bigint; recipient: Address }) => Hex;
   /**
    * The liquidity reserve that swaps the called contract's output token for `returnToken`. Omit it if they are equal.
@@ -47,7 +47,10 @@ export type RouteParameters = {
 
 type BridgeArgs = ContractFunctionArgs<typeof bridgeAbi, 'payable', 'sendAndCall'>;
 
-/** One call of the bridge's `sendAndCall`. The receiver must get `minimum`, in the token's smallest unit. */
+/**
+ * A bridge transfer with a call on the destination rollup. It reverts unless the receiver gets at least `minimum`, in
+ * the token's smallest unit.
+ */
 export type Route = {
   /**
    * The token amount that arrives on the destination rollup, after any swap at the liquidity reserve `reserveIn`. The

@@ -27,8 +27,8 @@ export function keySignature(signature: Hex): Hex | undefined {
 }
 
 /**
- * Handles two signatures that Permit2 would reject without a clear reason. A Safe that signs on chain returns `0x`,
- * which is valid only once its transaction has run. An EIP-7702 delegate may not support ERC-1271.
+ * Waits until a Safe's on-chain approval makes its empty signature valid. Throws if the user's EIP-7702 delegate
+ * rejects the signature under ERC-1271, because Permit2 would fail without a clear reason.
  */
 export async function untilSignatureHolds(
   rollup: PublicClient,

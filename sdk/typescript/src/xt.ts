@@ -218,8 +218,8 @@ function asJson({ from, to, data, value, nonce, gas, maxPriorityFeePerGas: tip }
 }
 
 /**
- * Merges the user's legs with what the network may add while preparing an xT: one call before each leg that supports
- * cross-rollup view calls, and extra legs that only execute calls from other rollups.
+ * Adds to the user's legs the helper calls that the queue proposed for cross-rollup calls and views, including whole
+ * legs on further rollups. Throws if it proposed any other call.
  */
 function withAddedCalls(network: Network, legs: OwnCall[][], proposed: PreparedLeg[], from: Address): OwnCall[][] {
   const chains = proposed.map((leg, i) => legs[i]?.[0].chainId ?? whole(leg.chainId));

@@ -60,7 +60,7 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
 
   private record TopicRead(ReceivedRecord record) implements Input {}
 
-  /** The result of an action, such as re-executing a block, that a block validator requested. */
+  /** The result of an effect that a block validator requested, such as re-executing a block. */
   private record EffectResult(ChainId chain, ChainInput response) implements Input {}
 
   /**
@@ -190,8 +190,8 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
         case FinalityReported(var report) ->
             finality(batch, report).ifPresent(each -> batch.of(each.chain(), each.response()));
         case EffectResult(var chain, var response) -> batch.of(chain, response);
-        // Tell the validator through the inbox that the topic's end was reached, so that all Kafka
-        // records read so far are processed first.
+        // The block topic has been read far enough. Notify the validator through the inbox, so that
+        // it first processes the blocks that were read.
         case AwaitingTopicEnd(var record, var end) when hasRead(end) ->
             postResult(record.chain(), new ReadUpTo(record));
         case AwaitingTopicEnd _ -> inbox().at(clock.instant().plus(POLL_INTERVAL), input);

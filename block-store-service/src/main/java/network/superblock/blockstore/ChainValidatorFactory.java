@@ -51,8 +51,8 @@ final class ChainValidatorFactory {
   }
 
   ChainValidator of(ChainId chain) {
-    // Look up the rollup before asking whether it needs a verifying client. An exemption is
-    // registered on L1 before its rollup, so a registry view with the rollup has both.
+    // Look up the rollup before checking whether it is exempt from re-execution. The registry
+    // records the exemption first, so it cannot be missed once the rollup is visible.
     var isRegistered = registered(chain).isPresent();
     var checkedBy = clients.isRequiredFor(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
     return new ChainValidator(

@@ -73,7 +73,7 @@ final class InputRouter {
     return position;
   }
 
-  /** Discards the inputs collected from the current batch, but keeps the consumed Kafka offsets. */
+  /** Discards the validator inputs collected so far, but keeps the consumed Kafka offsets. */
   void clear() {
     inputs.clear();
     settlements.clear();
@@ -146,7 +146,6 @@ final class InputRouter {
       case BlockRequest request -> requests.add(request);
       case SuperblockStatus.Finalized superblock ->
           settlements.add(new SettlementChange.Finalized(superblock.number()));
-      // The block store ignores all other message types.
       default -> {}
     }
   }

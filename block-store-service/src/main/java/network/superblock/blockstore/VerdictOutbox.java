@@ -48,7 +48,6 @@ final class VerdictOutbox {
   private final List<SettlementChange> settlements = new ArrayList<>();
   private boolean isStoringDue;
 
-  /** Creates an empty verdict outbox. {@code stored} holds the persisted chain states. */
   VerdictOutbox(
       ChainStore store,
       TopicPositions.Lease lease,

@@ -49,8 +49,8 @@ final class WasteLimit {
           case L2Block block -> admits(block.chain());
           case CandidateBlock candidate -> admits(candidate.block().chain());
           case FinalityReport report -> admitsReport(report.chain(), Optional.empty());
-          // A rewind report forces the block that is being re-executed to be validated again, so
-          // count that block's size against the rollup's rate limit.
+          // A rewind report restarts the validation of any block that the verifying client is
+          // executing, so count that block's size against the rollup's rate limit.
           case RewindReport report ->
               admitsReport(
                   report.chain(),

@@ -50,8 +50,8 @@ final class LiveXts {
   record Row(JsonNode report, @Nullable JsonNode legs) {
 
     /**
-     * Returns whether all of this xT's details were fetched. Incomplete details must not be cached,
-     * because neither late receipts nor a failed fetch invalidate the cache.
+     * Returns true if all of the xT's details were fetched. Only then may they be cached, because a
+     * cached row is not fetched again when its receipts arrive later.
      */
     private boolean isComplete() {
       return legs != null || (report.has("timeline") && report.path("final").asBoolean(false));

@@ -22,7 +22,7 @@ final class PageHeaders implements WebFilter {
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
     var response = exchange.getResponse();
-    // Set the headers last, to override the static file handler's Cache-Control.
+    // Set the security and cache headers last, to override the static handler's Cache-Control.
     response.beforeCommit(() ->
         Mono.fromRunnable(() -> {
           // Sandbox proxied responses: a third-party sequencer must not be able to run

@@ -30,16 +30,14 @@ class Routes {
   static final String FORWARDED_FOR = "X-Forwarded-For";
   private static final List<String> CREDENTIALS = List.of("Authorization", "Cookie");
 
-  /**
-   * Routes paths to services. The first match wins, so shared paths go to the first p2p-gateway.
-   */
+  /** Routes URL paths to services. If several p2p-gateways serve a path, the first one gets it. */
   @Bean
   RouteLocator serviceRoutes(
       RouteLocatorBuilder builder,
       Upstreams upstreams,
       ConsoleProperties properties,
       HttpClient client) {
-    // Spring Cloud Gateway calls this again to rebuild its routes when the set of rollups changes.
+    // Spring Cloud Gateway reevaluates this lambda whenever the set of rollups changes.
     return () -> routesTo(upstreams.routed(), builder.routes(), properties, client).getRoutes();
   }
 

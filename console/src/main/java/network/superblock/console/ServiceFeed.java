@@ -88,8 +88,8 @@ final class ServiceFeed {
   }
 
   /**
-   * Returns a client's next buffered event, if any. If that event was already evicted, repeats the
-   * last "connected" or "unreachable" event, which makes the client reload the service's state.
+   * Returns the next buffered event for an SSE client, if any. If that event was evicted, repeats
+   * the service's last connection status event, which makes the client reload its data.
    */
   private synchronized Optional<Event> next(AtomicLong read) {
     if (read.get() == newest) {

@@ -17,8 +17,8 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Coalesces the live pages' identical requests: collects them briefly, then calls the service once.
- * A cache would be stale: a page reloads after an event and needs newer data.
+ * Coalesces identical requests from browsers that show the live page into one call to the service.
+ * A cache would not do: a browser refetches after each event, and needs data newer than the event.
  */
 @Hidden
 @RestController

@@ -98,8 +98,8 @@ final class KeyFunds {
   }
 
   /**
-   * Scores how short of ether a relayer key is: how often its balance must double to pay for the
-   * most expensive order allowed, summed over all rollups.
+   * Scores how short of ether a relayer key is. Each rollup adds about log2 of the maximum order
+   * cost divided by the key's balance, but never less than 0.
    */
   int shortageOf(Address key) {
     return balances.keySet().stream()

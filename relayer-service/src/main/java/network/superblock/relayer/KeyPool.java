@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class KeyPool {
 
-  /** The maximum ratio of one client's reserved relayer keys, on all rollups, to the free keys. */
+  /** One HTTP client may reserve at most this many times as many relayer keys as are free. */
   private static final int IN_ALL_GROUPS = 3;
 
   /**
@@ -46,7 +46,7 @@ public final class KeyPool {
   /**
    * The client for which a relayer signing key is reserved.
    *
-   * @param group the rollups of its order, as far as they are known
+   * @param group the rollups that the client's order is known to use
    */
   private record Holder(Borrower borrower, Set<ChainId> group) {}
 
@@ -60,8 +60,8 @@ public final class KeyPool {
   private final KeyFunds funds;
 
   /**
-   * Whether the relayer serves at most two rollups. All orders then use the same rollups, so no
-   * keys need to be kept free for orders on other rollups.
+   * Whether the relayer serves at most two rollups, in which case its signing key quotas are not
+   * tracked per set of rollups.
    */
   private final boolean hasOneGroup;
 
@@ -71,8 +71,8 @@ public final class KeyPool {
   private final Map<Address, Holder> stored = new HashMap<>();
 
   /**
-   * The relayer keys whose xTs were stored since the last query for busy keys began. That query may
-   * not see them, so they must stay busy whatever it returns.
+   * The relayer keys whose xTs were stored after {@link #refresh} began to query Postgres. The
+   * query may miss those xTs, so these keys stay reserved.
    */
   private final Map<Address, Holder> justStored = new HashMap<>();
 
@@ -121,9 +121,9 @@ public final class KeyPool {
   }
 
   /**
-   * Returns whether an HTTP client may reserve another of the relayer's signing keys. Its keys for
-   * the order's rollups, plus one per other client on the same rollups, must be fewer than the free
-   * keys. So neither a few clients nor a failing rollup can occupy all keys.
+   * Returns whether an HTTP client is within its quota of the relayer's signing keys. The quota
+   * shrinks with the number of free keys, so that neither a few clients nor a failing rollup can
+   * occupy all keys.
    */
   private boolean hasShare(Holder holder, int free) {
     var all = busy().values();

@@ -41,7 +41,7 @@ record OrderCost(Wei now, Map<ChainId, Wei> maxByChain) {
     var l1Fee = l1FeeOf(leg, index);
     var feeCap = leg.transactions().get(index).maxFeePerGas();
     var tip = leg.transactions().get(index).maxPriorityFeePerGas();
-    // The fee cap is twice the base fee plus the tip.
+    // Recover the current gas price from the queue's fee cap, which is 2 * base fee + tip.
     var price = Wei.of((feeCap - tip) / 2 + tip);
     var more = new TreeMap<>(maxByChain);
     more.merge(leg.chainId(), Wei.of(feeCap).times(gas).plus(l1Fee), Wei::plus);

@@ -25,14 +25,14 @@ import reactor.core.publisher.Mono;
 
 /**
  * Quotes orders without reserving a relayer key. The {@code Orders} contract would reject an
- * unsigned order, so the simulation performs its steps by impersonating each account. Thread-safe.
+ * unsigned order, so a quote simulates the order's token transfer and calls directly. Thread-safe.
  */
 @Component
 public final class OrderQuotes {
 
   /**
-   * The most extra gas that a signed order needs on its source rollup: for Permit2, the fee, the
-   * minimum-output check, and a new user's executor contract and approval.
+   * The gas that a quote adds on an order's source rollup for the steps that it cannot simulate:
+   * Permit2, the fee, the minimum-output check, and a new user's setup.
    */
   private static final long GAS_AT_HOME = 200_000;
 
@@ -84,8 +84,8 @@ public final class OrderQuotes {
   private UnsignedXt stepsOf(UnsignedOrder order) {
     var executor =
         network.rollup(order.chainId()).read(orders, OrdersContract.executorOf(order.user()));
-    // If the relayer charges a fee, simulate a transfer of at least one token unit even for an
-    // order amount of zero, because some tokens revert on zero transfers.
+    // Simulate the user's token transfer to their executor contract. If the order pays a fee,
+    // transfer at least one unit, because some tokens revert on zero transfers.
     var rate = terms.settings().rateOf(order.chainId(), order.token()).orElseThrow();
     var taken = order.amount().max(rate.min(BigInteger.ONE));
     var calls =

@@ -65,7 +65,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public final class OrderRelay {
 
-  /** The delay before retrying an order, so that the state change that failed its xT is mined. */
+  /** The delay before retrying an order, so that the new simulation sees why its xT failed. */
   static final Duration RETRY_DELAY = Duration.ofSeconds(3);
 
   /**
@@ -94,7 +94,7 @@ public final class OrderRelay {
   /**
    * One attempt to create an xT for an order.
    *
-   * @param ifNotTaken the order's status if the queue is overloaded
+   * @param ifNotTaken the status that the order gets if the queue rejects the xT for overload
    */
   private record RelayAttempt(
       Hash32 id, String caller, boolean namesUser, SigningKey key, Status ifNotTaken) {}
@@ -304,8 +304,8 @@ public final class OrderRelay {
         return lastAbortOf(row);
       }
     }
-    // Once an order has aborted, its xTs no longer count against the user's reputation: anyone
-    // could replay the order under a new id, using signature malleability.
+    // After an order's first abort, stop attributing its xTs to the user. Otherwise anyone could
+    // ruin the user's reputation by replaying the order with a malleated signature.
     var namesUser = sameNonce.stream().allMatch(row -> row.aborts() == 0);
     var needs = new TreeMap<>(Map.of(signed.chainId(), ANY_ETHER));
     if (signed.order().receiveAtLeast().signum() > 0
@@ -337,8 +337,8 @@ public final class OrderRelay {
   }
 
   /**
-   * Deprioritizes a relayer key that cannot send on a rollup. Returns its balance there plus one
-   * wei, as the minimum balance for the next key to try.
+   * Deprioritizes a relayer key that cannot pay for gas on a rollup. Returns the balance that a
+   * replacement key needs there: one wei more than this key has.
    */
   private Wei skipKey(Address key, ChainId chain) {
     keys.useLast(key);
@@ -437,7 +437,7 @@ public final class OrderRelay {
     }
     keys.keep(sender, new Borrower.Order(attempt.caller()), xt.chains());
     Failpoints.reach("relayer.xt-stored");
-    // Attributing the xT to the user is safe, as the simulation verified the order's signature.
+    // The simulation verified the order's signature, so the xT may affect the user's reputation.
     var user = attempt.namesUser() ? signed.user() : null;
     return submit(attempt.caller(), user, xt.id(), body, attempt.ifNotTaken());
   }

@@ -41,9 +41,9 @@ final class OrderXts {
   }
 
   /**
-   * Returns an order's calls with the tip per gas raised by a third, so that the total tip suffices
-   * even at half the simulated gas. An order with a token approval can use that little if another
-   * order first executes the permit and deploys the user's executor contract.
+   * Returns an order's calls with the tip per gas raised by a third. An order that carries a token
+   * permit may use less gas than simulated, and so tip too little in total, if another order
+   * executes that permit first.
    */
   static UnsignedXt withHigherTip(UnsignedXt calls, PreparedXt prepared) {
     var home = calls.legs().getFirst();

@@ -26,7 +26,7 @@ public class RelayerApplication {
   @Bean
   AccessRules relayerAccessRules() {
     return AccessRules.of(
-        // Wallet JSON-RPC is open. Its handler checks the API key's role for cross-rollup calls.
+        // Wallet JSON-RPC needs no API key here. Its handler authorizes cross-rollup calls itself.
         AccessRule.open(HttpMethod.POST, "/wallet/*"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/orders"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/orders/quote"));

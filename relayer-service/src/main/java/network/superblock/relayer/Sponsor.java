@@ -265,7 +265,8 @@ final class Sponsor {
         long estimate = requireNonNull(each.gas());
         var body = bodyOf(each, gas, each.maxPriorityFeePerGas());
         xt.add(leg.chainId(), key, body);
-        // Scale the L1 fee estimate to the gas limit, as it includes OP's per-gas operator fee.
+        // The estimated L1 fee includes OP's per-gas operator fee, so scale it up from the
+        // estimated gas to the transaction's gas limit.
         var l1Fee = OrderCost.l1FeeOf(leg, i).times(Math.ceilDiv(gas, estimate));
         costs.merge(leg.chainId(), body.maxCost().plus(l1Fee), Wei::plus);
       }

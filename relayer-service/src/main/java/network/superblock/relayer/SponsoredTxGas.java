@@ -10,12 +10,12 @@ import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.scp.LegBudget;
 
 /**
- * The range of gas limits for a sponsored transaction. Its limit also applies to each call on the
- * other rollups. See docs/spec/xt.md, "Sponsored transactions".
+ * The valid gas limits of a sponsored transaction. Its xT uses the same limit for each call on
+ * another rollup. See docs/spec/xt.md, "Sponsored transactions".
  *
- * @param min the highest gas requirement of the transaction and those calls
- * @param recommended that requirement plus the queue's margin
- * @param max the highest limit that fits each leg's budget
+ * @param min the most gas that the transaction or any of those calls needs
+ * @param recommended the highest of the queue's gas estimates, which include a margin
+ * @param max the highest limit that fits each leg's gas budget
  */
 record SponsoredTxGas(long min, long recommended, long max) {
 
@@ -23,8 +23,8 @@ record SponsoredTxGas(long min, long recommended, long max) {
   static final long HIGHEST = LegBudget.GAS_LIMITS - 100_000;
 
   /**
-   * Derives a sponsored transaction's acceptable gas limits from the simulated legs of its xT. It
-   * must be the last transaction of the first leg.
+   * Derives a sponsored transaction's valid gas limits from the simulated legs of its xT. The
+   * sponsored transaction must be the last one of the first leg.
    */
   static SponsoredTxGas of(List<PreparedLeg> legs) {
     var home = legs.getFirst();

@@ -143,8 +143,8 @@ final class SponsoredTxRelay {
   }
 
   private void take(Caller caller, ChainId chain, SignedTransaction signed) {
-    // Read the sender's nonce before simulating. Otherwise a transaction could fail for lack of an
-    // earlier token approval, which the nonce then shows as mined.
+    // Read the sender's nonce before simulating the transaction. Otherwise an earlier transaction
+    // that it depends on could be mined in between, and its failure would look permanent.
     var mined = nodes.minedNonce(chain, signed.sender());
     var known = sponsoredTxs.from(chain, signed.sender(), mined).toStream().toList();
     var same = known.stream().filter(it -> it.hash().equals(signed.hash())).findFirst();
@@ -157,7 +157,8 @@ final class SponsoredTxRelay {
             .flatMap(it -> held(it.hash()).stream())
             .toList();
     conflicts.forEach(it -> requireOutbid(it, signed.body()));
-    // Never sponsor a known transaction again, because wallets rebroadcast even cancelled ones.
+    // Send a transaction seen before to the mempool instead of sponsoring it again, because wallets
+    // rebroadcast even cancelled ones.
     var alone =
         same.isPresent() || signed.nonce() < mined
             ? LocalOutcome.SUCCEEDS
@@ -227,7 +228,8 @@ final class SponsoredTxRelay {
     require(!body.tipCap().equals(Wei.ZERO), "transaction underpriced: a mempool wants a tip");
     var balance = nodes.balance(chain, signed.sender());
     Sponsor.requireFunds(balance, body.maxCost());
-    // Transactions after a nonce gap are free to send, so they get half the relayer's capacity.
+    // A transaction behind a nonce gap may never execute and so costs a spammer nothing. Accept it
+    // only while the relayer is under half its capacity.
     if (!sponsoredTxs
         .hasCapacityFor(caller, gap > 0 ? CAPACITY / 2 : CAPACITY)
         .blockOptional()
@@ -294,10 +296,7 @@ final class SponsoredTxRelay {
         .onErrorReturn(DuplicateKeyException.class, false);
   }
 
-  /**
-   * Ends a sponsored transaction and cancels its xT. The xT may still commit, so a replacement can
-   * come too late.
-   */
+  /** Stops relaying a sponsored transaction, and tries to cancel its xT, which may still commit. */
   private void end(SponsoredTxRow row) {
     if (row.status() == Status.RELAYING) {
       try {

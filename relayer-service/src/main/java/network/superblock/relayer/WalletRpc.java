@@ -110,8 +110,8 @@ public final class WalletRpc {
   }
 
   /**
-   * Returns the node's response to a wallet's call. If the call used the mailbox, which works only
-   * in xTs, simulates it across rollups. If that fails, a successful node response is kept.
+   * Runs a wallet's call on the rollup's node. If the call needs the mailbox, which works only in
+   * xTs, returns a cross-rollup simulation instead, where one is possible.
    */
   private static JsonNode crossing(Supplier<JsonNode> node, Supplier<Optional<JsonNode>> quote) {
     JsonNode local;

@@ -17,6 +17,6 @@ public interface BlockPreconfirmer {
   /** Called before the sequencer replays Kafka, at startup or when its operating mode changes. */
   default void catchingUp() {}
 
-  /** Called once the topics are read to their ends, so all earlier preconfirmations are known. */
+  /** Called once the sequencer has replayed Kafka, and so knows its earlier preconfirmations. */
   default void caughtUp() {}
 }

@@ -22,8 +22,8 @@ public interface BlockSource {
   void respond(long request, PayloadResponse respond);
 
   /**
-   * Called after each sequencer step with whether the next getPayload may need the block that the
-   * execution client built from its mempool alone.
+   * Sets whether op-node's next {@code engine_getPayload} may have to return the execution client's
+   * own block, which has no xTs.
    */
   default void needsClientsBlock(boolean isNeeded) {}
 
@@ -33,7 +33,7 @@ public interface BlockSource {
    */
   void writeNote(boolean isOpen);
 
-  /** Called when a sequencer that was asked to leave has no pending votes or xTs left. */
+  /** Called when the sequencer has drained, after its operator asked it to stop running xTs. */
   void mayLeave();
 
   /** Called when another process has taken over as the sequencer. This one is then inactive. */

@@ -30,8 +30,8 @@ class PublicClientConfiguration {
   private static final String SECOND_CLIENT = "superblock.sequencer.second-client.node";
 
   /**
-   * A long timeout: geth keeps working after a disconnect, so a user's call must count against the
-   * concurrency limit until geth responds.
+   * The timeout for users' calls to geth. It is long because geth keeps working after a disconnect,
+   * so a call must count against the concurrency limit until geth responds.
    */
   private static final Duration GETH_RESPONSE_TIMEOUT = Duration.ofSeconds(40);
 

@@ -18,8 +18,8 @@ final class OutageRetry {
 
   private static final Logger log = LoggerFactory.getLogger(OutageRetry.class);
 
-  // Warn only after this many failed calls, which take at least ten seconds. That gives the
-  // dependency's own monitor time to log the outage, and avoids a duplicate warning.
+  // Warn of an outage only after this many failed calls (at least ten seconds), so that the failing
+  // dependency's health monitor can log it first.
   private static final int FAILURES_BEFORE_WARNING = 7;
 
   interface Call {
@@ -59,7 +59,7 @@ final class OutageRetry {
     }
     failing = true;
 
-    // A DependencyMonitor that is down has logged the outage already, so do not warn again.
+    // Do not warn of an outage that a dependency's health monitor has already logged.
     if (monitors.stream().anyMatch(monitor -> !monitor.health().getStatus().equals(Status.UP))) {
       unexplainedFailures = 0;
     } else if (++unexplainedFailures >= FAILURES_BEFORE_WARNING) {

@@ -57,7 +57,7 @@ final class PublicationSender {
   /**
    * Sends or resends an L1 transaction with superblocks, or waits for lower fees.
    *
-   * @param stored the last transaction signed with the publisher account's next nonce
+   * @param stored the most recently signed transaction that uses the L1 account's next nonce
    * @return the status if publishing is stuck; empty on success
    */
   Optional<PublishingStatus> carryOut(

@@ -28,7 +28,7 @@ import org.springframework.validation.annotation.Validated;
  * @param bumpPercent the size of a fee bump in percent; nodes reject less than 10
  * @param maxFeeGwei the cap on the total fee per gas, in gwei
  * @param maxPriorityFeeGwei the cap on the priority fee, in gwei. A replacement may exceed it by
- *     one bump if the base fee has reached the previous max fee
+ *     one more bump each time the base fee has reached the previous max fee
  * @param maxGas the maximum gas per superblock; each rollup head takes about 17,000
  * @param gasBufferPercent the margin added to the gas estimate, in percent
  * @param retention how long a final superblock's rollback data is kept; must cover the settlement

@@ -101,8 +101,8 @@ final class SettlementDriver {
   }
 
   /**
-   * Marks L1 publishing as unavailable after leadership is lost, so that an alert fires if a
-   * Postgres outage prevents re-election. Call it after the last L1 poll has ended.
+   * Reports publishing to L1 as unavailable once this replica stops leading, so that an alert fires
+   * if no leader is re-elected. Call it after the last L1 poll has ended.
    */
   void leadershipEnded() {
     report(
@@ -131,8 +131,8 @@ final class SettlementDriver {
     if (!isAllFinal) {
       return l1.latestBlock().equals(view.latest());
     }
-    // All superblocks are final, so only a rollback can change them. It takes minutes to finalize,
-    // so poll rarely.
+    // Poll L1 rarely while all superblocks are final. Only a rollback can change them, and a
+    // rollback takes minutes to finalize.
     var isHeadCheckDue = pollsToSkip == POLLS_PER_FULL_COMPARISON / 2;
     return !isHeadCheckDue || l1.head().equals(view.head());
   }
@@ -236,7 +236,7 @@ final class SettlementDriver {
     return store.lastAttempt(nonce).blockOptional();
   }
 
-  /** Reports if the publisher's L1 account used up a nonce without publishing a superblock. */
+  /** Logs when the publisher's L1 account has used a nonce without publishing a superblock. */
   private void reportSpent(L1View before, L1View now) {
     var nonce = before.nonce();
     if (now.nonce().compareTo(nonce) <= 0

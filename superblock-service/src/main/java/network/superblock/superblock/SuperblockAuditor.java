@@ -31,7 +31,7 @@ final class SuperblockAuditor {
   private static final Logger log = LoggerFactory.getLogger(SuperblockAuditor.class);
 
   private static final SuperblockNumber GENESIS = new SuperblockNumber(0);
-  // One audit verifies at most this many new superblocks, so that each poll of L1 stays short.
+  // The most new superblocks that are re-verified per poll of L1, so that each poll stays short.
   private static final int MAX_NEW_PER_POLL = 16;
 
   private final AuditStore superblocks;

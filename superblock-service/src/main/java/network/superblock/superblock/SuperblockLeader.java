@@ -88,8 +88,7 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
   }
 
   private Inbox<WorkerInput> startWorker(String name, Inbox.BatchConsumer<WorkerInput> work) {
-    // A worker's inbox needs almost no capacity, because it receives only timers, which do not
-    // count against it. All due timers are handled in one batch.
+    // A worker thread's inbox receives only timers, which take up no capacity.
     var options = new InboxOptions(name, /* capacity= */ 1, /* maxBatch= */ Integer.MAX_VALUE);
     var worker = Inbox.start(options, clock, work);
     onClose(worker::abort);

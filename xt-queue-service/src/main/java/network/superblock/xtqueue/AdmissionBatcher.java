@@ -94,8 +94,8 @@ public final class AdmissionBatcher implements AutoCloseable {
   }
 
   /**
-   * Rejects a new xT for overloaded rollups early, before any sequencer call or queue lock. An xT
-   * already in the queue passes, so that its user is not misled into thinking it cannot commit.
+   * Rejects a new xT early if its rollups are overloaded. A duplicate of a queued xT is not
+   * rejected, because its user would wrongly conclude that the xT cannot commit.
    */
   private Mono<XtValidation> unlessOverloaded(XtValidation validation, XtOrigin origin) {
     if (validation instanceof Passed xt

@@ -19,7 +19,7 @@ final class BrokenXtsHealth implements ReactiveHealthIndicator {
   private final Mono<Health> health;
 
   BrokenXtsHealth(ReportRepository reports) {
-    // Cached, as anyone may call the health endpoint. Another check reports Postgres outages.
+    // Cache the count of broken xTs, since anyone may call the health endpoint.
     this.health =
         reports
             .countBroken()

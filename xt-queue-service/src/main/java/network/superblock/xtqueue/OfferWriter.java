@@ -102,7 +102,10 @@ final class OfferWriter {
     scheduler.refill(haltSwitch.traffic(), now);
   }
 
-  /** Returns the scheduler's due I/O tasks. Report each completion once to {@link #ended}. */
+  /**
+   * Returns the simulations and sequencer calls that the bundle scheduler wants started. Report the
+   * result of each once to {@link #ended}.
+   */
   List<PlanningTask> takeTasks() {
     return scheduler.takeTasks();
   }
@@ -197,8 +200,8 @@ final class OfferWriter {
         if (!each.hasMore()) {
           work.remove(StoredWork.CANDIDATE);
         }
-        // Look for cancelled xTs without waiting for Postgres's notification, because the xT just
-        // loaded may be the replacement of an xT that is already offered.
+        // A newly offered xT may have replaced one that was offered earlier. So load the cancelled
+        // and replaced xTs without waiting for Postgres's notification.
         if (each.hasCancelled()) {
           work.add(StoredWork.CANCELLED);
         }

@@ -72,7 +72,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record HeldBackChecked() implements Input {}
 
-  /** A periodic tick. Timers cannot be cancelled, so the due time identifies stale ticks. */
+  /** Triggers periodic expiry and pruning of xTs, unless it was rescheduled from {@code due}. */
   private record Ticked(Instant due) implements Input {}
 
   /** The scheduler has asked to run again at this time. */
@@ -207,8 +207,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
           slotRecords.add(entry.record());
         }
         case TopicRead(var record) when !position.isPast(record) -> {
-          // This block may correct the results of committed xTs. Persist the buffered records
-          // first, or the corrections would precede older events in the xTs' histories.
+          // An accepted block may correct the execution results of committed xTs. Persist earlier
+          // Kafka records first, so that each xT's history stays in order.
           if (record.message() instanceof BlockVerdict.Accepted block
               && !block.results().isEmpty()
               && !batch.isEmpty()) {
@@ -258,8 +258,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       tick(now);
     }
     schedule();
-    // Write buffered Kafka records to Postgres only while no bundle is being planned, or on the
-    // periodic tick. A block's verdict arrives just as urgent planning for the next block begins.
+    // Bundle planning is urgent, so while it runs, buffered Kafka records are written to Postgres
+    // only periodically.
     if (!batch.isEmpty() && planningTasks == 0) {
       flush();
       schedule();
@@ -311,7 +311,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   }
 
   private void tick(Instant now) {
-    // Flush first: pruning persists the Kafka offsets, which must not pass an unapplied record.
+    // Persist buffered Kafka records first, because pruning old xTs also commits their offsets.
     if (!batch.isEmpty() || !batch.withResults.isEmpty()) {
       flush();
     }

@@ -22,7 +22,7 @@ public final class QueueMeters {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  /** A plan needs several simulation rounds, so rounds this slow overrun a 1-2 s block time. */
+  /** A bundle simulation that takes longer than this is counted as slow in the metrics. */
   private static final Duration SLOW_ROUND = Duration.ofSeconds(1);
 
   private final MeterRegistry meters;
@@ -93,7 +93,7 @@ public final class QueueMeters {
         .increment();
   }
 
-  /** Counts whether votes confirmed a bundle's simulation, found it stale or contradicted it. */
+  /** Counts, per rollup, whether its vote on a bundle matched the queue's simulation. */
   void decided(Decision decision) {
     switch (decision) {
       case Decision.Commit(var votes) -> votes.keySet().forEach(chain -> voted(chain, "confirmed"));

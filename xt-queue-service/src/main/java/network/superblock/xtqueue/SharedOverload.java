@@ -96,7 +96,7 @@ public final class SharedOverload {
     }
   }
 
-  /** Compares the absolute time difference with the limit, since a clock may be set back. */
+  /** Returns whether {@code time} is within {@code limit} of now, in the past or the future. */
   private boolean isWithin(Duration limit, Instant time) {
     return Duration.between(time, clock.instant()).abs().compareTo(limit) < 0;
   }

@@ -39,7 +39,7 @@ final class VerdictBarrier {
     this.verdictsEnd = verdictsEnd;
   }
 
-  /** Records that a message of the verdict topic has reached the leader's inbox. */
+  /** Notes that a verdict has been read, so that commit decisions need not wait for it. */
   synchronized void delivered(ProtocolMessage message) {
     if (message instanceof BlockVerdict.CandidateAccepted verdict) {
       delivered.add(new CountedVote(verdict.instance(), verdict.chain(), verdict.vote()));
@@ -50,8 +50,8 @@ final class VerdictBarrier {
   }
 
   /**
-   * Waits up to about a second until the verdicts behind these commit decisions are read from
-   * Kafka. Also returns at the verdict topic's end, as a previous queue leader may have read them.
+   * Waits up to about a second until the verdicts on the candidate blocks of each commit in {@code
+   * records} are read from Kafka, or the verdict topic has been read to its end.
    *
    * @param verdictsRead supplies the offsets read so far in the verdict topic
    */

@@ -23,8 +23,8 @@ sealed interface BlockEligibility {
   record Refused(BlockFault fault, String detail) implements BlockEligibility {}
 
   /**
-   * The block needs no verdict: it backs a vote that no longer counts, or it is from before the
-   * block store began to follow the rollup.
+   * The block needs no verdict: it is the candidate block of an obsolete vote, or it predates the
+   * block at which the block store began to track the rollup.
    */
   record Past() implements BlockEligibility {}
 

@@ -50,9 +50,8 @@ final class BlockWindow {
   }
 
   /**
-   * Returns true if the blocks that await a verdict reach the byte limit even without the largest.
-   * An honest sequencer may exceed the limit by one block, which can arrive at any position after a
-   * resend (spec rule Q10).
+   * Returns true if a rollup's blocks that await a verdict reach the byte limit. The largest block
+   * is not counted, because an honest sequencer may exceed the limit by one block (spec rule Q10).
    */
   private static boolean exceedsByteLimit(LongStream sizes) {
     var all = sizes.summaryStatistics();

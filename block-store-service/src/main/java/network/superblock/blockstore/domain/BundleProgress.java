@@ -19,16 +19,16 @@ public sealed interface BundleProgress {
    */
   record Started(Bundle bundle, VoteNumber released) implements BundleProgress {}
 
-  /** The rollup has voted and the bundle may commit at any time, so the next block must wait. */
+  /** The rollup has voted on a bundle, so validating its next block must await the decision. */
   record VotedOn(Bundle bundle, Candidate candidate) implements BundleProgress {}
 
   /** The bundle is committed and must be in the next block, or a later one on an OP rollup. */
   sealed interface Owed extends BundleProgress {
 
-    /** Returns the digests of the messages that the bundle must exchange when it is included. */
+    /** Returns the hashes of the mailbox messages that a committed bundle must write and read. */
     Digests digests();
 
-    /** Returns the hash of the block that last executed the bundle; zero if unknown. */
+    /** Returns the hash of the candidate or reorged block that ran the bundle; zero if unknown. */
     Hash32 ranIn();
   }
 
@@ -57,7 +57,7 @@ public sealed interface BundleProgress {
   /** The bundle must be included again, because a rewind has dropped its block. */
   record Lost(Bundle bundle, Digests digests, Hash32 ranIn) implements Owed {}
 
-  /** An accepted candidate block and the messages that the bundle exchanges in it. */
+  /** An accepted candidate block, and the hashes of its bundle's mailbox messages. */
   record Candidate(CandidateSent sent, Digests digests) {
 
     public Hash32 hash() {

@@ -18,7 +18,7 @@ public sealed interface ChainInput {
   /** A new process became the rollup's sequencer, so records of earlier terms are ignored. */
   record SequencerClaimed(Term term) implements ChainInput {}
 
-  /** A block or a candidate block of the rollup, signed by its sequencer, in the topic's order. */
+  /** A signed block or candidate block from the rollup's sequencer, delivered in Kafka order. */
   sealed interface Sent extends ChainInput {
 
     /** Returns the leadership term of the sequencer process that sent the block. */

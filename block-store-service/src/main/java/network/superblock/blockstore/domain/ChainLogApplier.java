@@ -40,9 +40,9 @@ final class ChainLogApplier {
   private ChainLogApplier() {}
 
   /**
-   * Returns true if the block store must reinitialize a rollup's state from slot-service's list of
-   * rollup heads: the rollup is new, has registered a later starting block, or the store has lost
-   * accepted blocks.
+   * Returns true if the block store must reinitialize a rollup's state from the head that
+   * slot-service announces when a slot opens. That happens if the rollup is new, has registered
+   * again at a later block, or the store has lost accepted blocks.
    */
   static boolean needsReset(ChainState state, SlotOpening opening) {
     return switch (state) {
@@ -50,8 +50,8 @@ final class ChainLogApplier {
       case Executing s -> needsReset(s.known(), opening);
       case Known s -> {
         var rollup = opening.ledger().rollups().get(s.chain());
-        // Ignore the rollup head that slot-service lists if it predates the block store's last
-        // rewind, because that rewind dropped it.
+        // Ignore the rollup head that slot-service announces if slot-service has not yet seen the
+        // rollup's latest rewind, because that rewind dropped the head.
         yield rollup != null
             && (rollup.rewinds().count() == s.rewinds()
                 ? rollup.head().number().compareTo(s.head().number()) > 0
@@ -61,9 +61,8 @@ final class ChainLogApplier {
   }
 
   /**
-   * Starts tracking a rollup at the last accepted block that slot-service lists. Waits for a later
-   * slot if the rollup must still include a committed xT whose content the block store has not
-   * read.
+   * Starts tracking a rollup from the head that slot-service announces when a slot opens. Waits for
+   * a later slot if the rollup has yet to include a committed xT that the block store never read.
    */
   static ChainState start(ChainState state, SlotOpening opening) {
     var chain = state.chain();

@@ -22,8 +22,8 @@ final class ChainRewinder {
 
   static Step<ChainState, ChainEffect> rewind(
       ChainState.Known chain, RewindReport report, RewindHistory history) {
-    // Ignore a rewind report that was already applied, unless the sequencer has since resent the
-    // abandoned block and that block awaits a verdict.
+    // Ignore a duplicate rewind report, unless the block that it abandons was sent again and now
+    // awaits a verdict.
     if (history.isRepeated() && !isWaiting(chain, report.dropped())) {
       return Step.to(chain);
     }
@@ -35,8 +35,8 @@ final class ChainRewinder {
     // switched back to the old fork and finalized it. In that case drop only the unfinalized
     // blocks.
     var isTooDeep = !base.equals(common.number());
-    // After a database restore, the block store resumes from the rollup head that slot-service
-    // lists and rereads old rewind reports. Do not reject those for reorging finalized blocks.
+    // After a database restore, the block store rereads old rewind reports. They may reach below
+    // the finalized block, and must not be rejected for that.
     var isReplay = chain.rewinds() > 0 && chain.head().number().equals(chain.since());
     if (isTooDeep && !isReplay) {
       effects.add(refusal(report, BlockFault.BELOW_FINALIZED, "block " + base + " is finalized"));

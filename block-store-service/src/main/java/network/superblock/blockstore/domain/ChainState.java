@@ -80,7 +80,7 @@ public sealed interface ChainState {
       waiting = List.copyOf(waiting);
     }
 
-    /** Returns the committed bundles that the next block must include. */
+    /** Returns the committed bundles that the rollup has yet to include in an accepted block. */
     SortedMap<InstanceId, Owed> owed() {
       var owed = new TreeMap<InstanceId, Owed>();
       xts.forEach((instance, progress) -> {
@@ -139,10 +139,11 @@ public sealed interface ChainState {
   }
 
   /**
-   * The verifying client is executing a block, and all other blocks wait for the result.
+   * A rollup's state while its verifying client executes one block and its other blocks wait.
    *
-   * @param known the chain state, whose waiting blocks exclude the executing one
-   * @param fault the xT rule that an OP block violates; such a block is accepted without its xTs
+   * @param known the rollup's validation state, without the executing block in its queue
+   * @param fault why an OP block's xTs are invalid; the block is then accepted, but its xTs do not
+   *     count as included
    */
   record Executing(Known known, Sent sent, Valid validity, Optional<BlockValidity.Invalid> fault)
       implements ChainState {

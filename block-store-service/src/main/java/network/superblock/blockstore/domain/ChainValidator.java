@@ -107,8 +107,8 @@ public final class ChainValidator {
   }
 
   /**
-   * Announces the first tracked block of an OP Stack rollup as finalized. Only rollups that can
-   * reorg get finality verdicts, so this also tells consumers that later blocks may be reorged.
+   * Emits a finality verdict for the block at which the block store starts to track an OP rollup.
+   * Standalone rollups get none, so it also tells consumers that this rollup can reorg.
    */
   private Step<ChainState, ChainEffect> start(ChainState state) {
     return isOp() && state instanceof Known chain
@@ -258,8 +258,8 @@ public final class ChainValidator {
   }
 
   private Step<ChainState, ChainEffect> executed(Executing s) {
-    // Check again that the block may be accepted: while a candidate block was being re-executed,
-    // the rollup may have withdrawn the vote that it backs.
+    // Check a re-executed block's eligibility again: if it is a candidate block, the rollup may
+    // have withdrawn its vote during the execution.
     var eligibility = BlockEligibility.of(s.sent(), List.of(), s.known());
     var step =
         eligibility instanceof BlockEligibility.Due

@@ -20,11 +20,11 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.block.BrokenXt;
 
 /**
- * Splits a rollup's pending committed xTs into those that a block includes, and those that it skips
- * and the rollup will therefore never execute.
+ * The committed xTs that a block includes, and those that it skips and that its rollup will
+ * therefore never execute.
  *
- * @param held the xTs that the block must include, with their messages
- * @param broken the verdicts on the skipped xTs
+ * @param held the included bundles, with the hashes of their expected mailbox messages
+ * @param broken the verdicts that announce the skipped xTs
  */
 record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdict.Broken> broken) {
   private static final String SKIPPED = "the rollup went on without it";
@@ -40,12 +40,12 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
   }
 
   /**
-   * Splits the committed xTs that an OP Stack rollup must still execute into those that the block
-   * includes and those that it skips for good ("broken"). Bundles after the last one that the block
-   * mentions stay pending.
+   * Splits an OP rollup's pending committed xTs into those that a block includes and those that it
+   * skips permanently. A bundle stays pending if it committed after all xTs that the sequencer
+   * lists as included or skipped in the block.
    *
    * @param holds the xTs that count as included
-   * @param otherwise the reason to report for a skipped xT if the block gives none
+   * @param otherwise the reason to report for a skipped xT if the sequencer gives none
    */
   private static Delivery of(
       ChainState.Known chain, L2Block block, Set<XtId> holds, String otherwise) {
@@ -88,8 +88,8 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
   }
 
   /**
-   * Handles an OP Stack block that executed xTs incorrectly: all pending committed xTs, up to the
-   * last bundle that the block mentions, count as permanently lost on this rollup.
+   * Handles an OP block that executed its xTs incorrectly. The committed bundles that it lists, and
+   * all earlier pending ones, count as permanently lost on this rollup.
    */
   static Delivery failed(ChainState.Known chain, L2Block block, BlockValidity.Invalid fault) {
     var detail =

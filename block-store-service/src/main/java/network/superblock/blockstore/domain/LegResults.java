@@ -57,9 +57,9 @@ final class LegResults {
   }
 
   /**
-   * Returns true if a block's receipts start with those of the candidate block that was voted on.
-   * Ignores the candidate's last receipt, for the mailbox's {@code end} call, because the block may
-   * have more bundles before that call.
+   * Returns true if a block starts with the same receipts as an earlier candidate block. Ignores
+   * the candidate's last transaction, which closes the mailbox, because the block may run more
+   * bundles before it closes the mailbox.
    */
   private static boolean repeats(L2Block block, L2Block candidate) {
     var first = candidate.evidence().receipts();

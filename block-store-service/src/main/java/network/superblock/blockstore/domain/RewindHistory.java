@@ -8,13 +8,13 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.settlement.Rewinds;
 
 /**
- * The stored data that the validator needs for a rewind. Loaded on demand because of its size.
+ * The stored data that the block validator needs to process a rewind, loaded on demand.
  *
- * @param isRepeated whether the last block that the sequencer reports as abandoned was already
- *     dropped and not accepted again
- * @param base the accepted block at {@link Query#base()}, whose mailbox is ignored; empty if the
- *     blocks above it are no longer stored
- * @param placements the undo data of the blocks above the base, oldest first
+ * @param isRepeated true if the reported rewind was already applied, and its abandoned head has not
+ *     been accepted again
+ * @param base the highest block that survives the rewind; its mailbox roots are not used. Empty if
+ *     the blocks above it are no longer stored
+ * @param placements the undo data of the dropped blocks, oldest first
  * @param isComplete false if the undo data of later blocks was omitted because of size limits
  */
 public record RewindHistory(
@@ -25,10 +25,10 @@ public record RewindHistory(
   }
 
   /**
-   * Specifies the history to load for a rewind.
+   * Specifies which undo data to load from the database for a rewind.
    *
    * @param base the highest block that survives the rewind
-   * @param maxXts loading stops once this many xTs are exceeded; the first block is always loaded
+   * @param maxXts loading stops after the block that brings the total above this many xTs
    */
   public record Query(BlockNumber base, int maxXts) {
     /**

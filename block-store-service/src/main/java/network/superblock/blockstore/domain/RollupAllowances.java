@@ -28,9 +28,9 @@ public final class RollupAllowances {
   }
 
   /**
-   * Rate-limits records that do not extend a rollup's chain to 4 MiB or 16 records per second. An
-   * honest rollup stays below that: it resends its limited number of unacknowledged blocks at most
-   * once per slot (spec rule Q10).
+   * Creates the rate limiter for a sequencer's rejected or discarded blocks and its rewind and
+   * finality reports: 4 MiB or 16 records per second. An honest sequencer stays below that, because
+   * it resends unacknowledged blocks at most once per slot (spec rule Q10).
    */
   public static RollupAllowances forWaste() {
     return new RollupAllowances(new ByteAllowance.Rate(4 << 20, 128 << 20, 256 << 10));

@@ -107,7 +107,7 @@ final class VerifyingClient implements AutoCloseable {
               _ -> !tasks.isShutdown(),
               () -> call(block, request)));
     } catch (InterruptedException | RuntimeException _) {
-      // Calls to the execution client are retried forever, so this happens only on shutdown.
+      // Failed Engine API calls are retried forever, so only a shutdown ends the retries.
       return Optional.empty();
     }
   }

@@ -28,7 +28,8 @@ public final class BlockArchive implements StoredBlocks {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration SLOT_LOG_RETENTION = Duration.ofDays(1);
 
-  // Caps the xTs loaded for a rewind, because the validator keeps them in memory.
+  // Limits the bytes of reorged xTs that a rewind loads, because the validator keeps them in
+  // memory.
   private static final long MAX_LOST_BYTES = 64L << 20;
 
   private final BlockQueries queries;
@@ -84,8 +85,8 @@ public final class BlockArchive implements StoredBlocks {
                     ? new ChainHead(query.base(), row.hash(), Instant.EPOCH, MailboxRoots.EMPTY)
                     : row.verdict().head().with(MailboxRoots.EMPTY))
             .blockOptional(TIMEOUT);
-    // Skip loading xTs if the sequencer's rewind report drops no block. Otherwise a sequencer could
-    // cause expensive queries by spamming such reports.
+    // Load no undo data for a rewind report that is a duplicate or names an unknown common
+    // ancestor. Otherwise a sequencer could cause expensive queries by spamming such reports.
     if (isRepeated
         || base.filter(head ->
                 head.ref().equals(report.common())

@@ -35,8 +35,8 @@ interface BlockRepository extends Repository<BlockRow, Hash32> {
   Mono<Void> add(JsonRows rows);
 
   /**
-   * Records up to which block each superblock settles each rollup, and inserts the API events. If a
-   * rewind dropped that block, the superblock settles only its surviving ancestors.
+   * Records the last block that each superblock settles for each rollup, and inserts the events for
+   * the REST API. If a rewind dropped that block, its highest surviving ancestor is recorded.
    */
   @Query(
       """

@@ -22,9 +22,10 @@ import network.superblock.protocol.message.block.PairChanges;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the table {@code chain}. The nullable columns are null until a slot includes the rollup.
+ * A row of the table {@code chain}: a rollup's validation state. The nullable columns are null
+ * until the rollup first takes part in a slot.
  *
- * @param head stored as a verdict, because the wire format has no message for just a head
+ * @param head the last accepted block, serialized as its verdict
  */
 record ChainRow(
     ChainId chainId,

@@ -19,10 +19,10 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the table {@code instance}: the progress of one bundle instance on one rollup.
+ * A row of the table {@code instance}: the progress of one bundle's two-phase commit on one rollup.
  *
- * @param verdict carries only the message digests and, for a bundle lost in a rewind, the dropped
- *     block's hash
+ * @param verdict a verdict record used only to serialize the hashes of the bundle's mailbox
+ *     messages and, after a rewind, the hash of the dropped block
  */
 record InstanceRow(
     ChainId chainId,

@@ -17,8 +17,8 @@ import reactor.core.publisher.Mono;
 interface RewindRepository extends Repository<PlacementRow, Long> {
 
   /**
-   * The block that becomes a rollup's head after a rewind. Its verdict is null if it is the
-   * rollup's registered starting block or was pruned.
+   * The block that becomes a rollup's head after a rewind. The verdict is null if the block was
+   * pruned, or is the block at which the rollup joined the network.
    */
   record BaseRow(Hash32 hash, @Nullable Accepted verdict) {}
 

@@ -15,8 +15,8 @@ public final class ApiLimits {
   public static final Duration SIMULATION = Duration.ofSeconds(10);
 
   /**
-   * The factor by which user-requested xT simulations get a longer timeout than the queue's own,
-   * because several of them run interleaved.
+   * The timeout of an xT simulation that a user requests, as a multiple of {@link #SIMULATION}. It
+   * is longer because several such simulations run interleaved.
    */
   public static final int USER_TIME_FACTOR = 2;
 
@@ -26,7 +26,7 @@ public final class ApiLimits {
   /** The margin by which a caller's timeout exceeds that of the service that it calls. */
   private static final Duration MARGIN = Duration.ofSeconds(5);
 
-  /** How long the relayer waits for the queue to prepare an xT before a retryable error. */
+  /** How long the relayer waits for the queue to simulate an order and build its unsigned xT. */
   public static final Duration RELAYER_TIMEOUT = PREPARATION.plus(MARGIN);
 
   /** Request timeout of the console and clients. It covers the slowest service, the relayer. */

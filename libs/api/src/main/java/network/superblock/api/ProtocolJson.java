@@ -53,7 +53,7 @@ public final class ProtocolJson extends SimpleModule {
     number(SuperblockNumber.class, SuperblockNumber::value, SuperblockNumber::new);
     number(SequenceNumber.class, SequenceNumber::value, SequenceNumber::new);
     number(Term.class, Term::value, Term::new);
-    // JavaScript's numbers cannot hold every amount, so an amount is a string.
+    // Serialize wei amounts as strings, because they can exceed JavaScript's safe integers.
     strings.put(Wei.class, "^" + AMOUNT + "$");
     addSerializer(Wei.class, ToStringSerializer.instance);
     readWith(Wei.class, ProtocolJson::readAmount);

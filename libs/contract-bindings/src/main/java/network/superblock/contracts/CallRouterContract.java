@@ -81,8 +81,8 @@ public final class CallRouterContract {
   }
 
   /**
-   * Returns how far the gas limit of a call to the router contract must exceed its gas use. Each
-   * view function that it runs for another rollup must be offered a fixed amount of gas.
+   * Returns the gas that a router call needs in its gas limit beyond what it uses. Only a call that
+   * runs view functions for another rollup needs any, because each view gets a fixed gas limit.
    */
   public static long gasHeadroomOf(Bytes input) {
     return CALL_ROUTER.isCallOf("runViews", input) ? 310_000 : 0;

@@ -71,7 +71,9 @@ enum ContractArtifact {
     return Bytes.fromHex(json.required("bytecode").stringValue()).concat(Abi.encode(arguments));
   }
 
-  /** Returns the runtime bytecode. Only the mailbox's artifact includes it. */
+  /**
+   * Returns the mailbox's runtime bytecode with this owner filled in. Fails for other contracts.
+   */
   Bytes code(Address owner) {
     var code =
         ByteBuffer.wrap(Bytes.fromHex(json.required("deployedBytecode").stringValue()).toArray());

@@ -48,8 +48,8 @@ public record HeadSettled(
   }
 
   /**
-   * Clamps a number to {@code Long.MAX_VALUE}. A sequencer can sign any uint64, which must not
-   * crash the event reader.
+   * Clamps a number from a settlement event to {@code Long.MAX_VALUE}. A sequencer can sign any
+   * uint64, which must not crash the event reader.
    */
   private static long capped(BigInteger number) {
     return number.min(BigInteger.valueOf(Long.MAX_VALUE)).longValueExact();

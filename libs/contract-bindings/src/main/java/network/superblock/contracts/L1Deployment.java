@@ -24,9 +24,9 @@ public record L1Deployment(Address registry, Address settlement) {
   }
 
   /**
-   * Returns the data of the creation transactions, for the deployer's nonces 0 and 1.
+   * Returns the init code of the registry and the settlement contract, to send with nonces 0 and 1.
    *
-   * @param owner the deployer, who becomes the owner of the registry and the settlement authority
+   * @param owner the deployer, who will own both contracts and so may roll back superblocks
    */
   public List<Bytes> creations(
       Address owner, Address publisher, Hash32 genesisHash, NetworkId network) {

@@ -55,8 +55,8 @@ public record MailboxView(ChainId chain, Address mailbox) {
 
   /**
    * Decodes the mailbox's {@code MessageNotFound} error; empty for other revert data. Never throws.
-   * A contract may forge the error and the writes that it lists. That is harmless, because a leg
-   * commits only if its receipts show every message that was sent on its behalf.
+   * The error lists the transaction's earlier writes, and a contract may forge it. That is
+   * harmless, because a leg commits only if its receipts confirm those writes.
    */
   public Optional<MissingRead> missingReadIn(Bytes revertData) {
     if (!(Revert.of(revertData) instanceof Revert.MessageNotFound(var header))) {

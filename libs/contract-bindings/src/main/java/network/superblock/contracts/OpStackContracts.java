@@ -11,7 +11,7 @@ public final class OpStackContracts {
 
   private static final long WEEK = Duration.ofDays(7).toSeconds();
 
-  /** These are OP Mainnet's limits and prices for the gas of deposits. */
+  /** OP Mainnet's resource config, which limits and prices the gas of deposits. */
   private static final Bytes RESOURCES =
       Abi.encode(
           20_000_000L,

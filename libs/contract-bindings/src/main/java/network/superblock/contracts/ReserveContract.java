@@ -20,7 +20,7 @@ public final class ReserveContract {
   /** The event that a token reserve contract emits when it swaps one token for another. */
   public record Exchanged(Address paidToken, Address to, BigInteger taken, BigInteger paid) {
 
-    /** The event's signature hash, which is the first topic of its logs. */
+    /** The signature hash of the reserve's {@code Exchanged} event, which is its first topic. */
     public static final Hash32 TOPIC = RESERVE.topic("Exchanged");
 
     /**

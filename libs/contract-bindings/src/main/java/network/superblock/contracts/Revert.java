@@ -64,7 +64,7 @@ public sealed interface Revert {
     }
   }
 
-  /** A revert without data, out of gas, or an error of a contract that is not the project's. */
+  /** Any other revert: one without data, as when out of gas, or a third party's custom error. */
   record Unknown(Bytes data) implements Revert {
     @Override
     public String text() {

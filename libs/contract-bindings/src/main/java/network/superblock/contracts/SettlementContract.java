@@ -63,7 +63,7 @@ public final class SettlementContract {
     return SETTLEMENT.call("publish", superblock.header(), superblock.heads());
   }
 
-  /** Encodes one L1 call that appends these superblocks in order; a cheaper one for just one. */
+  /** Encodes one L1 call that publishes these superblocks in order. */
   public static Bytes publish(List<Publication> superblocks) {
     if (superblocks.size() == 1) {
       return publish(superblocks.getFirst());

@@ -3,7 +3,7 @@ package network.superblock.jsonrpc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** The retry policy for JSON-RPC calls, which also picks the exception for a lack of response. */
+/** Decides whether to retry a JSON-RPC call, and what to throw if the node never responds. */
 public interface CallGuard {
 
   /** Never retries an RPC call. Throws {@link UncheckedIOException} if there is no response. */

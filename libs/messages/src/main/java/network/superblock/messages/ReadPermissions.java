@@ -22,7 +22,7 @@ final class ReadPermissions {
       case BLOCK_VERDICT -> Set.of(SLOT_SERVICE, XT_QUEUE_SERVICE, SEQUENCER);
       case HEARTBEAT, XT -> Set.of(SLOT_SERVICE);
       case SUPERBLOCK -> Set.of(SLOT_SERVICE, XT_QUEUE_SERVICE, BLOCK_STORE_SERVICE, P2P_GATEWAY);
-      // Sequencers may read this topic, to learn which preconfirmations they have already sent.
+      // Sequencers may read the preconfirmations, to learn which they have already sent.
       case PRECONF_COMMITMENT -> Set.of(P2P_GATEWAY, SEQUENCER);
       case PRECONF_TXLIST -> Set.of(P2P_GATEWAY);
     };

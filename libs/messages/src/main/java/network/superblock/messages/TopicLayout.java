@@ -22,7 +22,7 @@ public record TopicLayout(
     long slotRetentionBytes,
     Duration deadLetterRetention) {
 
-  /** A dead letter may be larger than its record by this many bytes. */
+  /** The bytes that a record may grow by when it is copied to a dead-letter topic. */
   public static final int DEAD_LETTER_OVERHEAD = 64 << 10;
 
   /** A Kafka topic to create, with its configs keyed by Kafka's property names. */
@@ -57,8 +57,8 @@ public record TopicLayout(
       configs.put("retention.ms", "-1");
       configs.put("retention.bytes", Long.toString(slotRetentionBytes));
     } else {
-      // Consumers decompress batches before any validation, so cap their decompressed size. Only
-      // the restore-log command uses Kafka's compression.
+      // Cap the decompressed size of Kafka batches, which consumers unpack before any validation.
+      // The cap can be tiny, because the services do not use Kafka's compression.
       configs.put("max.decompressed.message.bytes", "1024");
     }
     var count = partitions.getOrDefault(topic.topicName(), topic.defaultPartitions());

@@ -203,8 +203,8 @@ final class CatchUpDriver {
   private Supplier<CatchUpEvent> requestPage(PeerId peer, UInt256 start) {
     try {
       var size = config.maxCommitmentsPerPage();
-      // Start the requested range of preconfirmations high enough that it extends beyond our head.
-      // Otherwise the response could contain only blocks that we already have.
+      // Request a range of preconfirmations that ends above this node's head. Otherwise the
+      // response could contain only blocks that the node already has.
       var first = start.max(storage.confirmedNumber().next()).max(local().next().minus(size - 1));
       var page = requests.commitments(peer, new CommitmentsRequest(first, size)).join();
       var hasNewBlocks = validator.importPage(peer, page);

@@ -87,8 +87,8 @@ final class CommitmentImporter {
   }
 
   /**
-   * Decides whether to gossip a preconfirmation that is already stored. A valid duplicate is
-   * forwarded, because the first copy may have been held back for its malleated signature.
+   * Decides whether to forward a gossiped preconfirmation that is already stored. A valid duplicate
+   * is forwarded, because the first copy was not if it had a high-s signature.
    */
   private ValidationOutcome known(SignerRecovery.Signed recovered, KnownCommitment known) {
     var maySend = !recovered.malleated() && validate(known).equals(ValidationOutcome.valid());
@@ -105,8 +105,8 @@ final class CommitmentImporter {
     }
     var known = KnownCommitment.of(recovered.signer(), recovered.canonical());
     var outcome = validate(known);
-    // This preconfirmation cannot be validated yet, and its sender will not retry after the slot
-    // has ended. Buffer it, because later preconfirmations need it as their parent.
+    // Buffer a local preconfirmation that cannot be validated yet if its slot has ended. It will
+    // not be published again, but later preconfirmations need it as their parent.
     if (outcome.status() == Status.PENDING && isSlotOver(known.preconfirmation())) {
       list.ifPresent(it -> txList(it, Origin.LOCAL));
       addPending(known, outcome.reason(), Optional.empty());
@@ -201,8 +201,8 @@ final class CommitmentImporter {
   }
 
   /**
-   * Revalidates the next batch of preconfirmations that wait for the signer schedule. Each call
-   * moves on to another batch, so that entries that must keep waiting do not starve the others.
+   * Revalidates a batch of the preconfirmations that wait for the signer schedule. Successive calls
+   * rotate through all of them, so that none is starved.
    */
   private void retrySchedule() {
     var some = storage.pendingSchedule(skipped, RETRY_BATCH_SIZE);

@@ -38,7 +38,7 @@ final class FetchSchedule {
   /**
    * The retry state for fetching one preconfirmed block's transaction list from peers.
    *
-   * @param number the order in which the list was found to be missing
+   * @param number a sequence number, assigned when the list was found to be missing
    */
   private record FetchAttempt(Hash32 hash, long number, int count, Instant next, boolean running) {}
 
@@ -59,8 +59,8 @@ final class FetchSchedule {
     List.copyOf(attempts.keySet()).stream()
         .filter(hash -> !current.contains(hash))
         .forEach(this::found);
-    // If more transaction lists were missing than could be tracked, request the remaining ones at
-    // once: they are too old to still arrive by gossip.
+    // Wait for gossip to deliver a missing transaction list before requesting it, unless there is a
+    // backlog: those lists are too old to still arrive by gossip.
     var next = wasFull ? now : now.plus(timeout);
     for (var hash : missing) {
       if (!attempts.containsKey(hash)) {

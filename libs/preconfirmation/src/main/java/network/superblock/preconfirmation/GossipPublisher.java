@@ -117,7 +117,7 @@ final class GossipPublisher {
     // resilience4j swallows exceptions thrown during a retry, so return a failed future.
     Supplier<CompletionStage<PublishResult>> attempt =
         () -> completedFuture(message).thenCompose(it -> sendOnce(it, signed));
-    // Retry on the common pool: the node's own scheduler would drop a pending retry on close.
+    // Retry publishing on the common pool, because the node's scheduler drops its tasks on close.
     return Retry.of(topic, attempts.build())
         .executeCompletionStage(ForkJoinPool.commonPool(), attempt)
         .thenApply(sent -> {

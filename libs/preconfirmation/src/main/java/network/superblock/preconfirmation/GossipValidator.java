@@ -39,9 +39,7 @@ import network.superblock.preconfirmation.validation.ValidationReason;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Validates gossip before it is forwarded. It hashes and recovers signers on the caller's thread.
- */
+/** Validates gossip before it is forwarded. Signatures are checked on the calling thread. */
 final class GossipValidator {
 
   private static final Logger log = LoggerFactory.getLogger(GossipValidator.class);

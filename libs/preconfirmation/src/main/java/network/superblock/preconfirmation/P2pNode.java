@@ -128,7 +128,7 @@ public final class P2pNode implements AutoCloseable {
         ban(peer);
       }
     } catch (RuntimeException e) {
-      // An uncaught exception would cancel this periodic task.
+      // Only log the failure, because an uncaught exception would stop the periodic peer refresh.
       log.warn("cannot refresh the peers", e);
     }
   }

@@ -90,8 +90,7 @@ final class FinalBlocks {
     // finalized heads from earlier superblocks.
     var heads = new TreeMap<ChainId, BlockNumber>();
     waiting.headMap(last.number(), true).values().forEach(each -> heads.putAll(each.heads()));
-    // Forget all finalized superblocks but the latest, whose Kafka record may be delivered again
-    // after a failure.
+    // Prune finalized superblocks, but keep the latest, because Kafka may redeliver its record.
     waiting.headMap(last.number(), false).clear();
     waiting.put(last.number(), new Closed(last.hash(), heads, closed.after()));
     var position =

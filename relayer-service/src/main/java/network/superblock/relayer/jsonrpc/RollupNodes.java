@@ -129,8 +129,8 @@ public final class RollupNodes {
   }
 
   /**
-   * Simulates a transaction on the latest block, unless it is a simple transfer with no gas for
-   * code. Throws if the node gives no definite result.
+   * Simulates a transaction on the latest block, and throws if the node gives no definite result. A
+   * plain ether transfer counts as successful without a simulation.
    */
   public LocalOutcome run(ChainId chain, SignedTransaction signed) {
     var body = signed.body();

@@ -33,7 +33,7 @@ public abstract sealed class XtException extends RuntimeException {
   /** The SDK refused to sign an xT that the network prepared, because a safety check failed. */
   public static final class NotSigned extends XtException {
 
-    /** The SDK's safety check that an xT prepared by the queue failed before signing. */
+    /** The reason why the SDK refused to sign an xT that the queue prepared. */
     public enum Objection {
       /** The prepared xT differs from the requested calls, or adds one that is unsafe to sign. */
       WRONG_RESPONSE,

@@ -46,8 +46,8 @@ public final class XtSigner {
   public static final Wei DEFAULT_MAX_FEE = Wei.of(100_000_000_000_000_000L);
 
   /**
-   * The calldata limit of a helper call that the network adds to a user's xT, since an OP rollup
-   * charges an L1 fee for calldata. It is enough for 250 cross-rollup calls.
+   * The calldata limit of a call that the queue adds to a user's xT, which bounds the user's L1
+   * fee. It is enough for 250 cross-rollup calls.
    */
   private static final int MAX_SERVE_BYTES = 8 << 10;
 

@@ -112,7 +112,10 @@ public final class BlockBuilder {
     return new Failed("an internal error; see the sequencer's log");
   }
 
-  /** Cleans up or prefetches once an execution client command has returned its response. */
+  /**
+   * Runs after an execution client command has responded: ends a trial build, or caches the new
+   * head for the next build.
+   */
   void followUp(ClientCommand command) {
     try {
       switch (command) {
@@ -135,7 +138,7 @@ public final class BlockBuilder {
   }
 
   /**
-   * Builds the block, and passes it to {@code next} unless the execution client rejects it.
+   * Builds a block on the execution client and, on success, passes it to {@code next}.
    *
    * @param top the signed transactions of the block's top
    */
@@ -192,9 +195,8 @@ public final class BlockBuilder {
   }
 
   /**
-   * Returns whether a transaction is bound to an xT. A leg may reach the mempool by bypassing our
-   * JSON-RPC, or from a reorged block. An OP rollup includes it like any other transaction;
-   * otherwise anyone could force empty blocks at no cost.
+   * Returns whether a transaction carries an xT's binding. Standalone rollups skip such mempool
+   * transactions. OP rollups include them, or anyone could force empty blocks at no cost.
    */
   private boolean isBound(Bytes transaction) {
     return TransactionDecoder.accessListOf(transaction)
@@ -264,7 +266,7 @@ public final class BlockBuilder {
     return new Built(block(payload, BlockEvidence.NONE), results, logs);
   }
 
-  /** Counts a top's transactions: each leg with its {@code begin}, and one {@code end}. */
+  /** Counts a top's transactions: the legs', one mailbox call before each leg, and a final one. */
   private static int sizeOf(List<TopXt> top) {
     return top.stream().mapToInt(xt -> 1 + xt.leg().transactions().size()).sum() + 1;
   }
@@ -320,8 +322,8 @@ public final class BlockBuilder {
     if (blamed.size() == 1) {
       refusal = naming(refusal, flagged.getFirst(), refused.sender().orElseThrow());
     }
-    // If several legs could hold the rejected transaction, blame the bundle of the last one. The
-    // execution client has already built a block with the earlier bundles.
+    // If several legs could hold the rejected transaction, blame the newest bundle among them,
+    // because the older bundles have already passed a trial build.
     return new TopRefused(flagged.getLast().instance(), refusal, blamed);
   }
 
@@ -402,8 +404,8 @@ public final class BlockBuilder {
       return known;
     }
     var header = client.block(block.number()).orElseGet(client::head);
-    // If an OP client lacks the parent block, fail now: it may regain that block before the build,
-    // which would then use the wrong nonce. Other clients reject the build themselves.
+    // If an OP execution client lacks the parent block, fail now: the coordinator's nonce would be
+    // read from another block. Other clients reject the build themselves.
     if (client instanceof OpClient && !header.ref().equals(block)) {
       throw new UnavailableException("the execution client lacks op-node's head " + block);
     }

@@ -75,8 +75,7 @@ final class BlockReader {
         peers.addAll(event.peers());
       }
     }
-    // The block may have no mailbox event after all: anyone can cause a false positive in its bloom
-    // filter.
+    // A block's logs bloom can match a mailbox event that it does not contain.
     return end == 0
         ? evidence.withoutTop(block)
         : evidence.withTop(block, receipts, end, MailboxLayout.provenSlots(peers));

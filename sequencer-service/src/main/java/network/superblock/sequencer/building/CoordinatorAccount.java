@@ -42,14 +42,14 @@ import org.springframework.stereotype.Component;
 @Component
 public final class CoordinatorAccount {
 
-  // Larger signed mailbox calls are not cached, or users' messages could fill the heap.
+  // The size limit of a cached coordinator transaction, so users' messages cannot fill the heap.
   private static final int MAX_CACHED_BYTES = 4096;
 
   private final Signer key;
   private final ChainId chain;
   private final Address mailbox;
 
-  /** The sequencer casts no vote for a block within this time before its timestamp. */
+  /** The sequencer stops voting on xTs for a block this long before the block's timestamp. */
   private final Duration margin;
 
   /**
@@ -97,7 +97,7 @@ public final class CoordinatorAccount {
         votesFor(next.timestamp(), now));
   }
 
-  /** Returns how long the sequencer still votes for the block with this timestamp; may be zero. */
+  /** Returns the time left until the sequencer stops voting on xTs for this block; may be zero. */
   public Duration votesFor(Instant timestamp, Instant now) {
     return left(now, timestamp.minus(margin));
   }
@@ -148,9 +148,8 @@ public final class CoordinatorAccount {
   }
 
   /**
-   * Signs a top that re-executes xTs from another block. Each mailbox {@code begin} call delivers
-   * all messages of the original call, because a leg may depend on a message without emitting an
-   * event for it.
+   * Signs a top that re-executes xTs from another block. The coordinator delivers all of each leg's
+   * original messages again, because the logs may not show which ones the leg needs.
    *
    * @param first the transactions of the original block
    */

@@ -24,7 +24,7 @@ import network.superblock.protocol.message.block.BlockEvidence;
  */
 record EvidenceReader(ExecutionClient client, Address mailbox) {
 
-  /** Returns proof that a block without xTs has not called the mailbox's {@code begin}. */
+  /** Returns evidence for the block store that a block without xTs never opened the mailbox. */
   BlockEvidence withoutTop(Payload block) {
     var receipts = mayReset(block) ? client.receipts(block) : List.<Bytes>of();
     var shown = resetsEnd(block, receipts);
@@ -73,7 +73,8 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
       var proof = client.prove(block, mailbox, List.copyOf(slots));
       return new BlockEvidence(receipts.subList(0, shown), later, proof.account(), proof.slots());
     } catch (JsonRpcException _) {
-      // No proof: the client has pruned this state, or serves it only once the block is canonical.
+      // Fall back to all receipts. The execution client cannot prove storage if it has pruned the
+      // state, and may refuse until the block is canonical.
       return new BlockEvidence(receipts, List.of(), List.of());
     }
   }
@@ -83,8 +84,8 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
   }
 
   /**
-   * Returns how many of the block's first receipts the block store needs in order to see every
-   * event that resets a mailbox root.
+   * Returns the index after the last receipt with an event that resets one of the mailbox's message
+   * roots, or 0 if there is none.
    */
   private int resetsEnd(Payload block, List<Bytes> receipts) {
     var end = mayReset(block) ? receipts.size() : 0;

@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
 public final class MailboxRootsReader {
 
   /**
-   * How long a block waits for the execution client to return its mailbox roots. While such a
-   * request still hangs, later blocks do not wait at all.
+   * How long block signing waits for the execution client to return the mailbox's message roots.
+   * While such a request still hangs, later blocks are signed without waiting.
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 

@@ -52,7 +52,7 @@ final class OpCommands {
     for (var i = 0; i < all.size(); i++) {
       var index = deposits + i;
       var each = all.get(i);
-      // Skip the coordinator's mailbox end call, which is neither an xT's nor a user's.
+      // Skip the coordinator's transaction that closes the mailbox after the last xT.
       if (top.filter(it -> it.end() == index + 1).isEmpty()) {
         named.add(
             new Footprint(
@@ -87,8 +87,8 @@ final class OpCommands {
 
   private CommandResponse restore(Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool) {
     var top = signedAgain(command, first, 0);
-    // When rebuilding a lost block at its original height, set no timeout. A timeout would drop
-    // some of its mempool transactions, on which later legs may depend.
+    // A reorged block that is rebuilt at its original height gets no build timeout, which could
+    // drop mempool transactions that later xTs depend on.
     var built =
         command.attributes().number().equals(command.first().number())
             ? client.build(command.attributes(), top, pool)
@@ -97,7 +97,7 @@ final class OpCommands {
       return restore(
           command, first, MempoolSection.of(pool, top, OpClient.lowGasOnly(_ -> true)).raw());
     }
-    // Retry later: user deposits can fill one block, but the next block has capacity again.
+    // L1 deposits have filled this block, so retry the reorged xTs in a later one.
     if (isFull(built) && command.attributes().depositCount() > 1) {
       return new Failed("the block's deposits leave no capacity for the lost xTs");
     }
@@ -127,8 +127,8 @@ final class OpCommands {
     var drafted = base.includedXts().size();
     forced.addAll(signedAgain(command, first, drafted == 0 ? 0 : drafted + 1));
     var built = client.build(command.attributes(), forced);
-    // A full block does not mean that the in-doubt xTs would fail, so report success: after a
-    // commit they would get a block of their own.
+    // Report success if the in-doubt xTs merely do not fit into this block: if they commit, they
+    // get a block of their own.
     return isFull(built)
         ? BlockBuilder.unproven(before, List.of(), List.of())
         : compared(
@@ -203,8 +203,10 @@ final class OpCommands {
   }
 
   /**
-   * Returns the xTs' transactions with the coordinator's calls re-signed, skipping the {@code
-   * earlierCalls} nonces that the block has already used.
+   * Returns the transactions that re-execute xTs in a new block, with the coordinator's mailbox
+   * calls re-signed.
+   *
+   * @param earlierCalls how many coordinator calls precede them in that block
    */
   private List<Bytes> signedAgain(Repeat command, List<ExecutedTop.Run> runs, int earlierCalls) {
     if (runs.isEmpty()) {
@@ -220,8 +222,8 @@ final class OpCommands {
   }
 
   /**
-   * Concatenates and filters the mempool sections of lost blocks, which may never have been
-   * checked. OP interop transactions are removed, since they may have caused the reorg.
+   * Returns the mempool transactions of reorged blocks, to include them again. Omits those signed
+   * with the coordinator's key, and OP interop ones, which may have caused the reorg.
    */
   private List<Bytes> oldPools(L2Block first, List<L2Block> later) {
     var all =

@@ -40,8 +40,7 @@ import org.springframework.stereotype.Component;
 public final class TrialRunner {
 
   /**
-   * How many executions of a trial block must fit before the next block is due: the dry run, the
-   * build and the import.
+   * How often a trial block is executed: in a dry run, when it is built, and when it is imported.
    */
   private static final int RUNS_WITH_DRY_RUN = 3;
 
@@ -150,9 +149,9 @@ public final class TrialRunner {
   }
 
   /**
-   * Returns whether the trial build will finish in time, using a dry run if unsure. On an OP rollup
-   * a build cannot be cancelled and holds a lock that the next block needs. A contract can detect a
-   * simulation, so the dry run uses exactly the same transactions.
+   * Returns whether a trial build will finish before the next block is due. An OP execution client
+   * cannot cancel a build, which would delay that block. If unsure, times a dry run of exactly the
+   * same transactions, since a contract could detect any difference.
    */
   private boolean isSafeToBuild(Build trial, List<Bytes> top) {
     var attributes = trial.attributes();
@@ -264,8 +263,8 @@ public final class TrialRunner {
   }
 
   /**
-   * Rejects the bundle at the first leg that fails the check, and blames that leg if the cause is
-   * permanent.
+   * Rejects a bundle at its first leg for which {@code check} returns a refusal, and blames that
+   * leg's xT unless the refusal is transient.
    */
   private static Optional<CommandResponse> refuse(
       List<IndexedLeg> bundle, Function<IndexedLeg, Optional<VoteRefusal>> check) {
@@ -280,7 +279,7 @@ public final class TrialRunner {
     return Optional.empty();
   }
 
-  /** Finds the running bundle's xTs, which follow the draft, and their indexes in the block. */
+  /** Returns the legs of the bundle being voted on, with their transaction indexes in the block. */
   private static List<IndexedLeg> bundleOf(List<TopXt> top, int deposits) {
     var bundle = new ArrayList<IndexedLeg>();
     var begin = deposits;

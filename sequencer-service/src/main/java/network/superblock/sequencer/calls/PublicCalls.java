@@ -192,8 +192,8 @@ public final class PublicCalls {
   }
 
   /**
-   * Runs a read, or moves it to the queue for large reads if its last response was large. The size
-   * is looked up when the read is dequeued, since an earlier read may just have recorded it.
+   * Runs a JSON-RPC read, or moves it to the queue for large reads if the same request last had a
+   * large response. This is decided on dequeuing, so it also covers repeats that were waiting.
    */
   private Mono<JsonNode> bySize(
       FairCalls queue,
@@ -248,8 +248,8 @@ public final class PublicCalls {
   }
 
   /**
-   * Opens a filter if the caller is within its limit. The filter is counted inside the call, so it
-   * counts even if the caller disconnects.
+   * Creates a JSON-RPC filter unless the user has too many. The task that creates the filter also
+   * counts it, so a user cannot evade the limit by disconnecting.
    */
   private Mono<JsonNode> open(
       Caller caller, JsonNode criteria, Function<ExecutionClient, JsonNode> call) {

@@ -36,7 +36,7 @@ public final class SecondClient {
   public void catchUp() {
     var head = first.head();
     while (!Thread.currentThread().isInterrupted() && copyNext(head) > 0) {
-      // Unlock between blocks, so users' calls fail fast while the secondary client catches up.
+      // Each iteration copies one block and releases the lock, so users' calls need not wait long.
     }
   }
 

@@ -42,7 +42,7 @@ final class WorkLimits {
     var first = parameters.path(0);
     switch (method) {
       case "eth_call" -> limitExecution(parameters, 1);
-      // Geth's estimate treats a gas limit below 21,000 as unlimited.
+      // Geth's eth_estimateGas treats a gas limit below 21,000 as unlimited.
       case "eth_estimateGas" -> limitExecution(parameters, SMALLEST_TRANSACTION);
       case "eth_fillTransaction" -> requireNoBlobs(first);
       case "eth_feeHistory" -> limitHistory(parameters);
@@ -64,7 +64,8 @@ final class WorkLimits {
     var gas = gasOf(call);
     setGas(call, gas >= leastGas ? Math.min(gas, GAS) : GAS);
     requireNoBlobs(call);
-    // With an overridden block number, BLOCKHASH could walk back the whole chain for 20 gas.
+    // Reject a block number override, with which the BLOCKHASH opcode could make geth walk back the
+    // whole chain for 20 gas.
     require(
         isAbsent(field(parameters.path(3), "number")), "a call cannot override a block's number");
   }

@@ -19,7 +19,7 @@ public record DataDirectory(Path path) {
 
   private static final int LONGEST = 64 << 10;
 
-  /** A unique suffix for temporary files: two standalone processes may share the directory. */
+  /** A suffix for temporary files, unique because two sequencers may share a data directory. */
   private static final String TEMP_SUFFIX = ".draft-" + UUID.randomUUID();
 
   /** Reads the first 64 KiB of a file; empty if there is no such file. */

@@ -101,8 +101,8 @@ public final class RestartNoteFile {
   }
 
   /**
-   * Records in a file that a vote may be pending. If the write fails, deletes the file: that works
-   * on a full disk, and a missing file means the same after a restart.
+   * Writes the "vote may be pending" marker file. If the write fails, e.g. on a full disk, deletes
+   * the file, because a restarted sequencer treats a missing file the same way.
    */
   private void storeOpen() throws IOException {
     try {

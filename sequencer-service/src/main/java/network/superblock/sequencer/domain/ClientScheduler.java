@@ -105,7 +105,8 @@ final class ClientScheduler {
     if (response instanceof Built built && built.mailboxFailure().isPresent()) {
       return mailboxFailed(trial, built.mailboxFailure().get());
     }
-    // Alert, since blocks may continue while every xT fails, e.g. if the coordinator has no funds.
+    // Alert on the first failed candidate build. Ordinary blocks may still succeed and hide the
+    // fault, e.g. if the coordinator has no funds.
     if (response instanceof Failed(var why) && !hasTrialFailed) {
       effects.accept(new Report(new SequencerAlert.ClientFailed(why)));
     }

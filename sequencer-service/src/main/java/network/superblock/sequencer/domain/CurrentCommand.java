@@ -19,8 +19,8 @@ final class CurrentCommand {
   private Instant issuedAt = Instant.MIN;
 
   /**
-   * Replaces the pending command with {@code wanted}. A command that moves the head is never
-   * replaced, because the head could then move after the next command.
+   * Replaces the execution client's pending command with {@code wanted}, unless the pending one
+   * moves the head. Such a command must finish first, or it could take effect after its successor.
    */
   Optional<IssueCommand> issue(Optional<ClientCommand> wanted, Instant now) {
     if (wanted.equals(command) || command.filter(ClientCommand::movesHead).isPresent()) {

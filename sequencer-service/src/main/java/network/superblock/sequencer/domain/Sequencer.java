@@ -221,8 +221,8 @@ public final class Sequencer {
   }
 
   /**
-   * Returns the state shown to operators. It distinguishes an op-conductor follower from a process
-   * that is replaying the topics, which the state machine does not.
+   * Returns the state shown to operators. An op-conductor follower is shown as following, although
+   * the state machine treats it as still replaying the topics.
    */
   private SequencerState shownState() {
     return hasReadHistory && recovery.isReading() && !isSequencing()

@@ -73,9 +73,9 @@ final class SequencerRecovery {
   }
 
   /**
-   * Returns whether this process's claim to the sequencer role is unconfirmed, so that it may have
-   * missed another process's vote. False if the rollup is not a member in this slot, because Kafka
-   * readers then drop its claims.
+   * Returns whether this process is still waiting to read its own election claim from Kafka, and so
+   * may have missed another process's vote. False if the rollup is not a member in this slot,
+   * because its claims are then dropped.
    */
   boolean awaitsClaim() {
     return (isReading() || election.isDoubted())

@@ -197,7 +197,7 @@ final class SequencerTable {
       case When(BuildingLocked(Withdrawn p), SlotRecordRead(VoteReleased r)) when releases(p, r) ->
           executeAgain(p);
 
-      // Submission phase: the publisher asks the rollups to finish the current slot
+      // The slot is sealed: the publisher asks the rollups to include its committed xTs
       case When(_, SlotRecordRead(RequestSeal r)) -> seal(r);
 
       // Q9, Q10: apply the block store's verdict. Any state change follows on the next tick.
@@ -247,10 +247,9 @@ final class SequencerTable {
   }
 
   /**
-   * Returns whether the publisher's commit uses a vote of this rollup other than its pending one.
-   * Such a commit is unsafe, because the rollup may since have sent a block without the xTs. The
-   * voted block's hash is compared as well as the vote number, because the publisher can start the
-   * same two-phase commit twice.
+   * Returns whether the publisher's commit decision relies on an outdated vote of this rollup. That
+   * is unsafe, because the rollup may since have sent a block without the xTs. Votes are compared
+   * by block hash as well as by number, because the publisher can start the same instance twice.
    */
   private boolean countsAnotherVote(BundleParticipation participation, Decided decided) {
     if (!(decided.decision() instanceof Decision.Commit(var votes))) {
@@ -269,8 +268,8 @@ final class SequencerTable {
   }
 
   /**
-   * Returns whether this process has already voted to commit this bundle or a later one. The check
-   * stops the publisher from saving up old votes and committing them at a time of its choice.
+   * Returns whether this process has already voted to commit this bundle or a later one. A late
+   * commit is then refused, or the publisher could save up old votes and use them at any time.
    */
   private boolean isPassed(Decided commit) {
     return highestVoted.filter(it -> commit.instance().compareTo(it) <= 0).isPresent();
@@ -294,7 +293,7 @@ final class SequencerTable {
     return unvoted.legs().barredFrom(blocks.next().earliestTimestamp(), now);
   }
 
-  // The state machine's transition actions follow. Each returns the next state.
+  // The methods below are the state machine's transitions. Each returns the next state.
 
   private SequencerState resume(Recovered recovered, Instant now) {
     recovered.opening().ifPresent(readiness::open);
@@ -358,8 +357,7 @@ final class SequencerTable {
    * next block is almost due.
    */
   private SequencerState voteIfDone(Unvoted unvoted, Instant now) {
-    // The last candidate block still extends the head, because a new head would have cleared the
-    // legs' results and prevented this vote.
+    // The last candidate block still extends the head: a new head would have forced a new build.
     var executed = lastTrial.orElseThrow();
     if (!blocks.canVote() || !blocks.next().acceptsVotes(now)) {
       return new BuildingLocked(unvoted);

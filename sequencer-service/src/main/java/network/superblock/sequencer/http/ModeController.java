@@ -54,7 +54,6 @@ class ModeController implements DeclaresProblems {
 
   private static Mode modeOf(ModeRequest request) {
     try {
-      // A request without a mode field yields "null", which is rejected as invalid.
       return Mode.of(String.valueOf(request.mode()));
     } catch (IllegalArgumentException e) {
       throw ProblemType.INVALID_PARAMETER.exception(String.valueOf(e.getMessage()));

@@ -56,8 +56,8 @@ final class SimulateLegRpcMethod {
   private static final int LEGS_TO_AFFORD = 20;
 
   /**
-   * In a simulation, the gas limits of the draft's transactions may total this many block gas
-   * limits. A draft uses about half a block at most, but limits may far exceed the gas used.
+   * Caps the total gas limit of the draft's transactions in a simulation, as a multiple of the
+   * block gas limit. It is generous, because gas limits may far exceed the gas used.
    */
   private static final int BLOCKS_OF_A_DRAFT = 8;
 
@@ -145,8 +145,8 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Returns the next block's actual attributes for simulations, because an OP rollup's prevRandao
-   * changes with its L1 origin. Omits deposits, which would make fee estimates need a block build.
+   * Returns the next block's real attributes, such as prevRandao, for use in simulations. Omits L1
+   * deposits, because with them each fee estimate would need a block build.
    */
   private Optional<BlockAttributes> plannedAfter(BlockHeader head) {
     for (var polls = 0; polls < MAX_POLLS && awaitsOpNode(head); polls++) {
@@ -183,9 +183,8 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Simulates a bundle, unless its gas limits exceed a block or the result is too large. Waits for
-   * the next block to be built only if it is too late to vote anyway, because a new block makes the
-   * result stale.
+   * Simulates a bundle, unless its gas limits exceed a block or the result is too large. If voting
+   * on the next block has already ended, may first wait for that block, so as not to delay it.
    *
    * @throws JsonRpcException if the request names another chain or an unknown parent
    * @throws network.superblock.service.lifecycle.UnavailableException if the client cannot simulate

@@ -16,7 +16,7 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Calls the publisher's REST API for wallets. No block and no vote waits for these calls. */
+/** Forwards wallets' requests to the publisher's REST API. Blocks and votes never wait for it. */
 @Component
 final class WalletPublisherClient {
 
@@ -36,7 +36,7 @@ final class WalletPublisherClient {
    * no API key of its own, so the queue checks the caller's key.
    */
   Mono<JsonNode> submit(Caller caller, Object xt) {
-    // JSON-RPC writes numbers in hex, the REST API does not.
+    // Convert the legs' chain ids from JSON-RPC's hex to the REST API's plain numbers.
     if (xt instanceof JsonNode json) {
       for (var leg : json.path("transactions")) {
         if (leg instanceof ObjectNode fields

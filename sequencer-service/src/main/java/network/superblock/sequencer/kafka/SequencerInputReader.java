@@ -147,7 +147,8 @@ public final class SequencerInputReader implements AutoCloseable {
 
     @Override
     public void receive(List<SlotEntry> entries) throws InterruptedException {
-      // Refresh the voters' keys from L1 first, because a failure redelivers all these records.
+      // Load the voting sequencers' keys from L1 before handling any record, because a failed load
+      // makes Kafka redeliver the whole batch.
       entries.forEach(SequencerInputReader.this::refreshVoterKeys);
       for (var entry : entries) {
         if (entry.record() instanceof SlotRecord.Opens opens) {
@@ -225,7 +226,7 @@ public final class SequencerInputReader implements AutoCloseable {
 
   private void receive(List<ReceivedRecord> records, Instant oldest) throws InterruptedException {
     for (var received : records) {
-      // A verdict may be repeated. An old block must not get a second preconfirmation.
+      // Ignore verdicts on old blocks: a repeated one must not cause a second preconfirmation.
       var isOld =
           received.message() instanceof BlockVerdict.Accepted block
               && block.head().timestamp().isBefore(oldest);

@@ -23,10 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SettledHeadReader {
 
-  /**
-   * How many L1 blocks are searched first for the rollup's last settled head. That is enough unless
-   * the rollup was down.
-   */
+  /** The size of the first range of L1 blocks to search for the rollup's last settled head. */
   private static final long FIRST_RANGE = 64;
 
   /**
@@ -147,7 +144,7 @@ final class SettledHeadReader {
 
   /**
    * Finds the rollup's newest settled head by searching L1 backwards from a finalized block, in
-   * growing ranges. Reuses the previous search's result on reaching its block.
+   * growing ranges. The cached result of the previous search covers older L1 blocks.
    */
   private Optional<HeadSettled> search(long finalized, long lastValidSince) {
     var lastValid = lastValidSince;

@@ -32,7 +32,7 @@ final class SettlementFollower implements HealthIndicator, AutoCloseable {
   /** How long the local chain may lack a block settled on L1 before an alert is raised. */
   private static final Duration GRACE = Duration.ofSeconds(30);
 
-  /** Caps the heads settled on L1 that await checking while the execution client is down. */
+  /** Caps the settled heads that are queued for comparison with the execution client's chain. */
   private static final int MOST_UNCONFIRMED = 1_024;
 
   private final SettledHeadReader reader;

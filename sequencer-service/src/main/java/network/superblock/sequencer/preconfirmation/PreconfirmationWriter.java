@@ -97,8 +97,8 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
       case CandidateBlock(_, _, var block) when block.chain().equals(chain) ->
           blocks.put(block.hash(), block);
       case BlockVerdict.Accepted verdict -> accepted.put(verdict.hash(), verdict);
-      // The block store missed one of our blocks (Q10), for example because it rejected our signing
-      // key. Consumers may then have missed our preconfirmations too.
+      // The block store lacks a block's parent (Q10), so Kafka consumers have missed some of our
+      // records. They may have missed preconfirmations too.
       case BlockVerdict.Rejected verdict
           when verdict.chain().equals(chain) && verdict.hasReason(BlockFault.WRONG_PARENT) ->
           mayHaveLost.set(true);
@@ -142,8 +142,8 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   }
 
   private void preconfirm(L2Block block) {
-    // Preconfirming a block number twice could be slashed. So also skip numbers that may have been
-    // evicted from the cache, which a deep reorg can reach.
+    // Never preconfirm a height twice, which is slashable. After a deep reorg, also skip heights
+    // too old for the cache to tell whether they were preconfirmed.
     var height = block.number().value();
     highest = Math.max(highest, height);
     if (made.containsKey(UInt256.of(height)) || height < highest - REMEMBERED / 2) {

@@ -162,7 +162,7 @@ final class BlockObserver implements OpNodeHandler, AutoCloseable {
     var theirs = own.path("executionPayload");
     var all = theirs.propertyNames().stream().filter(name -> !theirs.path(name).isNull()).toList();
     var hasPool = theirs.path("transactions").size() > ours.path("transactions").size();
-    // Check that decoding and re-encoding leaves the payload intact, as blocks with xTs require.
+    // Check that our codec round-trips the execution client's payload, as blocks with xTs need.
     var copy = OpJson.envelope(OpJson.payload(own)).path("executionPayload");
     return firstDifference(all, copy, theirs)
         .map(field -> "the sequencer would forward a different " + field)

@@ -136,8 +136,8 @@ final class BlockTranslator {
   }
 
   /**
-   * Reads a header from the cache or the client. A zero hash stands for the first block: op-node
-   * has no safe or final block yet.
+   * Reads a block header from the cache or the execution client. The zero hash, which op-node sends
+   * while it has no safe or finalized block, yields the earliest block.
    */
   private Header header(Hash32 hash) {
     var known = headers.get(hash);

@@ -131,7 +131,7 @@ public final class EngineProxy implements AutoCloseable {
     return forkChoiceLock.latest();
   }
 
-  /** Forgets op-node's block builds, and may delay getPayload until the sequencer has restarted. */
+  /** Prepares for a sequencer restart: forgets op-node's block builds, and may delay getPayload. */
   void awaitNewSequencer() {
     forkChoiceLock.forgetJobs();
     setHandler(new StartingSequencer(note, this::mayPass));

@@ -70,7 +70,8 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
   }
 
   /**
-   * Carries over the running block build if this fork choice keeps the head and starts no other.
+   * Returns this fork choice with the previous one's block build attached, if it keeps the head and
+   * starts no build of its own.
    */
   ForkChoice after(ForkChoice earlier) {
     return job.isEmpty() && head.equals(earlier.head)

@@ -93,8 +93,8 @@ final class ForkChoiceLock implements Interceptor {
   }
 
   /**
-   * Forgets op-node's block builds, so that a restarted sequencer declares itself the rollup's
-   * active sequencer only once op-node requests a new block.
+   * Forgets op-node's block builds, so that a restarted sequencer runs for election only once
+   * op-node requests a new block.
    */
   synchronized void forgetJobs() {
     jobs.clear();

@@ -139,8 +139,8 @@ public final class ModeSwitch implements SmartLifecycle {
         () -> {
           if (state instanceof State.Sequencing(var sequencer, var run, _)
               && (wanted == Mode.ON || !isForced)) {
-            // Rewrite the persisted mode now, so that a disk error fails the operator's request.
-            // The actual switch comes later, once all committed xTs are included.
+            // Write the mode file now, so that a disk error fails the operator's request. The mode
+            // changes only later, once all committed xTs are included.
             persist(Mode.ON);
             state = new State.Sequencing(sequencer, run, wanted);
             sequencer.setLeaving(wanted != Mode.ON);
@@ -165,9 +165,8 @@ public final class ModeSwitch implements SmartLifecycle {
       since = clock.instant();
       engineMeters.restartReport();
       if (wanted == Mode.ON) {
-        // Persist that no vote is undecided, so that op-node need not wait for the sequencer to
-        // start. xTs were off until now, so it can safely keep using the execution client's own
-        // blocks.
+        // Clear the on-disk "vote may be pending" marker, since xTs were off until now. op-node can
+        // then get the execution client's own blocks while the sequencer starts.
         proxy.note().change(it -> it.withOpen(false));
       }
       enter(wanted);
@@ -194,8 +193,8 @@ public final class ModeSwitch implements SmartLifecycle {
     hasMode = true;
     log.info("the mode is {}", mode.label());
     if (mode != Mode.ON) {
-      // Persist that a vote may be undecided. While that flag is set, the crash recovery file is
-      // not rewritten for each block, which saves disk writes in the modes that do not vote.
+      // In modes that never vote, leave the on-disk "vote may be pending" marker set. That is safe,
+      // and avoids rewriting the file for each block.
       proxy.note().change(it -> it.withOpen(true));
     }
     switch (mode) {

@@ -148,8 +148,8 @@ final class OpNodeSequencer implements BlockSource, OpNodeHandler, AutoCloseable
 
   /** Passes only op-node's newest fork choice to the sequencer, to avoid a backlog during sync. */
   private synchronized void feedForkChoice() {
-    // Read the list of our most recently built blocks before op-node's head. If read afterwards,
-    // the list might have evicted that head, which would then look like another sequencer's block.
+    // Read the hashes of our own recent blocks before reading op-node's head. In the other order,
+    // the head might already be evicted from them, and would look like another sequencer's block.
     var note = proxy.note().note();
     var newest = proxy.forkChoice();
     if (newest.isEmpty() || newest.equals(fed)) {

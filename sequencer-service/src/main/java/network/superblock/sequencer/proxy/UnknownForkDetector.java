@@ -69,7 +69,7 @@ final class UnknownForkDetector {
   void noteSchedule(ForkSchedule read) throws IOException {
     schedule = Optional.of(read);
     if (!persisted.equals(schedule)) {
-      // Treat the fork schedule on disk as unknown: even a failed write may replace the file.
+      // Forget the cached copy of the fork schedule file: even a failed write may change it.
       persisted = Optional.empty();
       directory.write(FILE, JsonMapper.shared().writeValueAsBytes(read));
       persisted = schedule;

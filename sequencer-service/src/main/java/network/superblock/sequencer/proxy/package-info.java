@@ -8,17 +8,15 @@
  *                  OpNodeSequencer or BlockObserver --> OpClient ---+
  * }</pre>
  *
- * <p>The proxy forwards op-node's calls as bytes. It follows the fork choices, looks for signs of
- * an unknown fork, and lets the mode handle {@code getPayload}.
+ * <p>The proxy forwards op-node's calls unparsed. It tracks fork choices, detects unsupported hard
+ * forks, and handles {@code getPayload} according to the mode (off, observe or on).
  *
- * <p>{@code ModeSwitch} starts a new {@code Sequencer} at each switch to {@code on}, and after
- * another process has claimed the rollup. It does so after a failure too, because the rollup would
- * stop with the process.
+ * <p>{@code ModeSwitch} starts a new {@code Sequencer} at each switch to {@code on}, after another
+ * process has claimed the sequencer role, and after a failure. Exiting would halt the rollup.
  *
- * <p>Two files make restarts safe, and the proxy uses both without a {@code Sequencer}. {@code
- * RestartNoteFile} keeps the {@code RestartNote}, by which {@code StartingSequencer} passes the
- * client's blocks on or makes op-node wait. {@code PayloadJournal} gives a client that was killed
- * its last blocks back.
+ * <p>Two files make restarts safe, even while no {@code Sequencer} runs. {@code RestartNoteFile}
+ * records whether a vote may be pending, in which case op-node must wait for the sequencer. {@code
+ * PayloadJournal} restores the last blocks of a crashed execution client.
  *
  * <p>The proxy's port opens before Spring creates any bean ({@code EngineProxyInitializer}). It has
  * an event loop of its own and a thread for each open call, so wallets cannot make op-node wait.

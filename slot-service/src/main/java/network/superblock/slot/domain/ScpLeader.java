@@ -100,8 +100,8 @@ public record ScpLeader(
   }
 
   /**
-   * Turns a commit into an abort if the votes' mailbox roots disagree. The bundle's own messages
-   * agree, so this is no fault of its xTs.
+   * Turns a commit into an abort if the rollups' mailbox roots, as signed in their votes, disagree.
+   * No xT is blamed, because the mismatch does not come from this bundle's messages.
    */
   private static Decision unlessRootsDiffer(Decision.Commit commit) {
     return CommitProof.of(commit).disagreement().map(Decision::abort).orElse(commit);
@@ -121,9 +121,9 @@ public record ScpLeader(
   }
 
   /**
-   * Filters the xTs blamed for an abort to those in this bundle, since a malicious sequencer may
-   * name any id. A single-xT bundle lists none, because the blame is implied. The exception is an
-   * execution timeout, which a slow machine may have caused.
+   * Limits the xTs blamed for an abort to those in the bundle, since a malicious sequencer may name
+   * any id. A lone xT is implicitly to blame, so it is listed only after an execution timeout,
+   * where a slow machine could be the cause instead.
    */
   private Decision withinBundle(Decision.Abort abort) {
     var blamed =
@@ -165,10 +165,10 @@ public record ScpLeader(
   }
 
   /**
-   * The votes and verdicts of one rollup.
+   * One rollup's votes on a bundle, and the block store's verdicts on its candidate blocks.
    *
-   * @param withdrawn votes up to this number are withdrawn
-   * @param votes the later votes, of which the last counts
+   * @param withdrawn votes up to this sequence number are withdrawn
+   * @param votes the votes that are not withdrawn; only the last counts
    * @param accepted the verdicts on its valid candidate blocks, by vote number
    * @param rejected its invalid blocks, each with the rule that it violates
    */

@@ -142,7 +142,7 @@ final class SlotDriver {
     };
   }
 
-  /** Returns the first slot in which xTs can still start. A slot is never opened twice. */
+  /** Returns the next slot to open: the earliest unused one that has time left to start xTs. */
   private Slot nextSlot(StartingSlot starting, Instant now) {
     var open = schedule.openAt(now.plus(rules.sealGrace()));
     var next = starting.ledger().sealed().next();

@@ -287,8 +287,8 @@ final class SlotProtocol {
   }
 
   /**
-   * Returns true if the publisher has not applied this rollback of superblocks yet, and the
-   * rolled-back range reaches the publisher's newest superblock.
+   * Returns true if this rollback of superblocks is not applied yet, and includes the publisher's
+   * newest superblock.
    */
   private static boolean isNew(LedgerState ledger, RollBackFinalized e) {
     return e.ordinal() > ledger.rollBacks() && e.last().compareTo(ledger.number()) >= 0;

@@ -96,8 +96,8 @@ public sealed interface SlotState {
   }
 
   /**
-   * The slot is about to be sealed: no new bundle starts, but running ones are still decided. Only
-   * the leader has this state; consumers of the log see Free or Locked until the seal.
+   * The slot is about to be sealed: no new bundle starts, but running ones are still decided. This
+   * state is local to the leader, and is not written to the slot log.
    */
   record Sealing(OpenSlotState openSlot, SortedMap<InstanceId, Instance> running)
       implements InSlot {

@@ -66,7 +66,6 @@ public final class KafkaPublisherInputs implements AutoCloseable {
     try (var _ = BackOff.DEFAULT.retry("reading the " + what, opening)) {
       Thread.currentThread().join();
     } catch (InterruptedException _) {
-      // Interrupted because the replica's role has changed or it is shutting down.
       Thread.currentThread().interrupt();
     }
   }

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds the slot topic to the publisher. Starts a few slots back, or at the oldest record if there
- * is no stored offset.
+ * Feeds the slot topic to the publisher. Starts at the saved offset of a recent slot, or at the
+ * oldest record if none is saved.
  */
 public final class SlotLogReader implements ServiceTask {
 
@@ -62,10 +62,7 @@ public final class SlotLogReader implements ServiceTask {
     }
   }
 
-  /**
-   * Returns true if the slot topic will be read in full from offset 0, whether or not its first
-   * record is valid.
-   */
+  /** Returns true if reading starts at offset 0 of the slot topic, so no record is missed. */
   private boolean isWhole(SlotLogPosition from) {
     if (!from.equals(SlotLogPosition.BEGINNING)) {
       return false;

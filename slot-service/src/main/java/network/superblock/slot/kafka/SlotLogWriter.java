@@ -108,8 +108,8 @@ public final class SlotLogWriter implements AutoCloseable {
   }
 
   private synchronized TopicWriter writer() {
-    // Never reopen the Kafka producer after close(). Closing makes a pending heartbeat fail, which
-    // then retries on the slot topic through this method.
+    // Never reopen the Kafka producer after close(), even though a failed heartbeat may still try
+    // to write to the slot topic.
     if (closed) {
       throw new IllegalStateException("the writer is closed");
     }

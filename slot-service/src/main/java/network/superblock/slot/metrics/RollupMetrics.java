@@ -139,8 +139,8 @@ final class RollupMetrics implements SlotObserver {
   }
 
   /**
-   * Counts the xTs of a bundle that the rollup must still include. A bundle dropped by a reorg may
-   * have settled already, so it is looked up separately from the unsettled bundles.
+   * Counts the xTs of a committed bundle that a rollup has yet to include, or must include again
+   * after a reorg.
    */
   private static int countXts(Ledger ledger, RollupLedger rollup, InstanceId instance) {
     var lost = rollup.rewinds().lost().get(instance);

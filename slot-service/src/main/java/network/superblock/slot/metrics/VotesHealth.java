@@ -30,8 +30,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /**
- * Reports rollups that make every xT abort. Such a rollup may produce blocks on time and be run by
- * another team, so only the decisions reveal the fault.
+ * A health check that reports rollups that make every xT abort, even though they may produce blocks
+ * on time.
  */
 @Component("votesHealthIndicator")
 final class VotesHealth implements SlotObserver, HealthIndicator {

@@ -87,7 +87,7 @@ public final class RecentSlotReports implements SlotObserver {
 
   /**
    * Returns the rollup pairs between which xTs were suspended at the last slot's start. Each pair
-   * maps to those of its two rollups that have reset their mailbox roots in order to resume.
+   * maps to its rollups that have already reset their mailbox roots, a step in the repair.
    */
   public synchronized SortedMap<ChainPair, SortedSet<ChainId>> suspended() {
     return builders.isEmpty()

@@ -78,7 +78,9 @@ public final class SlotScenario {
     for (var record : written) {
       followed = SlotLogApplier.apply(followed, record);
     }
-    assertThat(logged(followed)).as("the state after applying the records").isEqualTo(logged(state));
+    assertThat(logged(followed))
+        .as("the state after applying the records")
+        .isEqualTo(logged(state));
     return this;
   }
 

@@ -14,8 +14,8 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
   private static final int MIN_BUMP_PERCENT = 10;
 
   /**
-   * A replacement L1 transaction pays at least 1% of the maximum priority fee, because a percentage
-   * increase would barely raise a tiny fee.
+   * A replacement L1 transaction tips at least 1% of the configured priority fee cap, because a
+   * percentage bump would barely raise a tiny tip.
    */
   private static final int MIN_TIP_DIVISOR = 100;
 
@@ -42,9 +42,9 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
   }
 
   /**
-   * Returns the fee for a replacement transaction; empty if it would exceed a cap. Nodes require
-   * both fees to rise, so the tip may exceed its cap by one bump whenever the base fee reaches the
-   * previous max fee.
+   * Returns the fees for a replacement L1 transaction; empty if they would exceed a configured cap.
+   * The tip may exceed its cap if the base fee has reached the old transaction's max fee, because
+   * nodes accept a replacement only if both the tip and the max fee rise.
    */
   Optional<GasFee> replacing(GasFee before, GasMarket market) {
     var usual = Math.clamp(market.priorityFee(), maxPriorityFee / MIN_TIP_DIVISOR, maxPriorityFee);

@@ -8,9 +8,9 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.superblock.SettlementLog;
 
 /**
- * The net result of the settlement contract's recent events.
+ * The publications and rollbacks of superblocks that recent L1 events add up to.
  *
- * @param published the superblocks published and not voided, up to the first non-final rollback
+ * @param published the superblocks still on L1, up to the first non-final rollback
  * @param finalRollBacks the newly finalized rollbacks, in order
  */
 record NetSettlementEvents(

@@ -19,6 +19,6 @@ public sealed interface PublishingAction {
   /** Rebroadcasts a stored transaction unchanged. Harmless if the node already has it. */
   record Resend(PublishAttempt attempt) implements PublishingAction {}
 
-  /** The fees on L1 are above the cap. Wait and report it. */
+  /** Publishing waits, because L1's gas price is above the configured fee cap. */
   record WaitForFees(SuperblockNumber superblock, GasMarket market) implements PublishingAction {}
 }

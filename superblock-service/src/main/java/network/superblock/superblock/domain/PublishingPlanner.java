@@ -9,9 +9,9 @@ import network.superblock.superblock.domain.PublishingAction.Resend;
 import network.superblock.superblock.domain.PublishingAction.WaitForFees;
 
 /**
- * Keeps one L1 transaction in flight, batching the superblocks that were waiting when it was
- * signed. The next superblock and nonce are read from L1, so dropped, reverted or reorged
- * transactions need no tracking.
+ * Plans the L1 transactions that publish superblocks in batches, one transaction at a time. The
+ * next superblock and nonce are read from L1, so dropped, reverted or reorged transactions need no
+ * tracking.
  */
 public final class PublishingPlanner {
 
@@ -24,7 +24,7 @@ public final class PublishingPlanner {
   /**
    * Decides what to send to L1. Sends nothing while a settlement rollback is pending.
    *
-   * @param before the last transaction with {@link L1View#nonce}
+   * @param before the most recently signed transaction that uses the L1 account's next nonce
    */
   public Optional<PublishingAction> next(
       StoredSettlement settlement, L1View view, Optional<PublishAttempt> before) {
@@ -59,9 +59,8 @@ public final class PublishingPlanner {
   }
 
   /**
-   * Returns true if an L1 transaction has been pending long enough for a fee bump. If no node ever
-   * accepted it, for example for lack of funds, its fee is bumped only if its tip is below the
-   * market rate.
+   * Returns true if an L1 transaction has been pending long enough for a fee bump. A transaction
+   * that no node ever accepted is bumped only if its tip is below the market rate.
    */
   private boolean isOverdue(PublishAttempt attempt, L1View view) {
     var mayBeTooCheap =

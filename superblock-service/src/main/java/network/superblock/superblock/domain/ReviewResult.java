@@ -6,7 +6,7 @@ import network.superblock.protocol.SuperblockNumber;
 /** The result of comparing the superblocks on L1 with those in the database. */
 public sealed interface ReviewResult {
 
-  /** L1 does not contradict the database, which the listed changes, in order, bring up to date. */
+  /** L1 is consistent with the database. Applying the changes in order updates the database. */
   record Agreed(List<L1Change> changes) implements ReviewResult {
     public Agreed {
       changes = List.copyOf(changes);

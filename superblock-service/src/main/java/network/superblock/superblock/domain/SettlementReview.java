@@ -31,8 +31,8 @@ public final class SettlementReview {
               .formatted(view.rollBacks(), settlement.rollBacks()));
     }
     var chain = NetSettlementEvents.of(view, settlement.rollBacks());
-    // If L1 has finalized superblock rollbacks, return only those. Other changes are found by
-    // comparing with L1 again once the rollbacks are stored.
+    // Return newly finalized superblock rollbacks on their own. The caller stores them, and then
+    // compares the database with L1 again to find any other changes.
     if (!chain.finalRollBacks().isEmpty()) {
       return new Agreed(List.copyOf(chain.finalRollBacks()));
     }
@@ -80,8 +80,8 @@ public final class SettlementReview {
           ordinal > settlement.rollBacks() ? List.of(new RollBackReorgedOut(ordinal)) : List.of();
       case RollBackHold.Held(var ordinal) when counted > ordinal ->
           List.of(new RollBackSeen(counted));
-      // An L1 reorg removed only some of the unfinalized superblock rollbacks. Report the remaining
-      // rollback first and the removed one second, so that publishing stays paused throughout.
+      // An L1 reorg removed some, but not all, pending superblock rollbacks. Report a remaining
+      // rollback before the removed one, so that publishing never resumes in between.
       case RollBackHold.Held(var ordinal) when counted < ordinal ->
           List.of(new RollBackSeen(counted), new RollBackReorgedOut(ordinal));
       case RollBackHold.Held _ -> List.of();

@@ -8,7 +8,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 
 /**
- * The stored state of settlement.
+ * What the database knows about the superblocks and their rollbacks on L1.
  *
  * @param base the last final superblock, or genesis
  * @param candidates the consecutive superblocks after the base that are not rolled back

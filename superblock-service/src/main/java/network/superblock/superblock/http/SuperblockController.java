@@ -100,7 +100,7 @@ class SuperblockController {
                 queries
                     .events(id, limit)
                     .map(event -> new StreamEvent<>(event.id(), event.type(), event)));
-    // from=now skips past events, for browsers, which cannot set Last-Event-ID at first.
+    // from=now skips past events. A browser cannot send Last-Event-ID on its first connection.
     var start = from == null ? Mono.just(0L) : queries.lastEventId();
     return start
         .map(first -> EventStreams.lastEventId(lastEventId, first))

@@ -45,7 +45,7 @@ public final class L1Reader {
   private final Address settlement;
   private final Address publisher;
 
-  /** The events read so far from a finalized block range. Cached across failed polls. */
+  /** The settlement events read so far from finalized L1 blocks, kept in case the poll fails. */
   private record Progress(long followed, long upTo, List<L1Event> events) {
     static final Progress NONE = new Progress(-1, -1, List.of());
   }
@@ -72,7 +72,7 @@ public final class L1Reader {
     var at = ref(latest);
     var head = call(SettlementContract.head(), at);
     var rollBacks = call(SettlementContract.rollBackCount(), at);
-    // Skip eth_getLogs if the settlement contract's state is unchanged, even after long downtime.
+    // Do not fetch L1 logs if the contract's latest superblock and rollback count are as stored.
     var isUnchanged = head.hash().equals(stored.base().hash()) && rollBacks == stored.rollBacks();
     var old = catchUp(isUnchanged ? at.number() : stored.followed(), finalized);
     var recent = events(old.upTo() + 1, at.number());
@@ -179,7 +179,7 @@ public final class L1Reader {
     return Map.of("blockHash", block.hash().toString());
   }
 
-  /** Checks that the finalized block and its events are on the same chain as {@code latest}. */
+  /** Checks that L1's latest and finalized blocks, and all finalized events, are canonical. */
   private void requireCanonical(L1BlockRef latest, L1BlockRef finalized, List<L1Event> events) {
     var blocks = new HashMap<Long, Hash32>();
     blocks.put(latest.number(), latest.hash());

@@ -50,7 +50,7 @@ public final class L1Writer {
     return publisher.address();
   }
 
-  /** Estimates gas at a fixed block, because the call could revert at a lagging node's head. */
+  /** Estimates the gas to publish superblocks, at a given L1 block since the node may lag. */
   public GasEstimateResult estimate(List<Publication> superblocks, L1BlockRef at) {
     var request =
         Transaction.createFunctionCallTransaction(

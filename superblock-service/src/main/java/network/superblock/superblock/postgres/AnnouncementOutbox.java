@@ -47,7 +47,7 @@ public final class AnnouncementOutbox {
 
   /** Lists the oldest superblock status messages that are not yet marked as written to Kafka. */
   public Flux<Announcement> unannounced(int limit) {
-    // Collect all rows first to free the database connection, as converting one may query again.
+    // Fetch all rows first to free the connection: building a row's message may run another query.
     return settlement
         .unannounced(limit)
         .collectList()

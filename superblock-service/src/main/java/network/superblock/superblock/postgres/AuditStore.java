@@ -26,7 +26,7 @@ public final class AuditStore {
      */
     record Nothing() implements Lookup {}
 
-    /** A superblock to verify: it is on L1, or had failed verification when L1 reorged it out. */
+    /** A superblock to verify. It is on L1, or it is faulty and an L1 reorg has removed it. */
     record Found(StoredSuperblock superblock, boolean onL1) implements Lookup {}
 
     /** The superblock's database rows are corrupt. */

@@ -75,14 +75,12 @@ public final class ClosedSlotStore {
     this.genesis = genesis;
   }
 
-  /**
-   * Ends the lease of the previous leader. The new lease says where to resume in the slot topic.
-   */
+  /** Makes this replica the only database writer. The lease holds its slot topic offset. */
   public Mono<Lease> takeOver() {
     return transactions.takeOver();
   }
 
-  /** Stores a closed slot and the log position from which to resume. Idempotent. */
+  /** Stores a finished slot and the slot topic offset at which to resume. Idempotent. */
   public Mono<SlotResult> save(Lease lease, SlotCheckResult slot, SlotLogPosition resume) {
     if (!(slot instanceof SlotCheckResult.Built built)) {
       return transactions.savePosition(lease, resume).thenReturn(new SlotResult.Skipped());
@@ -98,8 +96,8 @@ public final class ClosedSlotStore {
 
   private Mono<SlotResult> store(SlotCheckResult.Built slot) {
     var number = slot.superblock().number();
-    // The publisher may have applied a superblock rollback that this service has not yet seen on
-    // L1, so mark the replaced superblocks as rolled back first.
+    // slot-service may have seen a rollback on L1 before this service did. So mark the superblocks
+    // that the new one replaces as rolled back first.
     return superblocks
         .markRolledBack(slot.rollBacks(), number.value() - 1, clock.instant())
         .then(settlement.isRolledBack(slot.rollBacks(), number))
@@ -140,8 +138,8 @@ public final class ClosedSlotStore {
 
   private Mono<SlotResult> outdate(SlotCheckResult.Built slot) {
     return add(slot, SuperblockState.ROLLED_BACK, EventType.ROLLED_BACK, null)
-        // This superblock was built before the publisher applied the last L1 rollback. Announce
-        // that rollback again, so that the publisher discards this superblock too.
+        // slot-service built this superblock unaware of the last rollback on L1. Send the rollback
+        // to Kafka again, so that slot-service discards the superblock too.
         .then(settlement.announceLastRollBack(clock.instant()))
         .thenReturn(new SlotResult.Outdated(slot.superblock().number()));
   }
@@ -152,8 +150,7 @@ public final class ClosedSlotStore {
       EventType event,
       @Nullable String refusal) {
     var superblock = slot.superblock();
-    // To serialize the rollups' settled heads for the database, wrap them in a rollback message. No
-    // rollback takes place here.
+    // The rollback message only serves to serialize the rollups' settled heads for the database.
     var settled = new RollBackFinalized(1, slot.settled(), superblock.number(), new TreeMap<>());
     var row =
         new NewSuperblock(

@@ -98,7 +98,7 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
       """)
   Mono<Void> announceLastRollBack(Instant now);
 
-  /** Returns true if an L1 rollback after the first {@code known} ones discards this superblock. */
+  /** Returns true if a rollback on L1 with an ordinal above {@code known} discards a superblock. */
   @Query("SELECT EXISTS (SELECT FROM roll_back WHERE ordinal > :known AND last_valid < :number)")
   Mono<Boolean> isRolledBack(long known, SuperblockNumber number);
 
@@ -113,8 +113,8 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
   Mono<Void> addAttempts(JsonRows rows);
 
   /**
-   * Marks an L1 transaction as sent, which starts its replacement timeout. Returns the row only on
-   * the first call.
+   * Marks an L1 transaction as sent, which starts the wait for a fee bump. Returns empty if it was
+   * already marked.
    */
   @Query(
       """

@@ -27,7 +27,8 @@ final class Containers {
   static String startKafka() {
     var kafka =
         new KafkaContainer(image("apache/kafka"))
-            // With auto-creation, a client of the previous test could recreate a deleted topic.
+            // Disable topic auto-creation, or an earlier test's client could recreate a deleted
+            // one.
             .withEnv("KAFKA_AUTO_CREATE_TOPICS_ENABLE", "false")
             // Disable time-based retention, because records have the test clock's old timestamps.
             .withEnv("KAFKA_LOG_RETENTION_MS", "-1")

@@ -3,7 +3,7 @@ package network.superblock.bench;
 import java.time.Duration;
 
 /**
- * Scales how long the benchmarks run.
+ * The factor by which benchmark runs are shortened.
  *
  * @param part the fraction of a full run, at most 1
  */

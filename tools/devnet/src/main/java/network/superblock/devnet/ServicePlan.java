@@ -29,7 +29,7 @@ import org.web3j.crypto.ContractUtils;
 
 /** Lists the services of a devnet with their settings. */
 public final class ServicePlan {
-  /** A zero placeholder, because the devnet has no slashing contract. */
+  /** The slashing contract named in preconfirmations. It is zero, as the devnet has none. */
   private static final Address SLASHER = Address.of(new byte[20]);
 
   private final DevnetOptions options;
@@ -172,7 +172,7 @@ public final class ServicePlan {
             .with("superblock.postgres.schema", "p2p_gateway_" + own.chain())
             .with("gateway.identity-file", options.data.resolve(label + ".key"))
             .with("gateway.listen", gossipAddress(own))
-            // Each gateway dials all others, so that it reconnects at once after a kill.
+            // Each gateway dials all others, so that a restarted one reconnects at once.
             .with("gateway.peers", others.stream().map(this::gossipAddress).collect(joining(",")))
             .with("gateway.ready-peers", others.size());
     for (var rollup : Stream.concat(others.stream(), Stream.of(own)).toList()) {

@@ -170,7 +170,10 @@ public class SupervisedProcess implements AutoCloseable {
     return process.equals(Optional.of(watched));
   }
 
-  /** Backs up a live process or restarts a dead one. Returns the process to watch next. */
+  /**
+   * Backs up the node's state if its process is alive, and otherwise restarts it. Returns the
+   * node's current process.
+   */
   private synchronized Process backUpOrRestart(Process watched) {
     if (!isCurrent(watched)) {
       return watched;

@@ -113,8 +113,8 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   /**
-   * Pauses each proxied connection at the first server response that matches {@code stalls}, until
-   * {@code meanwhile} returns.
+   * Delays server responses while {@code meanwhile} runs. On each proxied connection, the delay
+   * starts at the first response that matches {@code stalls}.
    */
   public void holding(Predicate<byte[]> stalls, Runnable meanwhile) {
     var released = new CompletableFuture<Void>();

@@ -135,8 +135,8 @@ final class Bookkeeper {
   }
 
   /**
-   * Finds an xT's legs among the executed bridge transactions in {@code unclaimed}, and removes
-   * them, so that only transactions without a known xT remain.
+   * Matches an xT's legs with the bridge transactions that the rollups executed. Removes the
+   * matches from {@code unclaimed}, so that only transactions of unknown xTs remain there.
    */
   private BookedXt book(XtReport report, Map<Hash32, Leg> unclaimed) {
     var commit =

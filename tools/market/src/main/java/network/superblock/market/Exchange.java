@@ -175,8 +175,8 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
   }
 
   /**
-   * Returns the proxy contract through which the bridge makes calls for a user's relayed orders. It
-   * differs from the user's own proxy, because a contract calls the bridge on the user's behalf.
+   * Returns the proxy contract through which the bridge makes calls for a user's relayed orders.
+   * The user's direct bridge calls go through a different proxy.
    */
   Address executorOfOrders(Address orders, Address user) {
     return executorOf(a.nodes().best().read(orders, OrdersContract.executorOf(user)));

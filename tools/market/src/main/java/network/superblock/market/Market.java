@@ -240,8 +240,8 @@ public final class Market implements AutoCloseable {
    */
   public void addArrivingUsers(TraderRole role, int count) {
     openRoutedPoolFor(role, count);
-    // Fund first-time users now, and let them act as ordinary swappers. In the NEWCOMER role they
-    // would fund their wallets while the benchmark is measuring.
+    // Fund simulated newcomers now, and run them in the SWAPPER role. In the NEWCOMER role they
+    // would fund their own wallets during the measurement.
     var actsAs = role == TraderRole.NEWCOMER ? TraderRole.SWAPPER : role;
     for (var left = count; left > 0; left -= FUNDING_BATCH_SIZE) {
       var onA = fundersBatch(exchange.a());
@@ -352,10 +352,7 @@ public final class Market implements AutoCloseable {
     }
   }
 
-  /**
-   * Adds a callback that runs on a simulated user's thread after its trade commits. A simulated
-   * attacker first tries to invalidate its committed xT by reusing the nonces.
-   */
+  /** Adds a callback that runs on a simulated user's thread after its trade commits. */
   public void onCommit(Consumer<Trade> listener) {
     listeners.add(listener);
   }

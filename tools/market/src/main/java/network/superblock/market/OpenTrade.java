@@ -70,9 +70,9 @@ final class OpenTrade {
   }
 
   /**
-   * Sends an xT signed with the user's own key.
+   * Submits a simulated user's self-signed xT, and waits for its outcome.
    *
-   * @param signer prepares the xT through the API and signs it; not called again after a success
+   * @param signer prepares and signs the xT; not called again once it has returned one
    */
   Trade send(Supplier<XtRequest> signer) throws InterruptedException {
     do {
@@ -135,8 +135,8 @@ final class OpenTrade {
           return end(Outcome.REFUSED);
         }
         if (receipt.isPresent()) {
-          // A transaction that the relayer wrapped in an xT can have a receipt before the queue
-          // knows of the commit. So wait for the outcome in the events of the newest xT containing
+          // A sponsored transaction can have a receipt before the queue knows that its xT
+          // committed. So wait for the queue to report the outcome of the newest xT that contains
           // it.
           var newest = network.xts().withHash(signed.hash(), null).items().stream().findFirst();
           return end(newest.isPresent() ? follow(newest.get().xtId()) : Outcome.FAILED);

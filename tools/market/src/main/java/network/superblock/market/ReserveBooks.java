@@ -43,8 +43,8 @@ public record ReserveBooks(
   }
 
   /**
-   * Lists mismatches in the token conversion contracts' balances. Unbacked wrapped ether is
-   * tolerated if some xT is known to have run on only one rollup.
+   * Lists balance errors in the contracts that convert between bridged and native tokens. Unbacked
+   * wrapped ether is tolerated if some xT is known to have run on only one rollup.
    */
   List<String> faults(boolean anXtIsBroken) {
     var faults = new ArrayList<String>();

@@ -57,7 +57,7 @@ final class Trader {
 
   private static final int SWAPS_PER_FAILURE = 10;
 
-  /** Geth's minimum tip, so that a transaction whose xT fails is still mined and gets a receipt. */
+  /** A sponsored transaction tips geth's minimum, so that it is still mined if its xT fails. */
   private static final Wei SPONSORED_TIP = Wei.of(1_000_000);
 
   private final TraderRole role;
@@ -301,8 +301,7 @@ final class Trader {
         batch.offer();
       }
     } catch (NodeException _) {
-      // Skip this trade, as the execution client is down. The load test's report then shows fewer
-      // blocks with single-rollup trades.
+      // Skip this simulated trade, because the execution client is down.
     }
   }
 

@@ -32,7 +32,7 @@ public final class BatchAdmission {
   /** A well-formed xT, with the account states that the sequencers reported. */
   public record Request(Passed xt, XtOrigin origin, AccountStates accounts) {}
 
-  /** The stored xT that has this binding hash. Copies with other signatures share its row. */
+  /** An xT already in the database. Copies that differ only in signatures count as one xT. */
   public record KnownXt(
       Hash32 binding, XtId id, StatusName status, boolean failed, boolean cancelled) {}
 

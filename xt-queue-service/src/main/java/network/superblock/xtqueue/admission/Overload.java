@@ -25,8 +25,8 @@ public record Overload(Instant at, Set<ChainId> rollups, List<Backlog> backlogs)
   }
 
   /**
-   * Returns whether overload would reject the caller's quote for an xT on these rollups, whichever
-   * other rollups the xT turns out to reach.
+   * Returns whether load shedding would reject the caller's request to quote an xT on these
+   * rollups, even if the xT turns out to involve further rollups.
    */
   public boolean refusesEveryQuoteWith(Set<ChainId> chains, CallerName caller) {
     var refusing =

@@ -8,7 +8,8 @@ import network.superblock.protocol.queue.CallerName;
 /**
  * Identifies who submitted an xT. See docs/policy/reputation.md, "Penalties".
  *
- * @param namedOwners present if a trusted relayer submitted it: the order's user, or an empty list
+ * @param namedOwners the users whose reputation applies instead of the signers'; present only if a
+ *     trusted relayer submitted the xT
  */
 public record XtOrigin(CallerName caller, Optional<List<Address>> namedOwners) {
 

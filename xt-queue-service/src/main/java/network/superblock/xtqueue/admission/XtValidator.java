@@ -147,8 +147,8 @@ public final class XtValidator {
   }
 
   /**
-   * Rejects a nonce gap inside a leg, which no other transaction could fill. Stops at an EIP-7702
-   * authorization, because that or its delegated code can consume nonces.
+   * Rejects a leg in which a sender skips a nonce. Transactions after an EIP-7702 authorization are
+   * not checked, because the authorization or its delegated code can consume nonces.
    */
   private static Optional<Refused> nonceGap(ChainId chain, List<SignedTransaction> leg) {
     var lastNonces = new HashMap<Address, Long>();

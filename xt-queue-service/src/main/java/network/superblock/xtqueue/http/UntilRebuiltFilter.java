@@ -8,7 +8,7 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-/** Responds with 503 until the tables exist and lost xTs are recovered from the log. */
+/** Responds with 503 until Postgres is migrated and any xTs it lost are recovered from Kafka. */
 @Component
 class UntilRebuiltFilter implements WebFilter {
 

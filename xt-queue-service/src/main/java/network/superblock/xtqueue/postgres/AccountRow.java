@@ -22,7 +22,7 @@ record AccountRow(Address account, Role role) {
     CALLED
   }
 
-  /** The most accounts indexed from one leg's logs. The same limit applies to its transactions. */
+  /** The most accounts to index from a leg's logs, and separately from its transactions. */
   static final int MAX_PER_LEG = 32;
 
   /**

@@ -44,7 +44,7 @@ interface NonceRepository extends Repository<XtRow, Long> {
       """)
   Flux<NonceBook.Reserved> reserved(JsonRows nonces);
 
-  /** Blocks these xTs, and all xTs with later nonces of their signers, until a recheck. */
+  /** Keeps these xTs and their signers' later xTs out of bundles until a new nonce check. */
   @Query(
       """
       WITH firsts AS (
@@ -65,8 +65,8 @@ interface NonceRepository extends Repository<XtRow, Long> {
   Mono<Void> holdBack(JsonRows seqs, Instant now);
 
   /**
-   * Schedules an immediate recheck of the xTs that wait behind these xTs in nonce order. Takes two
-   * per given xT, as one commit earns a signer enough reputation to prioritize at most two more.
+   * Schedules an immediate nonce check for the blocked xTs that follow these xTs in nonce order. At
+   * most two are checked per given xT, since one commit earns reputation for at most two more.
    */
   @Query(
       """

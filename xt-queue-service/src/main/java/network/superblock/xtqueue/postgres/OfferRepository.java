@@ -14,8 +14,8 @@ import reactor.core.publisher.Flux;
 public interface OfferRepository extends Repository<XtRow, Long> {
 
   /**
-   * Selects xTs with the reputation available to each. An xT's users contribute equal shares, so
-   * that amount is the lowest user's reputation times the number of users.
+   * Selects xTs with the reputation that backs each. An xT's users back it in equal shares, so the
+   * amount is the lowest reputation among them times their number.
    */
   String OFFERS =
       """
@@ -64,8 +64,8 @@ public interface OfferRepository extends Repository<XtRow, Long> {
   Flux<WaitingXt> candidates(JsonRows queries, Instant now);
 
   /**
-   * Flags those of these xTs that are still ready as offered, and returns them. A deposed leader
-   * flags none. Skips a row that is locked to replace its xT, because waiting could deadlock.
+   * Marks the given xTs as offered if they are still eligible, and returns those. Does nothing for
+   * a deposed queue leader. Skips locked rows, because waiting for them could deadlock.
    */
   @Query(
       """

@@ -55,10 +55,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
   @Query("UPDATE queue SET paused_since = CASE WHEN :paused THEN coalesce(paused_since, :now) END")
   Mono<Void> pause(boolean paused, Instant now);
 
-  /**
-   * Reads the current slot and the sequence number of its next two-phase commit. The number comes
-   * from the event table, because resubmitting an xT clears the number in the xT's own row.
-   */
+  /** Reads the current slot and the sequence number of its next two-phase commit. */
   @Query(
       """
       SELECT slot, chains, (
@@ -269,7 +266,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
       """)
   Mono<Void> saveSuperblocks(JsonRows rows, Instant now);
 
-  /** Deletes the xTs that ended first and whose deadline has passed, and returns how many. */
+  /** Deletes the oldest ended xTs whose deadline has passed, and returns how many. */
   @Query(
       """
       WITH old AS (

@@ -59,13 +59,13 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Changes the status of xTs. Its transactions run one at a time over all replicas, so the limits
- * hold exactly and events become visible in the order of their ids.
+ * Stores xTs and their status changes in Postgres. Its transactions are serialized across replicas,
+ * so the queue's limits hold exactly and events become visible in id order.
  */
 @Component
 public final class QueueStore {
 
-  /** One transaction expires or deletes at most this many xTs. */
+  /** The maximum number of xTs that one database transaction expires or deletes. */
   public static final int BATCH_SIZE = 500;
 
   private static final String READER = "queue";
@@ -239,7 +239,7 @@ public final class QueueStore {
     return result(rows.work(now).map(StoredWork::valueOf).collectList());
   }
 
-  /** Applies a batch of records, and persists its effects atomically with the log position. */
+  /** Applies a batch of Kafka records to the xTs, and stores the offsets in the same commit. */
   public XtEventApplier update(Lease lease, RecordBatch batch, LogPosition after, Instant now) {
     var saveSlot =
         Mono.justOrEmpty(batch.openedSlot())
@@ -286,8 +286,8 @@ public final class QueueStore {
   }
 
   /**
-   * Derives a rollup's contract addresses from its mailbox address, which comes from the rollup's
-   * last xT until the registry has been read.
+   * Derives a rollup's contract addresses from its mailbox address. That address comes from the L1
+   * registry or, until the registry has been read, from the rollup's latest xT.
    */
   private Mono<ContractAddresses> contractsOn(ChainId chain) {
     return Mono.defer(() -> Mono.justOrEmpty(mailboxes.mailboxOf(chain)))

@@ -162,8 +162,8 @@ public interface ReportRepository extends Repository<XtRow, Long> {
   Flux<StatusResponse> statuses(JsonRows ids);
 
   /**
-   * Lists an account's nonces that xTs hold, from {@code first} on. Omits xTs stuck behind a nonce
-   * gap, since an ordinary transaction must not queue after those.
+   * Lists an account's nonces that xTs use, from {@code first} on. Omits xTs that wait behind a
+   * nonce gap, so that a wallet does not pick a nonce after theirs and get stuck too.
    */
   @Query(
       """
@@ -176,9 +176,7 @@ public interface ReportRepository extends Repository<XtRow, Long> {
   /** An account's nonce on a chain. */
   record NonceRow(ChainId chain, Address signer, long nonce) {}
 
-  /**
-   * Lists the nonces, from each given one on, that the accounts have in xTs which have not failed.
-   */
+  /** Lists the nonces that each account uses in xTs that have not failed, from a given nonce on. */
   @Query(
       """
       SELECT i.chain, i.signer, n.nonce

@@ -33,8 +33,8 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
       List<AccountRow> accounts) {
 
     /**
-     * The lowest version number of a leg's result from an accepted block. The highest version is
-     * kept, and results from candidate blocks use their 31-bit vote number, so accepted blocks win.
+     * Added to the version of a leg's execution result if it comes from an accepted block. It then
+     * supersedes any result from a candidate block, whose version is a 31-bit vote number.
      */
     private static final long FIRST_RUN_IN_A_BLOCK = 1L << 31;
 
@@ -49,8 +49,8 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
     }
 
     /**
-     * Sums the gas that a leg's transactions have used. A rollup without a verifying client could
-     * claim any number, so each one is bounded.
+     * Sums the gas used by a leg's transactions. Each amount is capped, because a rollup whose
+     * blocks are not re-executed could report any number.
      */
     private static long gasUsedBy(LegResult leg) {
       return leg.transactions().stream()

@@ -79,8 +79,8 @@ final class SignerBooks {
     var reserved =
         JsonRows.of(firstNonces.entrySet(), each -> new NonceKey(each.getKey(), each.getValue()))
             .ifAny(nonces::reserved);
-    // Load each xT's users for their reputation, and its signers for their limit on waiting xTs.
-    // The two differ when the relayer signs for a user.
+    // Load both the accounts whose reputation backs each xT, and its signers, whose waiting xTs are
+    // limited. They differ when the relayer signs for a user.
     var signed =
         requests.stream()
             .flatMap(each ->

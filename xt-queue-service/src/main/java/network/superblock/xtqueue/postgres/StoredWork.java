@@ -11,7 +11,7 @@ public enum StoredWork {
   CANDIDATE,
   /** An offered xT has been cancelled or replaced. */
   CANCELLED,
-  /** An xT waits for a check of its nonces. */
+  /** A queued xT may not join a bundle until its nonces are checked again. */
   HELD_BACK,
   /** A queued xT is past its deadline, and is not currently offered. */
   EXPIRED

@@ -84,8 +84,8 @@ public final class XtReports {
 
   private static XtReport report(ReportRow row, @Nullable List<EventReport> timeline) {
     var reason = XtReasons.fromJson(row.reason());
-    // Omit the block of a rollup that permanently dropped this xT in a reorg, even if that block
-    // includes the bundle's other xTs.
+    // If a rollup lost this xT's leg for good in a reorg, report no block for that rollup, even
+    // though the rest of the xT's bundle may be in one.
     var brokenOn =
         reason != null && reason.kind() == XtReason.Kind.BROKEN
             ? reason.chains()

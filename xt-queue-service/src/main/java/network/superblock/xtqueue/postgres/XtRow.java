@@ -22,7 +22,7 @@ import network.superblock.xtqueue.xt.XtReasons;
 import network.superblock.xtqueue.xt.XtStatusColumns;
 import org.jspecify.annotations.Nullable;
 
-/** The columns of the table {@code xt} that a change of status needs. */
+/** The columns of the table {@code xt} that are loaded to update an xT's status. */
 record XtRow(
     long seq,
     XtId id,

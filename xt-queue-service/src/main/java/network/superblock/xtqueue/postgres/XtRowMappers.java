@@ -42,8 +42,8 @@ import org.springframework.data.r2dbc.convert.R2dbcCustomConversions;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads the rows that the leader and the API load for every step of every xT. With Spring Data's
- * reflective mapping, reading them took more than half of the store's processor time in Java.
+ * Maps the queue's most frequently read database rows to objects by hand, because Spring Data's
+ * reflective mapping took more than half of the CPU time spent on storage.
  */
 @Configuration(proxyBeanMethods = false)
 class XtRowMappers {
@@ -153,7 +153,7 @@ class XtRowMappers {
               row.get("offered_slot") == null ? NonceBook.Stage.WAITING : NonceBook.Stage.OFFERED;
           case CANCELLING -> NonceBook.Stage.LEAVING;
           case STARTED -> NonceBook.Stage.STARTED;
-          // An xT that has failed holds no nonce.
+          // Failed xTs have no rows in the nonce table, so any other status means committed.
           default -> NonceBook.Stage.COMMITTED;
         };
     return new NonceBook.HeldNonce(
@@ -215,8 +215,8 @@ class XtRowMappers {
   }
 
   /**
-   * Returns whether the xT's users have enough reputation to give it priority. The column is null,
-   * read as false, while an already offered xT awaits a new check of its nonces.
+   * Returns whether the xT's users have enough reputation to give it priority. Returns false while
+   * the xT awaits a new check of its nonces.
    */
   private static boolean isCovered(Row row) {
     return Boolean.TRUE.equals(row.get("covered", Boolean.class));

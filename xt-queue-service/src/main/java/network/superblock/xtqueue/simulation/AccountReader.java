@@ -41,7 +41,7 @@ public final class AccountReader {
 
   private static final Duration MAX_LINGER = Duration.ofMillis(250);
 
-  /** How many ms longer account lookups are batched per ms of extra sequencer latency. */
+  /** Each ms of extra sequencer latency extends the batching of account lookups by this many ms. */
   private static final int LINGER_PER_DELAY = 10;
 
   private static final int BATCH_THRESHOLD = 32;
@@ -63,8 +63,8 @@ public final class AccountReader {
   }
 
   /**
-   * Reads the accounts of one xT within a second, omitting rollups that are down, slow or respond
-   * incorrectly. Fails as unavailable if too many lookups are pending for a rollup.
+   * Reads the nonces and balances of an xT's senders within a second, omitting rollups that are
+   * down, slow or respond incorrectly. Fails if a rollup has too many pending lookups.
    *
    * @param uses must refer only to registered chains
    */

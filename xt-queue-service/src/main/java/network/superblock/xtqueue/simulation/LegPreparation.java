@@ -105,7 +105,7 @@ final class LegPreparation {
                     ? used(first, i) * 3 / 2 + CallRouterContract.gasHeadroomOf(call(i).input())
                     : ownGas(call(i)))
             .toArray();
-    // Reduce the gas margin if the estimates would exceed the leg's gas limit.
+    // Reduce the calls' gas safety margins if their total would exceed the gas allowed per leg.
     for (var i = 0; i < limits.length; i++) {
       if (call(i).gas() == null) {
         limits[i] -= Math.clamp(withBindings(limits) - LegBudget.GAS_LIMITS, 0, used(first, i) / 4);
@@ -150,9 +150,9 @@ final class LegPreparation {
   }
 
   /**
-   * Lists the calls whose gas limits may be too low, by comparing a simulation under those limits
-   * with the leg's original one. Success alone proves nothing, because a contract may catch an
-   * inner call that ran out of gas.
+   * Lists a leg's calls whose estimated gas limits may be too low, because the leg behaves
+   * differently when simulated under those limits. A leg can succeed despite too little gas, since
+   * a contract may catch a failed inner call.
    */
   private List<Integer> shortOfGas(SimulatedLeg response) {
     if (response.result() instanceof SimulationResult.Succeeded now
@@ -208,8 +208,8 @@ final class LegPreparation {
       throw SimulationException.at(
           leg.chainId(), Kind.SEQUENCER_DECLINED, ReasonText.of(policyViolation.get()));
     }
-    // The tips must pay for the coordinator's transactions. Assume only two thirds of the simulated
-    // gas, so they still do if gas use falls by a third or prices rise by half.
+    // A leg's tips must cover the cost of delivering its messages. Compute the tip from two thirds
+    // of the simulated gas, so it suffices if gas use falls by a third or prices rise by half.
     var leastGas = indexes().mapToLong(i -> used(first, i)).sum() * 2 / 3;
     var covering =
         CoordinatorCost.sufficientTip(
@@ -283,8 +283,8 @@ final class LegPreparation {
   }
 
   /**
-   * Returns a refusal if a sender cannot pay. An earlier call may bring the value of a later one,
-   * but gas must be there from the start.
+   * Returns a refusal if a sender cannot afford a leg's gas, or the value of its first transaction.
+   * Later values are not counted, because an earlier transaction may supply that ether.
    */
   private Optional<VoteRefusal> unaffordable(
       List<XtBinding.Unsigned> transactions, List<Wei> l1Fees) {
@@ -339,7 +339,7 @@ final class LegPreparation {
         call.from(), Optional.ofNullable(call.to()), call.wei(), call.input(), gasLimit);
   }
 
-  /** Returns the user's explicit gas limit minus the binding's gas, or 0 if there is none. */
+  /** Returns the gas limit set on a call, less the gas for the xT's binding; 0 if none is set. */
   static long ownGas(UnsignedCall call) {
     return call.gas() == null ? 0 : call.gas() - XtBinding.ENTRY_GAS;
   }

@@ -121,8 +121,8 @@ final class PlanningNodes {
 
   /**
    * Fetches the attributes of a rollup's next block from its sequencer, and caches them until that
-   * block may be built. Waits until the simulating node has the parent block, so that a simulation
-   * sees every transaction whose receipt a user has read.
+   * block is due. Waits until the node that runs simulations has the parent block, so that they do
+   * not run on stale state.
    */
   Mono<AnnouncedBlock> nextBlock(ChainId chain, Requester requester) {
     return Mono.defer(
@@ -179,8 +179,8 @@ final class PlanningNodes {
             .doOnNext(_ -> hasResponded.set(true))
             .filter(has -> has)
             .repeatWhenEmpty(tries -> tries.delayElements(POLL));
-    // Simulations that wait for the same parent block share one poll. Unlike Reactor's cache(),
-    // this operator caches no error, and stops polling when the last subscriber leaves.
+    // Simulations that wait for the same parent block share one poll. Unlike cache(),
+    // cacheInvalidateIf() caches no error, and stops polling when the last subscriber leaves.
     return new ParentWait(parent, hasResponded, polls.cacheInvalidateIf(_ -> false));
   }
 
@@ -318,7 +318,7 @@ final class PlanningNodes {
 
   private <T> Mono<T> unavailable(ChainId chain, String result, String detail) {
     return Mono.error(() -> {
-      // Forget that the node has the block to simulate on: it may have lost it in a restart.
+      // The node may have lost blocks in a restart, so check for the parent block again next time.
       parents.remove(chain);
       meters.recordPlanningCall(chain, result);
       return new SimulationException(

@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
 
 /**
  * Runs the bundle scheduler's simulations and sequencer calls, each on a virtual thread with a
- * timeout. Only that thread updates the task's state, so a late response cannot modify it.
+ * timeout. A response that arrives after the timeout has no effect.
  */
 @Component
 public final class PlanningTaskRunner {

@@ -75,7 +75,8 @@ final class SequencerClients {
   }
 
   /**
-   * Runs calls to one sequencer, or fails with a {@link SimulationException} that names it.
+   * Makes JSON-RPC calls to a rollup's sequencer. Fails with a {@link SimulationException} that
+   * names the rollup.
    *
    * @param calls may throw an {@link IllegalArgumentException} for an unparsable response
    */

@@ -43,9 +43,9 @@ import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 
 /**
  * Completes a user's xT with a leg for each other rollup that it calls. Such a leg executes its
- * incoming calls through the router contract's {@code serve}. Legs are extended as the simulation
- * finds calls, which keeps earlier messages valid, so the simulation never restarts. Does no I/O,
- * and is not thread-safe. See docs/apps/submit.md, "Calls between rollups".
+ * incoming calls through the router contract's {@code serve}, and grows as the simulation finds
+ * more calls. Does no I/O, and is not thread-safe. See docs/apps/submit.md, "Calls between
+ * rollups".
  */
 final class ServeLegs implements Simulation.Legs {
 
@@ -66,13 +66,10 @@ final class ServeLegs implements Simulation.Legs {
   private final Predicate<ChainId> isActive;
   private final ViewCalls views;
 
-  /**
-   * For each rollup that was added to the xT because other legs call it, the chain from which each
-   * call comes, in call order.
-   */
+  /** For each automatically added leg, the source rollups of its incoming calls, in call order. */
   private final SortedMap<ChainId, List<ChainId>> callers = new TreeMap<>();
 
-  /** Maps each rollup that must check a swap order's minimum output to the order's origin. */
+  /** Maps each rollup that checks a swap's minimum output to the rollup that asked it to. */
   private final Map<ChainId, ChainId> origins = new HashMap<>();
 
   /** The calls that need a view call's result from another rollup, and so revert outside an xT. */
@@ -141,8 +138,8 @@ final class ServeLegs implements Simulation.Legs {
     if (askedMore) {
       planner.runAgain(round.chain());
     } else if (!partners.equals(round.partners()) && planner.hasSucceeded(round.chain())) {
-      // The xT has gained a rollup, so simulate this leg again for its exact gas use. The mailbox's
-      // begin() initializes storage only for the rollups that it is given.
+      // A rollup was added to the xT, so simulate this leg again: the mailbox's gas use depends on
+      // which rollups take part.
       planner.runAgain(round.chain());
     }
     callers.forEach((chain, served) -> serveNextCall(planner, chain, served));
@@ -204,9 +201,8 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   /**
-   * Extends a leg to execute its next unread call from another rollup, and simulates it again. A
-   * leg that still awaits the result of its own call is not extended, because it executes incoming
-   * calls while it waits.
+   * Adds the next incoming cross-rollup call to a leg, and simulates the leg again. Skips a leg
+   * that awaits the result of an outgoing call, because it executes incoming calls while it waits.
    */
   private void serveNextCall(Planner planner, ChainId chain, List<ChainId> served) {
     var call = planner.unreadBy(chain).stream().filter(this::isCall).findFirst();

@@ -75,8 +75,8 @@ final class Simulation {
   }
 
   /**
-   * Throws if a rollup refused its leg temporarily, which predicts nothing about the xT. A nonce
-   * gap is specific to the xT, so it does not throw.
+   * Fails the simulation if a rollup refused its leg for a temporary reason other than a nonce gap,
+   * because such a refusal does not show whether the xT would commit.
    */
   private static Planner requirePrediction(Planner planner) {
     if (planner.objection().orElse(null) instanceof AbortReason.VotedDown(var chain, var refusal)
@@ -88,7 +88,7 @@ final class Simulation {
     return planner;
   }
 
-  /** Lists the transactions of these legs that were not seen to use the mailbox. */
+  /** Lists the transactions that did not use the mailbox, and so could run outside their xT. */
   static List<TransactionPosition> unsafeAlone(Planner planner, List<ChainId> chains) {
     var positions = new ArrayList<TransactionPosition>();
     for (var chain : chains) {

@@ -13,9 +13,8 @@ import network.superblock.protocol.planning.SimulatedLeg;
 import network.superblock.protocol.scp.SimulationResult;
 
 /**
- * Collects an xT's read-only calls to other rollups, and prepends calls that fetch their results to
- * its legs. Only one rollup per xT may make such calls, because any later mailbox message
- * invalidates the results. See docs/apps/calls.md, "Views".
+ * Collects an xT's read-only calls to other rollups, and prepends to its legs the transactions that
+ * fetch the results. Only one rollup per xT may make such calls. See docs/apps/calls.md, "Views".
  */
 final class ViewCalls {
 
@@ -52,8 +51,8 @@ final class ViewCalls {
   }
 
   /**
-   * Prepends to a leg the call that handles cross-rollup view calls: {@code runViews} on a queried
-   * rollup, or {@code readViewResults} on the querying one. It replaces a leading no-op call.
+   * Prepends to a leg the router call that executes other rollups' read-only calls ({@code
+   * runViews}), or that receives their results ({@code readViewResults}).
    */
   List<UnsignedCall> before(List<UnsignedCall> calls, ChainId chain, Address signer) {
     var own = requests.stream().filter(it -> it.chain().equals(chain)).toList();

@@ -251,8 +251,8 @@ public final class XtPreparer {
   }
 
   /**
-   * Adds the nonces of a sender's queued xTs to its account state. If one of them is its pending
-   * nonce, queries the sequencer again, as ordinary transactions may wait behind that xT.
+   * Adds the nonces of a sender's queued xTs to its account state. If an xT uses the sender's
+   * pending nonce, fetches that nonce again, since mempool transactions may follow the xT.
    */
   private Mono<Map.Entry<Account, Sender>> withQueuedNonces(
       Map.Entry<Account, Sender> read, Map<Account, Collection<Long>> taken, Requester requester) {

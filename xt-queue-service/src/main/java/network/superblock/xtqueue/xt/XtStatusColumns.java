@@ -125,7 +125,7 @@ public record XtStatusColumns(
         l1Transaction);
   }
 
-  /** Returns whether the status is terminal. Serialized for the query that stores the status. */
+  /** Returns whether the xT's status is terminal. The SQL that stores a status reads this too. */
   @JsonProperty("final")
   public boolean hasEnded() {
     return status.hasEnded();

@@ -11,9 +11,9 @@ public interface BlockCheck {
   BlockValidity check(ExpectedBlock expected, L2Block block);
 
   /**
-   * Checks whether an OP Stack block that executed xTs incorrectly can be accepted without counting
-   * its xTs, since the rollup cannot replace the block. A valid result lists the peer rollups that
-   * may be affected, and changes no mailbox root. Defaults to the regular check.
+   * Checks whether an OP block with invalid xTs is otherwise valid. The rollup cannot replace such
+   * a block, so it is accepted, but its xTs do not count as included. A valid result lists the peer
+   * rollups that may be affected, and changes no mailbox root. Defaults to {@link #check}.
    */
   default BlockValidity checkWithoutXts(ExpectedBlock expected, L2Block block) {
     return check(expected, block);

@@ -91,8 +91,8 @@ final class BlockTop {
   }
 
   /**
-   * Checks that the block continues with the mailbox's {@code begin} call for this xT and then the
-   * xT's leg. Returns the leg's mailbox reads and writes.
+   * Checks that the block's next transactions are the coordinator's call that opens the mailbox for
+   * this xT, and then the xT's leg. Returns the leg's mailbox reads and writes.
    */
   private List<MailboxAccess> leg(XtRequest xt) throws InvalidBlockException {
     var id = xt.id();

@@ -186,8 +186,8 @@ public final class BlockValidation implements BlockCheck {
   }
 
   /**
-   * Returns true if a transaction whose receipt the sequencer did not send may have opened the
-   * mailbox with {@code begin}. While the mailbox is closed, no transaction can use it.
+   * Returns true if the sequencer omitted the receipt of a transaction that may have opened the
+   * mailbox for an xT. Such a transaction could hide mailbox reads and writes from the validator.
    */
   private boolean mayHideBegin(ExpectedBlock expected, L2Block block, EthereumBlock ethereum) {
     return block.evidence().receipts().size() < ethereum.transactions().size()

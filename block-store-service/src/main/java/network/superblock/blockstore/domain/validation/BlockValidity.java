@@ -26,7 +26,9 @@ public sealed interface BlockValidity {
       digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
     }
 
-    /** Creates the validation result for a valid block in which only xTs change the mailbox. */
+    /**
+     * Creates the result for a valid block in which only the expected xTs changed mailbox roots.
+     */
     public Valid(ChainHead head, SortedMap<InstanceId, Digests> digests) {
       this(head, digests, PairChanges.NONE);
     }

@@ -49,8 +49,8 @@ public record ExpectedBlock(
   }
 
   /**
-   * Lists the block's xTs whose binding and deadline must be checked: all except those that have
-   * already committed on an OP rollup.
+   * Lists the block's xTs whose binding and deadline must be checked. An OP rollup's committed xTs
+   * are exempt, because a rewind may delay them past their deadline.
    */
   List<XtRequest> boundXts() {
     return bundles.entrySet().stream()

@@ -18,8 +18,8 @@ import network.superblock.protocol.message.Bundle;
 public final class XtMessages {
 
   /**
-   * Bounds a verdict's size by limiting how many peer chains it lists with which the rollup has
-   * never shared an xT.
+   * Caps how many mailbox root resets a verdict lists for chains that never shared an xT with the
+   * rollup. An admin can reset any chain id, which could otherwise inflate the verdict.
    */
   public static final int MAX_UNKNOWN_PEERS = 64;
 

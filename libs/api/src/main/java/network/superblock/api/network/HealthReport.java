@@ -24,7 +24,7 @@ public record HealthReport(
     return status.equals("UP");
   }
 
-  /** Returns why the health check, or each check of a group, is not up; empty if unstated. */
+  /** Returns why this health check or its nested checks are not UP; empty if none says why. */
   public String reason() {
     var own = details.get("reason");
     if (own != null && !isUp()) {

@@ -7,7 +7,8 @@ package network.superblock.api.order;
 public final class RelayHeaders {
 
   /**
-   * The header that names who posted an order: an IP address, or {@code key} and an API key name.
+   * The header that identifies the client that posted an order to the relayer: its IP address, or
+   * the word "key" followed by the name of its API key.
    */
   public static final String CALLER = "Superblock-Caller";
 

@@ -18,13 +18,13 @@ public record SettlementReport(
 
   /** The state of superblock publishing to L1, as the responding replica sees it. */
   public enum PublishingState {
-    /** This replica is not the leader, or has not read L1 yet. */
+    /** This superblock-service replica is not the leader, or has not read L1 yet. */
     STARTING,
     /** Superblocks are being published normally. */
     WORKING,
     /** Publishing is paused until a rollback of superblocks on L1 is finalized. */
     HELD,
-    /** L1 holds superblocks that were not read from the slot topic yet. */
+    /** L1 holds superblocks that superblock-service has not yet read from Kafka. */
     BEHIND,
     /** L1 currently does not accept the next superblock. */
     STUCK,

@@ -25,8 +25,8 @@ public record UnsignedXt(
     List<UnsignedLeg> legs, @Nullable Long deadline, @Nullable Address serveFrom) {
 
   /**
-   * The maximum number of calls in an xT to prepare. Each call may have its own sender, and looking
-   * up a sender takes two requests to a sequencer.
+   * The maximum number of calls in a request for an unsigned xT. It bounds the load on sequencers,
+   * because each call's sender may cost two JSON-RPC requests.
    */
   private static final int MAX_CALLS = 64;
 
@@ -128,7 +128,7 @@ public record UnsignedXt(
     }
   }
 
-  /** Throws if the JSON has left the field out or set it to null. */
+  /** Throws if a required field of the JSON request is missing or null. */
   private static void require(@Nullable Object value, String field) {
     if (value == null) {
       throw new IllegalArgumentException(field + " is missing or null");

@@ -54,7 +54,7 @@ public record XtReason(
   public enum Kind {
     /** A rollup voted against the xT; {@code cause} says why. */
     VOTED_DOWN,
-    /** The messages that one rollup wrote are not those that the other read. */
+    /** Two of the xT's rollups disagree about the mailbox messages that they exchanged. */
     MAILBOX_MISMATCH,
     /** The mailbox roots of two of the xT's rollups disagree about earlier xTs. It is retried. */
     ROOTS_DIFFER,

@@ -39,7 +39,7 @@ public record XtSubmission(List<SubmittedLeg> transactions) {
     return new XtSubmission(legs.toList());
   }
 
-  /** Throws if the JSON has left the field out or set it to null. */
+  /** Throws if a required field of the JSON request is missing or null. */
   private static void require(@Nullable Object value, String field) {
     if (value == null) {
       throw new IllegalArgumentException(field + " is missing or null");

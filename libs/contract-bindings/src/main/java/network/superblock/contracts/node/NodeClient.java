@@ -153,7 +153,7 @@ public final class NodeClient {
     return nextNonce(account) > minedNonce(account);
   }
 
-  /** Reads balances in batches, each with one {@code eth_call} of init code that returns them. */
+  /** Reads the accounts' ether balances, with one {@code eth_call} per batch of accounts. */
   public List<Wei> balances(List<Address> accounts) {
     var balances = new ArrayList<Wei>();
     for (var some : accounts.stream().gather(Gatherers.windowFixed(BALANCES_PER_CALL)).toList()) {
@@ -235,7 +235,7 @@ public final class NodeClient {
     return query(NodeClient::number, "eth_estimateGas", call);
   }
 
-  /** Returns how many wei an account lacks to {@link #transact} with this gas now; 0 if none. */
+  /** Returns how much more wei an account needs to afford {@link #transact}; 0 if it has enough. */
   public BigInteger shortfall(Address account, long gas) {
     var cost = gasPrice().times(4 * gas).amount();
     return cost.subtract(balance(account).amount()).max(BigInteger.ZERO);
@@ -306,7 +306,7 @@ public final class NodeClient {
     return receipt(transaction).map(MinedTransaction::height);
   }
 
-  /** Waits 30 s for a transaction's success, which suits a rollup or a test node. */
+  /** Waits up to 30 s for a transaction to be mined, and throws if it reverts or is not mined. */
   public MinedTransaction awaitSuccess(Hash32 transaction) {
     return awaitSuccess(transaction, Duration.ofSeconds(30), Duration.ofMillis(50));
   }

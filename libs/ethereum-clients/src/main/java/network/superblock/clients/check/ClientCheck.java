@@ -77,7 +77,7 @@ public final class ClientCheck {
       "Use a client and a fork that the handbook lists, without flashblocks.";
   private static final String NO_HINT = "look at --http.api";
 
-  /** This init code reverts with the block's timestamp. */
+  /** Init code for a test call, which reverts with the block's timestamp as its revert data. */
   private static final Bytes REVERTS_WITH_TIME = Bytes.fromHex("425f5260205ffd");
 
   private static final Address SENDER = Address.fromHex("5b".repeat(20));

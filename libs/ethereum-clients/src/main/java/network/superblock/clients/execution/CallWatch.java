@@ -8,7 +8,7 @@ import network.superblock.ethereum.Bytes;
  * failure was caught. It needs a JavaScript tracer, which takes about 20 ms to start.
  *
  * @param maxCalls the tracer gives up after this many inner calls
- * @param maxBytes and after this many bytes of their inputs, since the client copies each input
+ * @param maxBytes the tracer gives up once those calls' inputs exceed this many bytes
  */
 public record CallWatch(Address contract, Bytes selector, long maxCalls, long maxBytes) {
 
@@ -18,9 +18,9 @@ public record CallWatch(Address contract, Bytes selector, long maxCalls, long ma
   public record NoFailure() implements Result {}
 
   /**
-   * The trace found a failed call of the function that it was looking for.
+   * A traced transaction made a failed call to the watched contract function.
    *
-   * @param reason the client's error message
+   * @param reason the execution client's error message
    * @param output the revert data
    */
   public record Failure(String reason, Bytes output) implements Result {}

@@ -6,12 +6,11 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.L1Fees;
 
 /**
- * The second limit of an OP Stack block from the fork Jovian on: its DA footprint, which measures
- * the data that the block will post on L1. See the OP Stack specification, "DA Footprint Block
- * Limit".
+ * Limits an OP Stack block's data availability (DA) footprint, a measure of the data that it posts
+ * on L1. See the OP Stack specification, "DA Footprint Block Limit".
  *
- * @param limit the block's gas limit
- * @param perByte the footprint of each byte after compression; zero before Jovian
+ * @param limit the maximum footprint, which equals the block's gas limit
+ * @param perByte the footprint of each byte after compression; zero before the Jovian fork
  */
 public record DaLimit(long limit, long perByte) {
 

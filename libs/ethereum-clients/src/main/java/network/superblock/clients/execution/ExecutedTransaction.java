@@ -8,6 +8,6 @@ public interface ExecutedTransaction {
 
   CallSummary summary();
 
-  /** Returns the logs of a transaction that has succeeded. That may cost another execution. */
+  /** Returns a successful transaction's logs, which may require executing it again. */
   List<ContractLog> logs();
 }

@@ -91,8 +91,8 @@ public interface ExecutionClient {
   }
 
   /**
-   * Predicts the next block's payload attributes: op-node's on an OP rollup, otherwise {@code
-   * planned}, which our sequencer chose.
+   * Predicts the next block's payload attributes. On an OP rollup op-node chooses them; on a
+   * standalone rollup this returns {@code planned} unchanged.
    */
   default BlockAttributes expectedAttributes(BlockHeader parent, BlockAttributes planned) {
     return planned;

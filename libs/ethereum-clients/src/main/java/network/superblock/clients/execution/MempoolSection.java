@@ -18,7 +18,7 @@ import network.superblock.ethereum.transaction.TransactionDecoder;
  * The mempool transactions of a block, which follow the top. Excluding a transaction also excludes
  * its sender's later ones, to avoid a nonce gap.
  *
- * @param excluded the senders whose transactions were excluded regardless of the block's capacity
+ * @param excluded the senders to skip when filling the block's remaining gas
  */
 public record MempoolSection(List<PoolTransaction> transactions, Set<Address> excluded) {
 
@@ -87,14 +87,14 @@ public record MempoolSection(List<PoolTransaction> transactions, Set<Address> ex
     return new MempoolSection(transactions.stream().sorted(order).toList(), excluded);
   }
 
-  /** Cuts off the block's mempool transactions at this sender's first, and excludes the sender. */
+  /** Drops all transactions from this sender's first one onward, and excludes the sender. */
   public MempoolSection before(Address sender) {
     return new MempoolSection(
         transactions.stream().takeWhile(each -> !each.sender().equals(sender)).toList(),
         and(sender));
   }
 
-  /** Cuts off the block's mempool transactions at this index, and excludes that one's sender. */
+  /** Drops the transaction at this index and all later ones, and excludes its sender. */
   public MempoolSection before(int index) {
     return new MempoolSection(
         transactions.subList(0, index), and(transactions.get(index).sender()));

@@ -68,7 +68,7 @@ final class ResilientCallGuard implements CallGuard {
           case IDEMPOTENT ->
               retry.decorateCallable(circuitBreaker.decorateCallable(timed(method, attempt)));
           case ONCE -> circuitBreaker.decorateCallable(timed(method, attempt));
-          // A user's calls must not trip the circuit breaker, nor choose a metric's tag.
+          // Forwarded user requests skip the circuit breaker, and share one metric tag.
           case FORWARDED -> timed("forwarded", attempt);
         });
   }

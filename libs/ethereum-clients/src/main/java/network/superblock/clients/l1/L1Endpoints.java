@@ -69,7 +69,7 @@ final class L1Endpoints implements Interceptor {
         first, properties.timeout(), LARGEST_RESPONSE, guard, this, retryAfter);
   }
 
-  /** Extends the L1 startup and health checks to first compare the heads of all L1 endpoints. */
+  /** Wraps L1's health check so that it first compares the endpoints' heads, also at startup. */
   Dependency before(Dependency l1) {
     return new Dependency() {
       @Override

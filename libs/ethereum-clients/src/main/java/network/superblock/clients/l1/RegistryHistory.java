@@ -42,7 +42,7 @@ record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> chang
     return new RegistryHistory(view.at(until), extended);
   }
 
-  /** Returns a sender's signing keys that the L1 registry listed at or after {@code block}. */
+  /** Returns a service's signing keys that the L1 registry listed at or after {@code block}. */
   Set<Address> keysSince(long block, Sender sender) {
     var keys = new HashSet<>(keys(at(block), sender));
     for (var view : changes.tailMap(block, true).values()) {

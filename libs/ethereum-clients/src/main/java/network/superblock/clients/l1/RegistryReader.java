@@ -134,8 +134,8 @@ public final class RegistryReader implements Dependency, KeyRing {
   }
 
   /**
-   * Returns the keys that may sign Kafka records in this slot. A deactivated rollup's key stays
-   * valid while the rollup still takes part in slots, because it must still deliver blocks.
+   * Returns the keys that may sign Kafka records in this slot. That includes the sequencer key of a
+   * rollup that the registry has deactivated, but that still takes part in the slot.
    */
   @Override
   public SenderKeys in(SlotOpening slot) {

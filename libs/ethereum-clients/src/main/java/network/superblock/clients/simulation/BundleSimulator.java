@@ -29,9 +29,8 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 
 /**
- * Simulates one rollup's legs of a bundle in a single {@code eth_simulateV1}. Checks nonces only
- * for users' transactions that a sponsor wrapped in an xT, since the queue tracks all others. The
- * execution client rejects the whole request if a sender lacks funds. Thread-safe. See
+ * Simulates one rollup's legs of a bundle in a single {@code eth_simulateV1}. It checks nonces only
+ * for sponsored transactions, since the queue checks all others. Thread-safe. See
  * docs/spec/queue.md, "Plans".
  */
 public final class BundleSimulator {
@@ -61,8 +60,8 @@ public final class BundleSimulator {
   }
 
   /**
-   * Simulates a bundle's legs on one rollup, after the draft. If the execution client rejects the
-   * request, and it holds just one leg and no draft, falls back to tracing that leg.
+   * Simulates a bundle's legs on one rollup, after the committed xTs of its draft. If the execution
+   * client rejects a request that holds a single leg, traces that leg to find the reason.
    *
    * @param block a fresh simulation of the target block
    * @return one result per leg; empty if the client rejects the whole request
@@ -86,10 +85,9 @@ public final class BundleSimulator {
   }
 
   /**
-   * Prepares a bundle's legs for simulation. Excludes a leg if its sponsored transaction (a user's
-   * transaction that a sponsor wrapped in an xT) has an invalid nonce, or conflicts with that
-   * user's own xTs. Otherwise the abort vote would be blamed on all xTs of that user, who may never
-   * have asked for a sponsor.
+   * Prepares a bundle's legs for simulation. Excludes a leg if its sponsored transaction has an
+   * invalid nonce, or conflicts with its sender's own xTs. Otherwise a sponsor could cause an abort
+   * that is blamed on that sender's xTs.
    */
   private List<PreparedLeg> withValidSponsoredTxs(
       BlockSimulation block, BundleRound round, List<Call> draft) {
@@ -127,8 +125,8 @@ public final class BundleSimulator {
   }
 
   /**
-   * Prepares an uncommitted leg for simulation, or excludes it if it violates the rollup's policy
-   * on which legs to accept. Legs that have already committed skip that check.
+   * Prepares a leg of an undecided xT for simulation, or excludes it if the rollup's admission
+   * policy rejects it.
    */
   private PreparedLeg prepareNew(SignedLeg leg, AnnouncedBlock block) {
     var prepared = prepare(leg, block);

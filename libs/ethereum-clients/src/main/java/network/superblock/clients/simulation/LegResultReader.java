@@ -26,8 +26,8 @@ import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
 /**
  * Derives a leg's result from its execution, for a vote or a simulation. The first failed mailbox
- * {@code read} determines the result, even if a contract caught the revert. Comparing the numbers
- * of read calls and read events usually rules that out without a trace. See docs/spec/sequencer.md,
+ * {@code read} determines the result, even if a contract caught the revert. Finding such a read
+ * needs a trace, which is skipped if every read emitted its event. See docs/spec/sequencer.md,
  * "Executing a leg".
  */
 public final class LegResultReader {
@@ -43,7 +43,7 @@ public final class LegResultReader {
    * Creates a reader that derives a leg's result from its executed transactions.
    *
    * @param delivered how many messages the coordinator delivered to the mailbox for the leg
-   * @param withTransaction makes an abort reason name the leg's transaction with the given index
+   * @param withTransaction adds the failing transaction, given by its index, to an abort reason
    */
   public LegResultReader(
       MailboxView mailbox,
@@ -110,8 +110,8 @@ public final class LegResultReader {
 
   private SimulationResult afterFailure(TracedTransaction transaction, long reads) {
     var summary = transaction.summary();
-    // If the leg made exactly one more mailbox read than it had messages delivered, only one
-    // message was missing. The revert data can then identify it without a trace.
+    // If the leg's mailbox reads exceed its delivered messages by one, try to identify the missing
+    // message from the revert data, which saves a trace.
     var isOnlyMissingRead = consumed(accesses) + reads == delivered + 1;
     var missingRead =
         isOnlyMissingRead ? mailbox.missingReadIn(summary.output()) : Optional.<MissingRead>empty();

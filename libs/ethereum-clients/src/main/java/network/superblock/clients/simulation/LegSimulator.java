@@ -39,11 +39,10 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 
 /**
- * Simulates one leg on an execution client, without signing the coordinator's mailbox call or
- * storing anything. A leg of one transaction needs a single {@code eth_simulateV1}. Longer legs are
- * traced transaction by transaction, so that they stop once they exceed a leg's resource limits. A
- * leg that the client rejects is also traced, to find the reason. See docs/spec/queue.md, "Solo
- * simulation".
+ * Simulates one leg on an execution client, without storing anything. A leg of one transaction
+ * needs a single {@code eth_simulateV1}. A longer leg is traced transaction by transaction, so that
+ * it stops once it exceeds its resource limits. If the client rejects a leg, a trace finds the
+ * reason. See docs/spec/queue.md, "Solo simulation".
  */
 public final class LegSimulator {
 
@@ -153,8 +152,8 @@ public final class LegSimulator {
       List<MailboxMessage> inbox) {
     var input = MailboxContract.begin(block.number(), xt, partners, inbox);
     var gas = CoordinatorCost.beginGasLimit(partners.size(), inbox);
-    // The mailbox rejects a coordinator transaction with a zero gas price. A client may simulate
-    // with a base fee of zero, so set the tip to the full gas price.
+    // The mailbox requires the coordinator to pay a non-zero gas price. Execution clients may
+    // simulate with a base fee of zero, so offer the whole price as the tip.
     var price = CoordinatorCost.gasPrice(block.baseFee());
     return new Call(block.coordinator(), Transaction.call(0, gas, price, price, mailbox, input));
   }
@@ -228,8 +227,8 @@ public final class LegSimulator {
   }
 
   /**
-   * Sums the L1 fees of a transaction and its sender's earlier ones, which simulation does not
-   * charge.
+   * Sums the L1 fees of a transaction and its sender's earlier ones in the leg. The execution
+   * client does not charge these fees in a simulation.
    */
   private Wei l1FeesUpTo(SignedTransaction signed) {
     validated.add(signed);
@@ -290,9 +289,7 @@ public final class LegSimulator {
         partners.size(), inbox, signed, gasUsed, prices.baseFee(), prices.l1Fees());
   }
 
-  /**
-   * Makes an abort reason name the leg's failing transaction. An unsigned call gets a zero hash.
-   */
+  /** Adds the failing transaction's index and hash (zero if unsigned) to an abort reason. */
   private VoteRefusal withTransaction(VoteRefusal refusal, int index) {
     return leg.calls().isEmpty()
         ? refusal.withTransaction(index, leg.transactions().get(index))
@@ -304,8 +301,8 @@ public final class LegSimulator {
   }
 
   /**
-   * Returns the simulation result for a rejected leg. The result is flagged as already traced,
-   * because running the leg again with a tracer could not change it.
+   * Returns a failed simulation result for a rejected leg, marked so that no caller retries it with
+   * a tracer.
    */
   static SimulatedLeg refused(VoteRefusal refusal) {
     return new SimulatedLeg(new SimulationResult.Failed(refusal), List.of(), true);

@@ -5,8 +5,8 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 
 /**
- * Signs a service's records, with a local key or through a remote signer. A remote signer hashes
- * its input first, so it signs {@code keccak256(digest)}. Kafka readers accept both forms.
+ * Signs a service's Kafka records, with a local key or through a remote signer. A local key signs a
+ * record's digest, and a remote signer the Keccak-256 of that digest. Readers accept both.
  */
 public interface Signer {
 

@@ -37,8 +37,8 @@ public final class PatriciaTrie {
    * Creates a trie for a Merkle proof that reveals only some entries.
    *
    * @param isShown selects the revealed entries by their keys
-   * @param hidden supplies the hash of each maximal subtree without a revealed entry, in key order.
-   *     If the values are known, it may call its argument to compute that hash
+   * @param hidden is called in key order for the hash of each omitted subtree. A prover computes
+   *     the hash with the given supplier, and a verifier takes it from the proof
    */
   PatriciaTrie(Predicate<Bytes> isShown, Function<Supplier<Hash32>, Hash32> hidden) {
     this.isShown = isShown;

@@ -247,7 +247,7 @@ public final class Gossip implements AutoCloseable {
       if (link == null || link.connection != connection) {
         return;
       }
-      // The gossip stream closed with its connection, so reopen it on another one to that peer.
+      // The gossip stream's connection has closed, so reopen the stream on another, if any.
       post(new GossipEvent.PeerLost(peer));
       validation.execute(() -> swarm.connection(peer).ifPresent(this::openLink));
     }

@@ -69,8 +69,8 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
       connection.close();
       throw e;
     }
-    // Charge the partly received gossip frame to the memory limit for all peers last, because
-    // exceeding that limit may reset this stream.
+    // Reserve memory for an incomplete gossip frame only at the end of this method, because
+    // exceeding the memory limit may reset this stream.
     if (frames.held() > 0) {
       reassembly.hold(this, frames.held());
     }

@@ -110,7 +110,7 @@ public final class OutboundExchange implements StreamOpener, StreamListener {
     from.growWindow(frames.expected());
   }
 
-  /** Fails the request, unless its response has already come. */
+  /** Fails the libp2p request, unless its response has already arrived. */
   private void end(RequestResult.RequestFailure reason, String detail) {
     timeout.cancel(false);
     result.complete(new RequestResult.Failed(reason, detail));

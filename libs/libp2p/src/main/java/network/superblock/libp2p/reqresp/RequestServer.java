@@ -44,8 +44,8 @@ public final class RequestServer implements StreamHandler {
   }
 
   /**
-   * Applies the peer's rate limit, and returns whether the request got a concurrency permit. Only
-   * complete requests within the limit take a permit, so one peer cannot starve the others.
+   * Returns true if a libp2p request is within its peer's rate limit and gets a concurrency permit.
+   * The rate limit is checked first, so that one peer cannot take all permits.
    */
   private synchronized boolean admit(PeerId peer) {
     var now = System.nanoTime();

@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.swarm.Connection.Direction;
 
-/** Tracks connections and enforces their limits. Its lock orders the calls to listeners. */
+/** Tracks libp2p connections, enforces their limits, and notifies listeners in order. */
 final class ConnectionTable {
 
   private static final int MAX_HANDSHAKES = 40;

@@ -42,7 +42,7 @@ import network.superblock.libp2p.swarm.Connection.Direction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Dials, listens, upgrades and keeps connections within their limits. Thread-safe. */
+/** Dials and accepts libp2p connections, and runs their handshakes. Thread-safe. */
 public final class Swarm implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(Swarm.class);

@@ -307,7 +307,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
     return windows;
   }
 
-  /** Runs a task on the event loop and flushes once. Returns false if the loop has ended. */
+  /** Runs a task on the event loop, then flushes its writes. Returns false after shutdown. */
   public boolean execute(Runnable task) {
     if (channel.eventLoop().inEventLoop()) {
       runHeld(task);

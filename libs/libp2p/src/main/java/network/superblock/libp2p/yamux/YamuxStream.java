@@ -185,7 +185,7 @@ public final class YamuxStream {
     forgetIfDone();
   }
 
-  /** Marks the stream as acknowledged. Returns true on the first call. */
+  /** Marks the yamux stream as acknowledged (ACK). Returns false if it already was. */
   boolean acknowledge() {
     var first = !acknowledged;
     acknowledged = true;

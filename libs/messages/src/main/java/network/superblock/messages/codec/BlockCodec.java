@@ -33,8 +33,8 @@ final class BlockCodec {
   private static final int MAX_LATER_RECEIPTS = 256;
   // A block has one entry per EIP-7685 request type. Ethereum has three types so far.
   private static final int MAX_REQUESTS = 256;
-  // A block comes with storage proofs of two mailbox roots per peer rollup, and one more of the
-  // counter of how many xTs have opened the mailbox in the block.
+  // A block message proves two mailbox storage slots per peer rollup (the roots of the received and
+  // sent messages), and one for the mailbox's xT counter.
   private static final int MAX_STORAGE_PROOFS = 2 * Scalars.MAX_CHAINS + 1;
   // The maximum path length in a Merkle Patricia trie with 32-byte keys.
   private static final int MAX_PROOF_NODES = 65;

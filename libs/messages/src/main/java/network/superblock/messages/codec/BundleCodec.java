@@ -30,17 +30,15 @@ import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.RequestLimits;
 
 /**
- * Encodes and decodes XtOffer and StartSC, which carry a bundle and its planned mailbox messages.
- * They share one wire format, so the leader can encode a StartSC for any offer that it has decoded.
- * Only the sequencers validate the plan.
+ * Converts the queue's offer of a bundle (XtOffer), and the message that starts its two-phase
+ * commit (StartSC), to and from protobuf. They share one wire format, so any decoded offer can be
+ * encoded as a StartSC. Only the sequencers validate the planned mailbox messages.
  */
 final class BundleCodec {
 
   private static final int MAX_MESSAGES_OF_XT = RequestLimits.MAX_CHAINS * InboxLimits.MAX_MESSAGES;
 
-  /**
-   * The most mailbox messages decoded per bundle. The queue's size limit keeps bundles far below.
-   */
+  /** The decoder's limit on a bundle's mailbox messages. The queue plans far fewer. */
   private static final int MAX_MESSAGES = 16 * MAX_MESSAGES_OF_XT;
 
   private BundleCodec() {}

@@ -39,8 +39,8 @@ import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 final class LedgerCodec {
 
   /**
-   * Caps the accepted but unsettled blocks that a decoded message may list for one rollup. The
-   * publisher tracks only about one such block for each slot that is still open.
+   * The decoder's limit on one rollup's accepted but unsettled blocks in the publisher's state.
+   * Normally there is about one per unsettled slot.
    */
   private static final int MAX_ACCEPTED = 64;
 
@@ -74,7 +74,7 @@ final class LedgerCodec {
     return out.build();
   }
 
-  /** Groups the candidate block hashes of committed but not yet included bundles by instance id. */
+  /** Groups by two-phase commit the candidate blocks of xTs that rollups have yet to include. */
   private static Map<InstanceId, List<RollupV1.CommittedXt.Outstanding>> outstandingOf(
       Ledger ledger) {
     var byXt = new TreeMap<InstanceId, List<RollupV1.CommittedXt.Outstanding>>();

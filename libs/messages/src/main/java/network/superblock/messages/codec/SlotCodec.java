@@ -78,8 +78,8 @@ final class SlotCodec {
   }
 
   /**
-   * Decodes the record that starts a slot. It holds the superblock's number and hash twice: we read
-   * them from its {@code ledger} field, and the top-level copies are for other consumers.
+   * Decodes the record that starts a slot. Reads the superblock's number and hash from the {@code
+   * ledger} field, and ignores their top-level copies.
    */
   static StartSlot fromWire(RollupV1.StartSlot in) {
     return new StartSlot(

@@ -78,7 +78,8 @@ public final class EnvelopeVerifier {
             received.value());
     var digest = content.digest();
     return isSigned(envelope, digest)
-        // A remote signer hashes its input first, so also accept a signature of the digest's hash.
+        // A remote signer hashes its input, so also accept a Kafka record signed over a double
+        // hash.
         || isSigned(envelope, Hash32.of(Keccak256.hash(digest.toArray())));
   }
 
@@ -129,9 +130,9 @@ public final class EnvelopeVerifier {
   }
 
   /**
-   * Checks that a sequencer's block has a head signature by one of its keys, because L1 rejects a
-   * whole superblock for one bad signature. Blocks from the block store always pass: they may be
-   * unsigned candidate blocks, or be signed with a key that has since been rotated.
+   * Checks that a block from a sequencer is signed with one of its keys, because L1 rejects a whole
+   * superblock for one bad signature. Blocks that the block store resends are not checked: they may
+   * be unsigned candidate blocks, or be signed with a key that has since been rotated.
    */
   private boolean hasSignedHead(Sender sender, L2Block block) {
     return !(sender instanceof Sender.Sequencer)

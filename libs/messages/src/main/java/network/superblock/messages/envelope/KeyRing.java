@@ -12,8 +12,8 @@ public interface KeyRing {
   SenderKeys since(long l1Block);
 
   /**
-   * Returns the signing keys valid in a slot: by default, those in the registry at or after the L1
-   * block that the slot refers to.
+   * Returns the signing keys valid in a slot: by default, those registered at or after the slot's
+   * L1 block.
    */
   default SenderKeys in(SlotOpening slot) {
     return since(slot.l1Block().number());
@@ -33,7 +33,7 @@ public interface KeyRing {
   }
 
   /**
-   * Loads the keys finalized on L1 since the last call. Blocks.
+   * Loads the signing keys newly registered in finalized L1 blocks. This call blocks.
    *
    * @throws network.superblock.service.lifecycle.UnavailableException if L1 does not respond, or
    *     its response is invalid

@@ -18,7 +18,7 @@ public record SignedRecord(Topic topic, Bytes key, List<Header> headers, Bytes v
 
   // Kafka's 61-byte batch header, plus the record's length, offset and count fields.
   private static final int BATCH_OVERHEAD = 100;
-  // The bytes for the key length and value length of one Kafka header.
+  // The bytes that encode the lengths of one Kafka header's key and value.
   private static final int LENGTHS = 10;
 
   public SignedRecord {

@@ -19,7 +19,7 @@ public sealed interface Verification {
 
   /** The reasons for rejecting a Kafka record. Their names are metric labels. */
   enum Fault {
-    /** The record exceeds the topic's size limit. */
+    /** The Kafka record exceeds its topic's size limit. */
     TOO_LARGE,
     /** A required header of the Kafka record is missing, repeated or not canonically encoded. */
     BAD_HEADER,

@@ -15,8 +15,9 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.SignedVote;
 
 /**
- * Signs commit votes and recovers their signers. This signature is separate from the Kafka
- * record's, because the decision includes it. See docs/spec/sequencer.md, "A commit proves itself".
+ * Signs commit votes and recovers their signers. A vote has its own signature, besides its Kafka
+ * record's, so that the decision can quote it. See docs/spec/sequencer.md, "A commit proves
+ * itself".
  */
 public final class VoteSignatures {
 

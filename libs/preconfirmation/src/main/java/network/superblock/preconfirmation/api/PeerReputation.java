@@ -8,7 +8,7 @@ import java.util.Map;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.wire.LruMap;
 
-/** Scores the behaviour of peers. */
+/** Scores the behaviour of gossip peers. */
 public final class PeerReputation {
 
   private static final int MAX_PEERS = 4096;

@@ -114,10 +114,10 @@ public record SdkConfig(
   /**
    * The options for validating preconfirmation commitments.
    *
-   * @param gossipsubValidationSoftFail whether to buffer, not reject, those that contradict the
-   *     signer schedule
-   * @param executorSlotGrace how far a commitment's slot end may be off and still be accepted
-   *     locally
+   * @param gossipsubValidationSoftFail whether a commitment that contradicts the signer schedule is
+   *     buffered instead of rejected
+   * @param executorSlotGrace how far a commitment's slot end may differ from the schedule's. An
+   *     inexact commitment is stored, but not forwarded
    * @param sameNumberAfterEop whether a block may reuse its parent's number if that parent only
    *     signals end of preconfirmation (EOP)
    */
@@ -129,7 +129,7 @@ public record SdkConfig(
   }
 
   /**
-   * Request rate limits per peer, protocol and window.
+   * The maximum number of requests per peer and protocol in each time window.
    *
    * @param asked the outbound limit; keep it below the peer's, which drops excess requests
    * @param served the inbound limit

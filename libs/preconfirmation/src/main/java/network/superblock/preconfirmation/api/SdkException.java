@@ -44,14 +44,14 @@ public abstract sealed class SdkException extends RuntimeException {
     }
   }
 
-  /** The peer did not respond in time. */
+  /** A preconfirmation request or publication timed out. */
   public static final class Timeout extends SdkException {
     public Timeout(String message) {
       super(message, null);
     }
   }
 
-  /** A bounded queue is full: nothing was done, try again later. */
+  /** A queue or the storage of the gossip node is full. Try the operation again later. */
   public static final class Backpressure extends SdkException {
     public Backpressure(String message) {
       super(message, null);
@@ -93,7 +93,7 @@ public abstract sealed class SdkException extends RuntimeException {
     }
   }
 
-  /** A setting is wrong, or settings contradict each other. */
+  /** The gossip node's settings are invalid or contradict each other. */
   public static final class Config extends SdkException {
     public Config(String message) {
       super(message, null);

@@ -150,8 +150,8 @@ public final class CatchUp {
         claims.put(peer, head);
         stopAwaiting(peer);
       }
-      // Do not sync from a peer that reports its head block after the sync has started. Otherwise
-      // lying peers could keep displacing honest ones.
+      // During a sync, only note the head block that a peer reports late. Syncing from that peer
+      // would let lying peers keep displacing honest ones.
       case Fetching _, BackingOff _ -> highestClaim = highestClaim.max(head);
       case Live _ when head.isAfter(local) -> {
         claims.clear();

@@ -14,8 +14,8 @@ import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 
 /**
- * Parses a stream of server-sent events, and notes when the last byte came. Its body is {@code
- * true} once the stream ends.
+ * Parses an HTTP response of server-sent events, and tracks how long it has been idle. The response
+ * body completes with {@code true} when the stream ends.
  */
 final class EventReader implements BodySubscriber<Boolean> {
 
@@ -29,7 +29,7 @@ final class EventReader implements BodySubscriber<Boolean> {
   private volatile long lastReceivedNanos = System.nanoTime();
 
   /**
-   * Creates a reader that fails the stream if the {@code events} callback throws.
+   * Creates a parser of server-sent events, which fails if the {@code events} callback throws.
    *
    * @param maxEventBytes the maximum size of one event, in bytes
    */
@@ -38,7 +38,7 @@ final class EventReader implements BodySubscriber<Boolean> {
     this.maxEventBytes = maxEventBytes;
   }
 
-  /** Returns the time since the last byte was received. */
+  /** Returns the time since the event stream last received a byte. */
   Duration idleTime() {
     return Duration.ofNanos(System.nanoTime() - lastReceivedNanos);
   }
@@ -80,7 +80,7 @@ final class EventReader implements BodySubscriber<Boolean> {
     end.complete(true);
   }
 
-  /** Adds a byte to the current line. Lines end with CR, LF or CRLF. */
+  /** Parses one byte of the event stream, whose lines end with CR, LF or CRLF. */
   private void take(byte next) throws IOException {
     var isSecond = isAfterReturn && next == '\n';
     isAfterReturn = next == '\r';

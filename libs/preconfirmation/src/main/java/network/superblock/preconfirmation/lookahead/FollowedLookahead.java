@@ -185,8 +185,8 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
           }
           throw new IOException("it responds with status " + response.statusCode());
         } catch (TimeoutException _) {
-          // Recompute the remaining timeout and keep waiting, because received data may have
-          // extended it.
+          // Keep waiting for the HTTP response, because data received meanwhile may have extended
+          // the idle timeout.
         }
       }
       throw new IOException("it does not respond");

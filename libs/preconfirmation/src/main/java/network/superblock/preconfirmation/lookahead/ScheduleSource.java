@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * The URL of a signer schedule and the timeouts for reading it.
  *
- * @param address the URL that serves the schedule, or its event stream if requested
+ * @param address the URL that serves both the schedule and its updates as server-sent events
  * @param responseTimeout the timeout for a response
  * @param idleTimeout the idle timeout of the event stream
  * @param firstPause the initial retry delay, doubled after each failure

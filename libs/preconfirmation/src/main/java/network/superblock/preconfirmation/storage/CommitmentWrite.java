@@ -9,7 +9,7 @@ public sealed interface CommitmentWrite {
   /**
    * The preconfirmation was stored, so its signer may not sign another for this block and slot.
    *
-   * @param head the head after the write
+   * @param head the latest preconfirmed block after the write
    * @param withNewList whether the accompanying transaction list was new
    */
   record Stored(PreconfHead head, boolean withNewList) implements CommitmentWrite {}

@@ -105,8 +105,8 @@ public final class MemoryStorage implements PreconfirmationStorage {
     if (last.isEmpty()) {
       return page.stream().map(NavigableSet::last).toList();
     }
-    // If a block number has several preconfirmations, the chain has forked. Only then follow the
-    // parent hashes from the head to find the canonical ones.
+    // If two preconfirmations share a block number, find the canonical chain by following the
+    // parent hashes from the head.
     if (page.stream().anyMatch(ofOneNumber -> ofOneNumber.size() > 1)) {
       return chainTo(last.get(), from).stream().limit(limit).toList();
     }

@@ -59,8 +59,8 @@ final class MemoryTxLists {
   }
 
   /**
-   * Drops a preconfirmation's reference to a transaction list. An unreferenced list is deleted at
-   * once or, if a time is given, one TTL after that time.
+   * Drops a preconfirmation's reference to a transaction list. After the last reference, the list
+   * is deleted at once or, if {@code stays} is given, expires one TTL after that time.
    */
   void release(Hash32 hash, Optional<Instant> stays) {
     var entry = entries.get(hash);

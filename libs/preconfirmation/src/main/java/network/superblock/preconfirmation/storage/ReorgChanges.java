@@ -10,8 +10,8 @@ import network.superblock.preconfirmation.ssz.PreconfHead;
  * The changes to the stored preconfirmation commitments after an L1 reorg.
  *
  * @param gone the commitments that are no longer valid
- * @param waiting the commitments that become pending, with their missing dependency
- * @param since when they became pending
+ * @param waiting the commitments that must wait again, each for its parent or the signer schedule
+ * @param since when that wait began
  * @param head the highest block that is still valid
  */
 public record ReorgChanges(

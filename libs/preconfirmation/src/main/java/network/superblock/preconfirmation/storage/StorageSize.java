@@ -1,8 +1,8 @@
 package network.superblock.preconfirmation.storage;
 
 /**
- * The current usage of a preconfirmation storage.
+ * The numbers of entries in a preconfirmation storage.
  *
- * @param txListBytes the bytes counted towards {@code SdkConfig.Caches.txListBytes}
+ * @param txListBytes the size of the stored transaction lists, including a fixed overhead for each
  */
 public record StorageSize(long commitments, long txLists, long txListBytes, long pending) {}

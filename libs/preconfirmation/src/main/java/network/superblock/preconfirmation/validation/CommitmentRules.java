@@ -79,8 +79,8 @@ public record CommitmentRules(
     if (drift.compareTo(grace) > 0) {
       return invalid(ValidationReason.SLOT_DRIFT);
     }
-    // Defer a preconfirmation with a future timestamp. The node's head is the block of the latest
-    // slot, so accepting it would keep all current blocks from becoming the head.
+    // Defer a preconfirmation with a future timestamp. It would become the node's head, and no
+    // block of the current slot could replace it.
     if (isAhead(promised)) {
       return pending(ValidationReason.MISSING_SCHEDULE);
     }
@@ -125,9 +125,8 @@ public record CommitmentRules(
   }
 
   /**
-   * Rejects a preconfirmation whose block number is not its parent's plus one. The peer is
-   * penalized only if the number does not increase: an honest peer that has seen more blocks
-   * confirmed on L1 may forward one that skips numbers.
+   * Rejects a preconfirmation whose block number is not its parent's plus one. A skipped number
+   * does not penalize the peer, because an honest peer may forward such a preconfirmation.
    */
   private static ValidationOutcome validateNumber(Preconfirmation parent, Preconfirmation child) {
     return child.blockNumber().isAfter(parent.blockNumber())

@@ -3,9 +3,9 @@ package network.superblock.preconfirmation.validation;
 import network.superblock.libp2p.gossip.api.Verdict;
 
 /**
- * The result of validating a message, and its effect on the sender.
+ * The result of validating a gossip message.
  *
- * @param penalize whether the peer is at fault
+ * @param penalize whether the peer that sent it is at fault
  * @param verdict whether gossipsub forwards the message
  */
 public record ValidationOutcome(

@@ -24,7 +24,7 @@ public sealed interface BindingCheck {
    * A valid binding: every sender, except that of a sponsored transaction, signed the whole xT.
    *
    * @param legs in the order of the request
-   * @param home present if the xT wraps a sponsored transaction
+   * @param home the rollup that runs the xT's sponsored transaction, if it has one
    */
   record Bound(XtBinding binding, List<BoundLeg> legs, Optional<Home> home)
       implements BindingCheck {
@@ -43,8 +43,8 @@ public sealed interface BindingCheck {
     }
 
     /**
-     * Rejects the xT if its binding entries on {@code chain} do not use the mailbox's address, or
-     * if it wraps a sponsored transaction and calls the wrong router.
+     * Rejects the xT if its transactions on {@code chain} list the binding under another address
+     * than the mailbox's, or if it is a sponsored xT that calls the wrong router contract.
      */
     public Optional<Refused> checkAddresses(ChainId chain, Address mailbox, Address router) {
       return legs.stream()
@@ -84,8 +84,8 @@ public sealed interface BindingCheck {
   }
 
   /**
-   * The xT failed the binding check, so it can never commit. No sender is penalized, since nothing
-   * proves that they agreed to it.
+   * The xT failed the binding check, so it can never commit. Its senders are not penalized, because
+   * nothing proves that they agreed to this xT.
    *
    * @param index the invalid transaction's zero-based position in the leg of {@code chain}
    * @param message a user-facing message that identifies the transaction

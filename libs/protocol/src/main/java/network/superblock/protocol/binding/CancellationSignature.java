@@ -41,7 +41,7 @@ public record CancellationSignature(Bytes bytes) {
     if (bytes.size() != Signature.SIZE + 1 || bytes.get(S) < 0) {
       return Optional.empty();
     }
-    // Some hardware wallets give v as 0 or 1.
+    // Accept a signature's recovery id v as 27 or 28, or as 0 or 1 from some hardware wallets.
     var v = bytes.get(Signature.SIZE);
     var parity = v >= FIRST_V ? v - FIRST_V : v;
     if (parity != 0 && parity != 1) {

@@ -38,7 +38,7 @@ public final class SponsoredTxForm {
         && body.accessList().stream().noneMatch(entry -> entry.account().equals(mailbox));
   }
 
-  /** Returns a valid leg without the user's sponsored transaction, which has no binding. */
+  /** Returns a valid leg's transactions, omitting the sponsored transaction if there is one. */
   public static List<Bytes> withoutSponsoredTx(List<Bytes> leg) {
     return leg.size() == INDEX + 1
             && !lastEntryOf(leg.getFirst()).equals(lastEntryOf(leg.getLast()))
@@ -51,8 +51,8 @@ public final class SponsoredTxForm {
   }
 
   /**
-   * Returns whether this leg carries the user's sponsored transaction, preceded by exactly one call
-   * to the CallRouter contract: {@code serve([])} or {@code readViewResults}.
+   * Returns whether the leg consists of a call to the router contract's {@code serve([])} or {@code
+   * readViewResults}, followed by a sponsored transaction.
    */
   static boolean isHome(BoundLeg leg) {
     var first = leg.transactions().getFirst().body().data();
@@ -106,9 +106,9 @@ public final class SponsoredTxForm {
   }
 
   /**
-   * Returns whether the calldata invokes {@code CallRouter.serve}, which executes incoming
-   * cross-rollup calls, for only one source rollup. Requires canonical ABI encoding, since a
-   * crafted offset could make the contract decode other rollups.
+   * Returns whether the calldata invokes {@code CallRouter.serve} to execute the incoming calls of
+   * exactly one rollup. Requires canonical ABI encoding, because a crafted offset could hide
+   * others.
    */
   public static boolean servesOneRollup(Bytes input) {
     var count = input.size() / AbiWord.SIZE - 2;

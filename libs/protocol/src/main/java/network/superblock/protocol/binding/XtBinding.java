@@ -33,7 +33,7 @@ public record XtBinding(Hash32 hash, Instant deadline) {
   /** Intrinsic gas of the binding entry: 2,400 per address and 1,900 per key (EIP-2930). */
   public static final long ENTRY_GAS = 6_200;
 
-  /** The latest date that every database and date library can represent. */
+  /** The latest possible xT deadline: databases and date libraries may not support later dates. */
   static final Instant LAST_DEADLINE = Instant.parse("9999-12-31T23:59:59Z");
 
   private static final byte[] DOMAIN = Keccak256.hash("Superblock xT binding v1".getBytes(UTF_8));
@@ -50,7 +50,7 @@ public record XtBinding(Hash32 hash, Instant deadline) {
   /**
    * A sponsored transaction, the only kind without a binding entry; see {@link SponsoredTxForm}.
    *
-   * @param digest the transaction's hash
+   * @param digest the sponsored transaction's hash
    */
   public record SponsoredTx(ChainId chain, Address sender, Hash32 digest) implements Part {}
 

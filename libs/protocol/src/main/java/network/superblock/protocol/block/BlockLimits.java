@@ -26,7 +26,7 @@ public final class BlockLimits {
   /** At most this many blocks of a rollup wait for a verdict. See docs/spec/sequencer.md, Q10. */
   public static final int WINDOW = 64;
 
-  /** A sequencer stops sending while the blocks that await a verdict total this many bytes. */
+  /** A sequencer stops sending blocks while those that await a verdict total this many bytes. */
   public static final long WINDOW_BYTES = 32 << 20;
 
   private BlockLimits() {}

@@ -20,8 +20,8 @@ public final class L1Depth {
   private L1Depth() {}
 
   /**
-   * Returns the age that a block's L1 origin has at a time, in whole seconds. It is zero if the
-   * origin is later, or if the block's transactions do not begin with the L1 attributes.
+   * Returns the age of an OP block's L1 origin at {@code time}, in whole seconds. Returns zero if
+   * the origin is newer than that, or if the block lacks the L1 attributes transaction.
    */
   public static Duration of(List<Bytes> transactions, Instant time) {
     try {

@@ -6,6 +6,6 @@ import network.superblock.ethereum.Hash32;
 /**
  * A transaction that stays in the mempool because it could change the result of an xT in doubt.
  *
- * @param account the contract or sender that it shares with the xT
+ * @param account an account that both the transaction and the xT access
  */
 public record WaitingTransaction(Hash32 hash, Address account) {}

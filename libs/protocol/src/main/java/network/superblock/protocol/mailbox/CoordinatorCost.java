@@ -40,7 +40,7 @@ public final class CoordinatorCost {
   private static final long LABEL_BYTE_GAS = 40;
   private static final long DATA_BYTE_GAS = 18;
 
-  // These constants mirror Inbox.sol: small inboxes use storage slots, large ones contract code.
+  // Gas costs of Inbox.sol, which keeps a leg's messages in storage or, if large, as contract code.
   private static final int ENTRY_HEAD = 26;
   private static final int SLOT_SIZE = 31;
   private static final int SLOTS = 32;

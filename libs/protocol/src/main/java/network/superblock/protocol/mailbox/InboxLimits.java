@@ -3,9 +3,9 @@ package network.superblock.protocol.mailbox;
 import java.util.List;
 
 /**
- * Limits the mailbox messages that one leg may receive, so that a user cannot make their delivery
- * fail: it always fits the mailbox contract, and a transaction's 128 KiB and 2^24 gas (EIP-7825).
- * See docs/spec/mailbox.md, "The mailbox".
+ * Limits the mailbox messages that one leg may receive, so that the transaction that delivers them
+ * always fits the mailbox's capacity, 128 KiB and 2^24 gas (EIP-7825). See docs/spec/mailbox.md,
+ * "The mailbox".
  */
 public final class InboxLimits {
 

@@ -31,7 +31,7 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
   /**
    * The coordinator has opened the mailbox for an xT.
    *
-   * @param partners the peer chains into whose mailbox roots the xT's id was hashed
+   * @param partners the xT's other rollups; the mailbox root for each now covers the xT's id
    */
   record Begun(XtId xt, SortedSet<ChainId> partners) implements MailboxEvent {
 

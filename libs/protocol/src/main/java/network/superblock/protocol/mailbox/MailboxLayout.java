@@ -15,10 +15,10 @@ import network.superblock.ethereum.hash.Keccak256;
 /** Locates the mailbox's roots in its storage. The contract's source fixes this layout. */
 public final class MailboxLayout {
 
-  /** The mailbox's storage slot with the last block that ran xTs, and their number. */
+  /** The mailbox's storage slot that records the last block with xTs, and how many it had. */
   public static final Hash32 BEGINS = AbiWord.of(0);
 
-  /** The first topic of the event that the mailbox logs when it resets the roots for a peer. */
+  /** The event signature hash of the mailbox's {@code RootsReset} log. */
   public static final Hash32 ROOTS_RESET =
       Keccak256.hash(Bytes.of("RootsReset(uint256,uint256)".getBytes(StandardCharsets.US_ASCII)));
 

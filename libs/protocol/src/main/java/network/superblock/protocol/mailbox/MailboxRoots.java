@@ -9,10 +9,9 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 
 /**
- * A rollup's mailbox roots at a block: running hashes of all exchanges with each peer.
+ * A rollup's mailbox roots at a block: running hashes of its messages with each other rollup.
  *
- * @param pairs the roots by peer rollup: either all or only the changed ones, as each user of this
- *     type documents
+ * @param pairs the roots by peer rollup; some records carry only those that changed
  */
 public record MailboxRoots(SortedMap<ChainId, PairRoots> pairs) {
 

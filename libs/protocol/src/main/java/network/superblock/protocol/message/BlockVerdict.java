@@ -34,9 +34,9 @@ public sealed interface BlockVerdict extends ProtocolMessage {
    * The block is valid, stored, and now the rollup's accepted head.
    *
    * @param head the block, with only the mailbox roots that it changed
-   * @param xts the bundle instances that the block includes, in log order
+   * @param xts the bundle instances that the block includes, in commit order
    * @param rewinds the rollup's number of rewinds before this block
-   * @param results the leg results that may differ from those in the candidate block
+   * @param results the receipts of the legs whose results may differ from the candidate block's
    */
   record Accepted(
       ChainId chain,
@@ -66,7 +66,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
       this(chain, head, parentHash, xts, checkedBy, rewinds, pairs, List.of());
     }
 
-    /** Creates an accepting verdict with no reorgs and no mailbox changes outside xTs. */
+    /** Creates a verdict that accepts a block of a rollup with no reorgs or mailbox root resets. */
     public Accepted(
         ChainId chain,
         ChainHead head,
@@ -86,9 +86,9 @@ public sealed interface BlockVerdict extends ProtocolMessage {
    * The candidate block is valid and stored.
    *
    * @param vote the number of the vote that the candidate block backs
-   * @param digests the messages exchanged with each peer, according to the receipts. A vote with
-   *     other digests does not count
-   * @param results the leg results of the bundle under vote
+   * @param digests hashes of the mailbox messages exchanged with each other rollup, computed from
+   *     the receipts. The vote counts only if it has the same hashes
+   * @param results the receipts of the bundle's legs on this rollup
    */
   record CandidateAccepted(
       ChainId chain,
@@ -141,7 +141,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
    * @param head the new accepted head, with all of its mailbox roots
    * @param rewinds the rollup's number of rewinds, including this one
    * @param lost the xTs of the dropped blocks, which must be included again
-   * @param disturbed the peers whose mailbox roots will differ even after the xTs are restored
+   * @param disturbed the rollups whose mailbox roots will differ from this rollup's even after that
    */
   record Rewound(
       ChainId chain,
@@ -162,12 +162,12 @@ public sealed interface BlockVerdict extends ProtocolMessage {
   }
 
   /**
-   * Committed xTs of one bundle will never be included by an OP rollup, or by a rollup that has
-   * left the network. xTs between each pair of participants are suspended.
+   * An OP rollup, or a rollup that has left the network, will never execute some committed xTs of a
+   * bundle. New xTs between the bundle's rollups are suspended.
    *
    * @param hash the dropped block or the candidate block in which the xTs ran first
-   * @param isWhole whether all of the bundle's outstanding xTs are broken. If not, a verdict that
-   *     accepts the remaining xTs follows
+   * @param isWhole whether this covers all of the bundle's xTs that await inclusion. If not, a
+   *     verdict that accepts the remaining xTs follows
    */
   record Broken(
       ChainId chain,

@@ -15,14 +15,13 @@ import network.superblock.protocol.mailbox.MailboxHashChain;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * xTs for the same rollups that are voted on together, in execution order, and their plan: the
- * predicted messages. Sequencers verify the plan and never trust it. See docs/spec/queue.md,
- * "Plans".
+ * A batch of xTs that span the same rollups and are voted on together, in execution order. Its plan
+ * predicts their mailbox messages, which sequencers verify. See docs/spec/queue.md, "Plans".
  *
  * @param messages each xT's messages, ordered so that each is written before it is read
  * @param bases for each rollup, the {@link #baseOf state} on which the planner simulated its legs.
  *     On any other state the plan is stale, and no xT is blamed for deviating from it
- * @param logs for some rollups, a hash of each leg's simulated logs. A hint that votes do not sign
+ * @param logs for some rollups, a hash of each leg's simulated event logs; not signed by votes
  */
 public record Bundle(
     List<XtRequest> xts,
@@ -114,9 +113,8 @@ public record Bundle(
   }
 
   /**
-   * Hashes all planned messages in order, each with its xT's position; zero if there are none. Each
-   * commit vote signs this hash, so a publisher cannot show different orders to rollups whose
-   * messages form a cycle.
+   * Hashes the bundle's planned messages in order, each with its xT's position; zero if there are
+   * none. Commit votes sign this hash, so all rollups must agree on the order of the messages.
    */
   public Hash32 planHash() {
     var hash = Hash32.ZERO;

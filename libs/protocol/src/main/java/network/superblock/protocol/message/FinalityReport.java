@@ -4,7 +4,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
 
 /**
- * An OP rollup's op-node has finalized this block. The block store believes the report only if it
- * has no trusted node of the rollup.
+ * A sequencer's report that op-node has finalized a block. The block store relies on it only if it
+ * has no trusted node to ask about that rollup's finality.
  */
 public record FinalityReport(ChainId chain, BlockRef block) implements ProtocolMessage {}

@@ -16,12 +16,12 @@ import network.superblock.protocol.message.block.HeadSignature;
  * A rollup's block, as sent to the block store.
  *
  * @param slot the slot that contains the block's timestamp
- * @param includedXts the xTs in the block's top, in log order
+ * @param includedXts the xTs in the block's top, in commit order
  * @param block the RLP of the Ethereum block
  * @param requests the execution layer requests (EIP-7685). The header has only their hash, but an
  *     execution client needs them in full
- * @param broken the committed xTs that an OP rollup abandons with this block
- * @param head the sequencer's signature on the new head; a candidate block has none
+ * @param broken the committed xTs that an OP rollup declares it will never execute
+ * @param head the sequencer's signature on this block; a candidate block has none
  */
 public record L2Block(
     Slot slot,
@@ -69,7 +69,7 @@ public record L2Block(
         HeadSignature.NONE);
   }
 
-  /** Creates a block message that reports no committed xT as impossible to execute. */
+  /** Creates a block message with an empty list of abandoned xTs. */
   public L2Block(
       Slot slot,
       ChainId chain,

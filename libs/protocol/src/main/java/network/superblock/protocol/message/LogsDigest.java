@@ -8,8 +8,8 @@ import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.hash.Keccak256;
 
 /**
- * A short hash of a leg's logs. It only helps to choose which xT an abort vote blames, so eight
- * bytes suffice. See docs/spec/sequencer.md, "Griefers".
+ * A short hash of a leg's event logs. A sequencer compares it with the simulated one to find which
+ * xT made a bundle fail. See docs/spec/sequencer.md, "Griefers".
  */
 public record LogsDigest(long value) {
 

@@ -26,8 +26,8 @@ public sealed interface SettlementEvent extends ProtocolMessage {
   record RollBackReorgedOut(long ordinal) implements SettlementEvent {}
 
   /**
-   * A rollback of superblocks is final on L1. If the publisher builds another superblock before it
-   * applies the rollback, this event is sent again with a higher {@code last}.
+   * A rollback of superblocks is final on L1. The event is sent again if the publisher builds
+   * another superblock before it applies the rollback.
    *
    * @param lastValid the last superblock that remains
    * @param last the last superblock that was ever built; all after {@code lastValid} are void

@@ -26,7 +26,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
   /** A replica claims leadership. The first claim of a term in log order wins. */
   record LeaderClaim(Term term, String leader) implements SlotRecord {}
 
-  /** A record that belongs to one slot: every record except a leadership claim. */
+  /** A slot topic record that belongs to one slot: any except a leadership claim. */
   sealed interface InSlot extends SlotRecord {
     Slot slot();
   }
@@ -47,8 +47,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
    * Starts a slot after superblocks were rolled back on L1. Their blocks and xTs must settle again,
    * but no rollup's chain is reorged.
    *
-   * @param lastVoid the last superblock that was rolled back; {@code opening} names the last one
-   *     that remains valid
+   * @param lastVoid the highest superblock that was rolled back
    * @param xts the xTs of the superblocks that were rolled back
    */
   record RollBackAndStartSlot(SlotOpening opening, SuperblockNumber lastVoid, SortedSet<XtId> xts)
@@ -97,11 +96,11 @@ public sealed interface SlotRecord extends ProtocolMessage {
   }
 
   /**
-   * A rollup has not included committed xTs in time, so the others settle without it. If it has
-   * left the network, the block store declares that it will never execute those xTs.
+   * A rollup has not included committed xTs in time, so the other rollups settle without it.
    *
    * @param instance the last overdue bundle instance
-   * @param hasLeft whether the registry no longer lists the rollup as active
+   * @param hasLeft whether the registry no longer lists the rollup as active. If so, the block
+   *     store declares that the rollup will never execute those xTs
    */
   record XtsOverdue(InstanceId instance, ChainId chain, boolean hasLeft) implements OfInstance {}
 
@@ -118,10 +117,11 @@ public sealed interface SlotRecord extends ProtocolMessage {
   }
 
   /**
-   * Closes a sealed slot, and settles the xTs committed up to it whose blocks were accepted.
+   * Closes a sealed slot. Committed xTs of this and earlier slots settle if their blocks were
+   * accepted.
    *
-   * @param leftOut rollups whose settled head does not advance: they have not delivered a block
-   *     with an xT of this or an earlier slot, or share an unsettled xT with such a rollup
+   * @param leftOut the rollups that do not settle in this slot, because they have not delivered a
+   *     block with such an xT, or share an unsettled xT with a rollup that has not
    */
   record SlotClosed(Slot slot, Outcome outcome, SortedSet<ChainId> leftOut) implements InSlot {
 
@@ -157,7 +157,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
         suspended = Collections.unmodifiableSortedSet(new TreeSet<>(suspended));
       }
 
-      /** Describes a new superblock in which the mailbox roots of all rollup pairs must agree. */
+      /** Describes a new superblock at a time when no pair of rollups is suspended. */
       public Built(
           SuperblockNumber number,
           Hash32 hash,

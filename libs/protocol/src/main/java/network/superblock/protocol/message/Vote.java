@@ -11,7 +11,7 @@ import network.superblock.protocol.message.vote.Ballot;
 import network.superblock.protocol.message.vote.SignedVote;
 
 /**
- * A participant's vote on an instance. The last one that was not withdrawn counts.
+ * A rollup's vote on a bundle. Its latest vote counts, unless it was withdrawn.
  *
  * @param xt the first xT of the bundle
  * @param lifetime how long after the instance's start the vote counts, in whole milliseconds; empty
@@ -31,7 +31,7 @@ public record Vote(
     this(instance, xt, from, number, ballot, Optional.empty());
   }
 
-  /** Returns true if the vote has expired {@code age} after the bundle instance started. */
+  /** Returns whether the vote has expired once its two-phase commit has run for {@code age}. */
   public boolean isOverdueAt(Duration age) {
     return lifetime.filter(limit -> age.compareTo(limit) >= 0).isPresent();
   }
@@ -42,7 +42,7 @@ public record Vote(
     return new Vote(instance, xt, from, number, ballot, Optional.of(limit));
   }
 
-  /** Returns the hash that the sequencer signs to cast this vote as a commit vote. */
+  /** Returns the hash that a sequencer signs when it votes to commit. */
   public Hash32 statementWith(Ballot.Commit commit) {
     return SignedVote.of(from, number, commit).statement(instance, from, commit.bundle());
   }

@@ -36,7 +36,8 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
   }
 
   /**
-   * An upper bound on the block space of a leg and the delivery of its mailbox messages.
+   * An upper bound on the gas and bytes that a leg and the delivery of its messages take in a
+   * block.
    *
    * @param bytes the compressed size of each transaction
    */
@@ -79,7 +80,7 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
     return gasLimit / 100 * blockShare;
   }
 
-  /** Returns the batcher's size limit per block, minus the coordinator's final mailbox call. */
+  /** Returns the bytes that a block's xTs may use: op-batcher's limit, minus a fixed overhead. */
   public long bytesOfXts() {
     return throttle.blockBytes() - L1Fees.largestCompressed(CoordinatorCost.END_SIZE);
   }

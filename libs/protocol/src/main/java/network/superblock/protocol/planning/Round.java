@@ -14,8 +14,8 @@ import network.superblock.protocol.queue.RequestLimits;
  *
  * @param partners the xT's other rollups, which affect the leg's gas and required tips
  * @param inbox the mailbox messages that the other legs sent to this leg when last simulated
- * @param traced whether the client must trace the calls, to find a failed mailbox read that a
- *     contract caught or wrapped in its own error
+ * @param traced whether the client must trace the leg's calls, to detect a read of a missing
+ *     message even if a contract catches the resulting revert
  */
 public record Round(
     ChainId chain, SortedSet<ChainId> partners, List<MailboxMessage> inbox, boolean traced) {

@@ -9,11 +9,11 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 
 /**
- * A node's result of simulating one leg in a planning {@link Round}.
+ * An execution client's result of simulating one leg for the queue.
  *
  * @param transactions one entry per transaction if the leg succeeded, otherwise empty
- * @param traced whether the node traced the calls, which may happen without being requested
- * @param logs the digest of all logs, for a leg that succeeded in a bundle simulation
+ * @param traced whether the client traced the leg's calls, even if that was not requested
+ * @param logs a hash of the leg's event logs, if it succeeded in the simulation of a bundle
  */
 public record SimulatedLeg(
     SimulationResult result, List<CallResult> transactions, boolean traced, LogsDigest logs) {
@@ -21,14 +21,13 @@ public record SimulatedLeg(
   /** The maximum bytes of return data and logs that a simulation reports for one leg. */
   public static final int RESULT_BYTES = 32 << 10;
 
-  /** A lower bound on a transaction's gas used: refunds return less than half of its 21,000. */
+  /** A lower bound on any transaction's gas used: 21,000 minus a generous allowance for refunds. */
   private static final long MIN_GAS = 10_000;
 
   /**
    * The result of one transaction in a simulated leg.
    *
-   * @param gasUsed as in a receipt, after refunds. A gas limit must be higher: refunds reach a
-   *     fifth (EIP-3529), and each nested call retains 1/64 (EIP-150)
+   * @param gasUsed the gas used after refunds, as in a receipt; too low to serve as a gas limit
    * @param usedMailbox whether it read or wrote a mailbox message, and so fails outside an xT
    * @param cut whether its return data or last logs were omitted because of the size limit
    */

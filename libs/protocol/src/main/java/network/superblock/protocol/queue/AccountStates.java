@@ -10,10 +10,10 @@ import network.superblock.ethereum.transaction.L1Fees;
 import network.superblock.ethereum.transaction.Wei;
 
 /**
- * The current state of an xT's accounts, as reported by the sequencers. Rollups that did not
- * respond are absent. A false response harms only xTs that involve that rollup.
+ * The nonces and balances of an xT's senders, as reported by the sequencers. Rollups that did not
+ * respond are absent. A rollup that lies harms only its own xTs.
  *
- * @param prices the prices of each rollup's latest block
+ * @param prices the gas prices of each rollup's latest block
  */
 public record AccountStates(Map<ChainId, Prices> prices, Map<Account, State> states) {
 

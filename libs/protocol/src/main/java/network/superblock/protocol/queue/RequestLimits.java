@@ -13,7 +13,7 @@ public final class RequestLimits {
 
   public static final int MAX_TRANSACTIONS_PER_CHAIN = 64;
 
-  /** How many nonces may be missing before an xT's nonce. geth's mempool has the same limit. */
+  /** The maximum gap between a sender's next nonce and an xT's nonce, as in geth's mempool. */
   public static final int MAX_NONCE_GAP = 64;
 
   private RequestLimits() {}

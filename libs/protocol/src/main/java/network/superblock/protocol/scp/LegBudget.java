@@ -15,8 +15,8 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 public final class LegBudget {
 
   /**
-   * The maximum sum of a leg's gas limits: 1.5 times {@link #GAS_USED}, because refunds reach a
-   * fifth of the gas (EIP-3529), and nested calls retain some (EIP-150).
+   * The maximum sum of a leg's gas limits. It is 1.5 times {@link #GAS_USED}, because a gas limit
+   * must also cover refunded gas (EIP-3529) and the gas that nested calls retain (EIP-150).
    */
   public static final long GAS_LIMITS = 4_500_000;
 
@@ -77,7 +77,7 @@ public final class LegBudget {
         .or(() -> over(bytes, BYTES, "its calls pass at least %s bytes; a leg may pass %s"));
   }
 
-  /** Rejects a leg if too many of its transactions must be traced to find failed mailbox reads. */
+  /** Rejects a leg if finding its missing messages would require tracing too many transactions. */
   public static Optional<VoteRefusal> checkTraces(int count) {
     return over(count, TRACES, "%s of its transactions need a trace; a leg may have %s");
   }

@@ -23,7 +23,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 /** Validates a leg's mailbox writes and reads, for the planner and for sequencers. */
 public final class MessageChecks {
 
-  /** Tells an app's author how to avoid a leg whose messages differ from one run to the next. */
+  /** The advice in the error for a leg whose mailbox messages differ between executions. */
   public static final String MUST_REPEAT =
       "a leg must write and read the same messages each time it runs, so build them from its"
           + " arguments and read them in calls that do not revert; ";
@@ -53,8 +53,8 @@ public final class MessageChecks {
   }
 
   /**
-   * Rejects a leg that writes two mailbox messages with the same header. The mailbox prevents that,
-   * but a contract can forge the revert data from which a failed leg's writes are read.
+   * Rejects a leg that writes two mailbox messages with the same header. The mailbox forbids that,
+   * but a failed leg reports its writes in revert data, which a contract can forge.
    */
   private static Optional<VoteRefusal> checkDuplicates(List<MailboxMessage> written) {
     var headers = new HashSet<MailboxHeader>();

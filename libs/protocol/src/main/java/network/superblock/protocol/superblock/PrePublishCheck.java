@@ -24,9 +24,8 @@ public final class PrePublishCheck {
   /**
    * Checks a closed slot's superblock, if any.
    *
-   * @param before the settlement state before the slot. Omits retired rollups, whose mailboxes need
-   *     no longer agree with the others
-   * @param rollBacks how many settlement rollbacks the publisher had applied
+   * @param before the settlement state before the slot, without permanently excluded rollups
+   * @param rollBacks how many L1 rollbacks of superblocks the publisher had applied
    */
   public static SlotCheckResult of(
       SettledState before, long rollBacks, SlotClosed closed, Instant at) {

@@ -47,7 +47,7 @@ public final class Failpoints {
     }
   }
 
-  /** Lets a crash test halt or pause at {@code <point>.<class name>}, for each given object. */
+  /** Triggers the failpoint {@code <point>.<class name>} for the class of each given object. */
   public static void reach(String point, Collection<?> underWay) {
     if (ARMED == null && observer == null) {
       return;

@@ -59,7 +59,7 @@ public final class EventStreams {
   /**
    * Streams server-sent events: the stored ones after {@code id}, then live ones.
    *
-   * @return fails before anything is sent if the first read of the stored events fails
+   * @return a stream that fails before its first event if the stored events cannot be read
    */
   public <T> Flux<ServerSentEvent<T>> after(
       long id, EventHistory<T> history, NewEventSignal updates) {
@@ -91,8 +91,8 @@ public final class EventStreams {
    * too far is closed, and its client reconnects.
    *
    * @param newest reads the id of the newest event
-   * @param all holds the events of all subjects
-   * @param convert runs only for the events that a stream sends
+   * @param all the stored events of all subjects
+   * @param convert converts a stored event to the form that is sent to the client
    */
   public <R, S, T> SubjectStreams<S, T> bySubject(
       Mono<Long> newest,
@@ -107,8 +107,8 @@ public final class EventStreams {
                     .filter(chunk -> !chunk.isEmpty())
                     .map(chunk ->
                         chunk.stream().collect(groupingBy(it -> subjectOf.apply(it.data()))))
-                    // Emit an empty batch first. It makes every SSE stream reread the stored
-                    // events, so that none misses an event from before the live feed started.
+                    // Emit an empty batch when the shared feed of live events starts. Each SSE
+                    // stream then rereads the stored events, so it misses none.
                     .startWith(Mono.just(Map.of())))
             .retryWhen(Retry.fixedDelay(Long.MAX_VALUE, RECONNECT))
             .publish()

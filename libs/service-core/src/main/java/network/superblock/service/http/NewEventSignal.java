@@ -13,8 +13,8 @@ public final class NewEventSignal {
    * stored and visible to {@link EventHistory#after}.
    */
   public void signal() {
-    // Retry if another thread is signalling at the same time. Relying on its signal could wake the
-    // event streams before this thread's event is visible.
+    // Retry if another thread is waking the SSE streams at the same time, because that wakeup may
+    // come too early for them to see this thread's new event.
     while (sink.tryEmitNext(true) == Sinks.EmitResult.FAIL_NON_SERIALIZED) {
       Thread.onSpinWait();
     }

@@ -71,8 +71,8 @@ final class ProblemResponder implements WebExceptionHandler {
   }
 
   /**
-   * Logs a failed request as an outage, which ends after a minute without another. Health checks
-   * miss some outages, such as a full disk, and some requests succeed during one.
+   * Logs a failed HTTP request as an outage, because health checks miss some, such as a full disk.
+   * The outage is logged as over after a minute without a failed request.
    */
   private void logOutage(Throwable failure) {
     allClear.update(Mono.delay(Duration.ofMinutes(1)).subscribe(_ -> outage.worked()));

@@ -26,7 +26,7 @@ public final class SlowReaders implements NettyServerCustomizer {
   private final long maxBytes;
   private final Duration timeout;
 
-  /** The bytes buffered for each slow HTTP client, starting with the longest-lagging client. */
+  /** The bytes buffered for each slow HTTP client, ordered by when the client fell behind. */
   private final SequencedMap<Channel, Long> behind = new LinkedHashMap<>();
 
   private long unsent;
@@ -76,7 +76,7 @@ public final class SlowReaders implements NettyServerCustomizer {
         .execute(() -> {
           if (channel.isOpen()) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
-            // Close at the pipeline's head, so that no handler first sends a WebSocket close frame.
+            // Bypass Netty's handlers, so that none sends a WebSocket close frame before the reset.
             var _ = channel.pipeline().firstContext().close();
           }
         });

@@ -23,7 +23,7 @@ import network.superblock.service.lifecycle.Threads;
  */
 public final class Inbox<E> implements AutoCloseable {
 
-  // Caps each wait for a timer, because the system clock may jump meanwhile.
+  // The inbox rechecks its timers at least this often, because the system clock may jump.
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
   private static final Comparator<Entry<?>> BY_DUE =
       Comparator.<Entry<?>, Instant>comparing(Entry::due).thenComparingLong(Entry::order);

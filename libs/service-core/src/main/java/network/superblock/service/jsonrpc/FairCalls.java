@@ -24,17 +24,17 @@ public final class FairCalls {
 
   private static final int WAITING = 2_048;
 
-  /** If throttling is on, slow requests may take at most 1/PARTS of the wall-clock time. */
+  /** A throttled executor spends at most 1/PARTS of the wall-clock time on slow requests. */
   private static final int PARTS = 3;
 
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
   /**
-   * The admission limits of the wait queue.
+   * The limits on requests that wait for a concurrency permit.
    *
-   * @param length above this length, only callers with no waiting call are admitted
-   * @param reserved the number of permits reserved for callers with no running call
-   * @param target a call is rejected if a call ahead of it has waited longer than this
+   * @param length above this queue length, only callers with no waiting request are admitted
+   * @param reserved the number of permits reserved for callers with no running request
+   * @param target a new request is rejected if one ahead of it has waited longer than this
    */
   private record QueueLimits(int length, int reserved, Duration target) {
     static final QueueLimits LONG = new QueueLimits(WAITING, 0, FOREVER);
@@ -49,7 +49,7 @@ public final class FairCalls {
   private final QueueLimits limits;
   private final ThreadFactory threads;
 
-  /** The waiting calls by caller, in round-robin order. */
+  /** The queued requests of each caller, with the callers in round-robin order. */
   private final SequencedMap<String, Deque<Call>> waiting = new LinkedHashMap<>();
 
   private final Map<String, Integer> running = new HashMap<>();
@@ -62,7 +62,8 @@ public final class FairCalls {
    * @param name names the threads
    * @param maxConcurrent the maximum of concurrent calls
    * @param perCaller the maximum of concurrent calls per caller
-   * @param slow a longer call counts against its caller's limit for twice its duration
+   * @param slow a call that takes longer than this counts against {@code perCaller} for twice its
+   *     duration
    */
   public FairCalls(String name, int maxConcurrent, int perCaller, Duration slow) {
     this(name, maxConcurrent, perCaller, slow, 0, QueueLimits.LONG);
@@ -107,13 +108,13 @@ public final class FairCalls {
   }
 
   /**
-   * Enqueues a call, or fails with a {@link JsonRpcException} if too many wait. Cancelling drops a
-   * waiting call. A running call keeps its permit until it ends, because the execution client may
-   * keep working after the caller disconnects.
+   * Enqueues a blocking task, or fails with a {@link JsonRpcException} if too many wait. Cancelling
+   * drops a waiting task. A running task counts against the concurrency limit until it ends,
+   * because the execution client may keep working after the caller disconnects.
    */
   public <T> Mono<T> run(String caller, Callable<T> call) {
-    // Pass the call's failure on as an ordinary value. Reactor would log an error signal that
-    // arrives after the caller has cancelled.
+    // Wrap the blocking task's result or exception in an inner Mono. Otherwise Reactor would log an
+    // exception that is thrown after the subscriber has cancelled.
     return Mono.<Mono<T>>create(
             sink -> {
               var task = new Call(() -> sink.success(outcomeOf(call)), System.nanoTime());
@@ -149,8 +150,8 @@ public final class FairCalls {
   }
 
   /**
-   * Returns whether a new call would queue behind an overdue one. Ignores the waiting calls of
-   * other callers that already have a call running.
+   * Returns whether a new request from this caller would queue behind one that has already waited
+   * too long. Ignores the queues of other callers that have a request running.
    */
   private boolean isBehindLateCall(String caller) {
     var limit = System.nanoTime() - limits.target().toNanos();
@@ -209,7 +210,7 @@ public final class FairCalls {
     }
   }
 
-  /** Sleeps for the full duration, parking again after a spurious wakeup, as follows socket I/O. */
+  /** Sleeps for the full duration, even if the thread wakes up spuriously. */
   private static void sleep(long nanos) {
     var end = System.nanoTime() + nanos;
     for (var left = nanos; left > 0; left = end - System.nanoTime()) {

@@ -52,8 +52,8 @@ public final class JsonRpcServer {
   private static final Duration TIME_TO_SEND = Duration.ofSeconds(30);
 
   /**
-   * The JSON-RPC methods that count extra against a caller's rate limit, because they use the
-   * execution client's memory or this service's quota for submitting xTs.
+   * The JSON-RPC methods that count extra against a caller's rate limit: those that create a filter
+   * or a subscription, or submit an xT.
    */
   private static final Pattern COSTLY =
       Pattern.compile("eth_(new\\w*Filter|subscribe|sendXTransaction)");

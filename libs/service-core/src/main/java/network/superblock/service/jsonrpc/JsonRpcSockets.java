@@ -44,9 +44,9 @@ public final class JsonRpcSockets {
   /**
    * Creates a WebSocket endpoint for JSON-RPC.
    *
-   * @param server handles the calls
+   * @param server handles the JSON-RPC requests
    * @param head returns a value that changes whenever the chain head does
-   * @param maxMessage a longer message closes its connection
+   * @param maxMessage the maximum size of a message; a longer one closes the connection
    */
   public JsonRpcSockets(JsonRpcServer server, Supplier<?> head, DataSize maxMessage) {
     this.server = server;

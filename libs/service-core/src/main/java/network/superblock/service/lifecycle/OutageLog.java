@@ -18,8 +18,8 @@ public final class OutageLog {
   }
 
   /**
-   * Logs a failure, as a warning if it begins an outage. Later reasons of the same outage are
-   * logged once each, unless only their numbers differ.
+   * Logs a failure: as a warning if it begins an outage, and otherwise as info. Skips a message
+   * that was already logged during this outage, ignoring any numbers in it.
    */
   public synchronized void failed(String message) {
     if (reasons.size() == MAX_REASONS

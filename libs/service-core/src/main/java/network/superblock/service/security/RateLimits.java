@@ -36,7 +36,7 @@ final class RateLimits implements WebFilter {
   private static final Pattern WITH_PORT = Pattern.compile("^([\\d.]+|\\[.+]):\\d+$");
 
   /**
-   * The caller names on whose behalf a relayer may send requests: an IP address or an API key's
+   * Matches the original caller that a relayer may name in a request: an IP address or an API key's
    * name, but never one of the network's services.
    */
   private static final Pattern RELAYED = Pattern.compile("(key )?\\S{1,80}");

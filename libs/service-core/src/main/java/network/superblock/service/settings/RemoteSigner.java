@@ -74,7 +74,7 @@ final class RemoteSigner implements Signer {
             .header("Content-Type", "application/json")
             .POST(BodyPublishers.ofString("{\"data\":\"" + content + "\"}"))
             .build();
-    // Time out on the future: HttpRequest's timeout covers only the response headers.
+    // Apply the timeout to the whole response: HttpRequest's own covers only the headers.
     var call = http.sendAsync(request, BodyHandlers.ofString());
     try {
       var response = call.get(properties.timeout().toNanos(), TimeUnit.NANOSECONDS);

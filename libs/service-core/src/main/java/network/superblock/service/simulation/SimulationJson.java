@@ -162,9 +162,9 @@ public final class SimulationJson {
   }
 
   /**
-   * Checks that a leg's simulation has one result per transaction, or none unless it succeeded.
+   * Checks that a simulated leg has one result per transaction if it succeeded, and else none.
    *
-   * @throws IllegalArgumentException if it does not
+   * @throws IllegalArgumentException if the number of results is wrong
    */
   public static void requireFit(SimulatedLeg response, int transactions) {
     var expected = response.result() instanceof SimulationResult.Succeeded ? transactions : 0;

@@ -14,7 +14,7 @@ final class OutageLoggingExporter implements SpanExporter {
 
   private static final org.slf4j.Logger log = LoggerFactory.getLogger(OutageLoggingExporter.class);
 
-  // The field keeps the logger, and so its level, from being garbage-collected.
+  // A strong reference, or OpenTelemetry's logger could be garbage-collected and lose its level.
   private static final Logger WORDY = Logger.getLogger("io.opentelemetry.exporter");
 
   private final SpanExporter exporter;

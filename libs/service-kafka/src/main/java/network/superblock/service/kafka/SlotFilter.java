@@ -60,8 +60,7 @@ final class SlotFilter implements Receiver {
     if (received.isEmpty()) {
       refusedSlotStart |= type.equals(MessageType.START_SLOT.wireName());
     }
-    // Skip records that were already processed. The whole batch is decoded again if an L1 outage
-    // interrupted the verification of one record.
+    // Skip Kafka records that were already processed, since a batch is retried after an L1 outage.
     else if (record.offset() >= next) {
       add(received.get());
     }

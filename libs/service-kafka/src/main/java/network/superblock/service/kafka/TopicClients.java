@@ -151,8 +151,8 @@ public final class TopicClients {
   }
 
   /**
-   * Reads the slot topic for slot-service. Stops the service if every record that starts a slot
-   * fails verification, because it would otherwise treat its log as empty or lost.
+   * Reads the slot topic for slot-service. Stops the service if all slot-start records fail
+   * verification, rather than let it mistake the topic for an empty one.
    */
   public TopicReader readOwnSlots(String purpose, SlotLogPosition from, SlotReceiver receiver) {
     var filter = new SlotFilter(from, decoder, ring, receiver, changed -> keys = changed, true);

@@ -123,7 +123,7 @@ public final class TopicWriter implements AutoCloseable {
 
   private CompletableFuture<AppendedRecord> send(
       SignedRecord signed, XtTracer.SendSpans traced, Instant at) {
-    // After close(), sending would make the factory open a new producer and leak it.
+    // Refuse to send after close(), or Spring would open a new Kafka producer and leak it.
     if (closed) {
       return CompletableFuture.failedFuture(new IllegalStateException("the writer is closed"));
     }

@@ -130,7 +130,7 @@ public final class LeaderElection implements ServiceTask {
     outage.failed("this replica cannot work and will try again: " + Failures.describe(failure));
   }
 
-  /** Waits for the Postgres leader lock, runs as leader until a failure, and throws it. */
+  /** Waits for the Postgres leader lock, and leads until a failure, which it rethrows. */
   private Void holdSession() throws InterruptedException {
     try (var session = new LockSession()) {
       session.listen();

@@ -112,7 +112,7 @@ final class PooledSessions {
   /**
    * Closes unresponsive checked-out connections, so that their users get an error.
    *
-   * @param server opens a new connection for each statement
+   * @param server a Postgres client that bypasses the connection pool
    */
   Mono<Void> closeUnresponsive(DatabaseClient server) {
     var overdue = new HashMap<>(loans);

@@ -6,9 +6,9 @@ import network.superblock.ethereum.Bytes;
 /**
  * Describes the block that the execution client built from its mempool alone.
  *
- * @param holdsCoordinatorCall whether the coordinator signed one of its transactions, or an
- *     authorization in one
- * @param flagged its signed transactions, or at least all that may belong to a leg
+ * @param holdsCoordinatorCall whether the coordinator signed any transaction or EIP-7702
+ *     authorization in the block
+ * @param flagged the block's raw transactions, or at least all that may belong to a leg
  */
 public record ClientsBlock(boolean holdsCoordinatorCall, Set<Bytes> flagged) {
 

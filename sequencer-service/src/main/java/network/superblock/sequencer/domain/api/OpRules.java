@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * Settings of a sequencer that proxies between op-node and its execution client.
  *
- * @param maxBlockDelay how long op-node's getPayload may wait for the slot log; empty if unlimited
+ * @param maxBlockDelay how long op-node's getPayload may wait for the publisher; empty if unlimited
  * @param maxSafeLag voting stops while the safe head lags the head by more than this
  * @param maxDoubt how long blocks exclude transactions that conflict with an xT in doubt
  * @param maxRestore how long blocks exclude the mempool while lost xTs are restored

@@ -13,9 +13,8 @@ import network.superblock.protocol.message.L2Block;
  * dishonest Kafka brokers cannot hide them after a restart. See docs/spec/recovery.md, "Sent blocks
  * stay".
  *
- * @param rewinds the highest reorg counter that the sequencer has signed
- * @param hashes as many blocks as may await a verdict (Q10), the most that can be lost on the way
- *     to Kafka
+ * @param rewinds the highest reorg count that the sequencer has signed
+ * @param hashes the block hashes by height, enough to cover all blocks that await a verdict (Q10)
  */
 public record RecentHeads(long rewinds, SortedMap<BlockNumber, Hash32> hashes) {
 

@@ -7,13 +7,13 @@ import network.superblock.ethereum.Hash32;
  * A persisted marker that tells a restarted OP sequencer whether it may give op-node a block before
  * replaying the slot log. See docs/spec/op-stack.md, "Restarts".
  *
- * <p>A closed note covers only this node's votes. But a sequencer votes only on top of the second
- * consecutive block that it returned to op-node itself, so no other op-conductor member has voted
- * on a block in {@code own}.
+ * <p>The marker tracks only this node's votes. That suffices under op-conductor: a sequencer votes
+ * only after producing two consecutive blocks itself, so no other node has voted on top of a block
+ * in {@code own}.
  *
- * @param isOpen whether a vote may be pending, or an xT outstanding or in doubt
- * @param own the last block that this sequencer returned to op-node. Until op-node makes it the
- *     head, it is preceded by its parent, if this sequencer returned that too
+ * @param isOpen whether a vote may be pending, or a committed xT may still need to be included
+ * @param own the hash of the last block that this sequencer produced. Until that block is the head,
+ *     its parent's hash comes first, if this sequencer produced the parent too
  */
 public record RestartNote(boolean isOpen, List<Hash32> own) {
 
@@ -42,8 +42,8 @@ public record RestartNote(boolean isOpen, List<Hash32> own) {
   }
 
   /**
-   * Records op-node's head. After a reorg or another sequencer's block, a restarted sequencer must
-   * assume that a vote is pending.
+   * Updates the restart marker for op-node's new head. Unless this sequencer produced that head,
+   * the marker then says that a vote may be pending.
    */
   public RestartNote withHead(Hash32 head) {
     return own.contains(head)

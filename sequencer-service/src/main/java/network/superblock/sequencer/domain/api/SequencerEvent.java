@@ -16,8 +16,7 @@ import network.superblock.sequencer.domain.voting.VotingTime;
 
 /**
  * An event of the sequencer's state machine: an external input, or an internal event from startup
- * recovery or the execution client. The internal events are public only because a sealed hierarchy
- * must share one package.
+ * recovery or the execution client.
  */
 public sealed interface SequencerEvent
     permits SlotRecordRead,

@@ -31,16 +31,16 @@ public sealed interface SequencerInput {
   record ClaimRead(OwnTopic topic, SequencerClaim claim) implements SequencerInput {}
 
   /**
-   * Startup replay has reached the end of the Kafka topics. It reads the slot topic from the last
-   * slot start, and the rollup's votes, blocks and verdicts from {@code SlotOpening.acceptedUpTo}.
+   * Startup replay has reached the end of the Kafka topics: the slot topic, and the rollup's votes,
+   * blocks and verdicts.
    */
   record HistoryRead() implements SequencerInput {}
 
   record BlockFetched(L2Block block) implements SequencerInput {}
 
   /**
-   * The next block will have these attributes. On an OP rollup this follows the {@link HeadChosen}
-   * of each fork choice with which op-node has started a job.
+   * The next block will have these attributes. On an OP rollup, this input follows the {@link
+   * HeadChosen} of each forkchoiceUpdated call that starts a block build.
    */
   record NextBlockPlanned(BlockAttributes attributes) implements SequencerInput {}
 
@@ -71,9 +71,9 @@ public sealed interface SequencerInput {
   /**
    * op-node calls getPayload. Each request gets exactly one {@link SequencerEffect.ReturnPayload}.
    *
-   * @param request any number that differs from those of earlier requests
-   * @param job the attributes for which the client gave out the payload id
-   * @param clients the client's own block; empty if it has lost the job or was not asked
+   * @param request a unique id for this call
+   * @param job the payload attributes of the requested block
+   * @param clients the block that the execution client built by itself, if it is available
    */
   record PayloadRequested(long request, BlockAttributes job, Optional<ClientsBlock> clients)
       implements SequencerInput {}

@@ -14,9 +14,9 @@ import network.superblock.sequencer.domain.client.TopXt;
  * The settings of one sequencer.
  *
  * @param process this process's name, which changes with each start
- * @param buildsAhead whether the client can keep a built block until it is due; anvil drops the
- *     block at the next read
- * @param bindings must return immediately for a starting bundle, because block production waits
+ * @param buildsAhead whether the execution client can keep a built block until it is due; anvil
+ *     cannot
+ * @param bindings checks xTs' bindings. It must be fast, because block production waits for it
  * @param op empty for a standalone rollup
  */
 public record SequencerRules(

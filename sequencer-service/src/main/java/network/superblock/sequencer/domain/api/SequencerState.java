@@ -27,7 +27,7 @@ public sealed interface SequencerState {
     return transactions;
   }
 
-  /** The sequencer has not caught up with the publisher, and runs no xT. */
+  /** The sequencer refuses xTs for the given reason, e.g. because it is still starting. */
   record Waiting(WaitReason reason) implements SequencerState {}
 
   /** Why a sequencer refuses xTs. */
@@ -58,7 +58,7 @@ public sealed interface SequencerState {
     }
   }
 
-  /** No xT of the rollup is running: the next one may start. */
+  /** No bundle is being voted on, so the sequencer can accept the next one. */
   sealed interface Ready extends SequencerState {}
 
   /** All of the rollup's committed xTs of sealed slots are in accepted blocks. */
@@ -67,6 +67,6 @@ public sealed interface SequencerState {
   /** Some xT of a sealed slot is in no accepted block of the rollup yet. */
   record Submission() implements Ready {}
 
-  /** An xT of the rollup is running. */
+  /** A bundle's two-phase commit is running on this rollup. */
   record BuildingLocked(BundleParticipation participation) implements SequencerState {}
 }

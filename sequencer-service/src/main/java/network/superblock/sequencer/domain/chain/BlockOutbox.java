@@ -32,7 +32,7 @@ public final class BlockOutbox {
    */
   private sealed interface Flow {
 
-    /** Blocks are sent until the send window is full of blocks awaiting a verdict. */
+    /** Blocks are sent without pause, up to the limit on blocks that await a verdict. */
     record Streaming() implements Flow {}
 
     /**
@@ -45,10 +45,10 @@ public final class BlockOutbox {
     record Retrying(Rejected verdict) implements Flow {}
   }
 
-  /** Detects a block that gets no verdict for a whole slot. Reset by each slot or rejection. */
+  /** Detects a sent block that gets no verdict for a whole slot, and so may have been lost. */
   private sealed interface Probe {
 
-    /** No block is a candidate for resending when the next slot begins. */
+    /** No sent block is being watched for a missing verdict. */
     record Idle() implements Probe {}
 
     /**
@@ -237,7 +237,7 @@ public final class BlockOutbox {
         || blocks.values().stream().mapToLong(L2Block::size).sum() >= BlockLimits.WINDOW_BYTES;
   }
 
-  /** Returns whether the xT is in the block that waits to be sent at this height. */
+  /** Returns whether the xT is in the unsent block with this number. */
   public boolean hasUnsent(BlockNumber number, XtId xt) {
     var block = unsent.getOrDefault(number, retained.get(number));
     return block != null && block.includedXts().contains(xt);
@@ -248,7 +248,7 @@ public final class BlockOutbox {
     return Optional.ofNullable(unsent.get(number));
   }
 
-  /** Marks the block as sent to the block store, and returns it with the reorg counter set. */
+  /** Marks the block as sent to the block store, and returns it with the reorg count set. */
   public L2Block send(L2Block block) {
     var counted = history.send(block);
     sent = block.ref();

@@ -15,7 +15,7 @@ public final class KnownBlocks {
 
   private static final int CAPACITY = 128;
 
-  /** The cache holds twice the bytes that may await a verdict, so no such block is evicted. */
+  /** The block cache's size: twice what may await a verdict, so that no such block is evicted. */
   private static final long CAPACITY_BYTES = 2 * BlockLimits.WINDOW_BYTES;
 
   private final LinkedHashMap<Hash32, L2Block> blocks = new LinkedHashMap<>();

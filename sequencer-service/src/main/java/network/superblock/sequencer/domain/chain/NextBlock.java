@@ -38,7 +38,7 @@ public final class NextBlock {
   /** The committed xTs that the next block must include, if this process has their legs. */
   private final List<TopXt> draft = new ArrayList<>();
 
-  /** Starts at {@code head}. Blocks must be ready {@code lead} ahead of their timestamps. */
+  /** Creates the tracker at {@code head}. Each block is due {@code lead} before its timestamp. */
   public NextBlock(BlockRef head, Instant timestamp, Duration lead) {
     this.head = head;
     this.timestamp = timestamp;
@@ -157,8 +157,8 @@ public final class NextBlock {
   }
 
   /**
-   * Returns whether a candidate block can be built without delaying the next block. The build
-   * executes the users' L1 deposits twice before it can be cancelled.
+   * Returns whether a candidate block can be built without delaying the next block. Allows time to
+   * execute the users' L1 deposits twice, because a build cannot be cancelled before that.
    */
   public boolean hasTimeFor(Build trial, Instant now) {
     var block = trial.attributes();

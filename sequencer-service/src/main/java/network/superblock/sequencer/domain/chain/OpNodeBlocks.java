@@ -39,7 +39,7 @@ public interface OpNodeBlocks {
   /** Returns true if op-node's new head is a block that this sequencer did not produce. */
   boolean isMadeByAnother(HeadChosen choice);
 
-  /** Records that another process has claimed the rollup, and so may have voted. */
+  /** Records that another process has claimed the sequencer role, and so may have voted. */
   void noteClaimOfAnother();
 
   /**

@@ -37,12 +37,12 @@ import network.superblock.sequencer.domain.api.SequencerRules;
 public final class OutstandingXts {
 
   /**
-   * A committed bundle.
+   * A committed bundle that is in no accepted block of the rollup yet.
    *
-   * @param candidate the block that was voted on; the rollup's block at that height includes the
+   * @param candidate the block that was voted on or, after a reorg, the reorged-out block with the
    *     xTs
-   * @param parentHash that block's parent; zero if the block was dropped
-   * @param wasDropped whether a rewind removed the xTs; {@code candidate} then is the dropped block
+   * @param parentHash that block's parent; zero after a reorg
+   * @param wasDropped whether a reorg removed the xTs from the chain
    */
   public record Outstanding(
       List<XtId> xts, BlockRef candidate, Hash32 parentHash, boolean wasDropped) {
@@ -66,9 +66,8 @@ public final class OutstandingXts {
   private final TreeMap<InstanceId, Outstanding> xts = new TreeMap<>();
 
   /**
-   * The block store's latest verdict on each recent bundle: present if the rollup must include the
-   * bundle again, empty if not. It overrides the publisher's records, which are read in parallel
-   * and may be older.
+   * Whether the block store's verdicts show each recent bundle as reorged out (present) or as no
+   * longer needing inclusion (empty). This overrides the publisher's records, which may be older.
    */
   private final SequencedMap<InstanceId, Optional<Outstanding>> verdicts = new LinkedHashMap<>();
 
@@ -159,8 +158,8 @@ public final class OutstandingXts {
   }
 
   /**
-   * Filters out implausible reports that committed bundles were reorged out. The reports carry no
-   * proof, but only an OP rollup can reorg, and no bundle is empty.
+   * Filters out implausible reports that committed bundles were reorged out: those for a standalone
+   * rollup, which cannot reorg, and those that list no xT.
    */
   private SortedMap<InstanceId, LostBundle> plausible(SortedMap<InstanceId, LostBundle> bundles) {
     var plausible = new TreeMap<>(bundles);

@@ -89,7 +89,7 @@ public interface RollupBlocks {
    */
   default void broken(List<XtId> xts) {}
 
-  /** Marks the next block as due. It must not take {@code withheld} from the mempool. */
+  /** Marks the next block as due. The {@code withheld} transactions must stay out of it. */
   void start(BlockAttributes block, SortedSet<Bytes> withheld, Instant now);
 
   /** Advances block production as far as state and time allow, and sends the finished blocks. */

@@ -13,7 +13,7 @@ import network.superblock.sequencer.domain.api.RecentHeads;
 
 /**
  * Tracks the blocks that the rollup has sent, regardless of later verdicts. It counts rewinds, so
- * that the rollup never signs two different heads with the same height and rewind count.
+ * that the rollup never signs two different heads with the same height and reorg count.
  */
 public final class SentHeads {
 
@@ -22,20 +22,23 @@ public final class SentHeads {
 
   private final TreeMap<BlockNumber, Hash32> hashes = new TreeMap<>();
 
-  /** The heights of the candidate blocks that came after the last sent block, by hash. */
+  /** The heights of the candidate blocks above the last sent block, by hash. */
   private final Map<Hash32, BlockNumber> candidates = new HashMap<>();
 
   /** The hashes of the blocks sent before the last restart, as loaded from disk. */
   private RecentHeads persisted = RecentHeads.NONE;
 
-  /** The reorg counter in each sent block's signature, for blocks both in Kafka and on disk. */
+  /**
+   * The signed reorg count of each block sent before the restart, by height. A block is listed only
+   * if Kafka and the disk agree on its hash.
+   */
   private final Map<BlockNumber, Long> confirmed = new HashMap<>();
 
   private long rewinds;
 
   /**
-   * The tip of the branch sent since this process last incremented its reorg counter. Extending
-   * that branch is not another reorg, so it does not increment the counter again.
+   * The last block sent on the fork that began with this process's latest reorg. A child of this
+   * block is not another reorg, so it does not increment the reorg count.
    */
   private Optional<Hash32> recounted = Optional.empty();
 
@@ -49,9 +52,8 @@ public final class SentHeads {
   }
 
   /**
-   * Returns whether a block that was voted on can still be adopted, because the rollup has sent no
-   * block at its height. A restarted process knows the later blocks from Kafka or, if the brokers
-   * hide them, from the {@link RecentHeads} on disk.
+   * Returns whether a candidate block can still become canonical, because the rollup has sent no
+   * block at its height. Blocks sent before a restart count too, even if Kafka hides them.
    */
   public boolean isOpen(BlockRef candidate) {
     return candidates.containsKey(candidate.hash());
@@ -80,8 +82,8 @@ public final class SentHeads {
   }
 
   /**
-   * Returns whether the block is forged: disk and Kafka agree that this sequencer signed another
-   * with the same height and reorg counter. A real replacement always increments the counter.
+   * Returns whether a block from Kafka is forged: this sequencer is known to have signed a
+   * different block with the same height and reorg count, which it never does twice.
    */
   boolean isForged(L2Block block) {
     var count = confirmed.get(block.number());
@@ -97,7 +99,7 @@ public final class SentHeads {
     if (isPersisted(block)) {
       confirmed.put(block.number(), block.head().rewinds());
     }
-    // The block hashes on disk are stale: a sequencer on another machine has since reorged.
+    // A higher reorg count means that another machine's sequencer has replaced our sent blocks.
     if (block.head().rewinds() > rewinds) {
       hashes.tailMap(block.number(), true).clear();
       candidates.clear();
@@ -108,22 +110,21 @@ public final class SentHeads {
   }
 
   /**
-   * Recovers the sequencer's reorg counter from a block signature that it made earlier, since the
-   * Kafka records that held the counter may be gone.
+   * Restores the sequencer's reorg count from one of its own block signatures, in case Kafka has
+   * deleted the records that held the count.
    */
   public void countFrom(HeadSignature signed) {
     rewinds = Math.max(rewinds, signed.rewinds());
   }
 
   /**
-   * Records a block being sent, and returns it with the reorg counter to sign. The counter rises if
-   * the block may replace a sent one, or is too old to tell. Resending such an old block, which the
-   * publisher can request, does not erase the hashes of newer blocks.
+   * Records a block that is being sent, and returns it with the reorg count to sign. The count is
+   * incremented if the block may replace one that was sent earlier.
    */
   L2Block send(L2Block block) {
     var isRecounted = recounted.equals(Optional.of(block.parentHash()));
     var mayReplace = hashes.ceilingKey(block.number()) != null && !holds(block.ref());
-    // Avoid overflow: a stolen old key may have signed a block with the maximum reorg counter.
+    // Guard against overflow: a thief of an old key may have signed the maximum reorg count.
     var raises = mayReplace && !isRecounted && rewinds < Long.MAX_VALUE;
     var counted = block.withRewinds(raises ? rewinds + 1 : rewinds);
     recounted = Optional.of(block.hash()).filter(_ -> raises || isRecounted);

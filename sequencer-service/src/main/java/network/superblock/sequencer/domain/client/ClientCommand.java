@@ -47,10 +47,10 @@ public sealed interface ClientCommand {
     }
 
     /**
-     * The client fills the block from its mempool. It skips the coordinator's transactions and
-     * {@code withheld}, the legs of undecided xTs.
+     * The execution client fills the block from its mempool. It skips the coordinator's
+     * transactions and {@code withheld}, the legs of undecided xTs.
      *
-     * @param isLowGas whether total gas must be so low that no code can make the block slow. OP
+     * @param isLowGas whether to allow so little gas that the block cannot be slow to execute. OP
      *     rollups only
      */
     record Mempool(SortedSet<Bytes> withheld, boolean isLowGas) implements Pool {
@@ -77,12 +77,12 @@ public sealed interface ClientCommand {
   /**
    * Re-execute xTs in a new block on op-node's head, without making that block the head. Each xT
    * gets a newly signed mailbox {@code begin} call. Transactions after the xTs are skipped if they
-   * became invalid. A block with mempool transactions before the xTs is only a test, and needs no
-   * proofs. The response is Built without results, or Unrepeatable.
+   * became invalid. If mempool transactions precede the xTs, the block only tests for conflicts and
+   * needs no storage proofs. The response is {@code Built} or {@code Unrepeatable}.
    *
    * @param first the reorged-out or candidate block in which the xTs first ran, with its receipts
    *     and proofs
-   * @param xts some of its xTs, in order; may be empty
+   * @param xts the xTs of that block to re-execute, in order; may be empty
    */
   record Repeat(BlockAttributes attributes, L2Block first, List<XtId> xts, Around around)
       implements ClientCommand {

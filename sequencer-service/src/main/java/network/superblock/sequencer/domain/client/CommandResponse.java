@@ -16,10 +16,10 @@ import network.superblock.protocol.scp.SimulationResult;
 public sealed interface CommandResponse {
 
   /**
-   * The execution client built and executed the block, with exactly the requested top.
+   * The execution client built and executed the block, with exactly the requested xTs.
    *
-   * @param results the results of the top's last xTs, in order. Earlier xTs have succeeded. A
-   *     candidate block has a result for each xT being voted on
+   * @param results the results of the block's last xTs, in order, including all that are being
+   *     voted on. Any earlier xTs have succeeded
    * @param logs a hash of the event logs for each result, or an empty list
    */
   record Built(BuiltBlock block, List<SimulationResult> results, List<LogsDigest> logs)
@@ -44,9 +44,10 @@ public sealed interface CommandResponse {
   }
 
   /**
-   * The client rejects a transaction of this instance for its nonce, fee, balance or gas.
+   * The execution client rejects a transaction of this bundle for its nonce, fee, balance or gas.
    *
-   * @param blamed the xTs that may contain the transaction; empty if the client does not report it
+   * @param blamed the xTs that may contain the transaction; empty if the client does not identify
+   *     it
    */
   record TopRefused(InstanceId instance, VoteRefusal refusal, List<XtId> blamed)
       implements CommandResponse {}

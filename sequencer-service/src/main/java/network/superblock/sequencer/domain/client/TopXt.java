@@ -4,8 +4,8 @@ import java.util.List;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * An xT in the top of a block: the coordinator's {@code begin} with the xT's id and the messages,
- * then the leg's transactions. One {@code end} follows the last xT of the top.
+ * An xT in the top of a block. The coordinator first calls the mailbox's {@code begin} to deliver
+ * the xT's messages, and the leg's transactions follow.
  *
  * @param inbox the messages that {@code begin} delivers, in order
  */

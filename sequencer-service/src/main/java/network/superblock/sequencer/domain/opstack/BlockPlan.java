@@ -14,7 +14,7 @@ sealed interface BlockPlan {
    */
   sealed interface Fallback extends BlockPlan {}
 
-  /** Use the block that the execution client built by itself, which needs no command. */
+  /** Use the block that the execution client built from its mempool by itself. */
   record ClientsOwn() implements Fallback {}
 
   /**

@@ -50,7 +50,7 @@ final class DependencyGraph {
     return dependents;
   }
 
-  /** Picks the lowest address, so that the result is deterministic despite unordered sets. */
+  /** Returns the lowest address, which makes the choice among several accounts deterministic. */
   private static Optional<Address> least(Stream<Address> accounts) {
     return accounts.min(Comparator.comparing(Address::toString));
   }

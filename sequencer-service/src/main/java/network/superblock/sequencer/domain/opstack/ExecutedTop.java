@@ -18,8 +18,8 @@ import network.superblock.protocol.mailbox.MailboxEvent;
 /**
  * The top of an executed block, parsed from the mailbox events in its receipts.
  *
- * @param runs one per {@code begin}, starting at the first transaction after the deposits
- * @param end the number of transactions up to and including the top's {@code end}
+ * @param runs the execution of each leg, in block order
+ * @param end the index of the first transaction after the top
  */
 public record ExecutedTop(List<Run> runs, int end) {
 
@@ -55,8 +55,9 @@ public record ExecutedTop(List<Run> runs, int end) {
   }
 
   /**
-   * Parses the top that starts at index {@code start}. Returns empty if that transaction is not a
-   * successful {@code begin}, or if no {@code end} follows.
+   * Parses a block's top, beginning at transaction index {@code start}. Returns empty unless the
+   * top opens with a successful mailbox {@code begin} call and closes with a mailbox {@code end}
+   * call.
    *
    * @param receipts a prefix of the block's receipts
    * @throws IllegalArgumentException if a mailbox log is malformed

@@ -23,9 +23,10 @@ final class FollowedChain {
   private static final int KEPT_LINKS = 1024;
 
   /**
-   * A canonical block without its body.
+   * A canonical block's hashes and xT ids.
    *
-   * @param ended the xTs that it includes, followed by the committed xTs that it gives up on
+   * @param ended the xTs that it includes, then the committed xTs that it declares will never
+   *     execute
    */
   record Link(BlockRef block, Hash32 parentHash, List<XtId> held, List<XtId> ended) {
     static Link of(L2Block block) {
@@ -36,7 +37,7 @@ final class FollowedChain {
   }
 
   private enum Position {
-    /** The head has jumped, so the last processed block may have been reorged out. */
+    /** op-node's head skipped blocks or changed forks, so a reorg has yet to be ruled out. */
     UNCHECKED,
     IN_CHAIN,
     DROPPED

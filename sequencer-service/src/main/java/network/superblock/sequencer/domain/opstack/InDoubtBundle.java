@@ -35,17 +35,17 @@ final class InDoubtBundle {
   /** Caps the memory for tracking mempool transactions that conflict with the in-doubt bundle. */
   private static final int WAITING_BYTES = 2 << 20;
 
-  /** The status lists at most this many transactions that wait for the in-doubt bundle. */
+  /** The sequencer's status lists at most this many transactions deferred for a bundle in doubt. */
   private static final int SHOWN = 100;
 
   private sealed interface Step {}
 
-  /** The client fills the block from its mempool. */
+  /** The execution client is building the block from its mempool, before any conflict check. */
   private record Filling() implements Step {}
 
   private record Tracing(L2Block block) implements Step {}
 
-  /** Rebuilding the block with only the transactions that do not conflict with the bundle. */
+  /** The block is being rebuilt without the transactions that conflict with the bundle in doubt. */
   private record Filtering(List<Bytes> independent) implements Step {}
 
   private record Speculating(L2Block block) implements Step {}
@@ -206,7 +206,7 @@ final class InDoubtBundle {
           case Speculating(var built) when response instanceof Unrepeatable -> new Emptying(built);
           case Emptying(var full) when response instanceof Built a ->
               new Comparing(full, rules.block(a.block(), block.top()));
-          // The in-doubt bundle fails only after this block's mempool transactions: they conflict.
+          // The in-doubt bundle succeeds without the mempool transactions, so they conflict.
           case Comparing(var full, var empty) when response instanceof Built ->
               needsMempool ? new Done(full, true) : new Done(empty, false);
           case Comparing(var full, _) when response instanceof Unrepeatable -> giveUp(full);

@@ -61,8 +61,8 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   /**
-   * How long before its timestamp a block is due. op-node requests it 50 ms early; the remaining
-   * time is for the response to a vote withdrawal and for the mempool section.
+   * How long before its timestamp a block is due. Until op-node calls getPayload, 50 ms before the
+   * timestamp, the sequencer can withdraw a pending vote and add mempool transactions.
    */
   public static final Duration LEAD = Duration.ofMillis(250);
 
@@ -85,7 +85,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   private final OpProduction production;
   private final PayloadHold hold;
 
-  /** The attributes of op-node's latest build job. Votes may be based on an earlier job. */
+  /** The payload attributes that op-node sent last. A vote may be based on earlier ones. */
   private Optional<BlockAttributes> job = Optional.empty();
 
   private Optional<Request> request = Optional.empty();
@@ -176,8 +176,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Plans the next block with the attributes of op-node's build job. After a vote, the attributes
-   * are pinned for this parent; op-node accepts a payload with the earlier attributes.
+   * Plans the next block with op-node's payload attributes. Once the sequencer has voted on this
+   * parent, it keeps the attributes that it voted with, which op-node still accepts.
    */
   @Override
   public void plan(BlockAttributes attributes, Instant now) {
@@ -219,7 +219,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
     } else if (call.job().parent().equals(head())) {
       plan(call.job(), now);
     } else {
-      // A getPayload for an old parent is only op-node cancelling that build job.
+      // op-node calls getPayload for a block on an old parent only to cancel that build.
       respond(new PayloadResponse.UnknownPayload());
     }
   }
@@ -312,8 +312,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   /**
    * Returns the update, if any, to the file that tells a restarted process whether a vote may be
-   * pending. Even a vote that the publisher has released counts until the next block, because the
-   * mailbox call that was signed for it is still valid in that block.
+   * pending. Even a withdrawn vote counts until the next block, because the coordinator transaction
+   * signed for its candidate block could still be included there.
    */
   @Override
   public Optional<WriteNote> noteToWrite(SequencerState state) {

@@ -40,9 +40,9 @@ final class OpNodeChain {
   private sealed interface Phase {
 
     /**
-     * The publisher has not yet listed the rollup as a member in any slot. Invariant: this process
-     * has read, fetched and sent no block, and verdicts concern blocks of earlier processes. {@link
-     * #join} ends this phase permanently.
+     * The publisher has not yet listed the rollup as a member in any slot. Until {@link #join},
+     * this process reads, fetches and sends no block, so any verdict is on an earlier process's
+     * block.
      */
     record Unjoined() implements Phase {}
 
@@ -50,10 +50,9 @@ final class OpNodeChain {
     record Following() implements Phase {}
 
     /**
-     * Checking the rollup's newly registered start block against the execution client's block at
-     * that height. No other block is read or sent meanwhile. Invariant: the start block is above
-     * {@code highestSent} and not above op-node's head. The client's response, a lower head or the
-     * next slot ends the check.
+     * The rollup's start block in the L1 registry has changed, and is being compared with the
+     * execution client's block at that height. No other block is read or sent meanwhile. Invariant:
+     * the start block is above all sent blocks, and not above op-node's head.
      */
     record CheckingAnchor(BlockRef anchor) implements Phase {}
   }
@@ -67,8 +66,8 @@ final class OpNodeChain {
     record None() implements StoreRewind {}
 
     /**
-     * The block store has rewound, so blocks up to {@code last} count as unsent again. It may have
-     * received them only after that rewind, and so may still accept them. Invariant: after each
+     * The block store has applied a reorg, so the blocks sent up to {@code last} count as unsent
+     * again. It may still accept them, if they reached it after the reorg. Invariant: after each
      * completed op-node reorg, {@code last} is at or below the common ancestor.
      */
     record Revoked(BlockRef last) implements StoreRewind {}
@@ -372,7 +371,10 @@ final class OpNodeChain {
     }
   }
 
-  /** Steps back over one reorged-out block. Returns false if it must be fetched first. */
+  /**
+   * Walks back one block in the search for a reorg's common ancestor. Returns false if that block
+   * must be fetched first.
+   */
   private boolean stepBack() {
     var tip = followed.tip();
     abandoned.add(tip);
@@ -395,8 +397,8 @@ final class OpNodeChain {
     }
     var common = followed.tip();
     alerts.accept(new SequencerAlert.BlocksReplaced(abandoned.getFirst(), common));
-    // In the reorg report, prefer the last sent block as the old head. The block store may have
-    // dropped higher blocks already, and would ignore a report that names one.
+    // Report the last sent block as the reorg's old head if possible. The block store may have
+    // dropped higher blocks already, and ignores a report that names a dropped block.
     var last = isAbove(outbox.sent(), common) ? outbox.sent() : furthestSent();
     if (isAbove(last, common)) {
       var report = new RewindReport(rules.chain(), common, last.hash());

@@ -156,8 +156,8 @@ final class OpPlanner {
           .<BlockPlan.Fallback>map(BlockPlan.Candidate::new)
           .orElseGet(() -> new BlockPlan.Empty(job));
     }
-    // The execution client's own block may contain a leg that reached the mempool. That is
-    // acceptable unless a vote is pending, because it harms only that leg's xT.
+    // The execution client's own block may contain a leg that leaked into the mempool. Unless a
+    // vote is pending, tolerate that: only that leg's xT fails.
     return !(state instanceof BuildingLocked(Withdrawn _)) && isClientsBlockFreeOf(Set.of(), call)
         ? new BlockPlan.ClientsOwn()
         : new BlockPlan.Empty(job);

@@ -32,8 +32,8 @@ final class OpProduction {
   static final Duration POOL_TIMEOUT = Duration.ofMillis(500);
 
   /**
-   * The longer getPayload timeout, for a block that re-executes committed xTs or whose parent had
-   * to omit mempool transactions.
+   * The extended getPayload timeout. It applies if the block re-executes committed xTs, or if the
+   * previous block had to omit mempool transactions.
    */
   private static final Duration LONG_TIMEOUT = Duration.ofSeconds(2);
 
@@ -218,7 +218,7 @@ final class OpProduction {
         || (isLastChance() && !(plan instanceof BlockPlan.Unknown))) {
       return requestedAt.plus(LONG_TIMEOUT);
     }
-    // Cap the timeout, so that a late decision cannot delay the block beyond max-block-delay.
+    // Cap getPayload's timeout, so that the total wait respects the max-block-delay setting.
     var end = start.plus(POOL_TIMEOUT);
     return rules
         .op()

@@ -13,9 +13,9 @@ import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
 sealed interface OpRecoveryState {
 
   /**
-   * How many blocks in a row this sequencer must produce to be sure that no other has voted on the
-   * head. One is too few: op-conductor's previous leader may have produced an identical block as it
-   * lost leadership, and count it as its own too.
+   * How many consecutive blocks this sequencer must produce to be sure that no other sequencer has
+   * voted on top of the head. One is too few: op-conductor's previous leader may have produced an
+   * identical block, and voted on top of it.
    */
   int OWN_BLOCKS_NEEDED = 2;
 

@@ -57,9 +57,7 @@ final class OwedXts {
    */
   private final SequencedMap<XtId, BrokenXt> failed = new LinkedHashMap<>();
 
-  /**
-   * Whether the time to re-execute missing committed xTs is up, so the next block gives them up.
-   */
+  /** Whether restoring lost xTs has timed out, so the next block abandons them. */
   private boolean hasExpired;
 
   /**
@@ -124,8 +122,8 @@ final class OwedXts {
   }
 
   /**
-   * Appends a block to the list of blocks whose xTs must be re-executed. It absorbs the previous
-   * entry if it contains that entry's xTs too, as when two bundles committed on the same parent.
+   * Appends a block to the list of blocks whose xTs must be re-executed. If the block also contains
+   * the previous entry's xTs, the two entries are merged.
    */
   private void add(List<Source> sources, Source source) {
     var held = blocks.apply(source.block()).map(L2Block::includedXts).orElse(List.of());
@@ -218,8 +216,8 @@ final class OwedXts {
   }
 
   /**
-   * Updates the list of committed xTs missing from the chain for a new canonical block. Returns the
-   * block, annotated with the xTs that this rollup gives up on executing.
+   * Updates the list of committed xTs that the chain lacks, given a new canonical block. Returns
+   * the block, annotated with the xTs that this rollup will never execute.
    *
    * @param repeat the command that built the block, if it re-executes missing xTs
    */

@@ -12,10 +12,10 @@ import network.superblock.protocol.message.RewindReport;
 final class PendingReports {
 
   /**
-   * A report of a reorg that may not have reached the block store.
+   * A reorg report that the block store has not acknowledged yet.
    *
-   * @param earlier the reorged-out blocks. The store may have accepted them before the report, so
-   *     their acceptance does not show that it arrived
+   * @param earlier the reorged-out blocks. A verdict that accepts one of them may predate the
+   *     report, and so does not acknowledge it
    */
   private record Pending(RewindReport report, Set<BlockRef> earlier) {}
 
@@ -38,8 +38,8 @@ final class PendingReports {
   }
 
   /**
-   * Treats the block store's acceptance of this block as acknowledging the reports of reorgs below
-   * it, unless the block may have been accepted before one of those reorgs.
+   * Handles an accepted block as an implicit acknowledgement of all reorg reports below its height.
+   * A reorged-out block does not count, because its verdict may predate the report.
    */
   void accept(BlockRef block) {
     if (reports.stream().noneMatch(it -> it.earlier().contains(block))) {

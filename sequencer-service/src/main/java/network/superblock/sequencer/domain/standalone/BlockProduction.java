@@ -67,7 +67,10 @@ final class BlockProduction {
     return next.buildAt().filter(at -> !now.isBefore(at)).isPresent();
   }
 
-  /** Freezes the block's content. No vote may be pending, unless the block is due. */
+  /**
+   * Starts building the next block, which closes it to further bundles. Before the block is due,
+   * call this only if no vote is pending.
+   */
   void startBuilding(SortedSet<Bytes> withheld, Instant now) {
     var planned = next.open();
     if (planned.isEmpty()) {
@@ -126,7 +129,8 @@ final class BlockProduction {
       return;
     }
     if (rules.buildsAhead()) {
-      // Start the next build early by twice this build's duration, but not before voting ends.
+      // Give the next block a head start of twice this build's duration, capped so that it does not
+      // shorten the voting window.
       var twice = Duration.between(since, now).multipliedBy(2);
       next.noteHeadStart(Collections.min(List.of(twice, VotingTime.MARGIN)));
     }
@@ -141,8 +145,8 @@ final class BlockProduction {
   }
 
   /**
-   * Rebuilds the block without the mempool. Also clears the draft, so that the sequencer falls back
-   * to the voted candidate block if it has committed xTs to include.
+   * Restarts the block's build without mempool transactions or the draft. If the draft held
+   * committed xTs, the sequencer then falls back to their candidate block.
    */
   void dropPool() {
     if (!(stage instanceof Building(var build, var since))) {

@@ -14,8 +14,8 @@ import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
 
 /**
  * Restores a block that the execution client lacks. It walks back to a block whose parent the
- * client has, then imports the blocks in order. It stores only references. Of a long path it keeps
- * only the target and the oldest part, and rediscovers the blocks between them later.
+ * client has, then imports the blocks in order. To bound memory, it remembers only the target and
+ * the oldest ancestors, and walks back again for the rest.
  */
 final class BlockRestorer {
 

@@ -70,12 +70,12 @@ final class ForeignHeadCheck {
   }
 
   /**
-   * Returns the unknown head that the publisher reported, once it is proven to be this rollup's
-   * block. Until then, requests it from the block store or raises an alert.
+   * Verifies a head that the publisher reported but this sequencer does not know. Returns it once
+   * it is proven to be this rollup's block. Until then, fetches it or raises an alert.
    *
    * @param floor the highest block that may have been sent
-   * @param rewinds how often the rollup has replaced sent blocks; a block signed with a lower count
-   *     may be on an abandoned fork
+   * @param rewinds the rollup's reorg count; a block signed with a lower count may be on an
+   *     abandoned fork
    */
   Optional<BlockRef> proven(KnownBlocks known, BlockNumber floor, long rewinds, Instant now) {
     if (named.isEmpty()) {

@@ -56,23 +56,21 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 public final class StandaloneBlocks implements RollupBlocks {
 
   /**
-   * How many of a previous process's apparently unsent blocks may be reorged out. If the data
-   * directory is lost, only the untrusted Kafka brokers show that they were never sent.
+   * The most blocks of a previous process that may be reorged out as never sent. It is limited
+   * because, after a disk loss, only the untrusted Kafka brokers show what was sent.
    */
   private static final int MAX_INHERITED_REPLACED = 256;
 
   private enum Phase {
     /**
-     * The publisher has not yet listed the rollup as a member in any slot. Invariant: this process
-     * has sent and restored no block, and verdicts concern blocks of earlier processes. {@link
-     * #join} ends this phase permanently.
+     * The publisher has not yet listed the rollup as a member in any slot. Until {@link #join},
+     * this process sends and restores no block, so any verdict is on an earlier process's block.
      */
     UNJOINED,
 
     /**
-     * Blocks may be sent to the block store. Invariant: sending continues from one of the rollup's
-     * own blocks, or from a block still being looked up in its chain. If that lookup fails, the
-     * phase becomes {@link #DIVERGED}.
+     * Blocks may be sent to the block store. Sending continues from the last accepted block; if
+     * that turns out not to be in the rollup's chain, the phase becomes {@link #DIVERGED}.
      */
     JOINED,
 
@@ -142,8 +140,8 @@ public final class StandaloneBlocks implements RollupBlocks {
   }
 
   /**
-   * Returns false: a bundle that commits after its vote was withdrawn is never added to the draft.
-   * The next block is already due, so the rollup adopts the block that it voted with instead.
+   * Returns false: a standalone rollup never adds a bundle to the draft if it commits after the
+   * vote was withdrawn. The candidate block that was voted on becomes the next block instead.
    */
   @Override
   public boolean acceptsLateCommit(Decided commit) {
@@ -417,8 +415,8 @@ public final class StandaloneBlocks implements RollupBlocks {
       lowerFloorIfLost(block.ref());
     } else if (checked.get().equals(block.ref())) {
       restoration.found();
-      // The block store skips blocks up to the rollup's start block in the L1 registry, so stop
-      // waiting for their verdicts.
+      // This may be the rollup's start block in the L1 registry. The block store issues no verdicts
+      // up to that block, so stop waiting for them.
       if (!outbox.holds(block.ref()) || phase == Phase.DIVERGED) {
         continueAfter(block.ref());
       }
@@ -428,8 +426,8 @@ public final class StandaloneBlocks implements RollupBlocks {
   }
 
   /**
-   * Allows the execution client's blocks from {@code own} onwards to be replaced, if the rollup
-   * sent a different block at that height. None of them can have been sent then.
+   * Allows the execution client's blocks from {@code own} onwards to be reorged out if the rollup
+   * sent a different block at that height, which proves that they were never sent.
    */
   private void lowerFloorIfLost(BlockRef own) {
     var above = floor.value() - own.number().value();

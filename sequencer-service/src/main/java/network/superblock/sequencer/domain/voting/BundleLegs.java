@@ -23,11 +23,11 @@ import network.superblock.sequencer.domain.client.TopXt;
  * A rollup's legs of the running bundle. One trial block executes them all, in order. See
  * docs/policy/order.md, "Bundles".
  *
- * @param top the legs, each with the planned messages that its {@code begin} delivers
+ * @param top the legs, each with the messages that it is planned to receive
  * @param bindings one for each leg, in the same order
- * @param startedAt when the sequencer read the bundle's StartSC
- * @param deadline a bundle that does not fit after the draft waits for a block that is due by then
- * @param confirmed the results of all legs if they matched the plan on this head, or else none
+ * @param startedAt when the sequencer read the record that starts the bundle
+ * @param deadline if the next block is too full, the bundle waits for another only until this time
+ * @param confirmed the legs' results if all matched the plan on this head; otherwise empty
  */
 public record BundleLegs(
     Bundle bundle,

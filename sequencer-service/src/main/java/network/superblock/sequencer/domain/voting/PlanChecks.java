@@ -35,8 +35,8 @@ final class PlanChecks {
     var headers = new HashSet<MailboxHeader>();
     for (var message : plan) {
       var header = message.header();
-      // Each message must go from one of the xT's rollups to another. Otherwise the publisher could
-      // forge it, and no sending rollup would notice and vote to abort.
+      // Reject a planned message unless it links two of the xT's rollups. The publisher could forge
+      // any other message, because no sending rollup would check it.
       if (header.source().equals(header.destination())
           || !chains.contains(header.source())
           || !chains.contains(header.destination())) {
@@ -106,9 +106,8 @@ final class PlanChecks {
   }
 
   /**
-   * Rejects a leg that violates its plan's causal order. Each write must come later in the plan
-   * than everything the leg read before it, or two forged messages could justify each other. A
-   * stricter order would reject valid plans.
+   * Rejects a leg that writes a message after reading one that comes later in the plan. Otherwise a
+   * dishonest publisher could forge two messages that each cause the other.
    */
   private static Optional<VoteRefusal> checkOrder(
       List<MailboxMessage> plan, List<MailboxAccess> accesses) {

@@ -12,7 +12,7 @@ import java.time.Instant;
  */
 public record VotingTime(Instant start, Instant end) {
 
-  /** A vote that is cast within this time before its block is due would rarely commit. */
+  /** Voting ends this long before a block is due, because a later vote would rarely commit. */
   public static final Duration MARGIN = Duration.ofMillis(200);
 
   Duration length() {

@@ -34,12 +34,13 @@ import network.superblock.protocol.message.vote.Decision;
 import org.pcollections.TreePMap;
 
 /**
- * The in-memory settlement ledger during a slot. Uses persistent maps, so that applying a decision
- * or verdict stays cheap with thousands of rollups and unsettled xTs. Accepted blocks and rollbacks
- * come from the input topics; all other state derives from the slot log.
+ * The publisher's in-memory record of what has settled and what has yet to settle. Uses persistent
+ * maps, so that applying a decision or verdict stays cheap with thousands of rollups and unsettled
+ * xTs. Accepted blocks and rollbacks come from the input topics; all other state derives from the
+ * slot log.
  *
- * @param commits the signed votes for each commit that was not yet in all its blocks when the slot
- *     began
+ * @param commits the signed votes for each committed bundle that some rollup had yet to include
+ *     when the slot began
  * @param superblocks whether L1 has rolled back superblocks that the ledger builds on
  */
 public record LedgerState(

@@ -75,9 +75,9 @@ public final class LedgerVerdicts {
     var lost = verdict.lost();
     var listed =
         ledger.rollups().values().stream().mapToInt(each -> countXts(each.rewinds().lost())).sum();
-    // If reorgs dropped too many xTs to track, record only the last dropped bundle. The rollup
-    // includes bundles again in order, so waiting for the last one still delays its settlement
-    // until all are back.
+    // If reorgs dropped too many xTs to track, record only the last dropped bundle. That suffices,
+    // because the rollup restores bundles in order and cannot settle before it has restored that
+    // one.
     if (!lost.isEmpty() && listed + countXts(lost) > MAX_LOST_XTS) {
       lost = lost.tailMap(lost.lastKey());
     }
@@ -167,7 +167,7 @@ public final class LedgerVerdicts {
     return lost.values().stream().mapToInt(each -> each.xts().size()).sum();
   }
 
-  /** Drops unknown chain ids and the rollup's own, as a mailbox accepts any id as a peer. */
+  /** Filters a mailbox's peers to other known rollups, since a mailbox accepts any chain id. */
   private static List<ChainId> peersOf(
       LedgerState ledger, ChainId chain, Collection<ChainId> named) {
     return named.stream()

@@ -110,8 +110,8 @@ public final class RollupLedgers {
     lost.forEach((instance, bundle) -> outstanding.put(instance, bundle.block().hash()));
     var allLost = new TreeMap<>(r.rewinds().lost());
     allLost.putAll(lost);
-    // After a reorg, the rollup's blocks may not enter an earlier slot's superblock, because one
-    // new block may include the reorged-out xTs of several slots.
+    // A reorged rollup may settle no earlier than the open slot, because one new block may include
+    // the reorged-out xTs of several slots.
     accepted.put(open, head);
     return new RollupLedger(
         r.anchor(),
@@ -159,8 +159,8 @@ public final class RollupLedgers {
   }
 
   /**
-   * Counts for how many consecutive slots the rollup has been late. Increments the count if the
-   * rollup still cannot settle the previous slot, {@code last}, and resets it otherwise.
+   * Updates the count of consecutive slots in which the rollup could not settle: increments it if
+   * the previous slot, {@code last}, is still blocked, and resets it otherwise.
    */
   static RollupLedger sealed(RollupLedger r, Slot last) {
     var missed = blocksSettlement(r, last) ? r.missedSeals() + 1 : 0;

@@ -11,9 +11,9 @@ import network.superblock.protocol.message.vote.Decision;
 import network.superblock.slot.domain.ledger.LedgerState;
 
 /**
- * The state of an open slot.
+ * The state of a slot that still accepts xTs.
  *
- * @param leftOut the rollups that could not settle with the slots before
+ * @param leftOut the rollups whose xTs from earlier slots could not settle
  * @param next the sequence number of the next instance
  */
 public record OpenSlotState(

@@ -37,7 +37,7 @@ public final class BackgroundConsumer implements AutoCloseable {
         }
       }
     } catch (WakeupException _) {
-      // close() has woken up the consumer.
+      // The consumer is being closed, so polling stops.
     }
   }
 

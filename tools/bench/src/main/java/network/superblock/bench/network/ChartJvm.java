@@ -16,8 +16,8 @@ public final class ChartJvm {
           + " -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.25"
           + " -XX:ReservedCodeCacheSize=240m -XX:+UseTransparentHugePages";
 
-  // Imitates a Kubernetes pod's memory limit, of which the heap gets 70 %. The JVM's free-heap
-  // ratios are those of the container image.
+  // JVM flags that imitate a Kubernetes pod: its memory limit, a heap of 70% of that limit, and the
+  // container image's heap resizing settings.
   private static final String POD =
       "-XX:MaxRAM=1536m -Xmx1076m -XX:MinHeapFreeRatio=70 -XX:MaxHeapFreeRatio=80";
 

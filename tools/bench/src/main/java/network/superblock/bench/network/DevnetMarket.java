@@ -29,7 +29,7 @@ public final class DevnetMarket implements AutoCloseable {
   public static final Crowd BUSY_POOL = Crowd.NOBODY.with(TraderRole.LOCAL_TRADER, 1);
   public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** The benchmark funds as many simulated users as arrive in this time, and then reuses them. */
+  /** The longest that a simulated user is expected to be busy before it can be reused. */
   private static final Duration LONGEST_VISIT = Duration.ofSeconds(40);
 
   private static final int SPARE_USERS = 10;
@@ -57,7 +57,7 @@ public final class DevnetMarket implements AutoCloseable {
     market.start();
   }
 
-  /** Picks the richest dev account to fund simulated users, which can cost a third of its ether. */
+  /** Returns the dev account with the most ether, which funds the simulated users. */
   private static DevKey richestUser(DevnetProcess devnet) {
     var rollup = new NodeClient(devnet.nodes().firstEntry().getValue());
     return IntStream.range(0, Accounts.USERS)

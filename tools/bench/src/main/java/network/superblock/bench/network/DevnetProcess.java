@@ -23,8 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs a devnet in a JVM of its own. */
 public final class DevnetProcess implements AutoCloseable {
 
-  // The JVM flags of the ./superblock script. Benchmarks override those that only speed up startup
-  // with the Helm chart's values; see ChartJvm.
+  // The JVM flags of the ./superblock script. ChartJvm overrides the fast-startup flags among them.
   private static final List<String> FLAGS =
       List.of(
           "-XX:+UseG1GC",

@@ -11,9 +11,9 @@ import network.superblock.market.Trade;
 /**
  * The results of the swaps that started between {@code begin} and {@code end}.
  *
- * @param threeBlocks a swap is timely if it commits within this time
- * @param recovery the time from {@code end} until all accepted swaps had finished and a new swap
- *     was timely
+ * @param threeBlocks three block times, the target latency of a swap
+ * @param recovery the time from {@code end} until the backlog had cleared and a new swap met the
+ *     target latency
  */
 public record MarketRun(
     List<Trade> trades, Instant begin, Instant end, Duration threeBlocks, Duration recovery) {

@@ -71,7 +71,7 @@ public record MarketNumbers(String name, MarketRun run, Results results) {
   }
 
   private void addForEachSwap(String id, Map<String, Long> parts, String unit) {
-    // Also count the swap sent after the load test to check that the network had recovered.
+    // Add 1 for the probe swap that checked the network's recovery after the load test.
     var swaps = run.committed().size() + 1.0;
     add(id, id + " for each swap", parts.values().stream().mapToLong(it -> it).sum() / swaps, unit);
     results.reportProgress(
@@ -85,7 +85,7 @@ public record MarketNumbers(String name, MarketRun run, Results results) {
     results.add(measurement(id, what, value, unit));
   }
 
-  /** Creates a measurement named after this benchmark run, without adding it to the results. */
+  /** Creates a measurement whose id starts with the benchmark's name, without recording it. */
   public Measurement measurement(String id, String what, double value, String unit) {
     return Measurement.of(name + "." + id, name + ": " + what, value, unit);
   }

@@ -33,7 +33,7 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.XtRequest;
 
-/** Two hundred wallets that move tokens between two rollups, each with one xT in flight. */
+/** Generates load from 200 wallets, each with one cross-rollup token transfer in flight. */
 public final class XtWallets implements AutoCloseable {
 
   private static final int WALLETS = 200;

@@ -28,8 +28,8 @@ public final class ScaleBenchmark implements Benchmark {
   private static final int COLD_SLOTS = 4;
 
   /**
-   * How long the benchmark waits after adding rollups. The odd value keeps the measurement from
-   * starting on a slot or block boundary.
+   * How long the benchmark waits after adding rollups. It is not a whole number of seconds, so that
+   * measuring does not start on a slot or block boundary.
    */
   private static final Duration WARM_UP = Duration.ofMillis(9_700);
 

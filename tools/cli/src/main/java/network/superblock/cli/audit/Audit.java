@@ -108,8 +108,8 @@ final class Audit {
    */
   Report round() {
     unread.clear();
-    // Restart the audit when a rollup's node responds for the first time, because the blocks that
-    // L1 records for that rollup were discarded while they could not be checked.
+    // Restart the audit when a rollup's node first responds. Without the node, the audit has
+    // skipped that rollup's block hashes on L1.
     if (unidentified.removeIf(node -> attempt(() -> name(node)))) {
       start();
     }
@@ -167,7 +167,8 @@ final class Audit {
   }
 
   /**
-   * Reads L1 and the rollups in lockstep by timestamp, because the auditor's buffers are bounded.
+   * Reads L1 and the rollups at the same pace by block timestamp, so that the audit need not buffer
+   * much of any chain.
    *
    * @return whether there is more to read
    */

@@ -62,8 +62,8 @@ final class BookChecks {
   }
 
   /**
-   * Compares the bridge balances of each rollup pair whose check is due, most overdue first, until
-   * the time {@code end}.
+   * Compares locked tokens with wrapped supply for each rollup pair that is due for this check,
+   * most overdue first. Stops at the time {@code end}.
    *
    * @param readers the rollups whose mailbox logs were just read completely and verified
    * @return true if some pair has never been checked
@@ -154,8 +154,8 @@ final class BookChecks {
   private static List<Observation> compare(Side home, Side away) {
     var locked = home.amounts(false);
     var wrapped = away.amounts(true);
-    // Also audit a token that only one of the two bridges lists: its first transfer may have run on
-    // only one rollup. Skip it if we could not read the other bridge's whole token list.
+    // Also check tokens that only one of the two bridges knows, since a transfer may have run on
+    // only one rollup. Skip them if the other bridge's token list was truncated.
     var tokens = new LinkedHashSet<>(locked.keySet());
     tokens.addAll(wrapped.keySet());
     tokens.removeIf(token -> !home.read().isComplete() && !locked.containsKey(token));

@@ -101,8 +101,8 @@ final class RollupReader {
   /** Compares the next block hash recorded on L1 with the rollup's, or reads more mailbox logs. */
   void step() {
     if (start > 1 && auditor.nextHead(chain).filter(number -> number < start).isPresent()) {
-      // L1 records a block from before the rollup's current registration, so the rollup has left
-      // and rejoined. Read its logs again from block 1.
+      // L1 records a block older than the rollup's registration, so the rollup must have left the
+      // network and rejoined. Read its mailbox logs again from block 1.
       start = 1;
       startAgain();
     }
@@ -160,9 +160,8 @@ final class RollupReader {
       wasVerified = true;
       return tip.time();
     }
-    // Replaying the logs did not yield the mailbox's stored roots, so read the logs again. If no
-    // replay has matched yet, start at block 1: a rollup that left and rejoined the network has xTs
-    // from before its registration.
+    // The mailbox's logs do not yield its stored roots, so read them again. If they have never
+    // matched, start at block 1, in case the rollup ran xTs under an earlier registration.
     start = wasVerified ? start : 1;
     startAgain();
     throw node.unread(

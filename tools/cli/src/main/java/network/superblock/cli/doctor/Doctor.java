@@ -32,7 +32,7 @@ final class Doctor {
 
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMillis(500);
 
-  /** How far a block's timestamp may be off. It runs ahead if a node mines several a second. */
+  /** How far a block's timestamp may be ahead of this machine's clock. */
   private static final Duration MAX_BLOCK_SKEW = Duration.ofSeconds(3);
 
   private static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);
@@ -92,8 +92,8 @@ final class Doctor {
   }
 
   /**
-   * Measures how far a service's clock is ahead of ours. Any time between our request and the
-   * response counts as zero skew.
+   * Measures how far a service's clock is ahead of ours, in milliseconds. The result is zero if the
+   * service's time lies between our request and its response.
    */
   private static long millisAhead(NamedService service, InstantSource clock) {
     var before = clock.millis();

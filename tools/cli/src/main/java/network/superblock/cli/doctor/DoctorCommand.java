@@ -219,10 +219,7 @@ public final class DoctorCommand implements Callable<Integer> {
     }
   }
 
-  /**
-   * Returns true if the user set an option, on the command line or in the environment. Default URLs
-   * point at the devnet, so {@code doctor} must not probe them for another network.
-   */
+  /** Returns true if the user set an option, on the command line or in the environment. */
   private boolean isGiven(String option, String variable) {
     return spec.commandLine().getParseResult().hasMatchedOption(option)
         || System.getenv(variable) != null;

@@ -98,7 +98,7 @@ final class NetworkChecks {
   private void registration(NamedService service) {
     var subject = "the key of " + service.name();
     try {
-      // A P2P gateway without Kafka has no key in the L1 registry, and so no health check for it.
+      // This health check is optional: a P2P gateway that runs without Kafka has no registered key.
       findHealth(service, "registration")
           .map(health ->
               health.isUp()

@@ -34,8 +34,8 @@ final class PairChecks {
     var queue = new NamedService("xt-queue-service", url);
     var findings = new ArrayList<Finding>();
     try {
-      // Fetch the current slot first, so that the list of rollup pairs whose xTs are suspended is
-      // at least as recent as the slot's start.
+      // Fetch the current slot before the suspended rollup pairs, so that the pairs include every
+      // suspension from before that slot.
       var slot =
           slots
               .call(client -> client.slots().current())
@@ -80,9 +80,8 @@ final class PairChecks {
   }
 
   /**
-   * Reports a committed xT that one rollup will never execute. This fails {@code doctor} while xTs
-   * between its rollups are suspended, or if it happened in the current slot, because the
-   * suspension becomes visible only in the next slot.
+   * Reports a committed xT that one of its rollups will never execute. It counts as a failure only
+   * while xTs between those rollups are suspended, or if the xT broke in the current slot.
    */
   private static Finding broken(XtReport xt, List<SuspendedPair> pairs, Instant slotStart) {
     var subject = "xT " + xt.xtId();

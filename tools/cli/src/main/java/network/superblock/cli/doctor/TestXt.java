@@ -59,8 +59,8 @@ final class TestXt {
           "an xT needs two active rollups on which %s has ether, but it has ether on %s. Fund it"
               .formatted(key.address(), chains.isEmpty() ? "none" : "only " + chains.getFirst()));
     }
-    // The test xT moves no funds, so it does no harm if one leg runs without the others. Nor need
-    // we verify the mailbox address that the API reports: a fake one would only waste gas.
+    // The test xT moves no funds, so it needs no protection against partial execution or against a
+    // fake mailbox address from the API.
     var signer =
         new XtSigner(rollups.getFirst().mailbox(), List.of(key), ThisMachine::now)
             .withMaxFee(maxFee)

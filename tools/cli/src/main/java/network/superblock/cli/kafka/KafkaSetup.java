@@ -32,7 +32,7 @@ final class KafkaSetup implements AutoCloseable {
   /** The same SCRAM iteration count as in Kafka's own tools. */
   private static final int SCRAM_ITERATIONS = 4096;
 
-  /** Each Kafka user's request quota: the time of two of a broker's eleven default threads. */
+  /** Each Kafka user's request quota, in percent of one broker thread's time. */
   private static final double REQUEST_PERCENTAGE = 200;
 
   private final Admin admin;

@@ -57,7 +57,8 @@ public final class ReplayCommand implements Callable<Integer> {
       SlotTopic.read(kafka.broker(), reader);
       return;
     }
-    // Save the whole slot topic to the file first, because a replay stops at an invalid record.
+    // Download the whole slot topic before replaying it, so an invalid record cannot cut the file
+    // short.
     if (saved.save != null) {
       LogFile.write(file, writer -> SlotTopic.read(kafka.broker(), writer));
     }

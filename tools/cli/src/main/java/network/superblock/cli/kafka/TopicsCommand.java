@@ -164,8 +164,8 @@ public final class TopicsCommand implements Callable<Integer> {
   }
 
   /**
-   * Refuses a Kafka that has another network's ACLs. All networks use the same user names, so a
-   * second one would lock the first one out.
+   * Throws if the Kafka cluster has another network's ACLs. All networks use the same Kafka user
+   * names, so setting up a second network would lock the first one out.
    */
   private static void requireNoOtherNetwork(KafkaSetup setup, NetworkId network)
       throws IOException {

@@ -69,7 +69,7 @@ final class ChartValues {
         var url = URI.create(text.strip()).toURL();
         ports.add(url.getPort() < 0 ? url.getDefaultPort() : url.getPort());
       } catch (IllegalArgumentException | IOException _) {
-        // The exception's message would show the URL, which may hold a token.
+        // Drop the parser's exception: its message shows the URL, which may contain an API key.
         throw new RefusedException(file + " must hold URLs, separated by commas");
       }
     }

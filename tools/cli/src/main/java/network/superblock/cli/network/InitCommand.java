@@ -74,7 +74,8 @@ public final class InitCommand implements Callable<Integer> {
   private static void createFiles(NetworkFolder folder, NetworkSettings settings)
       throws IOException {
     folder.writeIfMissing(folder.file(".gitignore"), "*\n");
-    // Generate missing keys only before the L1 deployment; afterwards L1 may name the lost ones.
+    // Generate missing keys only before the contracts are deployed. Afterwards, a missing key may
+    // be registered on L1, and a new one would not match.
     if (!settings.has(Setting.REGISTRY)) {
       folder.keyOrNew(folder.ownerKey());
       folder.keyOrNew(folder.secret("publisher.key"));

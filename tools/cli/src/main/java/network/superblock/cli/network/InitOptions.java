@@ -91,7 +91,7 @@ final class InitOptions {
       description = "the initial funding of the account that publishes on L1 (0.5)")
   private @Nullable String funds;
 
-  /** Merges the CLI options into the network's settings, unsaved, and returns an L1 client. */
+  /** Merges the CLI options into the network's settings without saving. Returns an L1 client. */
   NodeClient applyTo(NetworkFolder folder, NetworkSettings settings) throws IOException {
     if (name != null) {
       try {

@@ -89,7 +89,7 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
       while (cause.getCause() != null) {
         cause = cause.getCause();
       }
-      // Hide other exceptions' messages: a sasl.jaas.config parse error may quote the password.
+      // Show only Kafka's own errors. Others, such as a JAAS parse error, may quote the password.
       var why = cause instanceof KafkaException ? cause.getMessage() : "unusable --kafka-config";
       throw new UnreachableException(
           "cannot count the brokers at %s (%s). Check --kafka and --kafka-config. If only the"

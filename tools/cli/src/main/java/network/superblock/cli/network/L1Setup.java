@@ -35,16 +35,15 @@ import org.web3j.protocol.core.DefaultBlockParameter;
 /**
  * Plans and sends the L1 transactions that a new network still needs.
  *
- * <p>The plan reads the state of one block and uses the nonces that follow it, so L1 never includes
- * a duplicate from another run. The contract addresses derive from those nonces and are persisted
- * before anything is sent.
+ * <p>The L1 state and the first nonce are read at the same block, so two runs cannot both deploy a
+ * contract. The contract addresses are saved before anything is sent.
  */
 public final class L1Setup {
 
   /** The Helm chart's default slot duration, which a new network uses. */
   static final Duration SLOT_DURATION = Duration.ofSeconds(12);
 
-  // Upper bounds on gas, since calls to an undeployed contract cannot be estimated.
+  // Fixed gas estimates for the setup on L1, whose contracts may not be deployed yet.
   private static final long KEY_GAS = 240_000;
   private static final long ADMISSION_GAS = 1_000_000;
   private static final long TRANSFER_GAS = 21_000;
@@ -124,14 +123,14 @@ public final class L1Setup {
   }
 
   /**
-   * Describes the ether that the deploying key lacks to set up the network on L1 and register its
-   * rollups. Suggests twice the fees, so that one transfer suffices even if the gas price rises.
+   * Tells the operator how much ether to send to the deployer's account; empty if it has enough to
+   * set up the network on L1. The amount includes a margin for rising gas prices.
    */
   public Optional<String> shortfall() {
     var admissions = owner.equals(key.address()) ? settings.rollups().size() : 0;
     var gas = steps.stream().mapToLong(Step::gas).sum() + admissions * ADMISSION_GAS;
     var largest = steps.stream().mapToLong(Step::gas).max().orElse(0);
-    // Transactions are sent with twice their gas at twice the gas price, and need those funds.
+    // The balance must cover twice the gas price, and a gas limit of twice the estimate.
     var fees = l1.gasPrice().times(2 * (gas + largest));
     var needed = steps.stream().map(Step::value).reduce(fees, Wei::plus);
     var balance = l1.balance(key.address(), block).amount();
@@ -169,9 +168,7 @@ public final class L1Setup {
         && l1.read(registry, RegistryContract.publisherKeys(), FINALIZED).containsAll(keys);
   }
 
-  /**
-   * Returns the start time of an L1 slot that has begun, even if a test chain's clock runs ahead.
-   */
+  /** Returns the network's genesis time: the start of an L1 slot that is not in the future. */
   private Instant slotStart() {
     return L1Slots.of(l1).orElse(new L1Slots(headTime, SLOT_DURATION)).startBy(ThisMachine.now());
   }

@@ -87,7 +87,10 @@ public record NetworkFolder(Path root) {
     return HexFormat.of().formatHex(bytes);
   }
 
-  /** Writes the Kubernetes Secret manifest, without editor backups and key rotation files. */
+  /**
+   * Writes the files in secret/ to a Kubernetes Secret manifest. Skips hidden files, editor
+   * backups, and the .next and .old files of a key rotation.
+   */
   void writeSecret() throws IOException {
     requireNoLostKey();
     var yaml =

@@ -45,8 +45,8 @@ public record NewRollup(NetworkFolder folder, ChainId chain) {
   }
 
   /**
-   * Writes the rollup's keys, JWT secrets and finally its genesis. Does nothing if the genesis
-   * exists, because a new key could not replace a lost one.
+   * Creates the files with a new rollup's keys, JWT secrets and genesis. Does nothing if the
+   * genesis exists, because it depends on the original keys.
    */
   public void create() throws IOException {
     var genesis = folder.secret("rollup-" + chain + ".genesis.json");

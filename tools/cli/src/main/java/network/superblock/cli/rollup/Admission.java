@@ -77,8 +77,8 @@ record Admission(
     }
     var wasWaived =
         registry.l1().read(registry.address(), RegistryContract.verificationWaived(chain));
-    // If the block store need not re-execute this active rollup's blocks, keep that exemption.
-    // Otherwise rerunning 'rollup admit' could stall a rollup without a verifying client.
+    // If an active rollup is exempt from having a verifying client, keep the exemption. Otherwise
+    // rerunning 'rollup admit' could stall the rollup.
     var isWaived = unverified || (wasWaived && known.isPresent());
     var calls = new ArrayList<Registry.Call>();
     if (isWaived != wasWaived) {

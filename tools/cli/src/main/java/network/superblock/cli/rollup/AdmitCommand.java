@@ -94,8 +94,8 @@ final class AdmitCommand implements Callable<Integer> {
     var batch = keyFile.resolveSibling("admit-" + chain + ".safe.json");
     var owner = registry.owner();
     if (!plan.calls().isEmpty() && !owner.equals(key.address())) {
-      // The user's key still owns the mailbox, but no longer the registry. So write the registry
-      // calls to a file for its new owner, such as a multisig, to send.
+      // The user's key does not own the registry, so write the registry transactions to a file that
+      // the owner, such as a multisig, can send.
       output.print(facts.put("next", SafeBatch.write(batch, registry, plan.calls())));
       return Exit.NO;
     }

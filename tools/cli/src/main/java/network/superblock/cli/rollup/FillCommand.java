@@ -60,8 +60,8 @@ final class FillCommand implements Callable<Integer> {
       requireDeficit(home, partner, bridge);
       approve(home, key, bridge);
     }
-    // Read the nonce before the bridge's collateral deficit, so a rerun cannot cover it twice. An
-    // earlier payment has then either reduced the deficit, or has the same nonce as this one.
+    // Read the nonce before the bridge's deficit, so that rerunning this command cannot pay twice:
+    // an earlier payment either shows in the deficit or competes for the same nonce.
     var nonce = home.minedNonce(key.address());
     requireDeficit(home, partner, bridge);
     var fill = BridgeContract.fill(partner.chain(), options.token(), amount);

@@ -39,8 +39,8 @@ import network.superblock.protocol.RollupKind;
  * Adds all rollups that 'network init' configured to the network, acting as both network owner and
  * rollup admin.
  *
- * <p>Deploys the mailboxes before registering, so L1 lists only rollups that produce blocks and can
- * run xTs. Once registered, each sequencer sends the block store its earlier blocks too.
+ * <p>Deploys each rollup's mailbox before registering the rollup on L1, so that every registered
+ * rollup can run xTs.
  */
 final class FolderJoin {
 
@@ -160,7 +160,7 @@ final class FolderJoin {
   private RollupSetup plan(NewRollup rollup, List<Registry.Call> calls) throws IOException {
     var node = node(rollup.chain());
     var admin = KeyFiles.read(rollup.adminKey());
-    // 'keys rotate' keeps the new key in a .next file until the registry update is final on L1.
+    // Prefer the sequencer's .next key file, which holds the new key during a key rotation.
     var next = folder.secret(rollup.sequencer() + ".key.next");
     var sequencer = KeyFiles.read(Files.exists(next) ? next : rollup.sequencerKey()).address();
     var coordinator = KeyFiles.read(rollup.coordinatorKey()).address();
@@ -227,8 +227,8 @@ final class FolderJoin {
   }
 
   /**
-   * Describes what the rollups are waiting for, or returns empty if they are ready. A rollup can
-   * run xTs once it is part of a slot and the block store has caught up with it.
+   * Returns why the joining rollups cannot run xTs yet; empty if they can. Each must be part of the
+   * current slot, and the block store must have caught up with it.
    */
   private Optional<String> obstacle(SortedMap<ChainId, BlockNumber> heads) {
     try {

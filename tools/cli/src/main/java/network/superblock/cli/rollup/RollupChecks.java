@@ -117,10 +117,7 @@ final class RollupChecks {
     return findings;
   }
 
-  /**
-   * Checks that op-node's L1 origin is at least {@code minSeconds} older than the L1 head.
-   * Comparing with the wall clock instead would overstate the origin's minimum age.
-   */
+  /** Checks that op-node's L1 origin is at least {@code minSeconds} older than the L1 head. */
   private static Finding l1Depth(JsonNode status, NodeClient l1, long minSeconds) {
     var origin = status.at("/unsafe_l2/l1origin/number").asLong(0);
     if (origin > l1.height()) {
@@ -139,9 +136,8 @@ final class RollupChecks {
   }
 
   /**
-   * Checks that the block time plus max-block-delay, the longest that a block waits for an xT's
-   * decision, is below op-conductor's failover threshold. Otherwise a new leader would take over
-   * first, and wait for the decision without a limit.
+   * Checks that op-conductor will not fail over while a block waits for an xT's decision. The block
+   * time plus the longest wait (max-block-delay) must be below its unsafe-head interval.
    */
   private static Finding conductor(
       long blockTime, Duration limit, Optional<Integer> unsafeInterval) {

@@ -165,8 +165,8 @@ public final class RollupCommand {
     var key = KeyFiles.read(keyFile);
     var node = new NodeClient("the rollup", "--node", url);
     var chain = node.chain();
-    // Reset the mailbox roots only if xTs between the two rollups are already suspended. Otherwise
-    // the reset would make their roots differ, and so cause a suspension.
+    // Allow a reset of the mailbox roots only while xTs between the two rollups are suspended. On a
+    // healthy pair, it would make the two rollups' roots differ.
     var pair =
         network.service("slot-service").call(client -> client.slots().suspendedPairs()).stream()
             .filter(it -> it.chainIds().contains(chain) && it.chainIds().contains(partner))

@@ -180,8 +180,8 @@ final class RollupSetup {
       }
       return;
     }
-    // Activating a rollup's mailbox needs a permit signed by the mailbox's owner. The mailbox's
-    // address derives from its owner, so check that the permit's signer yields that address.
+    // Activating a rollup's mailbox needs a permit from the mailbox's owner. Verify the signer by
+    // deriving the mailbox's address from it, since that address depends on the owner.
     var owner =
         permit
             .flatMap(it -> it.signerOf(MailboxContract.permitHash(chain, admin)))

@@ -73,7 +73,7 @@ final class Narrator implements AutoCloseable {
         print(consumer.poll(Duration.ofSeconds(1)));
       }
     } catch (WakeupException e) {
-      // close() has woken up the consumer.
+      // Expected at shutdown: close() interrupts the Kafka consumer's poll.
     }
   }
 

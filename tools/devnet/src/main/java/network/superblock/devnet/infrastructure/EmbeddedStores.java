@@ -104,9 +104,9 @@ public final class EmbeddedStores {
   }
 
   /**
-   * Keeps the publisher's next final decision on an xT, and all later records, from reaching the
-   * sequencers until {@code meanwhile} returns. Earlier aborts that lead to a retry, and the
-   * sequencers' votes, are still delivered. Needs the Kafka proxy that a simulated latency sets up.
+   * Simulates an outage in which sequencers can vote but receive no final commit or abort. That
+   * decision and all later records are delayed until {@code meanwhile} returns; aborts that lead to
+   * a retry do not start the outage. Needs a devnet with simulated Kafka latency.
    */
   public void withoutDecisions(Runnable meanwhile) {
     link.orElseThrow().holding(FetchedDecisions::containsFinalDecision, meanwhile);

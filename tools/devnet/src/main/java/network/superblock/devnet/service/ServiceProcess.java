@@ -27,10 +27,10 @@ public final class ServiceProcess implements ServiceHost.StartedService {
           "-XX:TieredStopAtLevel=1",
           "-Xmx320m",
           "-XX:G1HeapRegionSize=4m",
-          // By default G1 shrinks the heap so far that it must mark all objects again and again.
+          // Keep the heap large: by default G1 shrinks it so far that it marks constantly.
           "-XX:MinHeapFreeRatio=70",
           "-XX:MaxHeapFreeRatio=80",
-          // These five flags lower an idle service's CPU usage. Huge pages need Linux.
+          // The next five JVM flags lower an idle service's CPU usage. Huge pages need Linux.
           "-XX:CompileThresholdScaling=0.25",
           "-XX:ReservedCodeCacheSize=240m",
           "-XX:G1ConcRefinementThreads=0",

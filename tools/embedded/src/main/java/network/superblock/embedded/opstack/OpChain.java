@@ -297,7 +297,7 @@ public final class OpChain implements AutoCloseable {
     return own(OpService.process(config, name, "op-batcher", Port.findFree(), all));
   }
 
-  /** Returns the flags that also send op-batcher's throttling calls to Engine API proxies. */
+  /** Returns flags that make op-batcher throttle the sequencers' Engine API proxies too. */
   private static Stream<String> throttledProxies(List<Geth> clients, List<OpNode> nodes) {
     return nodes.stream()
         .map(OpNode::engine)

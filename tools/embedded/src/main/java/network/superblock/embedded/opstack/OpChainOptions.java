@@ -95,8 +95,8 @@ public final class OpChainOptions {
   }
 
   /**
-   * Activates Karst this long after the genesis. op-node then sends its upgrade block. A client
-   * that does not know the fork keeps the rules of Jovian.
+   * Activates the Karst fork this long after genesis. An execution client that does not support
+   * Karst keeps the rules of the previous fork, Jovian.
    */
   public OpChainOptions karstAfter(Duration value) {
     karstAfter = Optional.of(value);

@@ -26,8 +26,8 @@ public final class OpCluster {
   public static final Duration UNSAFE_INTERVAL = Duration.ofSeconds(10);
 
   private static final Duration LIMIT = Duration.ofSeconds(90);
-  // op-node looks up its default bootnodes even without discovery, unless it is given another one.
-  // This one is on loopback, and its key is the curve's generator.
+  // A dummy bootnode on loopback. Without one, op-node looks up its default bootnodes even when
+  // discovery is off.
   private static final String NO_BOOTNODE =
       "enode://79be667ef9dcbbac55a06295ce870b07029bfcdb2dce28d959f2815b16f81798"
           + "483ada7726a3c4655da4fbfc0e1108a8fd17b448a68554199c47d08ffb10d4b8@127.0.0.1:1";

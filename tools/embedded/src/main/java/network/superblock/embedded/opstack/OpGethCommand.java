@@ -53,8 +53,8 @@ record OpGethCommand(OpConfig config, LockedDirectory directory, Port port, Port
     var line = new ArrayList<>(List.of(program, data, "--config=" + config.gethSettings()));
     line.addAll(OPTIONS);
     if (config.options().hasInterop) {
-      // Each minute op-geth resubmits local transactions to the mempool, even an interop message
-      // that a reorg has dropped. This chain has no interop filter to reject that message.
+      // Keep op-geth from resubmitting local transactions to its mempool. They may carry an interop
+      // message that a reorg has invalidated, and this chain has no filter to reject it.
       line.add("--txpool.nolocals");
     }
     Collections.addAll(

@@ -58,9 +58,9 @@ public record AccountChecks(AccountStates accounts) {
   }
 
   /**
-   * Checks that each account can pay for its gas in the xT. A transaction's value is not counted,
-   * because a message or an earlier transaction of the xT may bring it. The money for gas must be
-   * there before, or else a key without funds could use up the queue's capacity.
+   * Checks that each sender in an xT can pay for its gas from its current balance, so that unfunded
+   * keys cannot fill the queue. Transferred value is not counted, because the sender may receive
+   * that ether during the xT.
    *
    * @param reserved the wei that an account's other xTs need for their gas
    */

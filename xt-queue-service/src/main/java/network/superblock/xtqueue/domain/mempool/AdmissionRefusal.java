@@ -27,7 +27,7 @@ public enum AdmissionRefusal {
   INSUFFICIENT_FUNDS,
   NONCE_TOO_LOW,
   NONCE_TOO_HIGH,
-  /** A non-replaceable xT holds the nonce. If that xT fails, the nonce becomes free. */
+  /** Another xT uses the same nonce and cannot be replaced. The nonce is free if that xT fails. */
   NONCE_TAKEN,
   /** The xT reuses a waiting xT's nonce, without the 10 % higher tip needed to replace it. */
   REPLACEMENT_UNDERPRICED,

@@ -31,11 +31,11 @@ public final class NonceBook {
 
   /** The lifecycle stage of the xT that holds a nonce. */
   public enum Stage {
-    /** The xT holding the nonce was submitted in the current batch, so cannot be replaced yet. */
+    /** The xT is being admitted in the current database transaction, and cannot be replaced. */
     ENTERING,
     WAITING,
     OFFERED,
-    /** The xT is cancelled or replaced, but its offer to the slot leader is still open. */
+    /** The xT is cancelled or replaced, but was already offered, so it may still start. */
     LEAVING,
     STARTED,
     COMMITTED
@@ -226,8 +226,8 @@ public final class NonceBook {
       Instant now) {
     var later = now.plus(recheckDelay(Duration.between(queuedAt, now)));
     var firsts = firstOfEachAccount(uses);
-    // An xT whose nonce was used meanwhile is treated as lacking reputation. That forces a
-    // simulation of the xT alone, which aborts it before it can make a bundle fail.
+    // If an xT's nonce has already been used on chain, ignore its signers' reputation. The xT is
+    // then first simulated alone, and so is aborted before it can make a bundle fail.
     var isCovered = hasReputation && firsts.stream().noneMatch(use -> isUsed(use, accounts));
     var clearance =
         firsts.stream()

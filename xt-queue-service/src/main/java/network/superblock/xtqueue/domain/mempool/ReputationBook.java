@@ -24,8 +24,8 @@ import network.superblock.xtqueue.domain.status.XtTransition;
 public final class ReputationBook {
 
   /**
-   * Reputation is kept per signer and set of rollups. A rollup can make any of its xTs fail or
-   * commit, which must not affect xTs between other rollups.
+   * Identifies a signer's reputation on one set of rollups. Each set is tracked separately, so that
+   * a dishonest rollup cannot affect the priority of xTs between other rollups.
    */
   public record Key(Address signer, SortedSet<ChainId> chains) {}
 
@@ -75,7 +75,7 @@ public final class ReputationBook {
         && xt.keys().stream().allMatch(key -> reputationOf(key).covers(missingStake(xt)));
   }
 
-  /** Reserves its users' reputation as a deposit for the xT's gas limits. Idempotent. */
+  /** Deducts a refundable deposit for the xT's gas from its users' reputation. Idempotent. */
   public void stake(SignedXt xt) {
     var gas = missingStake(xt);
     stakes.put(xt.id(), stakeOf(xt) + gas);
@@ -114,14 +114,14 @@ public final class ReputationBook {
     return changed;
   }
 
-  /** Returns the signer reputation reserved for each xT, where that amount has changed. */
+  /** Returns each xT's deposit of signer reputation, for the deposits that have changed. */
   public Map<XtId, Long> stakes() {
     return stakes;
   }
 
   /**
-   * Returns whether the xT is leaving the queue or made a bundle fail, so that it and its signers'
-   * later xTs must have their nonces and reputation checked again.
+   * Returns whether the xT has just aborted, expired, been cancelled or replaced, or made a bundle
+   * fail. The queue must then recheck nonces and reputation for it and its signers' later xTs.
    */
   public static boolean needsNewCheck(XtChange change) {
     return (change.after().isLeaving() && !change.before().isLeaving()) || isBlamed(change);

@@ -39,10 +39,10 @@ public final class RecordBatch {
 
   public final Set<Hash32> superblocks = new HashSet<>();
 
-  /** The two-phase commit instances whose xTs are in the blocks that these records accept. */
+  /** The two-phase commit instances that this batch of Kafka records reports as in a block. */
   public final Set<InstanceId> inBlocks = new HashSet<>();
 
-  /** The two-phase commit instances whose including blocks must be looked up in Postgres. */
+  /** The two-phase commit instances for which to load the blocks that include their xTs. */
   public final Set<InstanceId> instances = new HashSet<>();
 
   /** The superblocks whose L1 status has changed, which affects all their xTs. */
@@ -51,7 +51,7 @@ public final class RecordBatch {
   /** The highest newly finalized block of each OP rollup, which may finalize xTs. */
   public final SortedMap<ChainId, BlockNumber> finalized = new TreeMap<>();
 
-  /** The verdicts that carry execution results of xTs. Results change no status. */
+  /** The block verdicts in this batch that carry legs' execution results (gas and logs). */
   public final List<BlockVerdict> withResults = new ArrayList<>();
 
   private Set<ChainPair> suspended = Set.of();
@@ -116,17 +116,17 @@ public final class RecordBatch {
     return records.isEmpty();
   }
 
-  /** Returns the last slot that these Kafka records open, which ends earlier slots' offers. */
+  /** Returns the newest slot that starts in this batch of Kafka records, if any. */
   public Optional<OpenSlot> openedSlot() {
     return openedSlot;
   }
 
-  /** Lists the rollup pairs whose xTs are suspended in the slot that these records opened. */
+  /** Returns the pairs of rollups that may not share an xT in this batch's newest slot. */
   public Set<ChainPair> suspended() {
     return suspended;
   }
 
-  /** Returns the last superblock that survives any rollback among these Kafka records. */
+  /** Returns the last valid superblock after this batch's rollbacks; MAX_VALUE if it has none. */
   public long lastValid() {
     return lastValid;
   }

@@ -15,7 +15,7 @@ public sealed interface XtEvent {
 
   record DecidedAs(InstanceId instance, Decision decision) implements XtEvent {}
 
-  /** The xT's bundle was aborted, but the xT itself is only deferred and stays offered. */
+  /** The xT's bundle was aborted, but the xT stays offered and will be retried. */
   record Deferred(InstanceId instance, Decision.Abort decision) implements XtEvent {}
 
   /** Returns what a decision means for each xT of its bundle. */

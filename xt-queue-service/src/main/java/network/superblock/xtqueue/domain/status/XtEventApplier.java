@@ -75,8 +75,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Sets each OP rollup's finalized block. For every xT on these rollups that may become final, the
-   * constructor must have received its superblock and the blocks that include it.
+   * Sets each OP rollup's finalized block. The caller must already have loaded the superblock and
+   * the rollup blocks of every xT that may become final as a result.
    */
   public XtEventApplier with(Collection<RollupFinality> rollups) {
     rollups.forEach(each -> finality.put(each.chain(), each));
@@ -207,8 +207,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Applies a commit or abort to a bundle's xTs, and clears their "offered" flag. A deferred xT
-   * keeps the flag, because the scheduler will put it in another bundle.
+   * Applies a commit or abort to a bundle's xTs, and clears their "offered" flag. An xT that will
+   * be retried in another bundle of this slot keeps the flag.
    */
   private void decide(SlotRecord.Decided decided, Instant at) {
     for (var id : decided.xts()) {

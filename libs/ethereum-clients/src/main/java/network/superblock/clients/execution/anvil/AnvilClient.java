@@ -63,8 +63,8 @@ public final class AnvilClient implements ExecutionClient {
       new Invalid("the block's header names other transactions");
 
   /**
-   * The interval, in blocks, at which we revert and re-mine a block to keep anvil's state snapshots
-   * small. Each holds the hashes of all blocks since the last revert, plus 256.
+   * How often, in blocks, we revert and re-mine a block to save memory. Each of anvil's state
+   * snapshots holds the hashes of all blocks since the last revert.
    */
   private static final int ROLLBACK_INTERVAL = 256;
 
@@ -428,7 +428,7 @@ public final class AnvilClient implements ExecutionClient {
             Call.of("evm_setNextBlockTimestamp", block.timestamp().getEpochSecond()),
             Call.of("anvil_setCoinbase", block.feeRecipient().toString()),
             Call.of("evm_setBlockGasLimit", Hex.of(block.gasLimit())),
-            // After a rollback anvil would keep the base fee that followed the reverted block.
+            // Set the base fee: after a rollback, anvil still derives it from the reverted block.
             Call.of("anvil_setNextBlockBaseFeePerGas", Hex.of(block.baseFee()))));
   }
 

@@ -39,7 +39,7 @@ record ContractCodeBackup(EthereumRpc rpc, SortedMap<Address, Bytes> codes) {
     return new ContractCodeBackup(rpc, codes);
   }
 
-  /** Restores any contract code that anvil has lost since the snapshot. */
+  /** Restores from our backup any contract code that anvil has lost in a rollback. */
   void restore() {
     for (var contract : codes.entrySet()) {
       var address = contract.getKey().toString();

@@ -240,7 +240,8 @@ public final class GethClient implements ExecutionClient {
   @Override
   public PayloadStatus adopt(Payload payload) {
     var hash = payload.hash();
-    // Do not re-execute a block that is already canonical: its EIP-7685 requests may be missing.
+    // Do not re-execute a block that is already canonical. If we read it back from geth, it may
+    // lack its EIP-7685 requests, which execution needs.
     if (!hash.equals(executed) && !isAdopted(payload.header())) {
       var status = execute(payload);
       if (!(status instanceof Valid)) {
@@ -254,7 +255,8 @@ public final class GethClient implements ExecutionClient {
     if (updateForkChoice(hash) && isHead(hash)) {
       return new Valid();
     }
-    // An OP client never rewinds its head to an ancestor, but can still execute on top of one.
+    // op-geth and op-reth never move the head back to an ancestor. Report success anyway, because
+    // they can still execute a block on top of that ancestor.
     if (payload.block().isOpStack() && isAdopted(payload.header())) {
       return new Valid();
     }
@@ -265,8 +267,8 @@ public final class GethClient implements ExecutionClient {
   }
 
   /**
-   * Moves the head back in steps that geth allows. It first confirms the current head, because a
-   * restarted geth ignores a fork choice for an older block until it has had one for its head.
+   * Prepares a deep reorg by moving geth's head back in steps within its maximum reorg depth. First
+   * sends a fork choice update for the current head, or a restarted geth would ignore the steps.
    */
   private void prepareRewind(BlockNumber number) {
     var head = engine.head();

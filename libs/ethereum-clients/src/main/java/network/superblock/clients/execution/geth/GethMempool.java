@@ -24,12 +24,9 @@ import network.superblock.jsonrpc.JsonRpcClient.Call;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Selects a block's transactions directly from geth's mempool. Geth's own selection spends gas and
- * time on transactions that our sequencer then excludes. Those never pay, so an attacker could use
- * them to crowd out all others.
- *
- * <p>Block building waits for this selection, and flooding the mempool is free. So an instance
- * serves one block, and limits both its time and the bytes that it reads.
+ * Selects one block's transactions directly from geth's mempool. With geth's own selection, an
+ * attacker could crowd out all others for free, using transactions that our sequencer then
+ * excludes. Block building waits for this class, so it limits its time and the bytes that it reads.
  */
 final class GethMempool {
 
@@ -49,8 +46,8 @@ final class GethMempool {
   /**
    * An executable mempool transaction.
    *
-   * @param rank its priority: the tip divided by the gas limit, so that a high limit cannot reserve
-   *     the block cheaply. It never exceeds the rank of the sender's earlier transactions
+   * @param rank its priority: the tip divided by the gas limit, which penalizes inflated gas
+   *     limits. It never exceeds the rank of the sender's earlier transactions
    */
   private record Pending(Hash32 hash, Address sender, long gas, double rank) {}
 
@@ -99,7 +96,7 @@ final class GethMempool {
 
   /**
    * Lists the senders whose mempool transactions could be appended to the block. Skips senders
-   * whose transactions may be too large to fetch over RPC: only geth itself can select those.
+   * whose transactions may be too large to fetch over RPC.
    */
   private List<Candidate> candidates(Payload block, long gasLeft, Set<Address> excluded) {
     if (gasLeft < MempoolSender.SMALLEST_GAS) {
@@ -114,9 +111,8 @@ final class GethMempool {
   }
 
   /**
-   * Reads senders' pending transactions. Batches alternate between the senders with the least data
-   * and random senders, so neither a few large nor many small senders starve the others. The fee
-   * cap is not used for ordering, because a high cap costs nothing.
+   * Reads pending transactions from the mempool, in RPC batches. Batches alternate between the
+   * senders with the least data and random senders, so neither large nor small senders starve.
    */
   private List<JsonNode> contents(List<Candidate> candidates) {
     var shuffled = new ArrayList<>(candidates);
@@ -169,7 +165,7 @@ final class GethMempool {
     return fetched;
   }
 
-  /** Lists tip-paying transactions that are not in the block, best first and in nonce order. */
+  /** Lists the mempool transactions that pay a tip and are not in the block, by priority. */
   private static List<Pending> pending(Payload block, List<JsonNode> contents) {
     var included =
         block.block().transactions().stream().map(Keccak256::hash).collect(Collectors.toSet());

@@ -83,10 +83,7 @@ record MempoolSender(Address address, List<Line> pending, List<Line> queued) {
         .anyMatch(line -> line.gas() <= gasLeft);
   }
 
-  /**
-   * Returns an upper bound, from gas limits, for the size of this sender's {@code
-   * txpool_contentFrom}.
-   */
+  /** Returns an upper bound for the JSON size of this sender's mempool transactions. */
   long largestContent() {
     var all = new ArrayList<>(pending);
     all.addAll(queued);

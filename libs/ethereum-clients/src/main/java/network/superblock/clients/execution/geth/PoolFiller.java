@@ -35,9 +35,9 @@ public final class PoolFiller {
   private static final Logger log = LoggerFactory.getLogger(PoolFiller.class);
 
   /**
-   * Limits how often a block is rebuilt because of invalid mempool transactions. Each rebuild
-   * excludes one sender. After this many rebuilds, all senders are checked in one pass. After as
-   * many more, the block is cut off at the next invalid transaction.
+   * Limits how often a block is rebuilt to exclude one sender of invalid mempool transactions.
+   * After this many rebuilds, all senders are checked at once. After twice as many, the next
+   * invalid transaction is dropped together with all that follow it.
    */
   private static final int MAX_SENDER_REBUILDS = 3;
 
@@ -130,7 +130,7 @@ public final class PoolFiller {
         return new Filled(result, pool);
       }
       var rest = withoutOffender(pool, refused, leftOut > 2 * MAX_SENDER_REBUILDS, mempool);
-      // Stop retrying if no mempool transaction caused the build to fail: the block's xTs did.
+      // No mempool transaction is to blame for the failed block build, so stop retrying.
       if (rest.transactions().size() == pool.transactions().size()) {
         return new Filled(result, pool);
       }
@@ -157,9 +157,9 @@ public final class PoolFiller {
   }
 
   /**
-   * Removes mempool transactions from an overfull block. On an OP rollup a transaction may declare
-   * the whole block's gas limit, so that it displaces others, yet never fits after the top and
-   * never pays. Its sender is excluded, and the freed gas goes to other senders.
+   * Removes mempool transactions from a block that exceeds its gas or data availability limit. If
+   * the client names the transaction that did not fit, its sender is excluded too, because one with
+   * a huge gas limit could otherwise displace all others without ever paying.
    */
   private MempoolSection shortened(MempoolSection pool, Refused refused, int mempool) {
     var raw = pool.raw();

@@ -24,8 +24,8 @@ final class SenderFilter {
   private SenderFilter() {}
 
   /**
-   * Drops the mempool transactions of senders whose nonce or funds the block's top has used. Moves
-   * EIP-7702 senders to the end, because other transactions can still spend their funds.
+   * Drops a sender's mempool transactions if the block's top changed its nonce or spent its funds.
+   * Moves EIP-7702 senders to the end of the block, since other transactions can spend their funds.
    *
    * @param topOnly an executed block that has the top and no mempool transactions
    */

@@ -16,7 +16,7 @@ import network.superblock.ethereum.block.BlockHeader;
 
 /**
  * Reconstructs the execution requests (EIP-7685) of a stored block. Geth keeps only their hash, so
- * candidates are built from logs and state, and checked against that hash.
+ * this derives possible request lists from logs and state, and picks the one with that hash.
  */
 final class StoredRequests {
 
@@ -68,9 +68,9 @@ final class StoredRequests {
   }
 
   /**
-   * Lists the possible sets of EIP-7685 requests that a block took from a system contract's queue,
-   * one per prefix of the queue. The contract never clears old entries, so a call that overrides
-   * its head pointer returns them again.
+   * Lists the EIP-7685 requests that a block may have dequeued from a system contract, one list for
+   * each possible count. Dequeued entries stay in the contract's storage, so an {@code eth_call}
+   * with the queue's old head pointer can still read them.
    */
   private List<Bytes> possible(Queue queue, BlockHeader block) {
     var head =

@@ -93,9 +93,9 @@ final class BlockTracer {
   }
 
   /**
-   * Returns true if a trace shows that no call ran. This detects an OP Stack deposit that failed
-   * before its call, whose trace has no error: op-reth shows a call to the zero address that uses
-   * all its gas. A false positive yields a receipt that fails the check of the receipts root.
+   * Returns true if a transaction's trace shows that its call never ran, as when an OP Stack
+   * deposit fails early. Such a trace has no error field: it shows a STOP, or on op-reth a call to
+   * the zero address that uses all its gas.
    */
   private static boolean isEmpty(JsonNode call) {
     return call.path("type").asString("").equals("STOP")
@@ -117,7 +117,7 @@ final class BlockTracer {
                 : last + 1);
   }
 
-  /** Traces the block's transactions, up to the first whose calls pass too much calldata. */
+  /** Traces a block, but stops before a transaction whose calldata could exhaust memory. */
   List<JsonNode> trace(Map<String, ?> options) {
     return trace(selectors.size(), options);
   }

@@ -35,8 +35,8 @@ final class DryRun {
   private static final Duration LIMIT = Duration.ofMillis(250);
 
   /**
-   * If a block's mempool transactions have at most this much gas, we skip measuring their execution
-   * time: even the slowest code would finish in about the time limit.
+   * If a block's mempool transactions have at most this much gas, we do not time their execution
+   * before building the block: even the slowest code would be fast enough.
    */
   private static final long MAX_UNTIMED_GAS = 3_000_000;
 
@@ -58,12 +58,11 @@ final class DryRun {
    * Builds a block only if a timed trace shows that its mempool transactions execute fast enough.
    * Omits transactions that would make the trace request too large.
    *
-   * @param header of any block with the same attributes
-   * @param before the deposits and the top
+   * @param header the header of any block with the same payload attributes
+   * @param before the deposits and the top, which precede the mempool transactions
    * @param build builds the block with the given number of leading mempool transactions
-   * @return the result of {@code build}, or a failure without building if the transactions are too
-   *     slow or one is invalid. op-reth would skip an invalid one, and run later ones that were not
-   *     timed
+   * @return the result of {@code build}, or a failure if the transactions are too slow or one is
+   *     invalid
    */
   static BuildResult guard(
       EthereumRpc rpc,
@@ -88,8 +87,8 @@ final class DryRun {
         BlockTracer.LARGEST_BLOCK_SENT - new EthereumBlock(header, before).encoded().size();
     var sendable = pool.subList(0, countWithin(capacity, pool, Bytes::size));
     for (var timed = 0; timed < sendable.size(); ) {
-      // Measure the execution time of ever longer prefixes of the mempool transactions. A trace
-      // ignores the block gas limit, so each step adds at most one block's worth of gas.
+      // Time the mempool transactions in steps, each adding at most one block's worth of gas,
+      // because a trace does not enforce the block gas limit.
       var end =
           timed
               + Math.max(
@@ -154,8 +153,8 @@ final class DryRun {
   }
 
   /**
-   * Returns a stateful mempool filter that admits so little gas that the block cannot be slow. Each
-   * transaction may take at most half of the remaining gas, so that none can take it all.
+   * Returns a stateful filter that caps the total gas of a block's mempool transactions, so that
+   * the block executes quickly. Each transaction may take at most half of the remaining gas.
    */
   static Predicate<PoolTransaction> lowGasFilter() {
     var left = new AtomicLong(MAX_UNTIMED_GAS);

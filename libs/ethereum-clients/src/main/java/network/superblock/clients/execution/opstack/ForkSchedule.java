@@ -92,9 +92,7 @@ public record ForkSchedule(Optional<Fork> unsupported) {
     return new ForkSchedule(forks.stream().min(Comparator.comparing(Fork::start)));
   }
 
-  /**
-   * Returns true if the interop dependency set has other chains, or op-node does not disclose it.
-   */
+  /** Returns true if the rollup has OP Stack interop with other chains, or op-node cannot say. */
   private static boolean hasInterop(JsonRpcClient opNode) {
     try {
       return opNode.call("optimism_dependencySet").path("dependencies").size() != 1;

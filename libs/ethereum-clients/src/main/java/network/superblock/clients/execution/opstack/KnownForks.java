@@ -8,9 +8,9 @@ import network.superblock.ethereum.transaction.Deposit;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists the Engine API methods, attributes and transaction types of the forks from Isthmus to
- * Lagoon. Anything else indicates a fork whose blocks we might build wrongly. Each check describes
- * the first unknown item. See docs/spec/op-stack.md, "Unknown forks".
+ * Detects unknown OP Stack forks, whose blocks we might build wrongly. It looks for Engine API
+ * methods, payload attributes and transaction types that the forks from Isthmus to Lagoon do not
+ * have. See docs/spec/op-stack.md, "Unknown forks".
  */
 public final class KnownForks {
 

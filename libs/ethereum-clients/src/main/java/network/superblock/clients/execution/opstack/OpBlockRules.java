@@ -45,7 +45,7 @@ final class OpBlockRules {
     return new DaLimit(gasLimit, perByte.longValue());
   }
 
-  /** Returns true if the transactions fit in the block after its deposits, even at full gas. */
+  /** Returns true if the transactions fit after the deposits even if each uses its gas limit. */
   static boolean surelyFit(OpAttributes attributes, List<Bytes> transactions) {
     var da = daLimitOf(attributes);
     var ofDeposits = attributes.deposits().stream().mapToLong(it -> deposit(it).gasLimit()).sum();

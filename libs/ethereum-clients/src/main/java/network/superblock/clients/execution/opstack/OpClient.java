@@ -53,8 +53,8 @@ import tools.jackson.databind.JsonNode;
  * Builds a sequencer's blocks on op-reth or op-geth. Every block begins with the deposits of
  * op-node's attributes, and payloads, receipts and traces include them. Thread-safe.
  *
- * <p>A build starts with a fork choice for the block's parent. That could move the client back to a
- * parent that op-node has abandoned, so the caller's connection to the engine must drop such calls.
+ * <p>Each build sends a fork choice update for the block's parent. The caller's Engine API
+ * connection must reject it if op-node has since chosen another head, or it would undo that choice.
  */
 public final class OpClient implements ExecutionClient {
 
@@ -64,9 +64,7 @@ public final class OpClient implements ExecutionClient {
   /** The prefix of op-geth's error for an invalid transaction in the payload attributes. */
   private static final String REFUSAL = "failed to force-include tx";
 
-  /**
-   * The only block tag under which op-reth serves a non-canonical block: its head's newest child.
-   */
+  /** op-reth serves a non-canonical block only under this tag: the newest child of its head. */
   private static final String PENDING = "pending";
 
   private final EthereumRpc rpc;
@@ -98,9 +96,9 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Returns the next block's fee parameters. The base fee follows the rollup's own rules, so they
-   * are read from a deposits-only block that the client builds. Without payload attributes from
-   * op-node, they are estimated instead.
+   * Returns the next block's fee parameters. OP rollups have their own base fee rules, so we have
+   * the client build a deposits-only block, and read the fees from it. If op-node has not sent
+   * payload attributes, we estimate the fees.
    */
   @Override
   public BlockStart blockStart(BlockHeader parent, BlockAttributes attributes) {
@@ -214,8 +212,9 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Builds the top, followed by mempool transactions from the payload that op-node requested. Since
-   * Jovian, one build with both forced and mempool transactions would give an invalid block.
+   * Builds a block of the top, followed by mempool transactions that the client selected for
+   * op-node. That takes separate builds: since Jovian, a build that mixes forced transactions with
+   * the client's mempool gives an invalid block.
    */
   @Override
   public BuildResult build(
@@ -256,9 +255,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Builds a block of the top and the valid transactions of {@code pool}, unless they execute too
-   * slowly. They are timed even if they ran fast in an earlier block build, because a transaction
-   * can be written to run slowly when another one is missing.
+   * Builds a block of the top and the valid transactions of {@code pool}, unless those execute too
+   * slowly. It times them anew, because their speed can depend on the transactions before them.
    */
   public BuildResult buildInTime(BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
     var header = depositsOnly(attributes).header();
@@ -305,10 +303,10 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Returns the state that each non-deposit transaction of a built block reads and writes, without
-   * xT ids. Stops before the first transaction that is too large to trace.
+   * Returns the state that each non-deposit transaction of a built block reads and writes. Stops
+   * before the first transaction that is too large to trace.
    *
-   * @param ignored accounts to omit, besides the L1 attributes and the fee vaults
+   * @param ignored accounts to omit, besides the L1Block predeploy and the fee vaults
    */
   public List<Footprint> footprints(Payload built, Set<Address> ignored) {
     var accesses = new StateAccesses(ignored, built.header().feeRecipient());
@@ -388,8 +386,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Fetches an account proof by block hash, or else from the client's pending block. Caches the
-   * last proof, because op-reth 2 does not serve a block as pending when it is built a second time.
+   * Fetches an account proof by block hash, or else at the {@code pending} block tag. Caches the
+   * last proof, because op-reth 2 no longer serves it once the same block has been built again.
    */
   @Override
   public AccountProof prove(Payload executed, Address account, List<Hash32> slots) {

@@ -27,8 +27,8 @@ final class OpEngine {
   private static final int UNSUPPORTED_FORK = -38005;
 
   /**
-   * After this many of our own payload builds, the build that op-node requested may be evicted.
-   * op-geth keeps only the last ten, and the margin covers builds that we do not count.
+   * After this many of our own payload builds on one parent, we repeat op-node's build request,
+   * because op-geth keeps only the last ten builds.
    */
   private static final int JOBS_BEFORE_LOSS = 8;
 
@@ -69,8 +69,8 @@ final class OpEngine {
   }
 
   /**
-   * Fetches the payload that op-node requested; empty if op-node is fetching it concurrently.
-   * Fetching stops the build from adding mempool transactions.
+   * Fetches the block that op-node asked the execution client to build, which ends that build.
+   * Returns empty if op-node is fetching it at the same time.
    */
   Optional<Payload> fetchOpNodePayload(Hash32 parent, OpAttributes attributes) {
     var id = start(parent, OpJson.unchanged(attributes));
@@ -82,8 +82,8 @@ final class OpEngine {
   }
 
   /**
-   * Throws if op-node has moved the head away from {@code parent}. The test is a fork choice update
-   * for that block, which our Engine API connection refuses once the block is stale.
+   * Throws if op-node has moved the head away from {@code parent}. It sends a fork choice update
+   * for that block, which the sequencer's Engine API connection rejects in that case.
    */
   void requireHead(Hash32 parent) {
     JsonNode state = MAPPER.valueToTree(ForkchoiceStateV1.of(parent));
@@ -97,8 +97,8 @@ final class OpEngine {
   }
 
   /**
-   * Starts a build on this parent, and returns its payload id. The zero hashes leave op-node's safe
-   * and finalized blocks as they are.
+   * Starts a block build on this parent, and returns its payload id. The client's safe and
+   * finalized blocks stay unchanged.
    */
   private String start(Hash32 parent, JsonNode attributes) {
     JsonNode state = MAPPER.valueToTree(ForkchoiceStateV1.of(parent));

@@ -29,9 +29,10 @@ public final class OpJson {
   private OpJson() {}
 
   /**
-   * Parses the payload attributes of op-node's fork choice for {@code parent}.
+   * Parses the payload attributes with which op-node requests a child block of {@code parent}.
    *
-   * @param isClosed whether we must add nothing to the block, as with {@code noTxPool}
+   * @param isClosed true if the block may hold only op-node's transactions, as with {@code
+   *     noTxPool}
    */
   public static BlockAttributes attributes(BlockRef parent, JsonNode attributes, boolean isClosed) {
     var op =
@@ -48,8 +49,8 @@ public final class OpJson {
   }
 
   /**
-   * Creates payload attributes for a child block by copying this block's L1 attributes and fee
-   * parameters. Execution clients can build that child, but op-node would reject it.
+   * Creates payload attributes for a child of {@code parent}, reusing the parent's L1 attributes
+   * and fee parameters. An execution client can build that child, but op-node would reject it.
    */
   public static BlockAttributes attributesAfter(EthereumBlock parent) {
     var header = parent.header();
@@ -93,7 +94,7 @@ public final class OpJson {
   public static JsonNode envelope(Payload payload) {
     var envelope = MAPPER.createObjectNode();
     envelope.set("executionPayload", MAPPER.valueToTree(ExecutionPayloadV3.of(payload.block())));
-    // The block value can be zero: op-node has only one builder, so it never compares values.
+    // op-node does not compare bids of block builders, so the payload's blockValue can be zero.
     envelope.put("blockValue", "0x0");
     var blobs = envelope.putObject("blobsBundle");
     List.of("commitments", "proofs", "blobs").forEach(blobs::putArray);

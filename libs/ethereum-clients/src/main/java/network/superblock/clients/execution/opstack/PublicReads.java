@@ -50,8 +50,8 @@ record PublicReads(EthereumRpc rpc, Function<Address, List<Long>> mempoolNonces)
   }
 
   /**
-   * Returns an account's pending nonce, ignoring speculative blocks. If such a block has changed
-   * the account, the nonce is computed from the mempool listing, which is expensive.
+   * Returns an account's pending nonce. op-reth's pending state may be that of a candidate block,
+   * so if it changes the account's balance, we compute the nonce from the mempool instead.
    */
   private JsonNode pendingNonce(JsonNode account) {
     var pending = rpc.forward(NONCE, account, "pending");

@@ -15,8 +15,8 @@ import tools.jackson.databind.JsonNode;
 final class StateAccesses {
 
   /**
-   * The tracer options that list the state that a transaction reads. They omit contract code, which
-   * limits the response to a few hundred bytes per 2,000 gas.
+   * The {@code prestateTracer} options for listing the state that a transaction reads. They omit
+   * contract code, to keep the response small.
    */
   static final Map<String, Object> READS =
       Tracers.options("prestateTracer", Map.of("disableCode", true, "includeEmpty", true));

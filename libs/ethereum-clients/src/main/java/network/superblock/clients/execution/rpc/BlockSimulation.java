@@ -123,13 +123,12 @@ public final class BlockSimulation {
   }
 
   /**
-   * Runs calls in one {@code eth_simulateV1}, on the state left by this simulation's earlier traced
-   * calls, and discards their state changes.
+   * Simulates calls in one {@code eth_simulateV1}, after the transactions simulated so far, and
+   * discards their state changes.
    *
-   * @return the calls' results, whose summaries count no inner calls; empty if the response is too
-   *     large or the client rejects the request: for an invalid transaction, too much gas or, on
-   *     anvil, a contract creation
-   * @throws JsonRpcException if the client lacks the method, the parent or its state
+   * @return the calls' results, without counts of inner calls; empty if the response is too large
+   *     or the client rejects the request, for example because a transaction is invalid
+   * @throws JsonRpcException if the client lacks the method, the parent block or its state
    */
   public Optional<List<ExecutedTransaction>> runUntraced(List<Call> calls) {
     var all = new ArrayList<Map<String, Object>>();

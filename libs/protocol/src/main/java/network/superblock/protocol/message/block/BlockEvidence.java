@@ -15,11 +15,11 @@ import network.superblock.protocol.mailbox.PairRoots;
  * The data with which the block store checks a block without executing it.
  *
  * @param receipts the block's first receipts in EIP-2718 encoding: at least those of the top
- * @param laterReceipts the trie hashes that replace the other receipts ({@link
- *     network.superblock.ethereum.trie.OrderedRoot#proveFirst}); empty with all receipts or none
+ * @param laterReceipts the trie hashes that stand in for the omitted receipts ({@link
+ *     network.superblock.ethereum.trie.OrderedRoot#proveFirst}); empty if all or none are omitted
  * @param mailboxAccount the EIP-1186 account proof of the mailbox under the block's state root
- * @param mailboxSlots EIP-1186 proofs of the inbox and outbox roots that the block used, and of the
- *     mailbox's count of {@code begin} calls if the omitted receipts could hide one
+ * @param mailboxSlots EIP-1186 proofs of the mailbox roots that the block used. If omitted receipts
+ *     could hide an xT, also a proof of the mailbox's count of xTs in the block
  */
 public record BlockEvidence(
     List<Bytes> receipts,
@@ -36,7 +36,7 @@ public record BlockEvidence(
     mailboxSlots = List.copyOf(mailboxSlots);
   }
 
-  /** Creates the data for checking a block, with either all of its receipts or none. */
+  /** Creates a block's receipts and mailbox proofs, with either all of the receipts or none. */
   public BlockEvidence(
       List<Bytes> receipts, List<Bytes> mailboxAccount, List<StorageProof> mailboxSlots) {
     this(receipts, List.of(), mailboxAccount, mailboxSlots);

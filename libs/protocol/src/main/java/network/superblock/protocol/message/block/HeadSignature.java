@@ -4,10 +4,10 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A sequencer signs each new block. This record holds the signature and the two signed values that
- * the block itself lacks. See docs/spec/settlement.md, "Signed heads".
+ * A sequencer's signature on a block, with the two signed values that are not part of the block.
+ * See docs/spec/settlement.md, "Signed heads".
  *
- * @param rewinds how often the sequencer had abandoned blocks that it had sent, before this one
+ * @param rewinds the number of earlier reorgs of blocks that the sequencer had already sent
  * @param mailboxRoots the {@link network.superblock.protocol.mailbox.MailboxRoots#hash() hash} of
  *     all of the mailbox's roots after the block, or {@link #UNKNOWN_ROOTS}
  * @param signature 64 bytes as in EIP-2098; empty while the head is not signed

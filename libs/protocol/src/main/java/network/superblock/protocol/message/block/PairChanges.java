@@ -6,10 +6,11 @@ import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
 
 /**
- * Mailbox changes not caused by a committed xT. Each suspends xTs with the affected peer rollup.
+ * A rollup's mailbox changes that no committed xT caused. They suspend xTs between this rollup and
+ * each listed one.
  *
- * @param reset the peers whose mailbox roots the rollup's admin has reset
- * @param disturbed the peers whose mailbox roots may now be incorrect
+ * @param reset the rollups for which the admin has reset the mailbox roots
+ * @param disturbed the rollups for which the mailbox roots may now be incorrect
  */
 public record PairChanges(SortedSet<ChainId> reset, SortedSet<ChainId> disturbed) {
   public static final PairChanges NONE =

@@ -13,8 +13,8 @@ import network.superblock.protocol.XtId;
 /**
  * The ordered xTs of a committed bundle, and its participating rollups.
  *
- * @param broken the xTs that some rollup will never execute. The ledger lists them only until the
- *     other rollups have included them, and no superblock contains them
+ * @param broken the xTs that one participant will never execute. They are tracked until the other
+ *     participants have included them, and never enter a superblock
  */
 public record CommittedBundle(
     List<XtId> ids, SortedSet<ChainId> participants, SortedSet<XtId> broken) {

@@ -12,7 +12,7 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.vote.CommitProof;
 
 /**
- * The state of settlement. Every StartSlot carries it, so a consumer can start at any slot.
+ * The state of settlement. Each slot's first record carries it, so reading can start at any slot.
  *
  * @param number the last superblock's number
  * @param hash the last superblock's hash
@@ -22,10 +22,10 @@ import network.superblock.protocol.message.vote.CommitProof;
  * @param rollups every rollup that ever took part
  * @param unsettled the committed xTs that are not yet in a superblock
  * @param rollBacks how many settlement rollbacks have been applied
- * @param suspended the rollup pairs that run no xTs and whose mailbox roots are not compared, each
- *     mapped to its members that have since reset their roots
- * @param commits the commit proofs of the outstanding xTs, for a sequencer that missed their
- *     decisions
+ * @param suspended the rollup pairs that may run no xTs because their mailbox roots may differ,
+ *     each with those of its two rollups that have since reset their roots
+ * @param commits the signed commit votes of xTs that still await inclusion, for a sequencer that
+ *     missed their decisions
  */
 public record Ledger(
     SuperblockNumber number,

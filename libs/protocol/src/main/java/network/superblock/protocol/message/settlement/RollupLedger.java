@@ -14,14 +14,14 @@ import network.superblock.protocol.message.block.ChainHead;
  *
  * @param anchor the registered block from which the network follows the rollup
  * @param settled the latest block in a superblock, or else the anchor, with all mailbox roots
- * @param accepted the accepted blocks at which the rollup may settle. A block's key is the latest
- *     slot of any xT in the chain up to that block, or 0 if that slot is closed. Each key keeps
- *     only its newest block. An entry has only the mailbox roots that changed since the previous
- *     entry, or since {@code settled} for the first
+ * @param accepted the accepted blocks that could become the settled head. Each is keyed by the slot
+ *     of the latest xT in it or its ancestors (0 if that slot is closed), and is the newest block
+ *     with that key. Each lists only the mailbox roots changed since the previous entry, or since
+ *     {@code settled} for the first
  * @param outstanding the committed bundles not yet in an accepted block, each with the hash of its
  *     candidate block, or of the dropped block that contained it
- * @param missedSeals the number of consecutive slot seals at which the rollup still had outstanding
- *     xTs from an earlier slot, or had just rewound. A network-wide outage adds at most one
+ * @param missedSeals for how many slots in a row the rollup was behind at the seal: it had not
+ *     included an earlier slot's xTs, or had just rewound. A network-wide outage adds at most one
  */
 public record RollupLedger(
     BlockRef anchor,
@@ -37,7 +37,7 @@ public record RollupLedger(
     ACTIVE,
     /** The rollup is deactivated, but participates until it has included its committed xTs. */
     LEFT,
-    /** A superblock rollback on L1 removed the rollup for good. See docs/spec/publisher.md, P10. */
+    /** The rollup is permanently excluded after an L1 rollback. See docs/spec/publisher.md, P10. */
     RETIRED
   }
 
@@ -58,8 +58,8 @@ public record RollupLedger(
   }
 
   /**
-   * Returns the rollup's last accepted block. Until the block settles, the result lists only the
-   * mailbox roots that changed, instead of all of them.
+   * Returns the rollup's last accepted block. If it has not settled yet, its mailbox roots may be
+   * incomplete, because only changed roots are recorded.
    */
   public ChainHead head() {
     return accepted.isEmpty() ? settled : accepted.sequencedValues().getLast();

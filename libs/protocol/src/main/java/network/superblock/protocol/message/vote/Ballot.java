@@ -13,8 +13,8 @@ public sealed interface Ballot {
   /**
    * A commit vote: the rollup's execution client has built and executed a block with the bundle.
    *
-   * @param digests each xT's message digests, with which the leader finds the xT to blame for a
-   *     mismatch
+   * @param digests hashes of each xT's mailbox messages, which show the leader on which xT two
+   *     rollups disagree
    * @param roots the mailbox roots for each other participant after the candidate block
    * @param bundle the hash of the executed bundle
    * @param plan the hash of the planned messages that the sequencer delivered and confirmed

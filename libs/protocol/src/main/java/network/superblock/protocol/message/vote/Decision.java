@@ -62,8 +62,8 @@ public sealed interface Decision {
     }
 
     /**
-     * Returns true if a rollup voted to abort because a nonce was too high. The queue offers no xT
-     * with a nonce gap, so the signer must have created the gap afterwards.
+     * Returns true if a rollup voted to abort because a nonce was too high. That is the signer's
+     * fault, because the queue checks for nonce gaps before it offers an xT.
      */
     private boolean isForNonceGap() {
       return reason instanceof AbortReason.VotedDown(_, var refusal)

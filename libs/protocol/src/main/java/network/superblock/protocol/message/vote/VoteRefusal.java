@@ -48,8 +48,8 @@ public record VoteRefusal(
     /** The sequencer's execution client does not respond. */
     NODE_UNAVAILABLE,
     /**
-     * The xT did not execute as the queue had simulated it, but the rollup's state has changed or
-     * other xTs ran before it in the block. The xT may be retried.
+     * The xT deviated from the queue's simulation, possibly because the rollup's state had changed
+     * or other xTs ran before it in the block. The xT may be retried.
      */
     STALE_PLAN,
     /** A transaction of the leg has a higher nonce than its sender's next one. */

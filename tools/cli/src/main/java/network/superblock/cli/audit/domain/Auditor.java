@@ -98,7 +98,7 @@ public final class Auditor {
     rollups.computeIfAbsent(chain, _ -> new Rollup(chain, kind)).isActive = isActive;
   }
 
-  /** Notes that the audit has a node of this rollup, to check the block hashes recorded on L1. */
+  /** Records that the audit can query this rollup, and so can verify its block hashes on L1. */
   public void hasNode(ChainId chain) {
     withNode.add(chain);
   }
@@ -197,11 +197,11 @@ public final class Auditor {
   }
 
   /**
-   * Returns the audit's observations, most severe first. Findings persist while a node is down.
+   * Returns the audit's results, most severe first. Violations stay listed while a node is down.
    *
    * @param l1 the timestamp up to which L1 was read; empty if the reader has not caught up
-   * @param tips the latest block timestamp of each fully read chain whose on-chain mailbox roots
-   *     match {@link #roots}
+   * @param tips the latest block timestamp of each rollup whose mailbox logs were fully read and
+   *     verified
    */
   public List<Observation> report(
       Instant now, Optional<Instant> l1, SortedMap<ChainId, Instant> tips, BlockTimes times) {

@@ -79,7 +79,7 @@ final class HeadChecks {
     }
   }
 
-  /** Returns the lowest settled head that was not yet compared with the rollup's chain. */
+  /** Returns the rollup's lowest block recorded on L1 that the audit has not yet checked. */
   Optional<SettledHead> next() {
     return Optional.ofNullable(waiting.peek());
   }
@@ -119,9 +119,9 @@ final class HeadChecks {
   }
 
   /**
-   * Returns true if a block recorded on L1 was superseded after a rollup reorg: a later superblock
-   * has a canonical block signed with a higher reorg count. It must be a later superblock, because
-   * a publisher could record a block that was abandoned long ago.
+   * Returns true if a rollup block recorded on L1 was reorged out and has since been replaced on
+   * L1. That is the case if a later superblock records a canonical block that the sequencer signed
+   * after more reorgs.
    */
   private boolean isReplaced(SettledHead head) {
     return good.stream()
@@ -136,7 +136,7 @@ final class HeadChecks {
     }
   }
 
-  /** After a rollup reorg, queues its heads recorded on L1 above {@code block} for rechecking. */
+  /** Rechecks the rollup's blocks recorded on L1 above {@code block}, after a rollup reorg. */
   void checkAgainAbove(long block) {
     Predicate<SettledHead> isAbove = head -> head.number() > block;
     for (var heads : List.of(good, offChain, wrongRoots)) {

@@ -20,7 +20,7 @@ final class MailboxHistory {
   /** The maximum number of rollups in a network. */
   private static final int MAX_PEERS = 4096;
 
-  /** For how many blocks the audit keeps the hash of the mailbox roots: two eth_getLogs ranges. */
+  /** How many recent blocks the audit keeps mailbox root hashes for. */
   private static final int KEPT_BLOCKS = 2 * Auditor.MAX_RANGE;
 
   private final ChainId chain;

@@ -57,8 +57,8 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration lagTim
   }
 
   /**
-   * Reports a half-done repair: one rollup of a pair has reset its mailbox roots, but its partner's
-   * roots still cover an xT from before that reset. No xT runs between the two rollups' resets.
+   * Reports a rollup that has reset its mailbox roots to repair a mismatch, while its partner has
+   * not yet done the same.
    */
   private Optional<Observation> halfReset(Side reset, Side kept) {
     var block = reset.history.resetBlock();
@@ -109,9 +109,9 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration lagTim
   }
 
   /**
-   * Decides whether a rollup has skipped an xT, where the two rollups' xT histories first differ.
-   * If each lacks the other's xT, the later xT counts as skipped only after a timeout, because it
-   * may still be in flight.
+   * Returns true if one rollup has skipped an xT that its partner executed, and ran a different xT
+   * in that position. If the missing xT is the newer of the two, it may still be in flight, and
+   * gets a timeout first.
    */
   private boolean wasSkipped(Side has, Checkpoint own, Side lacks, Checkpoint instead) {
     var at = times.of(has.chain, own.block());

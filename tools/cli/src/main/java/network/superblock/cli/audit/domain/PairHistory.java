@@ -41,8 +41,8 @@ final class PairHistory {
   }
 
   /**
-   * Updates a rollup pair's mailbox roots with a message that an xT sent or received. Also adds the
-   * xT to the pair's history if a dishonest rollup began the xT without naming the other rollup.
+   * Updates a rollup pair's mailbox roots with a message that an xT sent or received. Adds the xT
+   * to the pair's history if it is missing, which happens only with a dishonest rollup.
    */
   void access(long block, XtId xt, MailboxAccess access) {
     var last = last();
@@ -148,8 +148,8 @@ final class PairHistory {
   }
 
   /**
-   * Drops the oldest xTs from memory. Keeps a few from position {@code agreed} on, where the two
-   * rollups last matched, so that the audit can report how they diverged.
+   * Drops a rollup pair's oldest xTs from memory. Keeps a few from position {@code agreed} on,
+   * where the two rollups' histories last matched, to report how they diverged.
    */
   void shrinkTo(int size, long agreed) {
     var positions = checkpoints.headMap(last().position()).keySet().iterator();
