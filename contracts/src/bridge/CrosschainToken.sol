@@ -10,10 +10,10 @@ import {InteroperableAddress} from "@openzeppelin/contracts/utils/draft-Interope
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {HourlyLimit} from "./HourlyLimit.sol";
 
-/// @title OpenZeppelin's cross-chain token, with named peers and limits on what each of them may mint.
-/// @notice A transfer burns here and mints there in one xT. A rollup that turns hostile can mint at most its limit,
-/// plus what this chain has sent to it, and only as fast as its hourly limit allows. A rollup that is no peer can mint
-/// nothing.
+/// @title A cross-chain ERC-20 token, based on OpenZeppelin's, that limits what each peer rollup may mint.
+/// @notice A transfer burns on one rollup and mints on another in one xT. The owner registers the peer rollups, and no
+/// other rollup can mint. A hostile peer can mint at most its limit plus what it was sent from here, and no faster than
+/// its hourly limit allows.
 contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
     using HourlyLimit for HourlyLimit.Allowance;
 
@@ -56,11 +56,11 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         _mint(owner_, supply);
     }
 
-    /// @notice Sets this token's peer contract on another rollup, and the peer's mint limits. Earlier mints still count
-    /// against both limits.
-    /// @param token the zero address stops all transfers to and from that rollup
+    /// @notice Sets this token's peer contract on another rollup, and the peer's mint limits. Changing the limits does
+    /// not reset their usage.
+    /// @param token the peer contract; the zero address stops all transfers to and from that rollup
     /// @param limit the cap on `netMinted`, the tokens received from that rollup less those sent to it
-    /// @param hourlyLimit how far `netMinted` may rise at once, and again in each hour; returning tokens count too
+    /// @param hourlyLimit the cap on the rise of `netMinted` per hour, all of which may be used at once
     function setPeer(uint256 chainId, address token, uint256 limit, uint256 hourlyLimit) external onlyOwner {
         _setLink(adapter, InteroperableAddress.formatEvmV1(chainId, token), true);
         mintLimit[chainId] = limit;
@@ -73,9 +73,9 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
         return (_hourly[chainId].limit(), _hourly[chainId].available());
     }
 
-    /// @dev Returns this token's peer contract on another chain, or nothing if the peer was removed. OpenZeppelin
-    /// cannot delete a peer, so removal stores the zero address. Returning that would let a hostile rollup pose as the
-    /// peer.
+    /// @dev Returns this token's contract on another chain, or empty values if the owner has removed it. A removed peer
+    /// is stored as the zero address, which must not be returned: a hostile rollup could send messages from that
+    /// address.
     function getLink(bytes memory chain) public view override returns (address gateway, bytes memory counterpart) {
         (gateway, counterpart) = super.getLink(chain);
         // slither-disable-next-line unused-return: a failed parse yields the zero address, which is handled below.

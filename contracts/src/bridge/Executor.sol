@@ -6,8 +6,8 @@ import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Funds} from "./Funds.sol";
 
 /// @title Holds one user's tokens and calls contracts with them. The token bridge and `Route` clone it per user.
-/// @dev Those two can move all users' tokens, so they must never call a user-chosen contract themselves. OpenZeppelin's
-/// RelayedCall, which `Orders` uses instead, cannot receive ether. Token address zero means ether.
+/// @dev The bridge and `Route` can move all users' tokens, so they must never call a user-chosen contract themselves.
+/// Unlike OpenZeppelin's similar RelayedCall, this contract can receive ether. The zero address stands for ether.
 contract Executor {
     error NotTheCreator(address caller);
 

@@ -4,11 +4,11 @@ pragma solidity ^0.8.37;
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
 /// @title Rate-limits the net inflow of a token from one peer.
-/// @notice The allowance starts full, and refills linearly over an hour. Outflows also refill it, up to the limit. So a
-/// holder of as many tokens as the limit can exhaust it, by sending them out and back.
-/// @dev The allowance only grows with time, so a leg that passes in one block also passes on the same state in a later
-/// block. That matters because a rollup may have to restore a committed leg after a reorg. OpenZeppelin's `RateLimiter`
-/// has no refund, and changes its rate only by a write, for which that leg may lack gas.
+/// @notice The limit is a token bucket that starts full and refills linearly over an hour. Outflows also refill it, but
+/// never above the limit. So a large holder can empty a full bucket by sending tokens out and back in.
+/// @dev Time alone never shrinks the bucket, so a committed leg still passes if a reorg moves it to a later block.
+/// OpenZeppelin's `RateLimiter` does not fit: outflows cannot refill it, and a scheduled increase would need an extra
+/// storage write, for which such a leg may lack gas.
 library HourlyLimit {
     /// @dev The state of one hourly rate limit. If `raisedAt` is not zero, the limit rises from `initial` to `raised`
     /// at that timestamp.
@@ -45,13 +45,14 @@ library HourlyLimit {
         return true;
     }
 
-    /// @notice Credits outgoing tokens back to the token's hourly inflow limit. Never reverts.
+    /// @notice Subtracts outgoing tokens from the used part of the hourly inflow limit. Never reverts.
     function giveBack(Allowance storage self, uint256 amount) internal {
         uint256 used = _used(self);
         if (used != 0) _setUsed(self, Math.saturatingSub(used, amount));
     }
 
-    /// @notice Returns the current hourly inflow limit. Costs the same gas before and after a scheduled increase.
+    /// @notice Returns the current hourly inflow limit. The gas cost does not depend on whether a scheduled increase
+    /// has taken effect yet.
     function limit(Allowance storage self) internal view returns (uint256) {
         if (self.raisedAt == 0) return self.initial;
         return Math.ternary(block.timestamp < self.raisedAt, self.initial, self.raised);

@@ -6,11 +6,11 @@ pragma solidity ^0.8.4;
 /// home. The zero address means ether, and amounts are in a token's smallest unit. See docs/apps/bridge.md.
 interface ITokenBridge {
     /// @notice A request to bridge tokens to another rollup, call a contract there, and bridge the proceeds back.
-    /// @param token its address on this rollup. The target gets an allowance for the tokens, or ether with the call
-    /// @param target is called with `data` by the sender's own executor contract, and must pay that executor. The zero
-    /// address skips the call, and returns the executor's existing balance
+    /// @param token the token to send, by its address here. The target gets an allowance, or ether with the call
+    /// @param target the contract to call with `data`. It must pay the proceeds to its caller, which is a per-sender
+    /// executor contract. The zero address calls nothing, and bridges back what that executor holds
     /// @param returnHome the home rollup of the token to return: this rollup or the other
-    /// @param returnToken its address on its home rollup, because its wrapped token may not exist yet
+    /// @param returnToken the token to return, by its address on its home rollup
     /// @param minimum the minimum amount of that token that `receiver` must get on this rollup
     struct Call {
         uint256 chainId;
@@ -51,7 +51,7 @@ interface ITokenBridge {
     /// @notice The wrapped token is not deployed here. To deploy it, call `introduce` on its home rollup's bridge.
     error NoWrapper(uint256 home, address token);
 
-    /// @notice The caller is not the token bridge of the rollup `chainId`.
+    /// @notice Only the token bridge of the rollup `chainId` may make this call, through its local proxy.
     error NotTheBridgeOf(uint256 chainId, address caller);
 
     /// @notice Only the admin of this rollup's mailbox may set the bridge's hourly limits.
@@ -101,7 +101,7 @@ interface ITokenBridge {
     /// name, this cannot be spoofed.
     function originOf(address wrapper) external view returns (uint64 home, address token);
 
-    /// @notice Returns the contract that makes bridged calls here for `sender` of the rollup `chainId`. Only that
-    /// sender controls it.
+    /// @notice Returns the per-user contract that holds the tokens and calls the target when `sender` on the rollup
+    /// `chainId` uses `sendAndCall`. Only that sender controls it.
     function executorOf(uint256 chainId, address sender) external view returns (address);
 }

@@ -34,13 +34,13 @@ contract Reserve is ReentrancyGuardTransient {
     /// @notice The receiver is an address that can never spend tokens, so the payment would lose them.
     error ReceiverCannotSpend(address receiver);
 
-    /// @notice The token charges its sender a fee on top of the amount, which the liquidity provider would pay.
+    /// @notice The token debited this contract more than the transferred amount. Such tokens are not supported.
     error TokenTookMore(address token);
 
     error NotTheFunder(address caller);
 
-    /// @notice A token exchange paid out `paid` of `paidToken` for `taken` of the other token. The difference is the
-    /// fee.
+    /// @notice A user exchanged tokens: this contract received the amount `taken` of one token, and paid the amount
+    /// `paid` of the other, `paidToken`. The difference is the fee.
     event Exchanged(address indexed paidToken, address indexed to, uint256 taken, uint256 paid);
 
     event Withdrawn(address indexed token, address indexed to, uint256 amount);
@@ -87,9 +87,9 @@ contract Reserve is ReentrancyGuardTransient {
     }
 
     /// @notice Lets the liquidity provider withdraw any tokens, including those sent here by mistake.
-    /// @param tokens the tokens to withdraw. To empty the reserve, list both of its tokens, because a swap between two
-    /// withdrawals could refill the first. Omit a token whose transfers are frozen
-    /// @param amount how much of each token, capped at its balance so that a concurrent swap cannot make this call fail
+    /// @param tokens the tokens to withdraw. To empty this contract, list both traded tokens in one call, so that no
+    /// swap can run in between. A token whose transfer fails reverts the whole call
+    /// @param amount the most to withdraw of each token; a smaller balance is withdrawn in full
     function withdraw(address[] calldata tokens, uint256 amount, address to) external nonReentrant {
         require(msg.sender == funder, NotTheFunder(msg.sender));
         require(to != address(0), ReceiverCannotSpend(to));

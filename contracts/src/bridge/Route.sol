@@ -13,19 +13,19 @@ import {Reserve} from "./Reserve.sol";
 /// @notice It swaps the bridged tokens at a reserve (a 1:1 exchange contract), calls the target contract, swaps the
 /// proceeds at another reserve, and pays its caller. It has the same address on every rollup, has no owner and keeps
 /// nothing. See docs/apps/routes.md.
-/// @dev Callers give this contract allowances, so a target such as a token's `transferFrom` must never see it as the
-/// sender. Each caller's own executor contract holds the tokens and makes every call that can change a target or a
-/// reserve.
+/// @dev Users give this contract allowances, so it must never make a user-chosen call itself: that call could be a
+/// `transferFrom` of another user's tokens. A per-user executor contract holds the tokens and makes those calls.
 contract Route is ReentrancyGuardTransient {
     using Funds for address;
 
     /// @notice A contract call with an optional token exchange before and after it. All addresses are on this rollup.
     /// As a token, the zero address stands for ether.
-    /// @param token comes from the caller, by allowance or as the call's value
-    /// @param reserveIn exchanges `token` for what the target takes; the zero address skips this step
-    /// @param target gets an allowance, or ether with the call, and must pay `executorOf(caller)`. The zero address
-    /// calls nothing. If `amount` is zero too, the caller gets what that executor holds of `returnToken` from earlier
-    /// @param reserveOut exchanges what the target pays for `returnToken`; the zero address skips this step
+    /// @param token the token that the caller pays, by allowance or as the call's value
+    /// @param reserveIn the contract that exchanges `token` before the call; the zero address skips this step
+    /// @param target the contract to call, with an allowance or ether. It must pay the proceeds to
+    /// `executorOf(caller)`. The zero address skips the call. A zero target and a zero `amount` withdraw that
+    /// executor's `returnToken`
+    /// @param reserveOut the contract that exchanges the proceeds for `returnToken`; the zero address skips this step
     /// @param minimum the caller must get at least this much of `returnToken`
     struct Call {
         address token;
@@ -38,9 +38,8 @@ contract Route is ReentrancyGuardTransient {
         uint256 minimum;
     }
 
-    /// @dev The token balance of a caller's executor contract before it calls the target. Only the later increase
-    /// counts as proceeds. Otherwise old funds could satisfy the caller's minimum output without the target paying, and
-    /// a donation could make the amount too large for a reserve to exchange.
+    /// @dev A snapshot of the token balance of a user's executor contract, taken before a route runs. Only the increase
+    /// over the snapshot counts as proceeds, so that leftover or donated tokens cannot affect the outcome.
     struct Holding {
         Executor executor;
         address token;
@@ -53,8 +52,8 @@ contract Route is ReentrancyGuardTransient {
     address private immutable _executorCode = address(new Executor());
 
     /// @notice Swaps the caller's tokens at a 1:1 exchange contract, calls the target contract with the output, and
-    /// swaps the proceeds likewise. Unspent tokens are refunded through `reserveIn`, which takes its fee again. If the
-    /// target takes and pays the same token, all of it counts as proceeds.
+    /// swaps the proceeds at a second one. Input that the target leaves unspent is swapped back, for a second fee, and
+    /// refunded. If the target's input and output are the same token, unspent input counts as proceeds instead.
     /// @return returned the amount of `returnToken` that the caller received
     // slither-disable-next-line reentrancy-balance,unused-return: nonReentrant protects the balance checks.
     function run(Call calldata call) external payable nonReentrant returns (uint256 returned) {

@@ -20,8 +20,9 @@ import {WrappedToken} from "./WrappedToken.sol";
 /// @title Locks tokens on their home rollup, and mints their wrappers on other rollups.
 /// @notice It has the same address on every rollup, and no owner. It tracks balances per peer, so a hostile
 /// rollup can take no more than was sent to it, and can mint only the wrappers of its own tokens.
-/// @dev A message costs about 300 gas a byte, so the two common ones are packed after their selector. An *asset* has
-/// 21 bytes: 1 if the rollup that is called is the token's home and else 0, and the token's address at its home.
+/// @dev A message costs about 300 gas a byte, so the two most common calls between bridges use the packed arguments
+/// below. An *asset* names a token in 21 bytes: a flag that is 1 if the called rollup is the token's home and 0 if the
+/// calling one is, followed by the token's address on its home rollup.
 ///
 ///     receiveTokens:  source (8 bytes), asset, amount (32), receiver (20)
 ///     receiveCall:    source (8 bytes), asset, amount (32), sender (20), asset to bring back, target (20), call data
@@ -36,9 +37,9 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         address token;
     }
 
-    /// @dev The bridge's accounting of one token for one peer rollup. `isIntroduced` means that the peer was told to
-    /// deploy the token's wrapper, and is cleared when all tokens have returned. It can be false while tokens are
-    /// locked, because anybody may donate collateral without a transfer to the peer.
+    /// @dev The bridge's accounting of one token for one peer rollup. `isIntroduced` is set when a transfer tells the
+    /// peer to deploy the token's wrapper, and is cleared when all tokens have returned. Locked tokens do not imply it,
+    /// because a donation locks tokens without a transfer.
     struct Book {
         uint232 locked;
         bool isListed;
@@ -178,8 +179,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         address executor = executorOf(source, sender);
         // slither-disable-next-line unused-return: the clone's address was already computed above.
         if (executor.code.length == 0) Clones.cloneDeterministic(_executorCode, _salt(source, sender));
-        // Forbid reentrant use of the executor, the contract that holds a sender's tokens during a call. All users of
-        // an app may share one, and a nested call could take the outer call's tokens.
+        // Forbid reentrant use of the sender's executor contract, which holds its tokens during the call. If the sender
+        // is an app with many users, one user's nested call could otherwise take another user's tokens.
         TransientSlot.BooleanSlot isBusy = bytes32(bytes20(executor)).asBoolean();
         require(!isBusy.tload(), ReentrancyGuardReentrantCall());
         isBusy.tstore(true);
@@ -254,9 +255,9 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return router.forward(call.chainId, address(this), address(this), message);
     }
 
-    /// @dev Runs a bridged call from the remote sender's per-user executor contract, and bridges back only what that
-    /// contract gained. Otherwise old funds could satisfy the sender's minimum output, and donated funds could fail the
-    /// call of a sender that cannot receive them.
+    /// @dev Calls the target of a `sendAndCall` from the sender's executor contract, and bridges the proceeds and
+    /// unspent tokens back. Tokens that the executor held before stay there, so that leftovers or donations cannot
+    /// affect the outcome.
     // slither-disable-next-line reentrancy-no-eth: `receiveCall` lets only one call use an executor at a time.
     function _callTarget(uint64 source, Origin memory input, uint256 amount, address executor)
         private
@@ -301,8 +302,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         address token = _local(origin);
         Book storage book = _books[peer][token];
         if (origin.home == _here()) {
-            // Before a token's first transfer, have the destination rollup deploy its wrapped token. That step also
-            // rejects a token that is itself wrapped, so that none is locked as if it were an original.
+            // Before a token's first transfer, have the destination rollup deploy its wrapper. `introduce` also reverts
+            // if the token is itself a wrapper, which must never be locked.
             if (!book.isIntroduced) {
                 // slither-disable-next-line reentrancy-no-eth: the next call reaches untrusted code only read-only.
                 introduce(peer, token);
@@ -393,8 +394,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return bytes21(abi.encodePacked(origin.home == peer, origin.token));
     }
 
-    /// @dev Decodes which token a bridge message refers to. The format can name only a token that originates on the
-    /// sending rollup or on this one, so a sender cannot forge a third rollup's token.
+    /// @dev Decodes the token in a bridge message. The encoding allows only the sending rollup or this one as the
+    /// token's home, so that a hostile rollup cannot mint wrappers of a third rollup's token.
     function _readAsset(uint64 source, bytes calldata asset) private view returns (Origin memory) {
         return Origin(asset[0] == 0 ? source : _here(), address(bytes20(asset[1:])));
     }

@@ -15,8 +15,9 @@ contract CallProxy {
 
     CallRouter private immutable _router = CallRouter(msg.sender);
 
-    /// @dev Forwards a call to the account on another rollup that this proxy represents. If the router calls, the proxy
-    /// instead makes a local call for that account: the input is then the target (20 bytes) and its calldata.
+    /// @dev Handles cross-rollup calls in both directions. A call from anyone but the router is forwarded to the remote
+    /// account that this proxy represents. A call from the router is an incoming call from that account, and its input
+    /// is the local target (20 bytes) followed by the calldata.
     fallback(bytes calldata input) external payable returns (bytes memory) {
         if (msg.sender == address(_router)) return _act(address(bytes20(input)), input[20:]);
 
@@ -25,8 +26,8 @@ contract CallProxy {
         try _router.probeWrite{gas: PROBE_GAS}() {
             return _router.forward(chainId, account, msg.sender, input);
         } catch {
-            // The trial write failed, so this is a static call: return the cached result of the remote view function. A
-            // caller cannot fake that failure with a low gas limit, because this code would then run out of gas too.
+            // The router could not write state, so this is a static call: return the remote view's cached result. A
+            // caller cannot force this branch by supplying too little gas, because the branch would run out of gas too.
             return _router.lookUp(abi.encodePacked(uint64(chainId), msg.sender, account, input));
         }
     }
@@ -35,9 +36,9 @@ contract CallProxy {
         revert ICallRouter.ValueNotSupported();
     }
 
-    /// @dev Calls a local contract on behalf of the other rollup's account that this proxy represents. If the target is
-    /// this proxy itself, it instead sends the address in `data` any ether that the proxy's address received before
-    /// deployment.
+    /// @dev Calls a local contract on behalf of the remote account that this proxy represents. As a special case,
+    /// targeting the proxy itself recovers ether sent to it before its deployment, and pays it to the address in
+    /// `data`.
     function _act(address target, bytes calldata data) private returns (bytes memory result) {
         if (target != address(this)) return Address.functionCall(target, data);
         Address.sendValue(abi.decode(data, (address)), address(this).balance);

@@ -12,16 +12,16 @@ import {ICallRouter} from "./ICallRouter.sol";
 import {IMailbox} from "../mailbox/IMailbox.sol";
 import {Inbox} from "../mailbox/Inbox.sol";
 
-/// @title Turns the calls of proxies into messages, and messages into calls.
+/// @title Carries contract calls between rollups as mailbox messages.
 /// @notice It has the same address on every rollup, and no owner.
-/// @dev See docs/spec/mailbox.md, "The router". These messages have an empty label:
+/// @dev See docs/spec/mailbox.md, "The router". Calls use three kinds of message, all with an empty label:
 ///
 ///     Call:    0x00, the caller (20 bytes), the target (20 bytes), the call data
 ///     Return:  0x01, the hash of the Call's session and data (32 bytes), the result
 ///     Post:    0x02, and the rest as in a Call. It gets no Return
 ///
-/// Their session id summarizes the earlier messages of the two routers, in both directions together: a hash of them
-/// (30 bytes), how many Calls are open (1 byte), and how many messages there were (1 byte). The first session is zero.
+/// A message's session id is derived from all earlier messages between the two routers: their hash (30 bytes), the
+/// number of Calls that await a Return (1 byte), and the number of messages (1 byte). The first session id is zero.
 ///
 /// A view's response has the label "view", the request's hash as the session, and only the result as its data.
 contract CallRouter is ICallRouter {
@@ -45,14 +45,15 @@ contract CallRouter is ICallRouter {
 
     uint256 private constant VIEW_GAS = 300_000;
 
-    /// @dev Extra gas for a view call: the 1/64 that its caller retains (EIP-150), and the call's own cost.
+    /// @dev The gas that the router needs beyond a view function's gas limit in order to call it. It covers the call's
+    /// own cost, and the 1/64 that EIP-150 withholds from the callee.
     uint256 private constant VIEW_GAS_MARGIN = 10_000;
 
     IMailbox public immutable mailbox;
     address private immutable _proxyCode = address(new CallProxy());
 
-    /// @dev Identifies when the cached results of remote views are valid: in this xT, at this mailbox message count.
-    /// The initial value is not zero, so that every write to this storage slot costs the same gas.
+    /// @dev The xT for which the router has cached other rollups' view results, and its mailbox message count then. The
+    /// cache is valid only while both are unchanged. Starts at 1, so that the first write costs no extra gas.
     uint64 private _cachedXt = 1;
     uint64 private _cachedMessages;
 
@@ -61,8 +62,8 @@ contract CallRouter is ICallRouter {
     uint64 private _viewResultsSize;
     bytes32[32] private _viewResults;
 
-    /// @dev True while the router runs view calls for another rollup. This flag uses transient slot 0, which cannot
-    /// collide with the router's other transient slots: those are keyed by chain id, which is never 0.
+    /// @dev True while the router runs view calls for another rollup. It occupies transient slot 0, which is free
+    /// because the router's other transient slots are chain ids.
     bool private transient _isRunningViews;
 
     constructor(IMailbox mailbox_) {
@@ -146,7 +147,8 @@ contract CallRouter is ICallRouter {
         return result;
     }
 
-    /// @notice Reverts inside a static call and does nothing otherwise. This is the only way to detect a static call.
+    /// @notice Lets a proxy detect that it is inside a static call: this function writes state, so it reverts there.
+    /// Otherwise it has no effect.
     function probeWrite() external {
         _isRunningViews = false;
     }
@@ -193,8 +195,8 @@ contract CallRouter is ICallRouter {
         bytes memory targetAndData = request[28:];
         require(address(bytes20(targetAndData)) != address(this), RouterIsNoTarget());
         address proxy = createProxy(home, address(bytes20(request[8:])));
-        // Require enough gas for the view call's full gas limit. Otherwise the sender could change the view's result,
-        // by making a call inside a `try` run out of gas.
+        // Make sure that the view function gets its full gas limit. With less gas, a call inside its `try` block could
+        // fail, which would let the transaction's sender manipulate the result.
         require(gasleft() >= VIEW_GAS + VIEW_GAS_MARGIN, TooLittleGasForView());
         // slither-disable-next-line return-bomb: the gas limit also bounds the size of the return data.
         (bool succeeded, bytes memory result) = proxy.staticcall{gas: VIEW_GAS}(targetAndData);
@@ -232,15 +234,16 @@ contract CallRouter is ICallRouter {
         session = _advance(chainId, chainId, message);
     }
 
-    /// @dev Returns the session id of a message between two routers, and derives the next id by hashing the messages so
-    /// far. With a plain counter, a call frame that later reverts could read a message meant for another frame.
+    /// @dev Returns the session id for a message between two routers, and hashes the message into the next id. A
+    /// counter would not do: a revert rolls it back, so two different calls could get the same id and read each other's
+    /// messages.
     function _advance(uint256 chainId, uint256 writer, bytes memory message) private returns (uint256 session) {
         session = _session(chainId).tload();
         uint256 open = uint8(session >> 8);
         if (bytes1(message) == CALL) open++;
         if (bytes1(message) == RETURN) open = Math.saturatingSub(open, 1);
-        // Leave the result of an outermost cross-rollup call out of the session id's hash. Otherwise a changed result,
-        // such as a swap's price, would change the session ids of all later messages.
+        // Do not hash a top-level call's return value into the next session id. A result that varies between
+        // simulations, such as a swap's price, then leaves the ids of later messages unchanged.
         uint256 history = bytes1(message) == RETURN && open == 0
             ? session >> 16
             : uint256(keccak256(abi.encodePacked(session, writer, message)));

@@ -11,8 +11,8 @@ interface ICallRouter {
     /// @param request packed: the id of the responding rollup (8 bytes), the caller, the target, the calldata
     error ViewMissing(bytes request);
 
-    /// @notice A static call to another rollup must precede the xT's first message on this rollup. To call it later,
-    /// declare the function without `view`.
+    /// @notice Static calls to another rollup are allowed only before the leg reads or writes a mailbox message. After
+    /// that, make an ordinary call instead, through an interface that omits `view`.
     error ViewAfterMessage();
 
     /// @notice A view function that runs for another rollup cannot itself call a view function across rollups.
@@ -24,10 +24,11 @@ interface ICallRouter {
     /// @notice An xT's leg may request at most eight view function results from other rollups.
     error TooManyViews();
 
-    /// @notice The encoded cross-rollup view call is truncated, or is addressed to a different rollup.
+    /// @notice A request to run a view function across rollups is too short, or names the wrong rollup.
     error InvalidViewRequest();
 
-    /// @notice Running view functions for another rollup needs a gas limit 310,000 above the transaction's gas use.
+    /// @notice Too little gas is left to run a view function for another rollup. Set the transaction's gas limit
+    /// 310,000 above the gas that it uses.
     error TooLittleGasForView();
 
     /// @notice A cross-rollup call cannot carry ether. Use the token bridge instead.
@@ -65,9 +66,9 @@ interface ICallRouter {
     /// the other rollup runs during this function.
     function post(uint256 chainId, address target, bytes calldata data) external;
 
-    /// @notice Executes one incoming call from each listed rollup, in order. This is the whole leg of a called rollup.
-    /// Anybody may send it, because the message authenticates the call.
-    /// @param callers the chain id of each incoming call, excluding callbacks
+    /// @notice Executes one incoming call from each listed rollup, in order. A rollup that only receives calls needs no
+    /// other transaction in its leg. Anybody may send it, because mailbox messages authenticate the callers.
+    /// @param callers the source chain id of each incoming call, except calls nested in another cross-rollup call
     function serve(uint256[] calldata callers) external;
 
     /// @notice Runs view functions that the rollup `home` requested, and sends it their results. Each is a static call
@@ -76,9 +77,9 @@ interface ICallRouter {
     /// @param requests at most eight view requests, copied from `ViewMissing` errors
     function runViews(uint256 home, bytes[] calldata requests) external;
 
-    /// @notice Reads the results of view functions that ran on other rollups from the mailbox, and caches them. Static
-    /// calls to the remote contracts' proxies return these results until the xT next uses this rollup's mailbox.
+    /// @notice Caches the results of view functions that other rollups ran and sent through the mailbox. Static calls
+    /// to those contracts' local proxies then return the cached results, until the leg reads or writes another message.
     /// Anybody may call this, but only before the leg has read or written any other message.
-    /// @param requests at most eight view requests, in the order in which each rollup responds to them
+    /// @param requests at most eight view requests, in the order in which their rollups ran them
     function readViewResults(bytes[] calldata requests) external;
 }

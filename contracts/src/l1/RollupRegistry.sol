@@ -6,8 +6,8 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {EnumerableSet} from "@openzeppelin/contracts/utils/structs/EnumerableSet.sol";
 
 /// @title Lists the rollups, and the keys that the network's shared services sign with.
-/// @notice Services poll `changes` for updates. A change takes effect at the first slot after its finality. See
-/// docs/spec/settlement.md, "On L1", and docs/spec/messages.md, "Envelopes".
+/// @notice Services poll `changes` for updates. A change takes effect in the first slot after its L1 block is
+/// finalized. See docs/spec/settlement.md, "On L1", and docs/spec/messages.md, "Envelopes".
 contract RollupRegistry is Ownable2Step {
     using EnumerableSet for EnumerableSet.AddressSet;
 
@@ -18,10 +18,10 @@ contract RollupRegistry is Ownable2Step {
     }
 
     /// @notice A rollup's registry entry.
-    /// @param kind only an OP Stack rollup may replace blocks, so only the owner sets it
+    /// @param kind standalone or OP Stack. Only the registry's owner sets it, because an OP Stack rollup may reorg
     /// @param admin the only account that changes the rollup's keys
-    /// @param anchorNumber the number of the block after which the network follows the rollup. Its mailbox must be
-    /// empty there
+    /// @param anchorNumber the number of the rollup's last block before it joins the network. The mailbox must be empty
+    /// in that block
     /// @param sequencer the address of the sequencer's signing key
     /// @param startingSlot the first slot that the rollup takes part in
     struct Rollup {
@@ -82,7 +82,7 @@ contract RollupRegistry is Ownable2Step {
     event PublisherKeyAdded(PublisherRole indexed role, address indexed key);
     event PublisherKeyRemoved(PublisherRole indexed role, address indexed key);
 
-    /// @notice A verifying client must execute a rollup's blocks before they are accepted, unless this is true.
+    /// @notice True if a rollup's blocks are accepted without re-execution by a verifying client.
     mapping(uint256 chainId => bool) public verificationWaived;
 
     uint256[] private _chainIds;
@@ -100,8 +100,8 @@ contract RollupRegistry is Ownable2Step {
     /// changes owner, so it determines the mailbox's address and code.
     address public immutable mailboxOwner;
 
-    /// @notice The hash of the code that every rollup's mailbox must have. A later release of the services may compile
-    /// other code, and still accepts this one.
+    /// @notice The code hash that every rollup's mailbox must have. Services read it from here, so that upgrading them
+    /// does not invalidate the deployed mailboxes.
     bytes32 public immutable mailboxCodeHash;
 
     Change[] private _changes;
@@ -218,8 +218,8 @@ contract RollupRegistry is Ownable2Step {
     }
 
     /// @notice Returns a page of the registry's changes to rollups, re-execution exemptions and keys, oldest first.
-    /// @return head the block of this call, which shows whether the node lags
-    /// @return page up to `most` changes, after the first `skipped` ones
+    /// @return head the current L1 block number, so that the caller can detect a lagging L1 node
+    /// @return page at most `most` changes, starting at index `skipped`
     function changes(uint256 skipped, uint256 most) external view returns (uint256 head, Change[] memory page) {
         page = new Change[](Math.min(most, Math.saturatingSub(_changes.length, skipped)));
         for (uint256 i = 0; i < page.length; i++) {

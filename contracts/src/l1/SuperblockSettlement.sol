@@ -24,9 +24,9 @@ contract SuperblockSettlement is Ownable2Step {
     }
 
     /// @notice A rollup's block, with its sequencer's EIP-712 signature of all fields except `r` and `vs`.
-    /// @param mailboxRoots keccak256 of the words (peer, inboxRoot, outboxRoot), by ascending peer, of each registered
-    /// peer whose roots are not both zero. It is zero if the execution client could not provide the roots
-    /// @param rewinds how many reorgs had dropped blocks that the sequencer had already sent to the block store
+    /// @param mailboxRoots the keccak256 of one (chain id, inboxRoot, outboxRoot) triple per other registered rollup,
+    /// by ascending chain id, omitting those with two zero roots. Zero if the sequencer could not read the roots
+    /// @param rewinds the number of reorgs so far that dropped blocks already sent to the block store
     /// @param r with `vs`, the signature as in EIP-2098
     struct SignedHead {
         uint256 chainId;
@@ -85,8 +85,8 @@ contract SuperblockSettlement is Ownable2Step {
         bytes32 vs
     );
 
-    /// @notice A rollup's head block was signed with a key retired more than KEY_GRACE ago. The key may have leaked, so
-    /// the block is not settled.
+    /// @notice A superblock did not settle a rollup's block, because the sequencer key that signed the block was
+    /// retired more than KEY_GRACE ago and may have leaked.
     event HeadExpired(uint64 indexed superblock, uint256 indexed chainId, address key);
 
     /// @notice The superblocks above lastValidNumber, up to previousNumber, are void.
@@ -113,8 +113,8 @@ contract SuperblockSettlement is Ownable2Step {
     /// @notice The registry that holds the sequencers' keys.
     RollupRegistry public immutable registry;
 
-    /// @notice The EIP-712 domain of signed head blocks: name "Superblock", version "1", and the keccak256 of the
-    /// network's id as salt. A sequencer therefore needs no L1 data to sign.
+    /// @notice The EIP-712 domain in which sequencers sign blocks: name "Superblock", version "1", and the keccak256 of
+    /// the network's id as salt. It omits L1's chain id and this address, so that a sequencer can sign without them.
     bytes32 public immutable domainSeparator;
 
     /// @notice The only account that may publish superblocks.
@@ -187,9 +187,9 @@ contract SuperblockSettlement is Ownable2Step {
         );
     }
 
-    /// @notice Rolls back all superblocks after `lastValidNumber`. They must have been published within
-    /// ROLLBACK_WINDOW. If the latest superblock is older than that, the owner may pass its number. That removes
-    /// nothing on L1, but tells a halted network to drop the superblocks that it could not publish.
+    /// @notice Rolls back all superblocks after `lastValidNumber`, which must have been published within
+    /// ROLLBACK_WINDOW. As a special case, the owner may pass the latest superblock's number once its window has
+    /// closed. That removes nothing on L1, but the event tells a halted network to discard its unpublished superblocks.
     function rollBack(uint64 lastValidNumber) external onlyOwner {
         uint64 previous = _headNumber;
         if (lastValidNumber < previous) {
@@ -251,8 +251,8 @@ contract SuperblockSettlement is Ownable2Step {
         return MerkleProof.verifyCalldata(proof, found.blocksRoot, _leaf(chainId, blockNumber, blockHash));
     }
 
-    /// @notice Recovers the signer of a head block, or zero if the signature is malformed. Two heads with the same
-    /// chain, number and rewind count but different hashes, both signed by registered keys, prove equivocation.
+    /// @notice Recovers the signer of a rollup's block, or zero if the signature is malformed. Anybody can use it to
+    /// prove that a sequencer signed two different blocks for the same chain, height and rewind count.
     function signerOf(SignedHead calldata signed) public view returns (address signer) {
         bytes32 content = keccak256(
             abi.encode(HEAD_TYPE, signed.chainId, signed.number, signed.hash, signed.mailboxRoots, signed.rewinds)
@@ -269,8 +269,8 @@ contract SuperblockSettlement is Ownable2Step {
         );
     }
 
-    /// @dev Settles one rollup's head block. Reverts only if the signer was never the rollup's sequencer key, so a
-    /// later key change cannot block the publication of other rollups' heads.
+    /// @dev Settles a rollup up to its signed block. Reverts if the signer was never the rollup's sequencer. An expired
+    /// key only skips this rollup, so that one rollup's key rotation cannot make the whole superblock revert.
     function _settle(uint64 number, bytes32 hash, SignedHead calldata signed) private {
         address signer = signerOf(signed);
         uint256 until = registry.sequencerUntil(signed.chainId, signer);

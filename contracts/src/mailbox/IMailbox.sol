@@ -10,9 +10,9 @@ string constant MAILBOX_CLOSED = "Superblock: this call crosses rollups. Use the
 /// session and label. See docs/spec/mailbox.md, "The mailbox".
 interface IMailbox {
     /// @notice The message that was read has not been delivered to this chain.
-    /// @param writtenBefore the transaction's writes so far, which the sequencer sends although the revert
-    /// undoes them. Each has the caller (32 bytes), the length of its call data (32 bytes) and the call data,
-    /// padded to whole words.
+    /// @param writtenBefore the transaction's earlier mailbox writes, so that a simulation can deliver them despite the
+    /// revert. Each has the caller (32 bytes), the length of its call data (32 bytes) and the call data, padded to
+    /// whole words.
     error MessageNotFound(
         uint256 chainMessageSender,
         uint256 chainMessageRecipient,

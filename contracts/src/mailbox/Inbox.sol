@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
-/// @title Stores the current xT's messages from `begin` until its legs read them, and the router's view results.
-/// @notice The gas cost is independent of the previous content, so no xT can make another more expensive. Solidity's
-/// own `bytes` would clear the longer value of an earlier xT, and a slot that an earlier xT had filled with zeros would
-/// cost four times as much to fill again.
+/// @title Stores the current xT's incoming messages for the mailbox, and cached view results for the router.
+/// @notice Unlike with Solidity's `bytes`, the gas cost of a write does not depend on what was stored before, so no xT
+/// can make the next one more expensive.
 /// @dev The messages are packed as `key (its first 24 bytes), length (2 bytes), data`, one after the other. Up to
-/// `SLOT_BYTES` go into slots that every xT reuses. Larger deliveries become the code of a new contract, which costs
-/// about as much per byte. The Java class `CoordinatorCost` predicts the gas, so change both together.
+/// `SLOT_BYTES` bytes go into storage slots that every xT reuses. Larger data is deployed as the code of a new
+/// contract, which costs about as much per byte. The Java class `CoordinatorCost` predicts this library's gas use, so
+/// change both together.
 library Inbox {
     uint256 internal constant SLOTS = 32;
 
-    /// @dev How many bytes of messages fit into the storage slots. Each slot holds 31, because its last byte changes on
-    /// every write to keep the gas cost constant.
+    /// @dev How many bytes of messages fit into the storage slots. Each slot holds 31 bytes of data. Its last byte
+    /// changes on every write, so that the SSTORE costs the same even if the data is unchanged.
     uint256 private constant SLOT_BYTES = SLOTS * 31;
 
     /// @dev The most message bytes that can be stored as contract code: EIP-170's limit, less a leading STOP opcode.
@@ -23,7 +23,7 @@ library Inbox {
     /// @notice Deploying the contract that stores large messages failed.
     error NotStored();
 
-    /// @dev Makes the inbox's storage slots non-zero, so that no xT pays for an expensive zero-to-non-zero write.
+    /// @dev Fills the message storage with non-zero values at deployment, so that no xT pays for a slot's first write.
     function initialize(bytes32[SLOTS] storage slots) internal {
         for (uint256 i = 0; i < SLOTS; i++) slots[i] = overwrite(0, 0);
     }

@@ -6,12 +6,12 @@ import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {IMailbox, MAILBOX_CLOSED} from "./IMailbox.sol";
 import {Inbox} from "./Inbox.sol";
 
-/// @title Messages of cross-chain transactions (xTs), in and out of one rollup.
-/// @notice Has the same address on every rollup. The xTs of a block run at its top: for each of them
-/// begin() by the coordinator, then its legs; after the last leg one end(). Applications can read and write
-/// there and nowhere else, so that no other transaction touches the roots.
-/// @dev The order of the state variables must not change: EIP-1186 proofs address the slots by number.
-/// Append, never reorder. README.md documents the layout, Mailbox.json carries it, a test proves it.
+/// @title Holds the messages that cross-chain transactions (xTs) send to and from one rollup.
+/// @notice Has the same address on every rollup. A block starts with its xTs. The coordinator calls begin() before each
+/// xT's leg, and end() after the last leg. Applications can read and write messages only between those calls, so no
+/// other transaction changes the inbox and outbox roots.
+/// @dev The order of the state variables must not change: EIP-1186 proofs address the slots by number. Append, never
+/// reorder. README.md and Mailbox.json list the storage layout, and a test checks it.
 contract Mailbox is IMailbox {
     /// @notice A message from another chain, as the coordinator delivers it.
     struct Message {
@@ -58,29 +58,28 @@ contract Mailbox is IMailbox {
     /// @param count the number of resets so far, including this one
     event RootsReset(uint256 indexed partner, uint256 count);
 
-    /// @notice The mailbox was opened for an xT, whose leg follows. The xT's id is hashed into the inbox and outbox
-    /// roots for each of its other rollups.
+    /// @notice The coordinator opened the mailbox for an xT, whose leg runs next. `partners` are its other rollups.
     event XtBegun(bytes32 indexed xtId, uint256[] partners);
 
     /// @notice The mailbox was closed, after the last xT of the block.
     event XtsEnded();
 
-    /// @notice The key that opens and closes the mailbox, or zero if nobody may. Storage slot 0, low 20 bytes.
+    /// @notice The account that opens and closes the mailbox, or zero if nobody may. Storage slot 0, bytes 0 to 19.
     address public coordinator;
 
     /// @dev The block in which the coordinator last opened the mailbox. In any later block the mailbox counts as
-    /// closed, even if end() was never called. Storage slot 0, the next 5 bytes.
+    /// closed, even if end() was never called. Storage slot 0, bytes 20 to 24.
     uint40 private _lastBlock;
 
-    /// @dev How often begin() opened the mailbox for an xT, in the last block in which it ran. The block store reads it
-    /// from a storage proof to verify, without receipts, that nothing opened the mailbox after the top. It also makes
-    /// begin() always change this slot, and so always cost the same. Storage slot 0, the next 2 bytes.
+    /// @dev The number of xTs in the latest block that had any. With a storage proof of it, the block store verifies
+    /// that the block ran no unexpected xT. It also makes every begin() change this slot, which keeps the gas cost
+    /// constant. Storage slot 0, bytes 25 and 26.
     uint16 private _begins;
 
-    /// @dev True while the mailbox is open for xTs, from begin() to end(). Storage slot 0, the next byte.
+    /// @dev True while the mailbox is open for xTs, from begin() to end(). Storage slot 0, byte 27.
     bool private _isOpen;
 
-    /// @dev The size in bytes of the messages delivered to the running xT. Storage slot 0, the next 2 bytes.
+    /// @dev The size in bytes of the messages delivered to the running xT. Storage slot 0, bytes 28 and 29.
     uint16 private _delivered;
 
     /// @notice The running hash of all xTs with a chain and all messages read from it, by chain id. Storage slot 1.
@@ -89,9 +88,9 @@ contract Mailbox is IMailbox {
     /// @notice The running hash of all xTs with a chain and all messages written to it, by chain id. Storage slot 2.
     mapping(uint256 chainMessageRecipient => bytes32) public outboxRoot;
 
-    /// @dev Records the messages that the running xT has written or read, to reject duplicates. Each word identifies
-    /// its xT by block number and position (8 bytes), and holds up to four truncated message keys (6 bytes each). The
-    /// next xT overwrites the words, so the storage does not grow. Storage slot 3.
+    /// @dev Records the messages that the running xT has written or read, to reject duplicates. Each entry holds the
+    /// xT's block number and index in that block (8 bytes), and up to four truncated message hashes (6 bytes each). The
+    /// next xT overwrites the entries, so the storage does not grow. Storage slot 3.
     mapping(uint256 index => uint256 word) private _fingerprints;
 
     /// @dev The messages delivered to the running xT. Storage slots 4 to 35.
@@ -107,8 +106,8 @@ contract Mailbox is IMailbox {
     /// @notice The nominated next admin, who has yet to accept, or zero. Storage slot 38.
     address public pendingAdmin;
 
-    /// @notice The network's owner. As the only constructor argument, it gives the same CREATE2 address on every
-    /// rollup.
+    /// @notice The network's owner. It is the only constructor argument, so the mailbox has the same CREATE2 address on
+    /// all rollups of a network.
     address public immutable owner;
 
     /// @dev The start of the transient storage that logs this transaction's outgoing messages. This slot holds the
@@ -140,8 +139,8 @@ contract Mailbox is IMailbox {
         // slither-disable-next-line missing-zero-check: with a zero owner, nobody could ever activate the mailbox.
         owner = networkOwner;
         Inbox.initialize(_inbox);
-        // Make the storage slots that detect duplicate messages non-zero. Otherwise a leg's simulation could include an
-        // expensive first write that another xT then makes, and the leg would pay less in tips than predicted.
+        // Pre-fill the storage that detects duplicate messages. A slot's first write costs extra gas, so an xT's gas
+        // use, and with it its tip, would otherwise depend on whether another xT wrote the slot first.
         for (uint256 i = 0; i < 16; i++) _fingerprints[i] = 1;
     }
 
@@ -155,12 +154,11 @@ contract Mailbox is IMailbox {
         _setCoordinator(firstCoordinator);
     }
 
-    /// @notice Delivers an xT's messages and opens the mailbox for its legs, which follow. Unread messages of the
+    /// @notice Delivers an xT's messages and opens the mailbox for its leg, which runs next. Unread messages of the
     /// previous xT are discarded.
-    /// @param blockNumber the only block in which this call succeeds: a client may return the transactions of a reorged
-    /// block to its mempool
-    /// @param partners the xT's other rollups, ascending. The xT's id is hashed into the inbox and outbox roots for
-    /// each, so they differ from the partner's if only one of the two runs the xT, even an xT without messages.
+    /// @param blockNumber the only block in which this call succeeds, so that it cannot be replayed after a reorg
+    /// @param partners the xT's other rollups, ascending. The xT's id is hashed into the inbox and outbox roots kept
+    /// for each of them. So if only one of two rollups runs the xT, their roots differ, even if it has no messages.
     function begin(uint256 blockNumber, bytes32 xtId, uint256[] calldata partners, Message[] calldata messages)
         external
         onlyCoordinator
@@ -170,7 +168,7 @@ contract Mailbox is IMailbox {
         require(!_mayBeDeposit(), NoGasPrice());
         bytes memory packed = _pack(messages);
         Inbox.store(_inbox, packed);
-        // Count the block's xTs without branching, so that opening the mailbox costs the same gas for each of them.
+        // Increment the xT counter, or restart it at 1 in a new block. Avoid a branch, so that the gas is constant.
         _begins = _begins * uint16(SafeCast.toUint(_lastBlock == blockNumber)) + 1;
         _lastBlock = uint40(blockNumber);
         _isOpen = true;
@@ -282,9 +280,9 @@ contract Mailbox is IMailbox {
         );
     }
 
-    /// @dev Detects an OP Stack deposit by its zero gas price: a leaked coordinator key could use one to bypass the
-    /// sequencer. Without a base fee any transaction may be free, as in forge's tests, so the check then applies only
-    /// on an OP chain.
+    /// @dev Returns true if the transaction may be an OP Stack deposit from L1, with which a leaked coordinator key
+    /// could bypass the sequencer. Deposits have a gas price of zero. That price is allowed only on a non-OP chain
+    /// without a base fee, as in forge's tests.
     function _mayBeDeposit() private view returns (bool) {
         return tx.gasprice == 0 && (block.basefee != 0 || block.coinbase == OP_FEE_VAULT);
     }

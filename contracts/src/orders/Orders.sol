@@ -18,14 +18,14 @@ import {IPermit2} from "./IPermit2.sol";
 /// @notice The user signs a maximum to spend on this rollup, the call, and a minimum to receive on any rollup. The
 /// contract has the same address on every rollup, has no owner and never holds tokens. See docs/apps/orders.md.
 contract Orders is ReentrancyGuardTransient {
-    /// @notice The witness of Permit2's `PermitWitnessTransferFrom` is the user's address, followed by these fields.
-    /// @param app gets an allowance for the permitted amount less the fee, and is called with `data`
+    /// @notice An order. The user signs their address and these fields as the witness of a Permit2 permit.
+    /// @param app the contract to call with `data`; it may spend the permitted amount less the fee
     /// @param receiver the account whose balance must grow. `data` must tell the app to pay it
     /// @param receiveChainId the rollup on which that balance must grow; it may be this one
-    /// @param receiveToken the zero address stands for ether
-    /// @param receiveAtLeast zero turns the check off
+    /// @param receiveToken the token that the receiver must get; the zero address stands for ether
+    /// @param receiveAtLeast by how much the balance must grow; zero turns the check off
     /// @param relayer gets the fee, regardless of who submits the order
-    /// @param fee in the permitted token, and a part of the permitted amount
+    /// @param fee the relayer's part of the permitted amount
     struct Order {
         address app;
         bytes data;
@@ -40,8 +40,8 @@ contract Orders is ReentrancyGuardTransient {
     /// @notice The receiver's balance grew by less than the order's minimum.
     error ReceivedTooLittle(uint256 received, uint256 atLeast);
 
-    /// @notice The incoming calls of an order came from several rollups. That is forbidden, because a relayer could add
-    /// an unrelated payment and have it count toward the user's minimum output.
+    /// @notice All cross-rollup calls that pay an order's receiver must come from one rollup. Otherwise a relayer could
+    /// add an unrelated payment from another rollup, and have it count toward the user's minimum output.
     error CallersDiffer(uint256 first, uint256 other);
 
     /// @notice The relayer's fee exceeds the order's Permit2 amount, from which it is paid.
@@ -67,8 +67,8 @@ contract Orders is ReentrancyGuardTransient {
         bytes4(keccak256("permit(address,address,uint256,uint256,bool,uint8,bytes32,bytes32)"));
     bytes32 private constant ERC6492_SUFFIX = 0x6492649264926492649264926492649264926492649264926492649264926492;
 
-    /// @dev The session ids of the two mailbox messages that enclose an order's cross-rollup calls. The first tells the
-    /// receiving rollup the user's minimum output, and the empty second one marks the end.
+    /// @dev The session ids of the two mailbox messages that an order sends to the rollup where its receiver is paid.
+    /// `MINIMUM` precedes the app's call and carries the user's minimum output. `END` follows the call and is empty.
     uint256 private constant MINIMUM = 0;
     uint256 private constant END = 1;
 
@@ -104,9 +104,9 @@ contract Orders is ReentrancyGuardTransient {
             result = _callApp(user, permit.permitted, order);
             _requireGain(order.receiveToken, order.receiver, before, order.receiveAtLeast);
         } else {
-            // Write one message before and one after the app's call. The receiving rollup measures the receiver's
-            // balance when it reads each. An xT commits only if all its messages are read in order, so a relayer can
-            // neither skip this minimum output check nor have an unrelated payment count toward it.
+            // Send the receiver's rollup one message before and one after the app's call. That rollup checks that the
+            // receiver's balance grows by the user's minimum between the two. An xT commits only if all its messages
+            // are read in order, so a relayer can neither skip this check nor insert an unrelated payment.
             bytes memory minimum = abi.encode(order.receiver, order.receiveToken, order.receiveAtLeast);
             _mailbox.write(order.receiveChainId, address(this), MINIMUM, "", minimum);
             result = _callApp(user, permit.permitted, order);
@@ -118,8 +118,8 @@ contract Orders is ReentrancyGuardTransient {
         emit OrderExecuted(user, permit.nonce, order.app, result);
     }
 
-    /// @notice Executes an order's incoming cross-rollup calls, and checks that the receiver got the minimum output.
-    /// This is the receiving rollup's whole leg.
+    /// @notice Completes an order on the rollup where its receiver is paid: executes the incoming cross-rollup calls,
+    /// and checks that the receiver got the user's minimum output.
     /// @param origin the rollup that executes the order
     /// @param callers the calling rollup's chain id, repeated once for each of its calls
     function serve(uint256 origin, uint256[] calldata callers) external nonReentrant {
@@ -135,9 +135,10 @@ contract Orders is ReentrancyGuardTransient {
         _mailbox.read(origin, address(this), END, "");
     }
 
-    /// @notice Returns the per-user contract from which orders call apps. Only this user's orders control it. The first
-    /// call deploys it, so read it with `eth_call`.
-    /// @dev `Orders` is Permit2's spender. If it called apps itself, an order could spend other users' permits.
+    /// @notice Returns the per-user contract that calls apps for this user's orders, and that only they control. This
+    /// function deploys the contract if needed and so is not `view`; read it with `eth_call`.
+    /// @dev All users' permits name `Orders` as the spender. If it called apps itself, an order could spend any of
+    /// them.
     function executorOf(address user) public returns (address) {
         return RelayedCall.getRelayer(_salt(user));
     }
@@ -155,8 +156,8 @@ contract Orders is ReentrancyGuardTransient {
         }
     }
 
-    /// @dev Normalizes a wallet's signature for Permit2. Unwraps ERC-6492 without deploying: a wallet that has approved
-    /// Permit2 already exists. Adds 27 to a v of 0 or 1 only for an EOA, because a Safe gives those other meanings.
+    /// @dev Converts a wallet's signature to a form that Permit2 accepts. Strips an ERC-6492 wrapper, which only an
+    /// undeployed wallet needs. Changes an EOA's v from 0 or 1 to 27 or 28, but leaves a contract wallet's v unchanged.
     function _forPermit2(address user, bytes calldata given) private view returns (bytes memory signature) {
         signature = given;
         if (given.length > 65 && bytes32(given[given.length - 32:]) == ERC6492_SUFFIX) {
@@ -184,8 +185,8 @@ contract Orders is ReentrancyGuardTransient {
         );
     }
 
-    /// @dev Calls an order's target contract from the user's own executor contract. The target may spend only this
-    /// order's amount, because the executor may also hold tokens from the user's earlier orders.
+    /// @dev Calls an order's app from the user's executor contract. Limits the app's allowance to this order's amount,
+    /// because the executor may also hold tokens left over from the user's earlier orders.
     function _callApp(address user, IPermit2.TokenPermissions calldata permitted, Order calldata order)
         private
         returns (bytes memory result)

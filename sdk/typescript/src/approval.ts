@@ -26,9 +26,9 @@ const asking = new Map<string, { done: Promise<unknown>; amount: bigint }>();
 const permits = new Map<string, Approval>();
 
 /**
- * Lets Permit2 move the token, unless it may already. The allowance has no limit, so that later orders need one
- * signature. Permit2 moves nothing without such a signature. Concurrent orders are serialized,
- * so that the user is prompted once.
+ * Gets the user's approval for Permit2 to spend the token, unless the allowance already suffices. The approval is
+ * unlimited, which is safe because Permit2 needs the user's signature for each transfer. Concurrent orders wait for
+ * each other here, so that the wallet prompts only once.
  */
 export async function allowPermit2(wallet: Client, rollup: PublicClient, need: Need): Promise<Approval | undefined> {
   const key = [rollup.transport.url, need.token, need.owner].join().toLowerCase();
@@ -95,8 +95,8 @@ async function approvalsFor(rollup: PublicClient, need: Need): Promise<bigint[]>
 }
 
 /**
- * Sends an `approve`, and polls the allowance. The wallet's response is only used to detect failure: a Safe returns its
- * own hash or never responds, and a sped-up transaction gets another hash.
+ * Sends an `approve` transaction, and polls until the allowance has changed. Waiting for a receipt would be unreliable:
+ * a Safe wallet returns no transaction hash, and a sped-up transaction gets a new one.
  */
 async function approve(wallet: Client, rollup: PublicClient, need: Need, value: bigint) {
   const { account, token: address, spender, amount, chainId, signal } = need;
@@ -132,7 +132,7 @@ async function requireTokens(rollup: PublicClient, { token: address, owner, amou
   }
 }
 
-/** Throws if the user cannot pay for gas. An undeployed smart wallet looks like an EOA, but may have a paymaster. */
+/** Throws if the user has no ether for gas, unless the wallet is a smart account or supports a paymaster. */
 async function requireEther(wallet: Client, rollup: PublicClient, need: Need) {
   const { account, owner: address, chainId } = need;
   if (account.type === 'smart' || await rollup.getBalance({ address }) > 0n) return;

@@ -31,7 +31,7 @@ type Operations = { [path in Posted]: paths[`/api/v1/${path}`]['post'] } & {
   [path: `xts/${Hash}`]: paths['/api/v1/xts/{xtId}']['get'];
 };
 
-/** A bigint may stand wherever the API takes a number as a string. */
+/** The type of a JSON request body, in which string fields also accept a bigint. */
 type Sent<json> = json extends object
   ? { [key in keyof json]: Sent<json[key]> }
   : string extends json ? json | bigint : json;

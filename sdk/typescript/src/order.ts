@@ -16,7 +16,7 @@ import type { Approval } from './permit.js';
 import { requireReceivers } from './receiver.js';
 import { abortable, untilSignatureHolds } from './wallet.js';
 
-/** An order's default lifetime: long enough for an OP rollup to include it again after an outage. */
+/** An order's default lifetime. It is long enough that an OP rollup can still execute the order after an outage. */
 const DEFAULT_SECONDS = 15 * 60;
 
 const NEEDS_ACCOUNT = 'An order needs a client with an account and a chain.';
@@ -184,7 +184,7 @@ async function sign(
   await requireReceivers(network, payment);
   const { relayer, fee: asked, leastFee } = await askRelayer(client, network, parameters, signal);
   if (leastFee > maxFee) throw refused(`its fee is ${leastFee}, and maxFee allows ${maxFee}`);
-  // The relayer's quote includes a safety margin, so cap it at `maxFee`, which still covers its minimum fee.
+  // Pay the quoted fee, but at most `maxFee`. The quote includes a safety margin, so the relayer accepts less.
   const fee = asked < maxFee ? asked : maxFee;
 
   const amount = forApp + fee;
@@ -192,8 +192,8 @@ async function sign(
   const rollup = rollupClient(network, chainId);
   const need = { account, chainId, token, owner: user, spender: permit2, amount, deadline: deadline(), signal };
   const approval = await allowPermit2(client, rollup, need);
-  // Check again that the order's receiver exists on its rollup. An undeployed smart wallet passes as an EOA, and
-  // approving Permit2 may just have deployed the user's.
+  // Check again that the order's receiver exists on the receiving rollup. The Permit2 approval may just have deployed
+  // the user's smart wallet, which looked like an EOA during the first check.
   await requireReceivers(network, payment);
 
   const nonce = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32)));
@@ -291,7 +291,6 @@ function explained(error: unknown, abi: Abi | undefined): unknown {
   return wouldFail ? new XtFailedError({ reason: error.reason }, abi) : error;
 }
 
-/** Returns whether the relayer definitely did not accept the order, although a retry may succeed. */
 function isNotTaken(error: unknown): boolean {
   return isForLoad(error) || (error instanceof RequestFailedError && error.problem === 'rollup-unavailable');
 }
@@ -316,7 +315,10 @@ async function post(
   }
 }
 
-/** Reads an order's return data from its `OrderExecuted` event, since a dishonest relayer could name any xT. */
+/**
+ * Reads an order's return data from its `OrderExecuted` event. Throws if the xT has no such event, which means that the
+ * relayer reported an unrelated xT.
+ */
 async function returnedBy(network: Network, signed: SignedOrder, xt: CommittedXt, signal: AbortSignal): Promise<Hex> {
   const { chainId, user, permit: { nonce } } = signed;
   const { orders } = getAddresses(network);

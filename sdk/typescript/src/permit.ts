@@ -10,7 +10,6 @@ export type Approval = { value: bigint; deadline: bigint; signature: Hex; daiNon
 
 export type Allowance = { chainId: number; token: Address; owner: Address; spender: Address };
 
-/** The typed data that a token owner signs, and the approval's fields other than the signature. */
 type UnsignedPermit = { typedData: TypedDataDefinition; terms: Omit<Approval, 'signature'> };
 
 const abi = parseAbi([
@@ -25,8 +24,8 @@ const ERC2612 = parseAbiParameters('address owner, address spender, uint256 valu
 const DAI = parseAbiParameters('address holder, address spender, uint256 nonce, uint256 expiry, bool allowed');
 
 /**
- * Returns the permit that the token takes, if any. Tokens do not say which kind they have, so a throwaway key tries
- * each in a simulation. The user then signs only one that works.
+ * Returns an unsigned permit of the kind that the token supports (ERC-2612 or DAI), if any. Tokens do not declare their
+ * kind, so each kind is simulated with a throwaway key before the user is asked to sign.
  */
 export async function findPermit(
   rollup: PublicClient,

@@ -17,8 +17,8 @@ export type RouteParameters = {
   receiver?: Address;
 } & ({
   /**
-   * The liquidity reserve that swaps the bridged token for the one the called contract takes. Omit it if they are
-   * equal.
+   * The liquidity reserve that swaps the bridged token for the target contract's input token. Omit it if no swap is
+   * needed.
    */
   reserveIn?: Address;
   /** The contract to call on the destination rollup, such as a pool's router. */
@@ -32,7 +32,8 @@ export type RouteParameters = {
   /** The token to bridge back, by its address on its home rollup. */
   returnToken: Address;
   /**
-   * The chain id where `returnToken` is native; by default the source rollup. Other tokens are bridged back wrapped.
+   * The chain ID of the rollup on which `returnToken` was issued; by default the source rollup. If it is another
+   * rollup, the receiver gets a wrapped token.
    */
   returnHome?: number;
 } | {
@@ -53,8 +54,8 @@ type BridgeArgs = ContractFunctionArgs<typeof bridgeAbi, 'payable', 'sendAndCall
  */
 export type Route = {
   /**
-   * The token amount that arrives on the destination rollup, after any swap at the liquidity reserve `reserveIn`. The
-   * called contract may spend it; if there is none, the receiver gets it.
+   * The token amount that arrives on the destination rollup, after any swap at the liquidity reserve `reserveIn`. It
+   * goes to the route's target contract, or to the receiver if the route has no target.
    */
   arrives: bigint;
   /** Returns this bridge transfer as parameters for `quoteOrder` and `sendOrder`. */
@@ -119,7 +120,8 @@ export async function buildRoute(client: Client, network: Network, parameters: R
   ]);
   if (reserveOut) await ask.counterpart(reserveOut, output.there);
   return routeTo({ chainId: chain.id, token: output.here }, (way, minimum) => {
-    // Pass no minimum output to the `Route` contract: the bridge enforces the user's minimum when the tokens return.
+    // The `Route` contract gets a minimum output of zero, because the bridge checks the user's minimum itself when the
+    // output tokens arrive back on the source rollup.
     const run = encodeFunctionData({
       abi: routeAbi,
       functionName: 'run',

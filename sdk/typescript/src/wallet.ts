@@ -27,8 +27,8 @@ export function keySignature(signature: Hex): Hex | undefined {
 }
 
 /**
- * Waits until a Safe's on-chain approval makes its empty signature valid. Throws if the user's EIP-7702 delegate
- * rejects the signature under ERC-1271, because Permit2 would fail without a clear reason.
+ * Makes sure that Permit2 will accept the wallet's signature. A Safe returns an empty signature and approves on chain,
+ * so this waits for that approval. Throws if the account's EIP-7702 delegate rejects the signature.
  */
 export async function untilSignatureHolds(
   rollup: PublicClient,

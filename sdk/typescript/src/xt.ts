@@ -237,8 +237,8 @@ function withAddedCalls(network: Network, legs: OwnCall[][], proposed: PreparedL
 }
 
 /**
- * Returns the function name of a system contract call that the network added while preparing the user's xT. If it
- * carries cross-rollup view calls, also validates their size and target rollups.
+ * Returns the function name of a helper call that the queue added to the user's xT. Throws if the call requests
+ * cross-rollup views that are malformed or involve a rollup outside the xT.
  */
 function addedFunction(network: Network, { chainId, to, data }: OwnCall & { to: Address }, chains: number[]): string {
   const { router, orders } = getAddresses(network);

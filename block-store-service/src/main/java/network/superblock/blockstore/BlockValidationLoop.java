@@ -43,8 +43,7 @@ import org.springframework.stereotype.Component;
 /**
  * Validates all rollups' blocks on the leader replica, one batch of records at a time. {@link
  * InputRouter} splits the batch by rollup, {@link ChainStates} validates it, and {@link
- * VerdictOutbox} persists and sends the verdicts. State changes without a verdict need not be
- * persisted, because the next leader replays their records.
+ * VerdictOutbox} persists and sends the verdicts.
  */
 @Component
 @Scope("prototype")
@@ -64,8 +63,9 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
   private record EffectResult(ChainId chain, ChainInput response) implements Input {}
 
   /**
-   * Delays handling slot-service's notice that a rollup is late with committed xTs, until the block
-   * topic is read up to {@code end}. An unread block may still contain the xTs.
+   * A timer that holds back slot-service's notice that a rollup is late in including committed xTs.
+   * It waits until the block topic is read up to offset {@code end}, because an unread block may
+   * contain those xTs.
    */
   private record AwaitingTopicEnd(XtsOverdue record, InputOffsets end) implements Input {}
 
@@ -190,8 +190,8 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
         case FinalityReported(var report) ->
             finality(batch, report).ifPresent(each -> batch.of(each.chain(), each.response()));
         case EffectResult(var chain, var response) -> batch.of(chain, response);
-        // The block topic has been read far enough. Notify the validator through the inbox, so that
-        // it first processes the blocks that were read.
+        // The block store has caught up with the block topic, as the validator requested. Queue
+        // that result behind the blocks just read, so that they are validated first.
         case AwaitingTopicEnd(var record, var end) when hasRead(end) ->
             postResult(record.chain(), new ReadUpTo(record));
         case AwaitingTopicEnd _ -> inbox().at(clock.instant().plus(POLL_INTERVAL), input);
@@ -235,8 +235,8 @@ final class BlockValidationLoop extends LeaderLoop<BlockValidationLoop.Input> {
   }
 
   /**
-   * Converts a finality report to validator input if it is new and refers to an accepted block.
-   * Blocks are matched by hash, because a reorg may have replaced the block at that height.
+   * Turns a report that a block is finalized into an input for the block validator. Returns empty
+   * if the report is outdated, or no accepted block has the reported hash.
    */
   private Optional<EffectResult> finality(InputRouter batch, FinalityReport report)
       throws InterruptedException {

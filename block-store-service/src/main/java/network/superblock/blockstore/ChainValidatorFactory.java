@@ -51,8 +51,8 @@ final class ChainValidatorFactory {
   }
 
   ChainValidator of(ChainId chain) {
-    // Look up the rollup before checking whether it is exempt from re-execution. The registry
-    // records the exemption first, so it cannot be missed once the rollup is visible.
+    // Keep this order of the two registry reads. A rollup's exemption from re-execution is recorded
+    // before its registration, so reading the registration first never misses the exemption.
     var isRegistered = registered(chain).isPresent();
     var checkedBy = clients.isRequiredFor(chain) ? CheckedBy.VERIFYING_CLIENT : CheckedBy.EVIDENCE;
     return new ChainValidator(
@@ -99,7 +99,7 @@ final class ChainValidatorFactory {
   }
 
   private Optional<RegisteredRollup> registered(ChainId chain) {
-    // Reread the L1 registry for an unknown rollup: slot-service may have seen a newer block.
+    // Refresh the cached L1 registry if it lacks this rollup, which may have just registered.
     if (registry.finalized().rollup(chain).isEmpty()) {
       registry.refresh();
     }

@@ -78,7 +78,7 @@ final class VerdictOutbox {
             });
   }
 
-  /** Queues a verdict that has no new block to store, such as a rewind or a finalization. */
+  /** Adds a verdict to the outbox without a block to store, as for a rewind or finality report. */
   void add(BlockVerdict verdict) {
     verdicts.add(verdict);
   }
@@ -91,15 +91,15 @@ final class VerdictOutbox {
     settlements.add(settlement);
   }
 
-  /** Makes the outbox's next flush persist validator state and offsets, even without a verdict. */
+  /** Forces the next flush to write to the database, even if no verdict is pending. */
   void requireStoring() {
     isStoringDue = true;
   }
 
   /**
-   * Returns true if persisting the pending verdicts may wait for more of them. After an outage a
-   * verifying client catches up block by block, and one database transaction per block would be
-   * slow. A periodic timer flushes any remaining verdicts.
+   * Returns true if the database write of the pending verdicts may be deferred, to batch it with
+   * later ones. This speeds up a verifying client's catch-up after an outage, which yields only one
+   * verdict at a time.
    */
   boolean mayDeferFlush(ChainStates chains) {
     return !isStoringDue

@@ -32,8 +32,8 @@ final class WasteLimit {
   }
 
   /**
-   * Starts rate-limiting the rollups once the startup backlog in Kafka has been read. The backlog
-   * is exempt, because honest rollups resend blocks while the block store is down.
+   * Turns on the per-rollup rate limits, once the block store has read its startup backlog from
+   * Kafka. The backlog is exempt, because even honest sequencers resend blocks during an outage.
    */
   void backlogRead() {
     isOn = true;
@@ -49,8 +49,8 @@ final class WasteLimit {
           case L2Block block -> admits(block.chain());
           case CandidateBlock candidate -> admits(candidate.block().chain());
           case FinalityReport report -> admitsReport(report.chain(), Optional.empty());
-          // A rewind report restarts the validation of any block that the verifying client is
-          // executing, so count that block's size against the rollup's rate limit.
+          // A rewind report makes the verifying client execute its current block again, so charge
+          // that block's size to the rollup's rate limit.
           case RewindReport report ->
               admitsReport(
                   report.chain(),

@@ -14,16 +14,17 @@
  *
  * <ol>
  *   <li>The sequencer sends a {@code RewindReport} in order with its blocks. The loop persists all
- *       earlier verdicts and looks up the {@code Placement} of each abandoned block. {@code
- *       ChainRewinder} drops these blocks and marks their xTs as awaiting inclusion again.
- *   <li>The publisher's {@code LedgerVerdicts} moves the rollup's head back. The lost xTs are
- *       outstanding again, so the usual rules for a late rollup apply.
- *   <li>{@code Delivery} determines which outstanding xTs each later block includes, and which it
- *       breaks. A broken xT adds its rollup pairs to {@code Suspensions}. Each superblock lists
- *       these pairs, and {@code PrePublishCheck} does not compare their mailbox roots.
- *   <li>The queue shows {@code REWOUND} or {@code BROKEN}. It shows {@code FINALIZED} only after
- *       the block store has reported the block as finalized, based on {@code TrustedNodes} or else
- *       on the sequencer's {@code FinalityReport}.
+ *       earlier verdicts and loads the undo data of each abandoned block. {@code ChainRewinder}
+ *       drops these blocks and marks their xTs as awaiting inclusion again.
+ *   <li>The publisher's {@code LedgerVerdicts} moves the rollup's head back. It treats the rollup
+ *       like any other that has yet to include committed xTs.
+ *   <li>{@code Delivery} determines which of these xTs each later block includes, and which it
+ *       skips forever. A skipped xT suspends xTs between its rollups ({@code Suspensions}).
+ *       Superblocks list the suspended pairs, so that {@code PrePublishCheck} tolerates their
+ *       differing roots.
+ *   <li>The queue shows the xT as {@code REWOUND}, or {@code BROKEN} if it was skipped. It shows
+ *       {@code FINALIZED} only after the block store has reported the block as finalized, based on
+ *       {@code TrustedNodes} or else on the sequencer's {@code FinalityReport}.
  * </ol>
  */
 package network.superblock.blockstore;

@@ -26,8 +26,8 @@ final class LiveXts {
   static final int ROWS = 12;
 
   /**
-   * How many rows of the live page's xT table are reserved for decided xTs. Under load, the table
-   * would otherwise show only undecided xTs, whose content is not public yet.
+   * How many rows of the console's table of recent xTs are reserved for committed or aborted ones.
+   * Under load, pending xTs would otherwise fill the table, and their content is not public.
    */
   private static final int ROWS_FOR_DECIDED = 8;
 
@@ -50,8 +50,8 @@ final class LiveXts {
   record Row(JsonNode report, @Nullable JsonNode legs) {
 
     /**
-     * Returns true if all of the xT's details were fetched. Only then may they be cached, because a
-     * cached row is not fetched again when its receipts arrive later.
+     * Returns true if this row of the console's xT table lacks no details that could still be
+     * fetched, such as receipts. Only such rows are cached.
      */
     private boolean isComplete() {
       return legs != null || (report.has("timeline") && report.path("final").asBoolean(false));

@@ -37,7 +37,7 @@ class Routes {
       Upstreams upstreams,
       ConsoleProperties properties,
       HttpClient client) {
-    // Spring Cloud Gateway reevaluates this lambda whenever the set of rollups changes.
+    // Spring Cloud Gateway calls this to rebuild its routes whenever a rollup joins or leaves.
     return () -> routesTo(upstreams.routed(), builder.routes(), properties, client).getRoutes();
   }
 

@@ -88,8 +88,8 @@ final class ServiceFeed {
   }
 
   /**
-   * Returns the next buffered event for an SSE client, if any. If that event was evicted, repeats
-   * the service's last connection status event, which makes the client reload its data.
+   * Returns an SSE client's next event from the buffer, if any. A client that has fallen behind the
+   * buffer gets a connection status event instead, which makes it reload its data.
    */
   private synchronized Optional<Event> next(AtomicLong read) {
     if (read.get() == newest) {

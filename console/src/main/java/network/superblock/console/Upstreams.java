@@ -72,7 +72,7 @@ final class Upstreams implements AutoCloseable {
             .onErrorComplete()
             .repeatWhen(ends -> ends.delayElements(INTERVAL))
             .filter(found -> !found.equals(registered))
-            // Leave the event loop, because Spring Cloud Gateway blocks while it refreshes routes.
+            // Switch off the Netty event loop, because refreshing the gateway's routes blocks.
             .publishOn(Schedulers.boundedElastic())
             .subscribe(found -> {
               registered = found;

@@ -87,10 +87,6 @@ public record GatewayProperties(
       return schedule == null ? fixed() : FollowedLookahead.follow(ScheduleSource.at(schedule));
     }
 
-    /**
-     * Checks the chain's settings, so that a wrong value stops the service at its start, not when
-     * the chain is joined.
-     */
     private void check() {
       config();
       if (schedule == null) {

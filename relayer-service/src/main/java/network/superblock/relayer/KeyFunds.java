@@ -24,7 +24,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class KeyFunds {
 
-  /** The relayer keys' balances. A failed read evicts the rollup's entry, so none goes stale. */
   private final Map<ChainId, Map<Address, Wei>> balances = new ConcurrentHashMap<>();
 
   private final List<Address> keys;
@@ -98,8 +97,8 @@ final class KeyFunds {
   }
 
   /**
-   * Scores how short of ether a relayer key is. Each rollup adds about log2 of the maximum order
-   * cost divided by the key's balance, but never less than 0.
+   * Scores a relayer key's lack of ether; lower is better. On each rollup, the score grows by about
+   * one for each halving of the key's balance below the maximum cost of an order.
    */
   int shortageOf(Address key) {
     return balances.keySet().stream()

@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class KeyPool {
 
-  /** One HTTP client may reserve at most this many times as many relayer keys as are free. */
+  /** A client gets no more relayer keys once it holds this multiple of the number of free keys. */
   private static final int IN_ALL_GROUPS = 3;
 
   /**
@@ -60,8 +60,8 @@ public final class KeyPool {
   private final KeyFunds funds;
 
   /**
-   * Whether the relayer serves at most two rollups, in which case its signing key quotas are not
-   * tracked per set of rollups.
+   * True if the relayer serves at most two rollups. All xTs then use the same rollups, so signing
+   * keys need no separate quota for each combination of rollups.
    */
   private final boolean hasOneGroup;
 
@@ -71,8 +71,8 @@ public final class KeyPool {
   private final Map<Address, Holder> stored = new HashMap<>();
 
   /**
-   * The relayer keys whose xTs were stored after {@link #refresh} began to query Postgres. The
-   * query may miss those xTs, so these keys stay reserved.
+   * The relayer keys that signed an xT while {@link #refresh} was reloading the in-flight xTs from
+   * Postgres. Its result may lack those xTs, so it must not free these keys.
    */
   private final Map<Address, Holder> justStored = new HashMap<>();
 
@@ -91,10 +91,10 @@ public final class KeyPool {
   }
 
   /**
-   * Lends out a free relayer key, which must be given back. Returns empty if none is available
-   * within the caller's fair share of the keys.
+   * Reserves a free relayer key, which the caller must release. Returns empty if no key is free, or
+   * if the borrower already holds its quota of keys.
    *
-   * @param needs the ether that the key must have on the order's rollups, as far as they are known
+   * @param needs the minimum balance that the key must have on each rollup
    */
   synchronized Optional<SigningKey> take(Borrower borrower, Map<ChainId, Wei> needs) {
     var holder = holder(borrower, needs.keySet());
@@ -175,8 +175,8 @@ public final class KeyPool {
     var open = reading.get();
     synchronized (this) {
       stored.keySet().retainAll(Set.copyOf(open.stream().map(OpenXt::sender).toList()));
-      // After a restart, a pending xT's rollups are unknown, so it does not count against the limit
-      // on relayer keys per set of rollups. That is harmless, because such xTs end soon.
+      // An xT reloaded from Postgres counts against no per-rollup key quota, because its rollups
+      // are not stored. That is harmless, because it ends soon.
       open.forEach(xt -> stored.putIfAbsent(xt.sender(), holder(Borrower.of(xt), Set.of())));
       stored.putAll(justStored);
     }
@@ -192,7 +192,7 @@ public final class KeyPool {
     lent.remove(key.address());
   }
 
-  /** Frees a relayer signing key whose xT has ended or that cannot send. It is reused last. */
+  /** Frees a relayer signing key, and moves it to the end of the order in which keys are used. */
   synchronized void useLast(Address address) {
     stored.remove(address);
     justStored.remove(address);

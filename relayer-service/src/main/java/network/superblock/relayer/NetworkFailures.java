@@ -16,8 +16,8 @@ final class NetworkFailures implements FailureClassifier {
       Set.of("sequencer-unresponsive", "sequencer-declined", "planning-node-unavailable");
 
   /**
-   * Classifies a failed API or node call as an outage, so that the relayer retries the order.
-   * Callers must handle expected rejections themselves.
+   * Treats every uncaught error from the network's API or a rollup's node as an outage, so that the
+   * relayer retries the order.
    */
   @Override
   public boolean isOutage(Throwable failure) {

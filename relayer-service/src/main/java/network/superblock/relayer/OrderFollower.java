@@ -28,12 +28,11 @@ final class OrderFollower implements ServiceTask {
 
   private static final Logger log = LoggerFactory.getLogger(OrderFollower.class);
 
-  /** How often the relayer polls its xTs' statuses. It delays only signing key reuse, not users. */
   private static final Duration POLL = Duration.ofMillis(500);
 
   private static final Duration BALANCE_INTERVAL = Duration.ofSeconds(5);
 
-  /** How long finished orders are kept. Permit2 rejects a later replay by its used nonce. */
+  /** How long finished orders are stored. Permit2's nonces prevent replays after that. */
   private static final Duration RETENTION = Duration.ofDays(1);
 
   private static final int CONCURRENCY = 8;

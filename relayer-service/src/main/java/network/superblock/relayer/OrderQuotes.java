@@ -31,14 +31,15 @@ import reactor.core.publisher.Mono;
 public final class OrderQuotes {
 
   /**
-   * The gas that a quote adds on an order's source rollup for the steps that it cannot simulate:
-   * Permit2, the fee, the minimum-output check, and a new user's setup.
+   * The gas that a fee quote adds, on the rollup where an order starts, for steps that it cannot
+   * simulate: the Permit2 transfer, the fee payment, the check of the minimum output, and the setup
+   * for a first-time user.
    */
   private static final long GAS_AT_HOME = 200_000;
 
   /**
-   * The gas that a quote adds for each rollup except the order's source, since that rollup may have
-   * to check that the user receives the minimum amount.
+   * The gas that a fee quote adds on each rollup other than the one where the order starts. It
+   * covers a possible check there that the user has received the order's minimum output.
    */
   private static final long GAS_ELSEWHERE = 90_000;
 
@@ -84,8 +85,8 @@ public final class OrderQuotes {
   private UnsignedXt stepsOf(UnsignedOrder order) {
     var executor =
         network.rollup(order.chainId()).read(orders, OrdersContract.executorOf(order.user()));
-    // Simulate the user's token transfer to their executor contract. If the order pays a fee,
-    // transfer at least one unit, because some tokens revert on zero transfers.
+    // Simulate the transfer of the user's tokens to the contract that runs their order. If the
+    // relayer charges a fee, transfer at least one unit, as some tokens revert on zero transfers.
     var rate = terms.settings().rateOf(order.chainId(), order.token()).orElseThrow();
     var taken = order.amount().max(rate.min(BigInteger.ONE));
     var calls =
@@ -98,7 +99,6 @@ public final class OrderQuotes {
   }
 
   private RelayResult price(UnsignedOrder order, List<PreparedLeg> legs) {
-    // Add 50% to the gas of the order's signature check, as for every estimated gas limit.
     var atHome = GAS_AT_HOME + Objects.requireNonNullElse(order.signatureGas(), 0L) * 3 / 2;
     var cost = OrderCost.of(legs);
     for (var leg : legs) {

@@ -65,7 +65,10 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public final class OrderRelay {
 
-  /** The delay before retrying an order, so that the new simulation sees why its xT failed. */
+  /**
+   * The minimum delay before retrying an order whose xT failed. It lets the state change that
+   * caused the failure reach a block, where the retry's simulation can see it.
+   */
   static final Duration RETRY_DELAY = Duration.ofSeconds(3);
 
   /**
@@ -91,11 +94,6 @@ public final class OrderRelay {
       new Refused(Refusal.NONCE_TAKEN, "Another order of yours has this nonce");
   private static final Logger log = LoggerFactory.getLogger(OrderRelay.class);
 
-  /**
-   * One attempt to create an xT for an order.
-   *
-   * @param ifNotTaken the status that the order gets if the queue rejects the xT for overload
-   */
   private record RelayAttempt(
       Hash32 id, String caller, boolean namesUser, SigningKey key, Status ifNotTaken) {}
 
@@ -277,7 +275,7 @@ public final class OrderRelay {
     if (result instanceof Refused || result instanceof WouldFail) {
       orders.afterWaiting(row.id(), Status.REFUSED, now).block();
     }
-    // The relayer accepted this order earlier, so report an outage as pending, not rejected.
+    // This is a retry of an accepted order, so during an outage tell the user that it still waits.
     if (result instanceof Unavailable(var detail)) {
       return new Busy("The order waits. " + detail);
     }
@@ -304,8 +302,9 @@ public final class OrderRelay {
         return lastAbortOf(row);
       }
     }
-    // After an order's first abort, stop attributing its xTs to the user. Otherwise anyone could
-    // ruin the user's reputation by replaying the order with a malleated signature.
+    // Once an xT with this order's nonce has aborted, further xTs no longer affect the user's
+    // reputation. Otherwise anyone could ruin it by resubmitting the order with an altered but
+    // still valid signature.
     var namesUser = sameNonce.stream().allMatch(row -> row.aborts() == 0);
     var needs = new TreeMap<>(Map.of(signed.chainId(), ANY_ETHER));
     if (signed.order().receiveAtLeast().signum() > 0
@@ -336,10 +335,6 @@ public final class OrderRelay {
     return funds.refusalOf(needs).orElse(NO_KEY);
   }
 
-  /**
-   * Deprioritizes a relayer key that cannot pay for gas on a rollup. Returns the balance that a
-   * replacement key needs there: one wei more than this key has.
-   */
   private Wei skipKey(Address key, ChainId chain) {
     keys.useLast(key);
     funds.read(chain);
@@ -437,7 +432,8 @@ public final class OrderRelay {
     }
     keys.keep(sender, new Borrower.Order(attempt.caller()), xt.chains());
     Failpoints.reach("relayer.xt-stored");
-    // The simulation verified the order's signature, so the xT may affect the user's reputation.
+    // It is safe to tell the queue whose reputation the xT affects, because the simulation has
+    // verified the user's signature.
     var user = attempt.namesUser() ? signed.user() : null;
     return submit(attempt.caller(), user, xt.id(), body, attempt.ifNotTaken());
   }

@@ -74,7 +74,7 @@ record OrderTerms(RelayerProperties settings) {
     return Optional.empty();
   }
 
-  /** Converts an order's gas cost into a fee in {@code token}, which the relayer must accept. */
+  /** Converts an order's gas cost into a fee in a token. Throws if the token is not accepted. */
   BigInteger feeFor(ChainId chain, Address token, OrderCost cost) {
     return cost.feeAt(settings.rateOf(chain, token).orElseThrow());
   }

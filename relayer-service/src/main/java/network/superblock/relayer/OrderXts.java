@@ -41,9 +41,9 @@ final class OrderXts {
   }
 
   /**
-   * Returns an order's calls with the tip per gas raised by a third. An order that carries a token
-   * permit may use less gas than simulated, and so tip too little in total, if another order
-   * executes that permit first.
+   * Returns an order's calls with the tip per gas raised by a third. This is for orders that carry
+   * a token permit: if another order executes the permit first, this one uses less gas than
+   * simulated, and its total tip could fall below the rollup's minimum.
    */
   static UnsignedXt withHigherTip(UnsignedXt calls, PreparedXt prepared) {
     var home = calls.legs().getFirst();

@@ -26,7 +26,8 @@ public class RelayerApplication {
   @Bean
   AccessRules relayerAccessRules() {
     return AccessRules.of(
-        // Wallet JSON-RPC needs no API key here. Its handler authorizes cross-rollup calls itself.
+        // Let wallets' JSON-RPC through without an API key. Its handler checks the key only for
+        // calls that cross rollups.
         AccessRule.open(HttpMethod.POST, "/wallet/*"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/orders"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/orders/quote"));

@@ -94,7 +94,7 @@ final class Sponsor {
     this.meters = meters;
   }
 
-  /** Simulates a cross-rollup call. The call is the last transaction of the first leg returned. */
+  /** Simulates a cross-rollup call, and returns its xT's legs. The call ends the first leg. */
   List<PreparedLeg> quote(String caller, ChainId home, UnsignedCall call) {
     var legs = List.of(new UnsignedLeg(home, List.of(call)));
     return requireNonNull(
@@ -125,10 +125,11 @@ final class Sponsor {
   }
 
   /**
-   * Builds and signs an xT around a sponsored transaction, which has its sender's next nonce.
+   * Builds and signs an xT around a sponsored transaction. The transaction's nonce must be its
+   * sender's next one.
    *
    * @param balance the balance of the transaction's sender
-   * @param store persists the xT; if it returns true, the relayer's signing key stays reserved
+   * @param store persists the xT, and returns whether it succeeded
    * @return the xT, if it was stored
    */
   Optional<Wrapped> wrap(
@@ -227,8 +228,9 @@ final class Sponsor {
   }
 
   /**
-   * Signs the xT that wraps a sponsored transaction, and verifies its format. Trusts the queue's
-   * response only for nonces, gas, fees and the calldata for {@code CallRouter}.
+   * Builds, signs and validates the xT that wraps a sponsored transaction. From the xT that the
+   * queue prepared, it copies only nonces, gas, fees and the calldata for the router contract,
+   * because it does not trust the queue.
    */
   private Wrapped sign(PreparedXt prepared, SignedTransaction sponsoredTx, SigningKey key) {
     var legs = requireNonNull(prepared.legs());
@@ -241,8 +243,8 @@ final class Sponsor {
       // Reject a fee cap below the base fee: the xT would wait and tie up a relayer key for free.
       throw JsonRpcException.limitExceeded("max fee per gas less than block base fee: " + baseFee);
     }
-    // The user's transaction may tip almost nothing, so the sponsor's transaction in the same leg
-    // tips enough for the gas of both.
+    // The relayer's own transaction in this leg pays the tip for the gas of the user's transaction
+    // too, because the user's may offer almost none.
     var gasOfBoth = home.results().stream().mapToLong(PreparedXt.PredictedResult::gasUsed).sum();
     var tip =
         Math.multiplyExact(
@@ -265,8 +267,8 @@ final class Sponsor {
         long estimate = requireNonNull(each.gas());
         var body = bodyOf(each, gas, each.maxPriorityFeePerGas());
         xt.add(leg.chainId(), key, body);
-        // The estimated L1 fee includes OP's per-gas operator fee, so scale it up from the
-        // estimated gas to the transaction's gas limit.
+        // Scale the L1 fee estimate by the ratio of the gas limit to the estimated gas, because it
+        // includes the OP Stack's operator fee, which grows with gas.
         var l1Fee = OrderCost.l1FeeOf(leg, i).times(Math.ceilDiv(gas, estimate));
         costs.merge(leg.chainId(), body.maxCost().plus(l1Fee), Wei::plus);
       }

@@ -19,7 +19,10 @@ import network.superblock.protocol.scp.LegBudget;
  */
 record SponsoredTxGas(long min, long recommended, long max) {
 
-  /** A sponsored transaction's maximum gas limit, leaving gas for the relayer's call in the leg. */
+  /**
+   * The highest gas limit of a sponsored transaction: a leg's limit, minus a reserve for the
+   * relayer's own transaction in the same leg.
+   */
   static final long HIGHEST = LegBudget.GAS_LIMITS - 100_000;
 
   /**

@@ -101,7 +101,7 @@ final class SponsoredTxRelay {
     alone(new Nonce(chain, signed.sender(), signed.nonce()), () -> take(caller, chain, signed));
   }
 
-  /** Performs the next state transition of a sponsored transaction pending in the relayer. */
+  /** Checks on a pending sponsored transaction, and sends, fails or completes it as needed. */
   void follow(SponsoredTxNonce due) {
     alone(
         new Nonce(due.chain(), due.account(), due.nonce()),
@@ -143,8 +143,9 @@ final class SponsoredTxRelay {
   }
 
   private void take(Caller caller, ChainId chain, SignedTransaction signed) {
-    // Read the sender's nonce before simulating the transaction. Otherwise an earlier transaction
-    // that it depends on could be mined in between, and its failure would look permanent.
+    // Read the sender's nonce before simulating. In the opposite order, the sender's previous
+    // transaction could be mined in between, and a simulation that failed only for lack of it would
+    // be taken as final.
     var mined = nodes.minedNonce(chain, signed.sender());
     var known = sponsoredTxs.from(chain, signed.sender(), mined).toStream().toList();
     var same = known.stream().filter(it -> it.hash().equals(signed.hash())).findFirst();
@@ -157,8 +158,8 @@ final class SponsoredTxRelay {
             .flatMap(it -> held(it.hash()).stream())
             .toList();
     conflicts.forEach(it -> requireOutbid(it, signed.body()));
-    // Send a transaction seen before to the mempool instead of sponsoring it again, because wallets
-    // rebroadcast even cancelled ones.
+    // Never sponsor the same transaction twice, because wallets rebroadcast even cancelled ones. A
+    // repeated transaction is treated as an ordinary one, for the mempool.
     var alone =
         same.isPresent() || signed.nonce() < mined
             ? LocalOutcome.SUCCEEDS
@@ -205,7 +206,10 @@ final class SponsoredTxRelay {
     }
   }
 
-  /** Checks the replacement fee bump. Rounds down like geth, since wallets add the minimum. */
+  /**
+   * Returns whether a gas price is high enough to replace a pending transaction. The threshold is
+   * rounded down as in geth, because wallets often offer exactly geth's minimum.
+   */
   private static boolean outbids(Wei price, Wei old) {
     var least = old.times(REPLACEMENT_PERCENT).amount().divide(BigInteger.valueOf(100));
     return price.compareTo(old) > 0 && price.amount().compareTo(least) >= 0;
@@ -260,10 +264,6 @@ final class SponsoredTxRelay {
     }
   }
 
-  /**
-   * Wraps a sponsored transaction in an xT. The database insert {@code add} runs only after the xT
-   * is signed, so a rejected transaction is never stored.
-   */
   private Optional<Sponsor.Wrapped> wrap(
       String caller, ChainId chain, SignedTransaction sponsoredTx, Wei balance, Mono<Void> add) {
     return sponsor.wrap(
@@ -353,7 +353,6 @@ final class SponsoredTxRelay {
     }
   }
 
-  /** Routes a wallet's transaction once its nonce is due: into a sponsored xT or to the mempool. */
   private void route(SponsoredTxRow row) {
     var signed = decode(row);
     var isLate =

@@ -27,8 +27,9 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * A JSON-RPC proxy between wallets and a rollup. Handles calls that fail because the mailbox is
- * closed outside xTs, and forwards everything else. See docs/apps/wallets.md.
+ * A JSON-RPC proxy between wallets and a rollup. Calls and transactions that reach another rollup
+ * work only in an xT, so it simulates or sponsors those. It forwards everything else. See
+ * docs/apps/wallets.md.
  */
 @Component
 public final class WalletRpc {

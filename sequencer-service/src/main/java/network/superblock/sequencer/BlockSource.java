@@ -14,7 +14,11 @@ import network.superblock.sequencer.domain.client.CommandResponse.HeadIs;
  */
 public interface BlockSource {
 
-  /** Called when the sequencer starts. {@code inputs} delivers an event to it at a given time. */
+  /**
+   * Called when the sequencer starts.
+   *
+   * @param inputs schedules an input to the sequencer for a given time
+   */
   void begin(HeadIs head, BiConsumer<Instant, SequencerInput> inputs);
 
   void headMoved(BlockRef head, Instant timestamp, Instant now);
@@ -39,6 +43,10 @@ public interface BlockSource {
   /** Called when another process has taken over as the sequencer. This one is then inactive. */
   void replaced(SequencerAlert.Replaced alarm);
 
-  /** Called when the sequencer has failed. {@code what} is the error message's prefix. */
+  /**
+   * Called when the sequencer has failed.
+   *
+   * @param what the start of the error message to report
+   */
   void failed(String what, Throwable cause);
 }

@@ -36,9 +36,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Starts or restarts the sequencer. It begins as soon as the execution client responds, and
- * produces blocks even while Kafka is down. Only the file of recently sent block hashes carries
- * over a restart.
+ * Starts or restarts the sequencer as soon as the execution client responds, even if Kafka is down.
+ * A restart discards all in-memory state except the hashes of the recently sent blocks.
  */
 @Component
 public final class SequencerStarter {

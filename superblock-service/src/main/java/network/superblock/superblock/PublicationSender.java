@@ -35,7 +35,10 @@ final class PublicationSender {
 
   private static final Logger log = LoggerFactory.getLogger(PublicationSender.class);
 
-  /** Caps the rollup heads per transaction: each takes 224 bytes; nodes relay up to 128 KiB. */
+  /**
+   * The most rollup heads in one L1 transaction. At 224 bytes per head, this stays below the 128
+   * KiB transaction size that nodes relay.
+   */
   private static final int MAX_HEADS = 500;
 
   private final SettlementStore store;

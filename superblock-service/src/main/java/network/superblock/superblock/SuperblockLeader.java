@@ -88,7 +88,7 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
   }
 
   private Inbox<WorkerInput> startWorker(String name, Inbox.BatchConsumer<WorkerInput> work) {
-    // A worker thread's inbox receives only timers, which take up no capacity.
+    // A capacity of 1 is enough: the worker receives only timers, which do not count against it.
     var options = new InboxOptions(name, /* capacity= */ 1, /* maxBatch= */ Integer.MAX_VALUE);
     var worker = Inbox.start(options, clock, work);
     onClose(worker::abort);

@@ -94,8 +94,8 @@ public final class AdmissionBatcher implements AutoCloseable {
   }
 
   /**
-   * Rejects a new xT early if its rollups are overloaded. A duplicate of a queued xT is not
-   * rejected, because its user would wrongly conclude that the xT cannot commit.
+   * Rejects a new xT early if its rollups are overloaded. An xT that the queue already has is let
+   * through, because a rejection would wrongly tell its user that it cannot commit.
    */
   private Mono<XtValidation> unlessOverloaded(XtValidation validation, XtOrigin origin) {
     if (validation instanceof Passed xt

@@ -8,9 +8,9 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
 /**
- * Reports the number of broken xTs (committed, but not executed on every rollup). Stays UP, since
- * an xT remains broken after its rollup pair is resumed; slot-service's {@code pairs} check is DOWN
- * until then.
+ * A health check that reports the number of broken xTs (committed, but not executed on every
+ * rollup). It is always UP, because an xT stays broken even after operators have handled the
+ * incident. Use slot-service's {@code pairs} check to detect an open incident.
  */
 @Component("brokenXtsHealthIndicator")
 final class BrokenXtsHealth implements ReactiveHealthIndicator {
@@ -19,7 +19,6 @@ final class BrokenXtsHealth implements ReactiveHealthIndicator {
   private final Mono<Health> health;
 
   BrokenXtsHealth(ReportRepository reports) {
-    // Cache the count of broken xTs, since anyone may call the health endpoint.
     this.health =
         reports
             .countBroken()

@@ -103,8 +103,8 @@ final class OfferWriter {
   }
 
   /**
-   * Returns the simulations and sequencer calls that the bundle scheduler wants started. Report the
-   * result of each once to {@link #ended}.
+   * Returns the simulations and sequencer calls that the bundle scheduler wants started. The caller
+   * must pass each one's result to {@link #ended}, exactly once.
    */
   List<PlanningTask> takeTasks() {
     return scheduler.takeTasks();

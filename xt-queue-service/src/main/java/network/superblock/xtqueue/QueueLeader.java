@@ -72,7 +72,6 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
 
   private record HeldBackChecked() implements Input {}
 
-  /** Triggers periodic expiry and pruning of xTs, unless it was rescheduled from {@code due}. */
   private record Ticked(Instant due) implements Input {}
 
   /** The scheduler has asked to run again at this time. */
@@ -106,8 +105,6 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   // The kinds of work, such as xTs to offer or expire, that may be pending in Postgres. While this
   // set is empty, the leader does not poll Postgres.
   private final Set<StoredWork> work = EnumSet.allOf(StoredWork.class);
-  // Whether the scheduler must load new and cancelled xTs from Postgres. A finished planning task
-  // or a scheduler wake-up does not set this flag, which saves those queries.
   private boolean needsRefill = true;
 
   QueueLeader(
@@ -207,8 +204,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
           slotRecords.add(entry.record());
         }
         case TopicRead(var record) when !position.isPast(record) -> {
-          // An accepted block may correct the execution results of committed xTs. Persist earlier
-          // Kafka records first, so that each xT's history stays in order.
+          // Persist the buffered Kafka records before a block's execution results, so that an xT's
+          // history shows its commit before any correction of its results.
           if (record.message() instanceof BlockVerdict.Accepted block
               && !block.results().isEmpty()
               && !batch.isEmpty()) {
@@ -258,8 +255,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       tick(now);
     }
     schedule();
-    // Bundle planning is urgent, so while it runs, buffered Kafka records are written to Postgres
-    // only periodically.
+    // Write buffered Kafka records to Postgres at once only if no bundle is being planned, because
+    // the write would delay the planning.
     if (!batch.isEmpty() && planningTasks == 0) {
       flush();
       schedule();
@@ -301,8 +298,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     offers.applied(slotRecords, changes, clock.instant());
     batch = new RecordBatch();
     slotRecords = new ArrayList<>();
-    // A new slot clears the xTs' "offered" marks. Reload waiting xTs without awaiting Postgres's
-    // notification, so that already planned bundles can be offered in the new slot.
+    // If an xT is waiting again, for example because its offer ended with the slot, reload the
+    // waiting xTs now. Waiting for Postgres's notification would delay the next offer.
     if (changes.stream().anyMatch(change -> change.after().isWaiting())) {
       work.addAll(List.of(StoredWork.CANDIDATE, StoredWork.CANCELLED));
     }
@@ -311,7 +308,8 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   }
 
   private void tick(Instant now) {
-    // Persist buffered Kafka records first, because pruning old xTs also commits their offsets.
+    // Persist the buffered Kafka records before pruning old xTs. Pruning stores the current Kafka
+    // offsets, so a crash after it would otherwise lose these records.
     if (!batch.isEmpty() || !batch.withResults.isEmpty()) {
       flush();
     }

@@ -33,12 +33,11 @@ public final class SharedOverload {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   /**
-   * How long the queue leader's list of overloaded rollups stays valid: one polling period each for
-   * storing it, for other replicas to read it, and for its use.
+   * How long the queue leader's list of overloaded rollups stays valid. It spans three polling
+   * periods, because the list takes up to two to reach the other replicas.
    */
   private static final Duration LIFETIME = PERIOD.multipliedBy(3);
 
-  /** A Jackson mix-in that uses a caller's text form as a map key. */
   interface NameAsKey {
     @JsonKey
     String value();
@@ -77,7 +76,10 @@ public final class SharedOverload {
     return isWithin(LIFETIME, known.at()) ? known : Overload.NONE;
   }
 
-  /** Sets the queue leader's list of overloaded rollups, and persists it unless it is empty. */
+  /**
+   * Updates the list of overloaded rollups. A non-empty list is also written to Postgres
+   * periodically, for the other replicas.
+   */
   void publish(Overload overload) {
     newest = overload;
     if (!overload.backlogs().isEmpty()) {

@@ -15,9 +15,9 @@ import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.protocol.message.vote.Decision;
 
 /**
- * Delays a commit decision until the leader has the verdicts on its candidate blocks, so that the
- * COMMITTED event has the execution results. The verdicts are written first, but to another topic.
- * Shared by both topics' consumers.
+ * Makes the queue read the block store's verdicts on a bundle before it processes the bundle's
+ * commit, so that the COMMITTED event can include their execution results. Kafka does not ensure
+ * that order, because verdicts and commits are in different topics. Thread-safe.
  */
 final class VerdictBarrier {
 
@@ -31,7 +31,8 @@ final class VerdictBarrier {
   private final SequencedSet<CountedVote> delivered = new LinkedHashSet<>();
 
   /**
-   * Creates a barrier that delays commit decisions until their verdicts have been read.
+   * Creates a barrier that holds back each commit record until the queue has read the block store's
+   * verdicts on that bundle.
    *
    * @param verdictsEnd supplies the end offsets of the Kafka topic with the verdicts
    */
@@ -39,7 +40,6 @@ final class VerdictBarrier {
     this.verdictsEnd = verdictsEnd;
   }
 
-  /** Notes that a verdict has been read, so that commit decisions need not wait for it. */
   synchronized void delivered(ProtocolMessage message) {
     if (message instanceof BlockVerdict.CandidateAccepted verdict) {
       delivered.add(new CountedVote(verdict.instance(), verdict.chain(), verdict.vote()));

@@ -2,10 +2,7 @@ package network.superblock.xtqueue;
 
 import network.superblock.protocol.queue.XtTraffic;
 
-/**
- * The registry's switch that halts all xTs. It has no default: a queue without a switch does not
- * start.
- */
+/** The emergency flag in the L1 registry that halts all xTs. */
 public interface XtHaltSwitch {
 
   /** Returns whether the L1 registry has halted all xTs, as of the last poll. */

@@ -15,11 +15,11 @@ import org.springframework.validation.annotation.Validated;
  *
  * @param maxWaiting the maximum number of waiting xTs
  * @param maxPerSigner the maximum number of waiting xTs per signer
- * @param maxHeadStart how far ahead of its arrival the highest tip can move an xT
+ * @param maxHeadStart the most by which a high tip can advance an xT's arrival time for ranking
  * @param retention how long an ended xT is kept; must exceed the depth of any settlement rollback
- * @param maxOffers how many reputation-backed xTs the leader keeps ready for planning, and how many
- *     others
- * @param maxOffersPerChain the same capacity per rollup; also limits the size of a bundle
+ * @param maxOffers the maximum number of xTs that the leader loads for planning; it applies
+ *     separately to xTs with and without reputation
+ * @param maxOffersPerChain that maximum for a single rollup; also limits the size of a bundle
  * @param planningNodes the JSON-RPC URL of each rollup's verifying client, by chain id. It needs
  *     the eth and debug APIs. Without one, the rollup's sequencer runs the simulations
  */

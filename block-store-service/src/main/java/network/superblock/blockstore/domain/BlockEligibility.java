@@ -11,7 +11,7 @@ import network.superblock.blockstore.domain.ChainState.Known;
 import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.L2Block;
 
-/** Whether a block's parent and number allow it to be the rollup's next block. */
+/** Whether a received block can be validated now, must wait, is rejected or is obsolete. */
 sealed interface BlockEligibility {
 
   /** The block extends the accepted head and can be validated now. */
@@ -23,8 +23,8 @@ sealed interface BlockEligibility {
   record Refused(BlockFault fault, String detail) implements BlockEligibility {}
 
   /**
-   * The block needs no verdict: it is the candidate block of an obsolete vote, or it predates the
-   * block at which the block store began to track the rollup.
+   * The block is obsolete and gets no verdict. Either it is a candidate block whose vote no longer
+   * counts, or it is older than the first block that the block store validates.
    */
   record Past() implements BlockEligibility {}
 

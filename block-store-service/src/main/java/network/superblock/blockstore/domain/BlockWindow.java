@@ -15,9 +15,9 @@ import network.superblock.protocol.block.BlockLimits;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * Limits how many of a rollup's blocks may await a verdict. An honest sequencer applies the same
- * limit, so only blocks that it no longer waits for are discarded. See docs/policy/budgets.md,
- * "Limits for each rollup".
+ * Limits how many of a rollup's blocks may await a verdict, and discards the excess. An honest
+ * sequencer's flow control uses the same limit, so it loses no block that it still needs. See
+ * docs/policy/budgets.md, "Limits for each rollup".
  */
 final class BlockWindow {
 
@@ -39,8 +39,8 @@ final class BlockWindow {
   }
 
   /**
-   * Returns true if a rollup's blocks that await a verdict exceed the count or size limit. Their
-   * state proofs are limited separately, because a sequencer's flow control ignores proof sizes.
+   * Returns true if too many of a rollup's blocks await a verdict, by count or by bytes. The state
+   * proofs attached to the blocks have a separate byte limit, because sequencers do not count them.
    */
   private static boolean isOverfull(List<Sent> waiting) {
     var blocks = waiting.stream().filter(BlockSent.class::isInstance).map(Sent::block).toList();
@@ -50,8 +50,8 @@ final class BlockWindow {
   }
 
   /**
-   * Returns true if a rollup's blocks that await a verdict reach the byte limit. The largest block
-   * is not counted, because an honest sequencer may exceed the limit by one block (spec rule Q10).
+   * Returns true if the sizes of the queued blocks, except the largest, add up to the byte limit.
+   * Spec rule Q10 lets an honest sequencer exceed that limit by one block.
    */
   private static boolean exceedsByteLimit(LongStream sizes) {
     var all = sizes.summaryStatistics();
@@ -74,8 +74,8 @@ final class BlockWindow {
   }
 
   /**
-   * Chooses which block to evict from a full validation queue: one at an already accepted height,
-   * or else the oldest.
+   * Chooses which block to evict from a full validation queue. Prefers a block that is not above
+   * the accepted head, because it cannot extend the chain. Otherwise chooses the oldest.
    */
   private static Sent leastNeeded(ChainState state) {
     var queued = state instanceof Executing s ? s.known().waiting() : state.waiting();

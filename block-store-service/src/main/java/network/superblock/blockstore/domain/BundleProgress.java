@@ -12,14 +12,14 @@ public sealed interface BundleProgress {
   Bundle bundle();
 
   /**
-   * Voting on the bundle has started, but the block store has not accepted a candidate block for
-   * the rollup's current vote.
+   * The bundle's two-phase commit has started, and the block store is waiting for a valid candidate
+   * block from this rollup.
    *
-   * @param released the rollup's votes up to this number were withdrawn and no longer count
+   * @param released the number of the rollup's last withdrawn vote on this bundle
    */
   record Started(Bundle bundle, VoteNumber released) implements BundleProgress {}
 
-  /** The rollup has voted on a bundle, so validating its next block must await the decision. */
+  /** The rollup has voted on the bundle, which is neither committed nor aborted yet. */
   record VotedOn(Bundle bundle, Candidate candidate) implements BundleProgress {}
 
   /** The bundle is committed and must be in the next block, or a later one on an OP rollup. */
@@ -28,7 +28,10 @@ public sealed interface BundleProgress {
     /** Returns the hashes of the mailbox messages that a committed bundle must write and read. */
     Digests digests();
 
-    /** Returns the hash of the candidate or reorged block that ran the bundle; zero if unknown. */
+    /**
+     * Returns the hash of the block that last executed the bundle, which is a candidate block or
+     * one dropped by a reorg. Returns zero if it is unknown.
+     */
     Hash32 ranIn();
   }
 

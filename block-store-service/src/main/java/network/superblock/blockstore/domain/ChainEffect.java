@@ -29,7 +29,7 @@ public sealed interface ChainEffect {
   /** Persists the data needed to undo a block in a reorg, atomically with its verdict. */
   record StorePlacement(Placement placement) implements ChainEffect {}
 
-  /** Makes the accepted block the verifying client's head. */
+  /** Sets the head of the verifying execution client to this accepted block. */
   record Adopt(L2Block block) implements ChainEffect {}
 
   /**

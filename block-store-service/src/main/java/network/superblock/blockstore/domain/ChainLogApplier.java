@@ -50,8 +50,8 @@ final class ChainLogApplier {
       case Executing s -> needsReset(s.known(), opening);
       case Known s -> {
         var rollup = opening.ledger().rollups().get(s.chain());
-        // Ignore the rollup head that slot-service announces if slot-service has not yet seen the
-        // rollup's latest rewind, because that rewind dropped the head.
+        // Compare this store's head with slot-service's only if both have seen the same number of
+        // rewinds. Otherwise the side that has seen more rewinds is the newer one.
         yield rollup != null
             && (rollup.rewinds().count() == s.rewinds()
                 ? rollup.head().number().compareTo(s.head().number()) > 0
@@ -61,8 +61,9 @@ final class ChainLogApplier {
   }
 
   /**
-   * Starts tracking a rollup from the head that slot-service announces when a slot opens. Waits for
-   * a later slot if the rollup has yet to include a committed xT that the block store never read.
+   * Initializes a rollup's validation state from the head block that slot-service announces when a
+   * slot opens. Leaves it uninitialized if the rollup must still include a committed xT that the
+   * block store does not know, because the next block could not be validated.
    */
   static ChainState start(ChainState state, SlotOpening opening) {
     var chain = state.chain();

@@ -22,8 +22,8 @@ final class ChainRewinder {
 
   static Step<ChainState, ChainEffect> rewind(
       ChainState.Known chain, RewindReport report, RewindHistory history) {
-    // Ignore a duplicate rewind report, unless the block that it abandons was sent again and now
-    // awaits a verdict.
+    // Ignore a rewind report that was already applied. The exception is when the sequencer has
+    // resent the dropped block since then: that block must be removed from the validation queue.
     if (history.isRepeated() && !isWaiting(chain, report.dropped())) {
       return Step.to(chain);
     }
@@ -31,12 +31,11 @@ final class ChainRewinder {
     var base = RewindHistory.Query.of(chain, report).base();
     var rest = chain.waitingFor(waitingUpTo(chain, common.number()));
     var effects = new ArrayList<ChainEffect>();
-    // Even an honest sequencer may report a reorg below the finalized block, if op-node later
-    // switched back to the old fork and finalized it. In that case drop only the unfinalized
-    // blocks.
+    // A rewind never drops finalized blocks, even if the report asks for it. An honest sequencer
+    // can send such a report, if op-node left a fork but later returned to it and finalized it.
     var isTooDeep = !base.equals(common.number());
-    // After a database restore, the block store rereads old rewind reports. They may reach below
-    // the finalized block, and must not be rejected for that.
+    // Detect a replay of old rewind reports after a database restore. Such a report is not an
+    // error, even if it reaches below the block that is finalized by now.
     var isReplay = chain.rewinds() > 0 && chain.head().number().equals(chain.since());
     if (isTooDeep && !isReplay) {
       effects.add(refusal(report, BlockFault.BELOW_FINALIZED, "block " + base + " is finalized"));
@@ -75,8 +74,8 @@ final class ChainRewinder {
     if (!history.isComplete()) {
       disturbed.addAll(now.pairs().keySet());
     }
-    // A rewind's verdict must list the restored mailbox roots for every peer rollup, even if zero.
-    // Its consumers would keep their stale roots for an omitted peer.
+    // List every peer rollup's mailbox roots in the rewind's verdict, even those that are zero
+    // again. Readers of the verdict update only the peers that it lists.
     var before = history.placements().isEmpty() ? now : history.placements().getFirst().before();
     var roots = new TreeMap<>(now.pairs());
     roots.replaceAll((peer, _) -> before.towards(peer));
@@ -89,9 +88,9 @@ final class ChainRewinder {
   }
 
   /**
-   * Returns the unvalidated blocks to keep after a rewind: those up to the common ancestor, and all
-   * candidate blocks. A stale candidate is kept so that it gets rejected, which aborts its bundle
-   * without a timeout.
+   * Returns the blocks that stay queued for validation after a rewind: those up to the common
+   * ancestor, and all candidate blocks. Rejecting a stale candidate block aborts its bundle at
+   * once, whereas dropping it would leave the vote to time out.
    */
   static List<ChainInput.Sent> waitingUpTo(ChainState chain, BlockNumber common) {
     return chain.waiting().stream()

@@ -58,9 +58,10 @@ public sealed interface ChainState {
    *
    * @param since the block at which tracking began; only later blocks are validated
    * @param head the last accepted block, with all of its mailbox roots
-   * @param next the lowest instance id whose start has not been read from the slot log
+   * @param next the lowest id that a two-phase commit can have if its start is still unread in
+   *     Kafka
    * @param xts the bundles that are undecided, or committed but not yet in an accepted block
-   * @param finalized no rewind goes below this block, which is never older than {@code since}
+   * @param finalized the highest finalized block, at least {@code since}; no rewind goes below it
    * @param rewinds how many rewinds have dropped accepted blocks
    */
   record Known(
@@ -139,11 +140,11 @@ public sealed interface ChainState {
   }
 
   /**
-   * A rollup's state while its verifying client executes one block and its other blocks wait.
+   * A rollup's validation state while the verifying client re-executes one of its blocks.
    *
-   * @param known the rollup's validation state, without the executing block in its queue
-   * @param fault why an OP block's xTs are invalid; the block is then accepted, but its xTs do not
-   *     count as included
+   * @param known the rest of the state, including the other blocks that await validation
+   * @param fault set if an OP rollup's block executed its xTs incorrectly. Such a block can still
+   *     be accepted, but its xTs do not count as included
    */
   record Executing(Known known, Sent sent, Valid validity, Optional<BlockValidity.Invalid> fault)
       implements ChainState {

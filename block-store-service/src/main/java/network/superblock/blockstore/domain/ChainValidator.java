@@ -107,8 +107,8 @@ public final class ChainValidator {
   }
 
   /**
-   * Emits a finality verdict for the block at which the block store starts to track an OP rollup.
-   * Standalone rollups get none, so it also tells consumers that this rollup can reorg.
+   * Reports an OP rollup's starting block as finalized when the block store begins to track the
+   * rollup. Only OP rollups get finality verdicts, so this tells other services that it can reorg.
    */
   private Step<ChainState, ChainEffect> start(ChainState state) {
     return isOp() && state instanceof Known chain
@@ -277,8 +277,8 @@ public final class ChainValidator {
   }
 
   /**
-   * Accepts a valid block. First announces the committed xTs that it permanently skips, so that xTs
-   * between the affected rollups are suspended before the block can settle.
+   * Accepts a valid block. If the block skips committed xTs, reports those first, so that the
+   * publisher suspends xTs between the affected rollups before it settles the block.
    */
   private Step<ChainState, ChainEffect> acceptBlock(
       Known chain, L2Block block, Valid valid, Delivery delivery) {
@@ -338,8 +338,8 @@ public final class ChainValidator {
   }
 
   /**
-   * Queues a block for validation. A new candidate block replaces a queued candidate, because a
-   * sequencer sends one only after its previous vote was resolved.
+   * Queues a block for validation. At most one candidate block is queued: a newer one replaces it,
+   * because the sequencer has then finished with the earlier vote.
    */
   private static List<Sent> queued(List<Sent> waiting, Sent sent) {
     var all = new ArrayList<>(waiting);

@@ -29,7 +29,10 @@ import network.superblock.protocol.message.block.BrokenXt;
 record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdict.Broken> broken) {
   private static final String SKIPPED = "the rollup went on without it";
 
-  /** Expects all outstanding committed xTs in the block, as required of a standalone rollup. */
+  /**
+   * Lists the xTs that a standalone rollup's block must include: all committed xTs that no earlier
+   * block has included.
+   */
   static Delivery ofAll(ChainState.Known chain, L2Block block) {
     var held = new TreeMap<InstanceId, BundleProgress.Lost>();
     chain
@@ -40,9 +43,9 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
   }
 
   /**
-   * Splits an OP rollup's pending committed xTs into those that a block includes and those that it
-   * skips permanently. A bundle stays pending if it committed after all xTs that the sequencer
-   * lists as included or skipped in the block.
+   * Determines which committed xTs an OP rollup's block includes, and which it skips forever.
+   * Considers the pending bundles in commit order, up to the last one that the sequencer mentions
+   * with the block. Later bundles stay pending.
    *
    * @param holds the xTs that count as included
    * @param otherwise the reason to report for a skipped xT if the sequencer gives none
@@ -88,8 +91,8 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
   }
 
   /**
-   * Handles an OP block that executed its xTs incorrectly. The committed bundles that it lists, and
-   * all earlier pending ones, count as permanently lost on this rollup.
+   * Reports the xTs of an OP block that executed them incorrectly as permanently lost on this
+   * rollup. The same applies to all earlier committed xTs that the rollup has not included.
    */
   static Delivery failed(ChainState.Known chain, L2Block block, BlockValidity.Invalid fault) {
     var detail =
@@ -98,8 +101,8 @@ record Delivery(SortedMap<InstanceId, BundleProgress.Lost> held, List<BlockVerdi
   }
 
   /**
-   * Declares that the rollup will never execute its pending committed bundles up to {@code last},
-   * because it did not include them in time.
+   * Reports that a rollup will never execute some committed bundles, because it did not include
+   * them in time. Covers all of its pending bundles up to the given instance.
    */
   static Delivery overdue(ChainState.Known chain, InstanceId last) {
     var broken = new ArrayList<BlockVerdict.Broken>();

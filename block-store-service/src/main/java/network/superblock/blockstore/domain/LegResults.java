@@ -45,8 +45,8 @@ final class LegResults {
   }
 
   /**
-   * Returns the gas and logs of each leg in a block. Omits bundles whose receipts are the same as
-   * in the candidate block, whose verdict already reported them.
+   * Returns the gas used and the logs of each leg in a block. Omits a bundle whose receipts have
+   * not changed since the vote, because its results were reported then.
    */
   static List<LegResult> ofBlock(ChainState.Known chain, L2Block block, Delivery delivery) {
     var rerun = new TreeSet<>(delivery.held().keySet());
@@ -57,9 +57,9 @@ final class LegResults {
   }
 
   /**
-   * Returns true if a block starts with the same receipts as an earlier candidate block. Ignores
-   * the candidate's last transaction, which closes the mailbox, because the block may run more
-   * bundles before it closes the mailbox.
+   * Returns true if a block starts with the same receipts as an earlier candidate block. The
+   * receipt of the candidate's closing {@code end} call is not compared, because the block may have
+   * more xTs in that position.
    */
   private static boolean repeats(L2Block block, L2Block candidate) {
     var first = candidate.evidence().receipts();
@@ -93,8 +93,7 @@ final class LegResults {
         for (var xt : bundle.getValue().xts()) {
           var leg = xt.transactionsOn(block.chain());
           var end = begin + 1 + leg.size();
-          // Skip a leg whose receipts are missing. This happens only in the test simulator, which
-          // accepts blocks without them.
+          // Receipts can be missing only in the test simulator. Report no results for such a leg.
           if (wanted.contains(bundle.getKey()) && end <= receipts.size()) {
             var own = results(leg, receipts.subList(begin, end), maxBytes);
             results.add(new LegResult(bundle.getKey(), xt.id(), own));

@@ -10,10 +10,10 @@ import network.superblock.protocol.message.settlement.Rewinds;
 /**
  * The stored data that the block validator needs to process a rewind, loaded on demand.
  *
- * @param isRepeated true if the reported rewind was already applied, and its abandoned head has not
- *     been accepted again
- * @param base the highest block that survives the rewind; its mailbox roots are not used. Empty if
- *     the blocks above it are no longer stored
+ * @param isRepeated true if the reported block was already dropped by an earlier rewind, and has
+ *     not been accepted again
+ * @param base the rollup's head after the rewind, without mailbox roots; empty if its child block
+ *     is not stored
  * @param placements the undo data of the dropped blocks, oldest first
  * @param isComplete false if the undo data of later blocks was omitted because of size limits
  */

@@ -10,8 +10,9 @@ import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * A per-rollup rate limiter in the block store, for block requests or for useless records. Confined
- * to one thread. See docs/policy/budgets.md, "Limits for each rollup".
+ * Limits the load that each rollup's sequencer may put on the block store. One instance limits its
+ * block requests, and another its rejected blocks and its reports. Confined to one thread. See
+ * docs/policy/budgets.md, "Limits for each rollup".
  */
 public final class RollupAllowances {
 

@@ -6,8 +6,8 @@
  * age of an OP block's L1 origin for both the block store and the sequencer.
  *
  * <p>When an OP rollup rewinds, its sequencer sends a {@code RewindReport} in order with its
- * blocks. The store looks up the {@link Placement} of each block above the common ancestor. {@link
- * ChainRewinder} drops these blocks and makes their xTs outstanding again. {@link Delivery} then
- * determines which outstanding xTs each later block includes, and which it breaks.
+ * blocks. The store loads the undo data ({@link Placement}) of each block above the common
+ * ancestor. {@link ChainRewinder} drops these blocks, so their xTs must be included again. {@link
+ * Delivery} determines which of those xTs each later block includes or skips forever.
  */
 package network.superblock.blockstore.domain;

@@ -57,7 +57,10 @@ public final class TrustedNodes implements HealthIndicator {
     return nodes.containsKey(chain);
   }
 
-  /** Polls each OP rollup's trusted node for its finalized block, until the result is disposed. */
+  /**
+   * Starts polling each OP rollup's trusted node for its finalized block. Returns a handle that
+   * stops the polling.
+   */
   public Disposable watch(Consumer<FinalityReport> finalized) {
     var threads =
         Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("trusted-node").factory());

@@ -135,8 +135,8 @@ final class VerifyingClient implements AutoCloseable {
    */
   private void backfillAncestors(L2Block block) {
     backfillAcceptedBelow(block.number());
-    // Sending ancestors by height is not enough if the execution client's head or this block is on
-    // an abandoned fork, so also find missing ancestors by parent hash.
+    // The execution client may still lack some ancestors of the block if either is on an abandoned
+    // fork. Follow the parent hashes to find and send them.
     var missing = new ArrayDeque<Hash32>();
     var parent = archive.find(chain, block.parentHash());
     while (parent.isPresent()
@@ -151,8 +151,8 @@ final class VerifyingClient implements AutoCloseable {
   }
 
   /**
-   * Sends the execution client the accepted blocks between its head and {@code end}. Each block
-   * advances the head, so an interruption loses no progress.
+   * Syncs the execution client by sending it the accepted blocks from its head to just below height
+   * {@code end}. Moves its head after each block, so that an interrupted sync can resume.
    */
   private void backfillAcceptedBelow(BlockNumber end) {
     var next = client.head().number().next();

@@ -34,8 +34,8 @@ class SlotTopicBackupController {
   }
 
   /**
-   * Lists the backed-up slot topic records from an offset on. This is a POST so that it needs an
-   * API key: the records hold the legs of undecided xTs.
+   * Lists the backed-up records of Kafka's slot topic from an offset on. The records reveal
+   * undecided xTs, so this endpoint uses POST, which unlike GET requires an API key.
    */
   @PostMapping("/records")
   @Operation(summary = "Copied records of the slot topic, in order")

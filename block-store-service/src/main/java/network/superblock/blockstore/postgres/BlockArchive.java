@@ -28,8 +28,7 @@ public final class BlockArchive implements StoredBlocks {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration SLOT_LOG_RETENTION = Duration.ofDays(1);
 
-  // Limits the bytes of reorged xTs that a rewind loads, because the validator keeps them in
-  // memory.
+  // The most bytes of xTs that a rewind loads into memory from the dropped blocks.
   private static final long MAX_LOST_BYTES = 64L << 20;
 
   private final BlockQueries queries;
@@ -136,7 +135,7 @@ public final class BlockArchive implements StoredBlocks {
    */
   public long prune(Duration retention, Instant now) {
     var isShorter = retention.isPositive() && retention.compareTo(SLOT_LOG_RETENTION) < 0;
-    // No timeout: the first pruning after the retention was lowered may be slow.
+    // Wait for the deletes without a timeout, because lowering the retention can make them slow.
     slotLog.keepLast((isShorter ? retention : SLOT_LOG_RETENTION).toSeconds()).block();
     return retention.isZero() ? 0 : requireNonNull(blocks.prune(now.minus(retention)).block());
   }

@@ -24,10 +24,7 @@ public interface BlockQueries extends Repository<BlockReport, Hash32> {
       """;
   String OF_CHAIN = REPORTS + "WHERE chain_id = :chain ";
 
-  /**
-   * The start of an SQL query that searches each chain's blocks separately, so that no index across
-   * all chains is needed.
-   */
+  /** An SQL prefix that runs a block subquery once per chain, so that per-chain indexes suffice. */
   String IN_EACH_CHAIN =
       "SELECT b.* FROM chain c, LATERAL (" + REPORTS + "WHERE chain_id = c.chain_id ";
 

@@ -12,8 +12,9 @@ import reactor.core.publisher.Mono;
 interface BlockRepository extends Repository<BlockRow, Hash32> {
 
   /**
-   * An SQL fragment that inserts an API event for each block covered by a change in settlement. The
-   * enclosing query must provide the affected rollup heads as {@code changed}.
+   * An SQL fragment that inserts a REST API event for each block whose settlement status changed.
+   * The enclosing query must define the table {@code changed}, with the last block that each
+   * affected superblock settles for each rollup.
    */
   String EVENTS_OF_CHANGED =
       """
@@ -35,8 +36,8 @@ interface BlockRepository extends Repository<BlockRow, Hash32> {
   Mono<Void> add(JsonRows rows);
 
   /**
-   * Records the last block that each superblock settles for each rollup, and inserts the events for
-   * the REST API. If a rewind dropped that block, its highest surviving ancestor is recorded.
+   * Records up to which block each superblock settles each rollup, and inserts the REST API's
+   * events. If a reorg has dropped that block, records the reorg's common ancestor instead.
    */
   @Query(
       """

@@ -89,9 +89,9 @@ public final class ChainStore {
   }
 
   /**
-   * Persists a batch's validation results and consumed Kafka offsets in one transaction. The
-   * previous call's verdicts must already be in Kafka. A rewind must not drop a block that the same
-   * call adds.
+   * Persists a batch's validation results and consumed Kafka offsets in one transaction. Replaces
+   * the stored outbox, so the verdicts saved earlier must already be in Kafka. The batch must not
+   * contain both a block and a rewind that drops it.
    */
   public void save(
       Lease lease,
@@ -106,7 +106,7 @@ public final class ChainStore {
       if (each.verdict() instanceof Accepted verdict) {
         accepted.add(BlockRow.of(each.block(), verdict, now));
       }
-      // Candidate blocks are not public, because their xTs are undecided.
+      // Publish no API event for an accepted candidate block, because its xTs are still undecided.
       if (!(each.verdict() instanceof CandidateAccepted)) {
         events.add(event(each, now));
       }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of the table {@code instance}: the progress of one bundle's two-phase commit on one rollup.
  *
- * @param verdict a verdict record used only to serialize the hashes of the bundle's mailbox
- *     messages and, after a rewind, the hash of the dropped block
+ * @param verdict not a real verdict, but a container for the hashes of the bundle's mailbox
+ *     messages. If a rewind has dropped the bundle's block, it also holds that block's hash
  */
 record InstanceRow(
     ChainId chainId,

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
- * A row of the table {@code placement}, which records each block's xTs for undoing a reorg. The
- * data is serialized as verdicts, because it has no protobuf message of its own.
+ * A row of the table {@code placement}, which holds the data needed to undo a block in a reorg. It
+ * reuses the protobuf format of verdicts to serialize that data.
  */
 @Table("placement")
 record PlacementRow(

@@ -17,8 +17,8 @@ import reactor.core.publisher.Mono;
 interface RewindRepository extends Repository<PlacementRow, Long> {
 
   /**
-   * The block that becomes a rollup's head after a rewind. The verdict is null if the block was
-   * pruned, or is the block at which the rollup joined the network.
+   * The block that becomes a rollup's head after a rewind, with the verdict that accepted it. The
+   * verdict is null if the block is not stored: it was pruned, or the rollup joined at that block.
    */
   record BaseRow(Hash32 hash, @Nullable Accepted verdict) {}
 
@@ -58,8 +58,8 @@ interface RewindRepository extends Repository<PlacementRow, Long> {
   Mono<BaseRow> base(ChainId chain, BlockNumber base);
 
   /**
-   * Lists the undo data of a rollup's blocks above height {@code base}. Stops after the block with
-   * which the total exceeds {@code maxXts} or {@code maxBytes}.
+   * Lists the undo data of a rollup's blocks above height {@code base}, oldest first. Adds no
+   * further block once the result holds more than {@code maxXts} xTs or {@code maxBytes} bytes.
    */
   @Query(
       """

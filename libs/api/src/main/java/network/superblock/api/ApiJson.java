@@ -23,8 +23,8 @@ public final class ApiJson {
       JsonMapper.builder()
           .addModule(new ProtocolJson())
           .annotationIntrospector(new RequiredFields())
-          // Disable Jackson's null check for primitives. RequiredFields does the same check, but
-          // exempts fields marked @JsonIgnore.
+          // The RequiredFields introspector already rejects missing primitives, so turn off
+          // Jackson's own check, which would also reject fields marked @JsonIgnore.
           .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .build();
 

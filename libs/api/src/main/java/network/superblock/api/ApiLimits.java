@@ -29,7 +29,10 @@ public final class ApiLimits {
   /** How long the relayer waits for the queue to simulate an order and build its unsigned xT. */
   public static final Duration RELAYER_TIMEOUT = PREPARATION.plus(MARGIN);
 
-  /** Request timeout of the console and clients. It covers the slowest service, the relayer. */
+  /**
+   * The timeout of API requests by the console and by clients. It exceeds the timeout of the
+   * relayer, which is the slowest service.
+   */
   public static final Duration CALL_TIMEOUT = RELAYER_TIMEOUT.plus(MARGIN);
 
   /** The queue runs at most this many simulations at a time for one caller. */

@@ -124,8 +124,9 @@ public final class BridgeContract {
   }
 
   /**
-   * Encodes the two calls that a bridge receives when a rollup first sends it ether: one deploys
-   * the wrapped token, and one mints it. Only the sending bridge's local proxy may make them.
+   * Encodes the two calls that a rollup's bridge receives the first time that another rollup sends
+   * it ether: one deploys the wrapped ether token, and one mints it. They succeed only if they come
+   * from the local proxy of the other rollup's bridge.
    */
   public static List<Bytes> firstEtherFrom(ChainId home, Wei amount, Address to) {
     var packed = "%016x%042x%064x".formatted(home.value(), 0, amount.amount());

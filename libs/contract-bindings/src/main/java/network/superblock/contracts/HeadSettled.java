@@ -14,10 +14,10 @@ import network.superblock.ethereum.block.ContractLog;
 import network.superblock.protocol.SuperblockNumber;
 
 /**
- * The settlement contract's event that a superblock holds a rollup's signed head.
+ * The L1 event that a superblock settles a rollup up to a block that its sequencer has signed.
  *
  * @param mailboxRoots the hash of all of the mailbox's roots after the block; zero if unknown
- * @param rewinds how often the sequencer says that it had abandoned blocks
+ * @param rewinds how many reorgs the sequencer had reported when it signed the block
  */
 public record HeadSettled(
     SuperblockNumber superblock, ChainId chain, BlockRef block, Hash32 mailboxRoots, long rewinds) {

@@ -34,8 +34,8 @@ public final class MailboxContract {
   }
 
   /**
-   * Returns the input for {@link Create2Deployer#ADDRESS} that creates the mailbox. Anybody may
-   * send it.
+   * Returns the calldata that deploys the mailbox. Anybody may send it to the CREATE2 deployer,
+   * {@link Create2Deployer#ADDRESS}.
    */
   public static Bytes deployment(Address owner) {
     return Create2Deployer.input(Hash32.ZERO, creation(owner));

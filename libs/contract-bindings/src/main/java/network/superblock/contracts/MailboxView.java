@@ -54,9 +54,9 @@ public record MailboxView(ChainId chain, Address mailbox) {
   }
 
   /**
-   * Decodes the mailbox's {@code MessageNotFound} error; empty for other revert data. Never throws.
-   * The error lists the transaction's earlier writes, and a contract may forge it. That is
-   * harmless, because a leg commits only if its receipts confirm those writes.
+   * Decodes the mailbox's {@code MessageNotFound} error, which also lists the messages that the
+   * transaction wrote before it reverted. Returns empty for other revert data, and never throws. A
+   * forged error is harmless, because a leg commits only if its receipts confirm those messages.
    */
   public Optional<MissingRead> missingReadIn(Bytes revertData) {
     if (!(Revert.of(revertData) instanceof Revert.MessageNotFound(var header))) {

@@ -75,7 +75,10 @@ public final class OpStackContracts {
         input);
   }
 
-  /** Reads from {@code L1Block} whether the chain uses a custom gas token. Old versions revert. */
+  /**
+   * Reads from the {@code L1Block} contract whether the chain uses a custom gas token. The call
+   * reverts on older versions of that contract.
+   */
   public static ContractCall<Boolean> isCustomGasToken() {
     return new ContractCall<>(
         call("isCustomGasToken()"), returned -> returned.equals(Abi.encode(true)));

@@ -22,7 +22,7 @@ public final class RelayContract {
     return RELAY.call("relay", chain, peer, session, (long) hops, true, data);
   }
 
-  /** Encodes the demo call for the side of a message ping-pong that reads before it writes. */
+  /** Encodes a demo call that waits for another rollup's mailbox message, and then replies. */
   public static Bytes follow(ChainId chain, Address peer, Hash32 session, int hops) {
     return RELAY.call("relay", chain, peer, session, (long) hops, false, Bytes.EMPTY);
   }

@@ -101,8 +101,8 @@ public sealed interface Revert {
   }
 
   /**
-   * Decodes which message the mailbox's {@code MessageNotFound} error asks for. If it names an
-   * invalid chain id, no rollup could send that message, so it is treated as an ordinary revert.
+   * Decodes the mailbox's {@code MessageNotFound} error into the missing message's header. A
+   * malformed header counts as an ordinary revert, because no rollup could send such a message.
    */
   private static Revert notFound(Bytes arguments, Custom otherwise) {
     var v = new AbiValues(arguments);

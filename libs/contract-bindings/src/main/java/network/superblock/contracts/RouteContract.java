@@ -39,8 +39,8 @@ public final class RouteContract {
   }
 
   /**
-   * Reads the address of the per-caller helper contract through which the Route contract makes this
-   * caller's calls and receives payments.
+   * Reads the address of a user's executor: the contract that calls apps and receives their
+   * payments when that user swaps through the Route contract.
    */
   public static ContractCall<Address> executorOf(Address caller) {
     return ROUTE.query(AbiValues::address, "executorOf", caller);

@@ -76,7 +76,6 @@ public record RoutedCall(Address target, Address app, Bytes selector) {
     }
     try {
       var values = new AbiValues(input.slice(Abi.SELECTOR_SIZE, input.size())).nested();
-      // Skip the three fields of the route's arguments that precede its target address.
       for (var skipped = 0; skipped < 3; skipped++) {
         var _ = values.word();
       }

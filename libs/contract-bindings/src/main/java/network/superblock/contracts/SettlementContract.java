@@ -19,9 +19,8 @@ import network.superblock.protocol.superblock.SettlementLog;
 import network.superblock.protocol.superblock.SuperblockHeader;
 
 /**
- * Calls of the settlement contract on L1. See docs/spec/settlement.md, "Superblocks" and "On L1".
- *
- * <p>A method that returns {@link Bytes} gives the input of a transaction that has no result.
+ * Encodes calls of the settlement contract on L1. Methods that return {@link Bytes} give a
+ * transaction's calldata. See docs/spec/settlement.md, "Superblocks" and "On L1".
  */
 public final class SettlementContract {
 

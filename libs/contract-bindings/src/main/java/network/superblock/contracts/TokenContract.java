@@ -26,8 +26,8 @@ public final class TokenContract {
    * Encodes a call that links a cross-chain token to its peer contract on another rollup. Both
    * limits are in the token's smallest unit.
    *
-   * @param mintLimit the most that the peer may mint here, beyond what was sent to it
-   * @param hourlyLimit the net amount that may come from the peer at once, and again in each hour
+   * @param mintLimit how far transfers from the peer may exceed transfers to it, in total
+   * @param hourlyLimit the rate limit on net transfers from the peer, per hour and in one burst
    */
   public static Bytes setPeer(
       ChainId chain, Address token, BigInteger mintLimit, BigInteger hourlyLimit) {

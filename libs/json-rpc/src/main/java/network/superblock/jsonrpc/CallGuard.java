@@ -24,7 +24,10 @@ public interface CallGuard {
     IDEMPOTENT,
     /** The call must not be repeated. If no response comes, it may still have run. */
     ONCE,
-    /** A user's forwarded RPC request. Its failure need not mean that the node is unhealthy. */
+    /**
+     * A request forwarded from a user. The user may be to blame if it fails, so it does not count
+     * toward the node's circuit breaker.
+     */
     FORWARDED
   }
 

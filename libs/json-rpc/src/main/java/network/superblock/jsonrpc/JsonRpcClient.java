@@ -34,14 +34,15 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Calls one node by JSON-RPC 2.0 over HTTP, blocking the caller's thread. Building a block takes a
- * dozen sequential calls, and handing each to an event loop would cost more than the call itself.
+ * Calls one node by JSON-RPC 2.0 over HTTP. Calls block, because for a nearby node the handoff to
+ * an event loop would take longer than the call itself.
  *
- * <p>web3j supplies the request and response types of the standard methods. This class sends them,
- * because web3j's transport reads responses of any size and matches those of a batch by order.
+ * <p>We use web3j's request and response types, but not its transport, which does not limit
+ * response sizes and assumes that a batch's responses arrive in order.
  *
- * <p>A call throws a {@link JsonRpcException} for the node's own error, a {@link
- * MalformedResponseException}, or its {@link CallGuard}'s exception if no response arrives.
+ * <p>A call throws a {@link JsonRpcException} if the node returns an error, and a {@link
+ * MalformedResponseException} if the response is invalid. If no response arrives, the {@link
+ * CallGuard} decides what to throw.
  */
 public final class JsonRpcClient {
 
@@ -185,10 +186,10 @@ public final class JsonRpcClient {
   }
 
   /**
-   * Forwards a user's request. The method name is user-controlled, so it is not used as a metric
-   * tag.
+   * Forwards a user's JSON-RPC request to the node.
    *
-   * @throws JsonRpcException also if the response is larger than {@link #LARGEST_FORWARDED}
+   * @throws JsonRpcException if the node returns an error, or a response larger than {@link
+   *     #LARGEST_FORWARDED}
    */
   public JsonNode forward(String method, Object... params) {
     var request = request(Call.of(method, params));

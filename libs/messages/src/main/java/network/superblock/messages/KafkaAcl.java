@@ -12,7 +12,7 @@ import network.superblock.protocol.NetworkId;
  */
 public record KafkaAcl(Operation operation, Resource resource, String name) {
 
-  /** The roles that store their offset in the slot topic through a consumer group. */
+  /** The services that use Kafka consumer groups, and so need an ACL for them. */
   private static final Set<Role> WITH_GROUPS = Set.of(Role.SLOT_SERVICE, Role.SEQUENCER);
 
   /** The operation that a Kafka ACL allows. */

@@ -20,7 +20,7 @@ public enum Topic {
   BLOCK("sbcp.block", Size.BY_KEY, BlockLimits.RECORD_BYTES),
   /** Verdicts, and full blocks returned to recovering sequencers, keyed by chain id. */
   BLOCK_VERDICT("sbcp.block-verdict", Size.BY_KEY, BlockLimits.RECORD_BYTES),
-  /** Bundle offers and cancellations, totally ordered. One xT and its messages may take 1 MiB. */
+  /** The queue's bundle offers and their cancellations, totally ordered. */
   XT("sbcp.xt", Size.SINGLE, 2 * Size.MIB),
   /** Superblock statuses and settlement rollbacks, totally ordered. */
   SUPERBLOCK("sbcp.superblock", Size.SINGLE, Size.MIB),

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Says how the network's topics are created, by a service or by {@code superblock topics}.
+ * The settings with which the network's Kafka topics are created.
  *
- * @param partitions by topic name, where the count is not the default
- * @param retention applies to every topic but the slot topic
+ * @param partitions the partition count by topic name, for topics that override the default
+ * @param retention how long records are kept, except in the slot topic and dead-letter topics
  */
 public record TopicLayout(
     short replicationFactor,
@@ -57,8 +57,8 @@ public record TopicLayout(
       configs.put("retention.ms", "-1");
       configs.put("retention.bytes", Long.toString(slotRetentionBytes));
     } else {
-      // Cap the decompressed size of Kafka batches, which consumers unpack before any validation.
-      // The cap can be tiny, because the services do not use Kafka's compression.
+      // Limit how far a compressed Kafka batch may expand, to protect consumers from decompression
+      // bombs. The limit can be tiny, because our services never compress batches.
       configs.put("max.decompressed.message.bytes", "1024");
     }
     var count = partitions.getOrDefault(topic.topicName(), topic.defaultPartitions());

@@ -45,10 +45,6 @@ final class CatchUpDriver {
   private final AtomicBoolean isHeadEventQueued = new AtomicBoolean();
   private volatile HeadSyncStatus status = new HeadSyncStatus.Idle();
 
-  /**
-   * Creates a driver that fetches missed preconfirmations on {@code thread}, and calls {@code
-   * afterPage} after importing each page of them.
-   */
   CatchUpDriver(
       SdkConfig config,
       PreconfirmationStorage storage,
@@ -81,8 +77,8 @@ final class CatchUpDriver {
   }
 
   /**
-   * Tells the sync state machine that a preconfirmation's parent is unknown. Rate-limited, because
-   * a peer can invent missing parents.
+   * Reports a preconfirmation with an unknown parent, which may start a sync from peers. Reports
+   * are rate-limited, because a malicious peer can make up parent hashes.
    */
   synchronized void parentMissing() {
     var now = System.nanoTime();
@@ -93,7 +89,7 @@ final class CatchUpDriver {
     post(CatchUpEvent.ParentMissing::new);
   }
 
-  /** Notifies the sync state machine of a new preconfirmed head. Calls are coalesced. */
+  /** Tells the sync state machine that the latest preconfirmed block has changed. */
   void headMoved() {
     if (!isHeadEventQueued.compareAndSet(false, true)) {
       return;
@@ -203,8 +199,8 @@ final class CatchUpDriver {
   private Supplier<CatchUpEvent> requestPage(PeerId peer, UInt256 start) {
     try {
       var size = config.maxCommitmentsPerPage();
-      // Request a range of preconfirmations that ends above this node's head. Otherwise the
-      // response could contain only blocks that the node already has.
+      // Choose the first block so that the requested page reaches beyond this node's head.
+      // Otherwise the peer could return only blocks that the node already has.
       var first = start.max(storage.confirmedNumber().next()).max(local().next().minus(size - 1));
       var page = requests.commitments(peer, new CommitmentsRequest(first, size)).join();
       var hasNewBlocks = validator.importPage(peer, page);

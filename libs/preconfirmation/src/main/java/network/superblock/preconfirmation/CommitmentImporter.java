@@ -62,7 +62,7 @@ final class CommitmentImporter {
     this.pendingTtl = pendingTtl;
   }
 
-  /** Validates and stores a preconfirmation, and then its buffered descendants. */
+  /** Validates and stores a preconfirmation, then does the same for those that waited for it. */
   ValidationOutcome commitment(
       SignerRecovery.Signed recovered, Optional<PeerId> from, Origin origin) {
     var known = KnownCommitment.of(recovered.signer(), recovered.canonical());
@@ -87,8 +87,9 @@ final class CommitmentImporter {
   }
 
   /**
-   * Decides whether to forward a gossiped preconfirmation that is already stored. A valid duplicate
-   * is forwarded, because the first copy was not if it had a high-s signature.
+   * Decides whether to forward a gossiped preconfirmation that is already stored. It is forwarded
+   * if it is valid, because the stored copy may never have been: copies with a malleated (high-s)
+   * signature are stored but not forwarded.
    */
   private ValidationOutcome known(SignerRecovery.Signed recovered, KnownCommitment known) {
     var maySend = !recovered.malleated() && validate(known).equals(ValidationOutcome.valid());
@@ -96,8 +97,8 @@ final class CommitmentImporter {
   }
 
   /**
-   * Stores a locally published preconfirmation and its transaction list if peers would accept them.
-   * Stores it even if its slot has ended, because the next one needs it as its parent.
+   * Validates and stores a preconfirmation and transaction list that this node is about to publish.
+   * A preconfirmation whose slot has ended is still stored, because the next block needs a parent.
    */
   ValidationOutcome publish(SignerRecovery.Signed recovered, Optional<RawTxList> list) {
     if (recovered.malleated()) {
@@ -105,8 +106,8 @@ final class CommitmentImporter {
     }
     var known = KnownCommitment.of(recovered.signer(), recovered.canonical());
     var outcome = validate(known);
-    // Buffer a local preconfirmation that cannot be validated yet if its slot has ended. It will
-    // not be published again, but later preconfirmations need it as their parent.
+    // Our own preconfirmation cannot be validated yet, and its slot has ended, so the caller will
+    // not retry it. Buffer it, because later preconfirmations need it as their parent.
     if (outcome.status() == Status.PENDING && isSlotOver(known.preconfirmation())) {
       list.ifPresent(it -> txList(it, Origin.LOCAL));
       addPending(known, outcome.reason(), Optional.empty());
@@ -201,8 +202,8 @@ final class CommitmentImporter {
   }
 
   /**
-   * Revalidates a batch of the preconfirmations that wait for the signer schedule. Successive calls
-   * rotate through all of them, so that none is starved.
+   * Retries validation for a batch of the preconfirmations whose scheduled signer was unknown. Each
+   * call takes the next batch, so that all of them are eventually retried.
    */
   private void retrySchedule() {
     var some = storage.pendingSchedule(skipped, RETRY_BATCH_SIZE);

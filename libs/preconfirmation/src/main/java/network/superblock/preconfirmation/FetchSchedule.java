@@ -35,14 +35,10 @@ final class FetchSchedule {
   private int running;
   private boolean wasFull;
 
-  /**
-   * The retry state for fetching one preconfirmed block's transaction list from peers.
-   *
-   * @param number a sequence number, assigned when the list was found to be missing
-   */
+  /** The retry state for fetching one transaction list from peers. */
   private record FetchAttempt(Hash32 hash, long number, int count, Instant next, boolean running) {}
 
-  /** A block's transaction list to fetch now. The attempt number, from 0, selects the peer. */
+  /** A transaction list that is due to be fetched, and the number of earlier attempts. */
   record DueList(Hash32 hash, int attempt) {}
 
   FetchSchedule(SdkConfig.Timeouts timeouts) {
@@ -50,7 +46,7 @@ final class FetchSchedule {
   }
 
   /**
-   * Replaces the set of preconfirmed blocks' transaction lists to fetch from peers.
+   * Sets which transaction lists are missing and must be fetched from peers.
    *
    * @param timeout the delay before the first request, during which gossip may deliver the list
    */
@@ -59,8 +55,8 @@ final class FetchSchedule {
     List.copyOf(attempts.keySet()).stream()
         .filter(hash -> !current.contains(hash))
         .forEach(this::found);
-    // Wait for gossip to deliver a missing transaction list before requesting it, unless there is a
-    // backlog: those lists are too old to still arrive by gossip.
+    // Delay the first request for a transaction list, because gossip may still deliver it. Skip the
+    // delay when working off a backlog, whose lists are too old to arrive by gossip.
     var next = wasFull ? now : now.plus(timeout);
     for (var hash : missing) {
       if (!attempts.containsKey(hash)) {

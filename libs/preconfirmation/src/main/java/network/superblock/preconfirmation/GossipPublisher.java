@@ -26,8 +26,8 @@ import network.superblock.preconfirmation.validation.ValidationOutcome;
 import network.superblock.preconfirmation.validation.ValidationReason;
 
 /**
- * Gossips preconfirmations and transaction lists after validating and storing them, so the node
- * cannot equivocate even after a crash. They stay stored if they reach no peer.
+ * Validates, stores and then gossips this node's preconfirmations and transaction lists. Storing
+ * them first keeps the node from publishing a conflicting preconfirmation after a crash.
  */
 final class GossipPublisher {
 
@@ -117,7 +117,7 @@ final class GossipPublisher {
     // resilience4j swallows exceptions thrown during a retry, so return a failed future.
     Supplier<CompletionStage<PublishResult>> attempt =
         () -> completedFuture(message).thenCompose(it -> sendOnce(it, signed));
-    // Retry publishing on the common pool, because the node's scheduler drops its tasks on close.
+    // Retry on the common pool: the node's own scheduler would drop a pending retry at shutdown.
     return Retry.of(topic, attempts.build())
         .executeCompletionStage(ForkJoinPool.commonPool(), attempt)
         .thenApply(sent -> {

@@ -98,7 +98,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("catch-up").daemon().factory(), new DiscardPolicy());
 
-  /** Joins a rollup's gossip network. {@code links} checks each block against its parent. */
+  /** Creates a node that joins a rollup's preconfirmation gossip network. */
   public PreconfirmationSdk(
       P2pNode node,
       SdkConfig config,
@@ -166,9 +166,9 @@ public final class PreconfirmationSdk implements AutoCloseable {
 
   /**
    * Gossips a preconfirmation without its transaction list, on {@code
-   * /taiko/<chainId>/0/preconfirmationCommitments}. Use it for one that only signals end of
-   * preconfirmation (EOP), or whose list is already published. The class comment lists the
-   * failures.
+   * /taiko/<chainId>/0/preconfirmationCommitments}. Use it if the list is already published, or if
+   * the preconfirmation has no list and only announces that its sequencer hands over (EOP). See
+   * {@link PreconfirmationSdk} for the errors.
    *
    * @param commitment must be signed by the signer of its slot. Its {@code timestamp} and {@code
    *     submissionWindowEnd} are seconds since 1970.
@@ -179,12 +179,12 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   /**
-   * Publishes a block's transactions alone, on {@code /taiko/<chainId>/0/rawTxLists}. The node
-   * forgets a list that no commitment names after {@link SdkConfig.Caches#pendingTtl}. The class
-   * comment lists the failures.
+   * Gossips a block's transaction list without its preconfirmation, on {@code
+   * /taiko/<chainId>/0/rawTxLists}. The node deletes the list unless a preconfirmation references
+   * it within {@link SdkConfig.Caches#pendingTtl}. See {@link PreconfirmationSdk} for the errors.
    *
-   * @param txList holds 1 byte to 2 MiB, which the node does not parse, and their keccak256. {@link
-   *     RawTxList#of} computes the hash.
+   * @param txList the list (1 byte to 2 MiB, never parsed) and its keccak256 hash, as built by
+   *     {@link RawTxList#of}
    * @return a receipt with the list's message id and the number of peers, at least 1
    */
   public CompletableFuture<PublishReceipt> publish(RawTxList txList) {
@@ -192,13 +192,13 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   /**
-   * Gossips a block's transaction list, then its preconfirmation. It sends neither if one of them
-   * is wrong. The class comment lists the failures.
+   * Gossips a block's transaction list, then its preconfirmation. Sends neither if one is invalid.
+   * See {@link PreconfirmationSdk} for the errors.
    *
    * @param commitment as for {@link #publish(SignedCommitment)}
    * @param txList as for {@link #publish(RawTxList)}. Its hash must be the commitment's {@code
    *     rawTxListHash}.
-   * @return a receipt with both message ids and the lower of the two numbers of peers
+   * @return a receipt with both message ids, and the smaller of the two messages' recipient counts
    */
   public CompletableFuture<PublishReceipt> publish(SignedCommitment commitment, RawTxList txList) {
     return execute(new SdkCommand.PublishBlock(commitment, txList));
@@ -206,7 +206,7 @@ public final class PreconfirmationSdk implements AutoCloseable {
 
   /**
    * Requests a peer's highest block with {@code /taiko/<chainId>/preconf/1/get_head}. The response
-   * is unsigned, so it is only the peer's claim. The class comment lists the failures.
+   * is unsigned, so it is only the peer's claim. See {@link PreconfirmationSdk} for the errors.
    *
    * @return the block's number, and the end of its slot in Unix seconds. Both are zero if the peer
    *     knows no block.
@@ -216,12 +216,12 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   /**
-   * Asks a peer for preconfirmation commitments, by {@code
-   * /taiko/<chainId>/preconf/1/get_commitments_by_number}. It checks their count and order, but not
-   * their signatures or parents: {@link #startCatchUp} does that for the blocks that it fetches.
-   * The class comment lists the failures.
+   * Requests a page of preconfirmation commitments from a peer, with {@code
+   * /taiko/<chainId>/preconf/1/get_commitments_by_number}. Only their count and order are checked;
+   * use {@link #startCatchUp} to fetch fully validated ones. See {@link PreconfirmationSdk} for the
+   * errors.
    *
-   * @param request names the first block, which is included, and the most commitments wanted
+   * @param request the first block number (inclusive) and the maximum number of commitments
    * @return at most 256 commitments with rising block numbers. The page may be short, empty or have
    *     gaps.
    */
@@ -231,12 +231,12 @@ public final class PreconfirmationSdk implements AutoCloseable {
   }
 
   /**
-   * Asks a peer for a block's transactions, by {@code /taiko/<chainId>/preconf/1/get_raw_txlist}.
-   * It fails with {@link SdkException.MissingData} if the peer does not have them. The class
-   * comment lists the other failures.
+   * Requests a block's transaction list from a peer, with {@code
+   * /taiko/<chainId>/preconf/1/get_raw_txlist}. Fails with {@link SdkException.MissingData} if the
+   * peer does not have it. See {@link PreconfirmationSdk} for the other errors.
    *
    * @param hash the {@code rawTxListHash} of a commitment
-   * @return 1 byte to 2 MiB, whose keccak256 is {@code hash}
+   * @return the list, of 1 byte to 2 MiB, verified against {@code hash}
    */
   public CompletableFuture<RawTxList> requestTxList(PeerId peer, Hash32 hash) {
     return execute(new SdkCommand.RequestTxList(Optional.of(peer), hash));

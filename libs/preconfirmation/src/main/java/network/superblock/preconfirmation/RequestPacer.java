@@ -28,7 +28,7 @@ final class RequestPacer {
     this.outboundRate = outboundRate;
   }
 
-  /** Reserves the earliest send time within the rate limit, and returns the delay until then. */
+  /** Schedules a request within the peer's rate limit, and returns how long it must wait. */
   synchronized Duration reserve(PeerId peer, String protocol, long nowNanos) {
     var booked = starts.computeIfAbsent(new PeerProtocol(peer, protocol), _ -> new ArrayDeque<>());
     var start = nowNanos;

@@ -18,7 +18,7 @@ import network.superblock.preconfirmation.storage.ReorgChanges;
 import network.superblock.preconfirmation.validation.CommitmentRules;
 import network.superblock.preconfirmation.validation.ValidationReason;
 
-/** Revalidates stored preconfirmations after an L1 reorg, without changing the storage. */
+/** Determines which stored preconfirmations are still valid after an L1 reorg. Writes nothing. */
 final class Reverification {
 
   private final CommitmentRules rules;

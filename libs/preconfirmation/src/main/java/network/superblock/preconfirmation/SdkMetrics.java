@@ -48,7 +48,7 @@ public record SdkMetrics(MeterRegistry meters, ObservationRegistry observations)
     return Observation.start(name, observations);
   }
 
-  /** Ends a span and logs it. The high-cardinality details are left out of the metrics. */
+  /** Ends and logs a tracing span. Only {@code labels}, not {@code details}, become metric tags. */
   static void end(Observation span, KeyValues labels, KeyValues details) {
     var line = log.atDebug();
     for (var field : labels.and(details)) {

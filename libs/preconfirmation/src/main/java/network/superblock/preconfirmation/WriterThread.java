@@ -35,8 +35,8 @@ final class WriterThread implements AutoCloseable {
   }
 
   /**
-   * Queues a task. It fails at once with Backpressure if the queue is full, with Shutdown if the
-   * thread was closed, and with Join if the thread has died.
+   * Queues a task for the writer thread. The future fails immediately if the queue is full, or if
+   * the thread was shut down or has died.
    */
   <T> CompletableFuture<T> submit(Supplier<T> work) {
     var task = new Task<>(work, new CompletableFuture<T>());
@@ -57,7 +57,7 @@ final class WriterThread implements AutoCloseable {
     });
   }
 
-  /** Returns a future that completes only if a fatal error ends the writer thread. */
+  /** Returns a future that completes if the gossip node's writer thread dies of a fatal error. */
   CompletableFuture<SdkException.Join> broken() {
     return broken.copy();
   }

@@ -8,6 +8,6 @@ public enum RollupKind {
   /** The sequencer produces blocks without op-node. Accepted blocks are never reorged. */
   STANDALONE,
 
-  /** op-node drives block production, and may reorg blocks that are not finalized. */
+  /** An OP Stack rollup: op-node drives block production, and may reorg unfinalized blocks. */
   OP_STACK
 }

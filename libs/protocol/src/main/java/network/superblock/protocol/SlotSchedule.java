@@ -8,8 +8,8 @@ import java.time.Instant;
  *
  * @param genesis when slot 1 starts; every service of one network must agree on it
  * @param duration a slot's length
- * @param sealCutover how far into the slot it stops taking cross-chain transactions
- * @param scpTimer how long the participants have to vote before their xT aborts
+ * @param sealCutover the time from a slot's start until it stops accepting xTs
+ * @param scpTimer the timeout for the rollups' votes on a bundle, after which it aborts
  */
 public record SlotSchedule(
     Instant genesis, Duration duration, Duration sealCutover, Duration scpTimer) {

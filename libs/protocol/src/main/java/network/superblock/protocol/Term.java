@@ -1,6 +1,9 @@
 package network.superblock.protocol;
 
-/** A monotonically increasing leader epoch. See docs/spec/log.md, "Leadership and the log". */
+/**
+ * A leadership term, as in Raft: each new leader has a higher one. See docs/spec/log.md,
+ * "Leadership and the log".
+ */
 public record Term(long value) implements Comparable<Term> {
 
   public Term {

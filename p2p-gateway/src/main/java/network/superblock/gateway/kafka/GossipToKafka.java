@@ -49,8 +49,8 @@ final class GossipToKafka {
   private final MeterRegistry meters;
 
   /**
-   * The hashes of transaction lists that accepted preconfirmations reference and that are to be
-   * copied to Kafka when they arrive. Other lists are not copied, because anyone can gossip one.
+   * The hashes of transaction lists that an accepted preconfirmation references, but that have not
+   * arrived yet. Only referenced lists are copied to Kafka, because anyone can gossip a list.
    */
   private final Set<Hash32> awaitedLists = Collections.newSetFromMap(new LruMap<>(MAX_AWAITED));
 

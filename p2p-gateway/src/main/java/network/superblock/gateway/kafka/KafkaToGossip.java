@@ -96,8 +96,8 @@ final class KafkaToGossip {
         count("malformed", 1);
       }
     }
-    // Note that Kafka has these preconfirmations before gossiping them. Otherwise the gateway would
-    // write them to Kafka again when a peer sends them back.
+    // Mark these preconfirmations as present in Kafka before gossiping them. Otherwise the gateway
+    // would write them to Kafka again when a peer sends them back.
     known.add(ids);
     for (var signed : commitments) {
       publish(signed, lists.remove(signed.preconfirmation().rawTxListHash()));

@@ -29,7 +29,7 @@ final class KnownRecords {
   private final Set<Hash32> unsaved = new HashSet<>();
   private Instant nextPruning = Instant.MIN;
 
-  /** Tracks the ids of Kafka records in Postgres, or only in memory if {@code table} is empty. */
+  /** Creates a tracker of the messages that Kafka has. Without a table, it uses only memory. */
   KnownRecords(
       ChainId chain,
       Optional<KafkaRecordRepository> table,
@@ -73,7 +73,7 @@ final class KnownRecords {
     nextPruning = now.plus(Duration.ofMinutes(1));
   }
 
-  /** Returns the ids of the gossiped messages that are not known to be in Kafka, in order. */
+  /** Filters a list of message ids down to those not known to be in Kafka, keeping their order. */
   synchronized List<Hash32> unknown(Collection<Hash32> ids) {
     var unknown = new ArrayList<>(uncached(ids));
     if (unknown.isEmpty() || table.isEmpty()) {

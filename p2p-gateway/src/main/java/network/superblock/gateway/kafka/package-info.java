@@ -1,12 +1,14 @@
 /**
- * Connects gossip with the topics {@code preconf.commitment} and {@code preconf.txlist}.
+ * Bridges the gossip network and the Kafka topics {@code preconf.commitment}, for preconfirmations,
+ * and {@code preconf.txlist}, for their transaction lists.
  *
- * <p>The gateway checks, stores and gossips its sequencers' records before it advances its offset.
- * It logs and skips invalid ones, and never gossips a record that a gateway wrote.
+ * <p>From Kafka, the gateway validates, stores and gossips each sequencer's record before it
+ * advances its offset. It logs and skips invalid records, and never gossips one that a gateway
+ * wrote.
  *
- * <p>It writes to Kafka the commitments that it accepts from peers or over REST, with their lists.
- * It first reads both topics to their end, and skips commitments that Kafka already has. Two
- * gateways that receive a commitment at the same time may both write it.
+ * <p>To Kafka, it writes the preconfirmations and lists that it accepts from peers or over REST. To
+ * avoid duplicates, it first reads both topics to their end. Two gateways that receive a
+ * preconfirmation at the same time may still both write it.
  */
 @NullMarked
 package network.superblock.gateway.kafka;

@@ -108,8 +108,9 @@ interface CommitmentRepository extends Repository<KnownCommitment, Hash32> {
       Bytes body);
 
   /**
-   * Removes preconfirmations after a reorg. Those that only lack their parent or signer schedule
-   * move to the {@code pending} table, to be validated again later.
+   * Removes accepted preconfirmations that a reorg has invalidated. Those that may become valid
+   * again, once their parent block or their slot's signer is known, move to the {@code pending}
+   * table.
    */
   @Query(
       """

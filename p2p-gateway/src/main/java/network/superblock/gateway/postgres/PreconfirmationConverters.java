@@ -12,7 +12,7 @@ import org.springframework.context.annotation.Primary;
 import org.springframework.data.convert.ConverterBuilder;
 import org.springframework.data.r2dbc.convert.R2dbcCustomConversions;
 
-/** Lets repositories use the SSZ types as parameters and columns. */
+/** Converts the preconfirmation protocol's SSZ-encoded types to and from SQL values. */
 @Configuration(proxyBeanMethods = false)
 class PreconfirmationConverters {
 

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.service.postgres.TopicPositions;
 
-/** A Kafka consumer's stored offsets. Without Postgres, topics are read from the beginning. */
+/** The offsets at which a Kafka consumer starts, and a callback that saves its progress. */
 public record ReaderPosition(LogPosition start, Consumer<LogPosition> saver) {
 
   public static ReaderPosition open(Optional<TopicPositions> table, String reader) {

@@ -36,8 +36,8 @@ import tools.jackson.databind.JsonNode;
 public final class RollupNodes {
 
   /**
-   * The wallet on whose behalf the thread calls. A sequencer that trusts the relayer as a proxy
-   * applies its rate limits to that wallet.
+   * The HTTP client whose request this thread is serving. Forwarded calls name it, so that a
+   * sequencer can rate-limit that client instead of the whole relayer.
    */
   public static final ScopedValue<Caller> WALLET = ScopedValue.newInstance();
 

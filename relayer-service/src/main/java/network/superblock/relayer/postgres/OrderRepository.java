@@ -63,8 +63,8 @@ public interface OrderRepository extends Repository<OrderRepository.OrderRow, Ha
   Flux<OpenXt> openXts();
 
   /**
-   * Finds up to three of a user's orders with the same Permit2 nonce, preferring the order {@code
-   * id}, then one that was not rejected, then those with the most aborts.
+   * Finds up to three of a user's orders that share a Permit2 nonce. The order with the given id
+   * sorts first, and rejected orders sort last. Ties go to the order with more aborted xTs.
    */
   @Query(
       """

@@ -72,8 +72,8 @@ public interface SponsoredTxRepository
   Flux<SponsoredTxNonce> from(ChainId chain, Address account, long nonce);
 
   /**
-   * Returns whether a caller may add a sponsored transaction: its pending ones must number less
-   * than a sixteenth of the relayer's free capacity.
+   * Returns whether an HTTP caller may submit another sponsored transaction. A caller's pending
+   * transactions must stay below a sixteenth of the relayer's free capacity.
    */
   @Query(
       """
@@ -98,8 +98,8 @@ public interface SponsoredTxRepository
       Instant now);
 
   /**
-   * Claims a rollup's pending sponsored transactions that are due for processing. One that is
-   * waiting for an xT is due again after a tenth of its age, at most 30 s.
+   * Returns a rollup's pending sponsored transactions that are due for processing, and schedules
+   * their next check. The delay is a tenth of the transaction's age, and at most 30 s.
    */
   @Query(
       """

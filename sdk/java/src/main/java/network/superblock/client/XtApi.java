@@ -48,10 +48,10 @@ public interface XtApi {
   ResponseEntity<StatusResponse> submit(@RequestBody XtSubmission xt);
 
   /**
-   * Prepares an xT on behalf of {@code caller}, which is honoured only if the API key has the role
-   * {@code relay}.
+   * Prepares an xT for a relayer's client. The queue attributes the request to that client only if
+   * the API key has the role {@code relay}.
    *
-   * @param caller who has posted the order; see {@link RelayHeaders#CALLER}
+   * @param caller the client that posted the order; see {@link RelayHeaders#CALLER}
    * @param checkFunds whether the senders must have the ether for their gas
    */
   @PostExchange("/xts/prepare")

@@ -61,12 +61,13 @@ public final class XtSigner {
   private final boolean mayRunAlone;
 
   /**
-   * Makes a signer for one network.
+   * Creates a signer for one network.
    *
-   * @param mailbox the network's mailbox, from a source that you trust. A rollup runs a transaction
-   *     that is bound to any other address as an ordinary one, without the rest of its xT.
-   * @param keys one for each sender of the calls, and for {@code serveFrom}
-   * @param clock checks that the deadline is at most an hour away
+   * @param mailbox the network's mailbox address, from a source that you trust. With a wrong
+   *     address, rollups would run the signed transactions as ordinary ones, without the rest of
+   *     their xT
+   * @param keys the keys of all the calls' senders, including the xT's {@code serveFrom} account
+   * @param clock used to check that an xT's deadline is at most an hour away
    */
   public XtSigner(Address mailbox, List<? extends Signer> keys, InstantSource clock) {
     this(
@@ -170,9 +171,9 @@ public final class XtSigner {
   }
 
   /**
-   * Extends a leg with the helper calls that the network may add when it prepares an xT. Any leg
-   * may begin with a call that fetches the results of cross-rollup view calls. A leg without calls
-   * of the user may end with one that executes the calls arriving from other rollups.
+   * Adds to a leg the helper calls that the queue proposed when it prepared the xT. Only two are
+   * allowed: a first call that fetches the results of cross-rollup views and, if the user has no
+   * calls in the leg, a last call that executes incoming cross-rollup calls.
    */
   private UnsignedLeg withAddedCalls(
       UnsignedLeg own, List<PreparedTransaction> prepared, @Nullable Address sender) {
@@ -193,8 +194,8 @@ public final class XtSigner {
   }
 
   /**
-   * Validates and rebuilds a call that the network added to the user's xT. It must call {@code
-   * serve}, which executes calls arriving from other rollups, and is rebuilt without ether.
+   * Checks that a transaction which the queue added to the user's xT only calls {@code serve}, the
+   * function that executes incoming cross-rollup calls. Returns it as a call that sends no ether.
    */
   private UnsignedCall serve(Address sender, PreparedTransaction added) {
     checkMailbox(added);

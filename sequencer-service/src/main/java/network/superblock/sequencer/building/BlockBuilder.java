@@ -113,8 +113,8 @@ public final class BlockBuilder {
   }
 
   /**
-   * Runs after an execution client command has responded: ends a trial build, or caches the new
-   * head for the next build.
+   * Does the work that can wait until a command's response has been delivered: cleans up after a
+   * trial build, or caches the new head for the next build.
    */
   void followUp(ClientCommand command) {
     try {
@@ -172,7 +172,6 @@ public final class BlockBuilder {
     return pool.isLowGas() ? OpClient.lowGasOnly(admitted) : admitted;
   }
 
-  /** Returns a top's transactions, with the coordinator's calls signed for this block. */
   List<Bytes> signedTop(BlockAttributes attributes, List<TopXt> top) {
     return top.isEmpty()
         ? List.of()
@@ -185,7 +184,7 @@ public final class BlockBuilder {
     return parent(block).nonce();
   }
 
-  /** Returns the gas limit that the sequencer announces for a block: its parent's. */
+  /** Returns the gas limit to assume for a block that is not built yet, which is its parent's. */
   long gasLimitOf(BlockAttributes attributes) {
     return parent(attributes.parent()).header().gasLimit();
   }
@@ -195,8 +194,9 @@ public final class BlockBuilder {
   }
 
   /**
-   * Returns whether a transaction carries an xT's binding. Standalone rollups skip such mempool
-   * transactions. OP rollups include them, or anyone could force empty blocks at no cost.
+   * Returns whether a transaction carries an xT's binding. Standalone rollups never take such a
+   * transaction from the mempool. OP rollups do, because otherwise anyone could send one to force
+   * empty blocks at no cost.
    */
   private boolean isBound(Bytes transaction) {
     return TransactionDecoder.accessListOf(transaction)
@@ -266,7 +266,6 @@ public final class BlockBuilder {
     return new Built(block(payload, BlockEvidence.NONE), results, logs);
   }
 
-  /** Counts a top's transactions: the legs', one mailbox call before each leg, and a final one. */
   private static int sizeOf(List<TopXt> top) {
     return top.stream().mapToInt(xt -> 1 + xt.leg().transactions().size()).sum() + 1;
   }
@@ -322,14 +321,15 @@ public final class BlockBuilder {
     if (blamed.size() == 1) {
       refusal = naming(refusal, flagged.getFirst(), refused.sender().orElseThrow());
     }
-    // If several legs could hold the rejected transaction, blame the newest bundle among them,
-    // because the older bundles have already passed a trial build.
+    // If the rejected transaction could belong to several bundles, blame the newest one, because
+    // the older ones have already executed successfully in a trial build.
     return new TopRefused(flagged.getLast().instance(), refusal, blamed);
   }
 
   /**
-   * Adds the rejected transaction to the reason for an abort vote. The execution client reports
-   * only the sender, so this works only if that sender has one transaction in the leg.
+   * Names the transaction that the execution client rejected in the reason for an abort vote. The
+   * client reports only a sender, so the reason stays unchanged if that sender has several
+   * transactions in the leg.
    */
   private static VoteRefusal naming(VoteRefusal refusal, Leg leg, Address sender) {
     var all = leg.transactions();
@@ -382,10 +382,6 @@ public final class BlockBuilder {
     }
   }
 
-  /**
-   * Caches the new head's header and coordinator nonce for the next build. An empty block does not
-   * change the nonce, which saves a request to the execution client.
-   */
   private void noteParent(Payload adopted) {
     var header = adopted.header();
     var known = lastParent;
@@ -404,8 +400,8 @@ public final class BlockBuilder {
       return known;
     }
     var header = client.block(block.number()).orElseGet(client::head);
-    // If an OP execution client lacks the parent block, fail now: the coordinator's nonce would be
-    // read from another block. Other clients reject the build themselves.
+    // Fail if an OP execution client lacks the parent block, because the coordinator's nonce would
+    // otherwise be read from the wrong block.
     if (client instanceof OpClient && !header.ref().equals(block)) {
       throw new UnavailableException("the execution client lacks op-node's head " + block);
     }

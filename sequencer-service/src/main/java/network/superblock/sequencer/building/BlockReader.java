@@ -75,7 +75,8 @@ final class BlockReader {
         peers.addAll(event.peers());
       }
     }
-    // A block's logs bloom can match a mailbox event that it does not contain.
+    // The block may have no mailbox event after all, because its logs bloom can give false
+    // positives.
     return end == 0
         ? evidence.withoutTop(block)
         : evidence.withTop(block, receipts, end, MailboxLayout.provenSlots(peers));

@@ -42,7 +42,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class CoordinatorAccount {
 
-  // The size limit of a cached coordinator transaction, so users' messages cannot fill the heap.
+  // Larger coordinator transactions are not cached, so that users' messages cannot fill the heap.
   private static final int MAX_CACHED_BYTES = 4096;
 
   private final Signer key;
@@ -53,7 +53,8 @@ public final class CoordinatorAccount {
   private final Duration margin;
 
   /**
-   * Caches the coordinator's signed calls: signing is slow, and rebuilding a block repeats most.
+   * Caches the coordinator's signed transactions, because signing is slow and each rebuild of a
+   * block needs mostly the same ones.
    */
   private final Map<Transaction, Bytes> signed = Collections.synchronizedMap(new LruMap<>(1024));
 
@@ -107,8 +108,9 @@ public final class CoordinatorAccount {
   }
 
   /**
-   * Returns whether this account's key has signed a user's transaction, or an authorization in it.
-   * No block may hold such a transaction. See docs/spec/mailbox.md, "A leaked coordinator's key".
+   * Returns whether the coordinator's key signed this user transaction or one of its EIP-7702
+   * authorizations. Such a transaction must not enter a block. See docs/spec/mailbox.md, "A leaked
+   * coordinator's key".
    */
   boolean hasSigned(Bytes transaction) {
     return TransactionSender.usesKeyOf(address(), transaction);
@@ -148,10 +150,10 @@ public final class CoordinatorAccount {
   }
 
   /**
-   * Signs a top that re-executes xTs from another block. The coordinator delivers all of each leg's
-   * original messages again, because the logs may not show which ones the leg needs.
+   * Returns the top of a block that re-executes xTs from an earlier block, with newly signed
+   * coordinator calls. Each leg is given all the messages that it received the first time.
    *
-   * @param first the transactions of the original block
+   * @param first the transactions of the earlier block
    */
   List<Bytes> repeatedTop(
       BlockAttributes block,

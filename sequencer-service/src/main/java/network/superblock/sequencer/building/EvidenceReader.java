@@ -24,7 +24,10 @@ import network.superblock.protocol.message.block.BlockEvidence;
  */
 record EvidenceReader(ExecutionClient client, Address mailbox) {
 
-  /** Returns evidence for the block store that a block without xTs never opened the mailbox. */
+  /**
+   * Returns the evidence that shows the block store that a block without xTs never called the
+   * mailbox's {@code begin}.
+   */
   BlockEvidence withoutTop(Payload block) {
     var receipts = mayReset(block) ? client.receipts(block) : List.<Bytes>of();
     var shown = resetsEnd(block, receipts);
@@ -46,13 +49,12 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
   }
 
   /**
-   * Returns the receipts and storage proofs that show the xTs' effects, and that no later
-   * transaction called the mailbox's {@code begin}. If the execution client returns no storage
-   * proofs, all receipts are included instead.
+   * Returns the evidence for a block with xTs: receipts and storage proofs that show the xTs'
+   * effects, and that no later transaction called the mailbox's {@code begin}.
    *
    * @param receipts all receipts of the block
-   * @param topEnd the number of transactions in the deposits and the top
-   * @param roots the storage slots of the mailbox's message roots for the xTs' other rollups
+   * @param topEnd the index of the first transaction after the block's top
+   * @param roots the mailbox's storage slots to prove: its message roots for the xTs' other rollups
    */
   BlockEvidence withTop(Payload block, List<Bytes> receipts, int topEnd, Collection<Hash32> roots) {
     var shown = Math.max(topEnd, resetsEnd(block, receipts));
@@ -73,8 +75,8 @@ record EvidenceReader(ExecutionClient client, Address mailbox) {
       var proof = client.prove(block, mailbox, List.copyOf(slots));
       return new BlockEvidence(receipts.subList(0, shown), later, proof.account(), proof.slots());
     } catch (JsonRpcException _) {
-      // Fall back to all receipts. The execution client cannot prove storage if it has pruned the
-      // state, and may refuse until the block is canonical.
+      // Use all the block's receipts as evidence instead of a storage proof. The execution client
+      // cannot prove pruned state, and may refuse to prove a block that is not canonical yet.
       return new BlockEvidence(receipts, List.of(), List.of());
     }
   }

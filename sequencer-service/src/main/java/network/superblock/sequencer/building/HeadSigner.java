@@ -24,8 +24,10 @@ public final class HeadSigner {
   private final Optional<MailboxRootsReader> roots;
 
   /**
-   * Creates the block signer. Without the L1 registry the other rollups are unknown, so signatures
-   * do not cover the mailbox's per-rollup message roots.
+   * Creates the signer of the rollup's blocks.
+   *
+   * @param registry lists the other rollups. If it is empty, block signatures do not cover the
+   *     mailbox's message roots, which are stored per rollup
    */
   HeadSigner(
       NetworkId network,

@@ -38,7 +38,7 @@ public final class MailboxRootsReader {
 
   /**
    * How long block signing waits for the execution client to return the mailbox's message roots.
-   * While such a request still hangs, later blocks are signed without waiting.
+   * After a timeout, blocks are signed without the roots until that request has ended.
    */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -46,8 +46,8 @@ public final class MailboxRootsReader {
   private static final int REMEMBERED_BLOCKS = 512;
 
   /**
-   * Bytecode that returns the storage value for each input word. As a state override of the
-   * mailbox's code it reads all roots in one call, even before the mailbox is deployed.
+   * EVM bytecode that returns the values of the storage slots listed in its calldata. An {@code
+   * eth_call} overrides the mailbox's code with it to read all message roots at once.
    */
   private static final String READ_SLOTS = "0x5f5b80355481526020018036116001575ff3";
 
@@ -62,9 +62,9 @@ public final class MailboxRootsReader {
   private Future<Hash32> lastRead = CompletableFuture.completedFuture(Hash32.ZERO);
 
   /**
-   * Creates a reader of the mailbox's message roots.
+   * Creates a reader of the mailbox's message roots, which it stores per peer rollup.
    *
-   * @param peers supplies every rollup ever registered on L1, and may throw
+   * @param peers supplies the chain ids of all rollups ever registered on L1; may throw
    */
   public MailboxRootsReader(
       ExecutionClient client, Address mailbox, Supplier<List<ChainId>> peers) {
@@ -88,10 +88,6 @@ public final class MailboxRootsReader {
     return roots;
   }
 
-  /**
-   * Returns whether the block's logs bloom matches the mailbox's begin or reset event. Without one,
-   * the mailbox's message roots cannot change.
-   */
   private boolean mayChangeRoots(BlockHeader block) {
     return block.mayHaveLog(mailbox, MailboxEvent.BEGUN)
         || block.mayHaveLog(mailbox, MailboxLayout.ROOTS_RESET);

@@ -87,8 +87,8 @@ final class OpCommands {
 
   private CommandResponse restore(Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool) {
     var top = signedAgain(command, first, 0);
-    // A reorged block that is rebuilt at its original height gets no build timeout, which could
-    // drop mempool transactions that later xTs depend on.
+    // Use no build timeout when rebuilding a reorged block at its original height. A timeout could
+    // drop some of the block's mempool transactions, and later xTs may depend on them.
     var built =
         command.attributes().number().equals(command.first().number())
             ? client.build(command.attributes(), top, pool)
@@ -127,8 +127,8 @@ final class OpCommands {
     var drafted = base.includedXts().size();
     forced.addAll(signedAgain(command, first, drafted == 0 ? 0 : drafted + 1));
     var built = client.build(command.attributes(), forced);
-    // Report success if the in-doubt xTs merely do not fit into this block: if they commit, they
-    // get a block of their own.
+    // A block that is too full for the in-doubt xTs does not count as conflicting with them: if
+    // they commit, they get a block of their own.
     return isFull(built)
         ? BlockBuilder.unproven(before, List.of(), List.of())
         : compared(
@@ -145,8 +145,10 @@ final class OpCommands {
   }
 
   /**
-   * Executes the block, and calls {@code next} only if the re-executed xTs, from transaction index
-   * {@code start}, have the same results as in their original block.
+   * Executes a block that re-executes xTs, and calls {@code next} only if their results match those
+   * in their original block.
+   *
+   * @param start the index in the block at which the xTs' transactions begin
    */
   private CommandResponse compared(
       Repeat command,
@@ -182,8 +184,8 @@ final class OpCommands {
   }
 
   /**
-   * Blames the xT that made the execution client reject the block, or else reports a failure. No xT
-   * is blamed if the coordinator cannot pay for gas, since an operator can still fund it.
+   * Finds the xT that made the execution client reject a block. If no xT is at fault, e.g. because
+   * the coordinator cannot pay for gas, reports a general failure instead.
    */
   private CommandResponse blame(List<ExecutedTop.Run> first, BuildResult.Refused refused) {
     return first.stream()

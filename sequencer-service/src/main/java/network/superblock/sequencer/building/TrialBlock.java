@@ -18,8 +18,8 @@ import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A block built and imported to test a bundle. Receipts contain no revert data, so the first query
- * about a failure traces the block, if time allows.
+ * A block that was built and executed to test a bundle before a vote. It is traced only if the
+ * reason for a transaction's failure is requested, because receipts contain no revert data.
  */
 final class TrialBlock {
 
@@ -102,8 +102,8 @@ final class TrialBlock {
     try {
       return client.trace(payload);
     } catch (ResponseTooLargeException | JsonRpcException | UnavailableException _) {
-      // Ignore a failed trace, since the receipts already show which leg failed. Otherwise a leg
-      // could avoid blame by making the trace fail.
+      // Continue without a trace, since the receipts already show which leg failed. Throwing here
+      // would let a leg avoid blame by making the trace fail.
       return List.of();
     }
   }

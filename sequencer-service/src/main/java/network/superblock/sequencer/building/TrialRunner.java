@@ -39,9 +39,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class TrialRunner {
 
-  /**
-   * How often a trial block is executed: in a dry run, when it is built, and when it is imported.
-   */
+  /** A trial block is executed this many times: in a dry run, when built, and when imported. */
   private static final int RUNS_WITH_DRY_RUN = 3;
 
   private final BlockBuilder builder;
@@ -149,9 +147,9 @@ public final class TrialRunner {
   }
 
   /**
-   * Returns whether a trial build will finish before the next block is due. An OP execution client
-   * cannot cancel a build, which would delay that block. If unsure, times a dry run of exactly the
-   * same transactions, since a contract could detect any difference.
+   * Returns whether a trial build will finish before the next block is due. This matters on an OP
+   * rollup, whose execution client cannot cancel a build. If the legs' gas limits are too high to
+   * be sure, the same transactions are timed in a dry run.
    */
   private boolean isSafeToBuild(Build trial, List<Bytes> top) {
     var attributes = trial.attributes();
@@ -169,7 +167,8 @@ public final class TrialRunner {
     var header = block.header();
     var gasUsed = gasOfTop(trial, block);
     if (trial.top().size() > 1) {
-      // The cap on the xTs' share of block gas also applies to an OP rollup's DA footprint.
+      // The xTs may use only a share of the block's gas. The same limit applies to their data
+      // availability footprint, which an OP rollup reports as blob gas.
       return Math.max(gasUsed, header.blobGasUsed()) > policy.get().gasOfXts(header.gasLimit())
           ? Optional.of(
               BlockBuilder.full(
@@ -194,7 +193,6 @@ public final class TrialRunner {
   private CommandResponse examine(
       Build trial, List<IndexedLeg> bundle, Payload payload, BooleanSupplier hasTime) {
     var block = TrialBlock.imported(client, payload, hasTime);
-    // The already committed xTs must succeed, but the L1 deposits before them may fail.
     if (block
         .firstFailed(trial.attributes().depositCount(), bundle.getFirst().begin())
         .isPresent()) {
@@ -262,10 +260,6 @@ public final class TrialRunner {
     return gas.stream().mapToLong(Long::longValue).sum();
   }
 
-  /**
-   * Rejects a bundle at its first leg for which {@code check} returns a refusal, and blames that
-   * leg's xT unless the refusal is transient.
-   */
   private static Optional<CommandResponse> refuse(
       List<IndexedLeg> bundle, Function<IndexedLeg, Optional<VoteRefusal>> check) {
     for (var indexed : bundle) {

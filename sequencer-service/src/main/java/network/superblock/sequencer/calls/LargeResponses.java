@@ -15,8 +15,8 @@ import tools.jackson.databind.JsonNode;
 final class LargeResponses {
 
   /**
-   * A JSON-RPC response above this size counts as large. It exceeds any single transaction, so
-   * looking up a mempool transaction never counts.
+   * A JSON-RPC response above this size counts as large. The threshold exceeds the size of any
+   * mempool transaction, so that looking one up never counts as large.
    */
   private static final int LARGE = 512 << 10;
 
@@ -24,7 +24,6 @@ final class LargeResponses {
   private static final int LONGEST_KEY = 200;
   static final int LIMIT_EXCEEDED = -32_005;
 
-  /** The requests that had large responses. LRU, since an LFU cache might reject a new entry. */
   private final Set<String> large = Collections.newSetFromMap(new LruMap<>(REMEMBERED));
 
   /** Returns a JSON-RPC request's cache key, in lower case because hex is case-insensitive. */
@@ -37,8 +36,8 @@ final class LargeResponses {
   }
 
   /**
-   * Runs a JSON-RPC read, and records whether its response was large. A small response clears the
-   * record, because the result for a tag such as {@code latest} changes.
+   * Runs a JSON-RPC read, and records whether its response was large. Only the newest response
+   * counts, because a request for the {@code latest} block gives different results over time.
    */
   JsonNode measure(String key, Supplier<JsonNode> read) {
     try {

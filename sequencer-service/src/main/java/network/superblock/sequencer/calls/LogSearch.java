@@ -15,8 +15,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Serves {@code eth_getLogs} in chunks. A client builds its whole response in memory, and a few
- * blocks can hold millions of logs. Logs cost gas, so each chunk covers one full block's gas.
+ * Serves {@code eth_getLogs} by splitting the block range into chunks, because the execution client
+ * builds each response in memory. The blocks of a chunk have together used about one full block's
+ * gas, which bounds the number of their logs.
  */
 final class LogSearch {
 

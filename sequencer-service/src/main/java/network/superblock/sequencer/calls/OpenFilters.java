@@ -18,7 +18,7 @@ final class OpenFilters {
   private static final int PER_CALLER = 64;
   private static final int ALL = 2_048;
 
-  /** Geth drops a filter five to ten minutes after the last call for its changes. */
+  /** How long an unpolled filter counts as open. Geth drops it after five to ten minutes. */
   private static final Duration EXPIRY = Duration.ofMinutes(10);
 
   private record Filter(String caller, JsonNode criteria, Instant polled) {}

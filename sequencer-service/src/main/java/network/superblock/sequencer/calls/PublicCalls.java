@@ -105,9 +105,9 @@ public final class PublicCalls {
   }
 
   /**
-   * Forwards an allowlisted method to a client, or fails with a {@link JsonRpcException}. Before
-   * adding a method, check what bounds its work in the client: gas does not for {@code
-   * eth_createAccessList} and {@code eth_simulateV1}.
+   * Forwards an allowlisted JSON-RPC method to an execution client, or fails with a {@link
+   * JsonRpcException}. Allow a new method only if its work is bounded. For example, a gas cap does
+   * not bound the work of {@code eth_createAccessList} or {@code eth_simulateV1}.
    */
   public Mono<JsonNode> forward(Caller caller, String method, ArrayNode parameters) {
     WorkLimits.apply(method, parameters);
@@ -145,7 +145,7 @@ public final class PublicCalls {
           "eth_getStorageValues" ->
           execute(caller, () -> call.apply(clients.forExecution()));
       case "eth_fillTransaction" -> execute(caller, () -> fill(clients.forExecution(), first));
-      // These methods load a block's body or receipts, whose size users control.
+      // These methods can be expensive: they load a block's body or receipts, which may be huge.
       case "eth_getBlockByHash",
           "eth_getBlockByNumber",
           "eth_getBlockTransactionCountByHash",
@@ -192,8 +192,9 @@ public final class PublicCalls {
   }
 
   /**
-   * Runs a JSON-RPC read, or moves it to the queue for large reads if the same request last had a
-   * large response. This is decided on dequeuing, so it also covers repeats that were waiting.
+   * Runs a JSON-RPC read, but moves it to the queue for large reads if the same request last had a
+   * large response. The check happens just before the read runs, so it also catches duplicates that
+   * were queued before the first response arrived.
    */
   private Mono<JsonNode> bySize(
       FairCalls queue,
@@ -212,7 +213,7 @@ public final class PublicCalls {
   }
 
   /**
-   * Returns whether a call uses the tag {@code pending}. That is expensive, except for nonces,
+   * Returns whether a call uses the block tag {@code pending}. Such a call is usually expensive,
    * because geth executes its mempool to build the pending block.
    */
   private static boolean namesPending(ArrayNode parameters) {

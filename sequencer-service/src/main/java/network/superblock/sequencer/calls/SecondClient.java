@@ -36,7 +36,7 @@ public final class SecondClient {
   public void catchUp() {
     var head = first.head();
     while (!Thread.currentThread().isInterrupted() && copyNext(head) > 0) {
-      // Each iteration copies one block and releases the lock, so users' calls need not wait long.
+      // Copy one block at a time, releasing the lock in between so that users' calls can run.
     }
   }
 

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Bounds the work of a user's call, whatever the client's own settings are. */
+/** Limits the work that a user's JSON-RPC call can cause, however the client is configured. */
 final class WorkLimits {
 
   /** The gas cap of a call, equal to the transaction gas cap of EIP-7825. */
@@ -34,9 +34,9 @@ final class WorkLimits {
   private WorkLimits() {}
 
   /**
-   * Lowers the gas or the number of blocks in a call's parameters to its limit.
+   * Caps the gas or the block count that a JSON-RPC call requests, by editing its parameters.
    *
-   * @throws JsonRpcException if the call asks for other work beyond a limit
+   * @throws JsonRpcException if the call exceeds another limit, such as the number of proof keys
    */
   static void apply(String method, ArrayNode parameters) {
     var first = parameters.path(0);
@@ -64,8 +64,8 @@ final class WorkLimits {
     var gas = gasOf(call);
     setGas(call, gas >= leastGas ? Math.min(gas, GAS) : GAS);
     requireNoBlobs(call);
-    // Reject a block number override, with which the BLOCKHASH opcode could make geth walk back the
-    // whole chain for 20 gas.
+    // Reject an override of the block number. With a forged number, one cheap BLOCKHASH opcode
+    // could make geth walk back through the whole chain.
     require(
         isAbsent(field(parameters.path(3), "number")), "a call cannot override a block's number");
   }

@@ -81,7 +81,10 @@ final class ClientScheduler {
                 : onBlockResponse(command, response, now));
   }
 
-  /** Returns when the timers for block production, retries and voting expire, even if past. */
+  /**
+   * Returns the expiry times of the block production, retry and voting timers. Some may be in the
+   * past.
+   */
   Stream<Instant> wakeTimes() {
     var endOfTrial = timeout().map(it -> it.time().end());
     return Stream.of(blocks.wakeTimes(), Stream.of(current.pausedUntil()), endOfTrial.stream())
@@ -147,8 +150,8 @@ final class ClientScheduler {
       return Optional.empty();
     }
     var head = blocks.head();
-    // No alert if the execution client lost only blocks that were sent to the block store: they are
-    // reimported unchanged.
+    // Alert if the head was replaced or moved backwards, unless the execution client merely lost
+    // blocks that the block store has. Those blocks will be imported again unchanged.
     var comesBack = blocks.isJoined() && blocks.outbox().sent().equals(before);
     if (!comesBack && !head.equals(before) && head.number().compareTo(before.number()) <= 0) {
       effects.accept(new Report(new SequencerAlert.BlocksReplaced(before, head)));

@@ -19,8 +19,8 @@ final class CurrentCommand {
   private Instant issuedAt = Instant.MIN;
 
   /**
-   * Replaces the execution client's pending command with {@code wanted}, unless the pending one
-   * moves the head. Such a command must finish first, or it could take effect after its successor.
+   * Replaces the execution client's pending command with {@code wanted}. A command that moves the
+   * head is never replaced, because it could still take effect after its replacement.
    */
   Optional<IssueCommand> issue(Optional<ClientCommand> wanted, Instant now) {
     if (wanted.equals(command) || command.filter(ClientCommand::movesHead).isPresent()) {

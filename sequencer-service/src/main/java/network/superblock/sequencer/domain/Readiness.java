@@ -47,8 +47,8 @@ final class Readiness {
   }
 
   /**
-   * Returns why the rollup must refuse new xTs and also abort a running bundle on which it has not
-   * voted yet, if it must.
+   * Returns the reason, if any, why the rollup cannot take part in xTs now. It must then refuse new
+   * bundles, and vote to abort a running bundle on which it has not voted yet.
    */
   Optional<WaitReason> waitReason(Instant now) {
     return isLeaving

@@ -115,8 +115,7 @@ public final class Sequencer {
 
   /**
    * Returns whether the sequencer has drained and may stop: no vote awaits a decision, and all
-   * committed xTs are in accepted blocks. A process that has not claimed the sequencer role has not
-   * voted, so it only checks that its predecessors left no xT outstanding.
+   * committed xTs, including those of earlier processes, are in accepted blocks.
    */
   public boolean mayLeave() {
     if (recovery.isReading()) {
@@ -139,7 +138,6 @@ public final class Sequencer {
   }
 
   public SequencerStatus status(Instant now) {
-    // Only op-conductor's leader sends blocks, so a follower reports no backlog of unsent ones.
     var isFollowing = shownState().equals(new Waiting(SequencerState.WaitReason.FOLLOWING));
     var whyHeld = opNode.flatMap(op -> op.whyHeld(table.state(), now));
     return new SequencerStatus(

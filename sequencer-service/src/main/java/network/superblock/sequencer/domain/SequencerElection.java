@@ -12,9 +12,9 @@ import network.superblock.sequencer.domain.api.SequencerInput.ClaimRead;
 import network.superblock.sequencer.domain.api.SequencerRules;
 
 /**
- * Makes this process the rollup's only sequencer. It claims the next term in the vote topic, and
- * then, once it has read that claim, in the block topic. If two processes claim the same term, only
- * one reaches the block topic. After a claim, readers drop the records of earlier processes.
+ * Elects this process as the rollup's only sequencer. The process writes a claim with a higher term
+ * to Kafka's vote topic and, if no other process claimed that term first, to the block topic. A
+ * claim fences earlier processes: readers ignore what they write after it.
  */
 final class SequencerElection {
 
@@ -29,8 +29,8 @@ final class SequencerElection {
      */
     DOUBTED,
     /**
-     * This process has resent its claim to the sequencer role, to check that it still holds it. If
-     * another process has taken over, that process's claim is read first.
+     * This process has resent its claim to the sequencer role, and waits to read it back from
+     * Kafka. It still holds the role if it reads no claim of a successor before then.
      */
     CONFIRMING,
     LOST
@@ -69,8 +69,8 @@ final class SequencerElection {
   }
 
   /**
-   * Returns whether the sequencer process elected in this term is not yet fenced from writing
-   * blocks.
+   * Returns whether blocks written in this election term still count, which they do until a later
+   * term is claimed in the block topic.
    */
   boolean countsBlocksOf(Term writer) {
     return writer.compareTo(termOfBlocks) >= 0;
@@ -93,8 +93,8 @@ final class SequencerElection {
   }
 
   /**
-   * Claims the sequencer role with an election term above all those read from Kafka. The term also
-   * exceeds the Unix time in milliseconds, and thus the terms of older, unread records.
+   * Claims the sequencer role with a new, higher election term. The term is at least the Unix time
+   * in milliseconds, so that it also exceeds old terms that this process has not read from Kafka.
    */
   private Claim claimNextTerm(Instant now) {
     phase = Phase.CLAIMING_VOTES;
@@ -103,8 +103,8 @@ final class SequencerElection {
   }
 
   /**
-   * Resends a pending claim to the sequencer role, because Kafka readers drop the rollup's records
-   * until it is registered on L1.
+   * Returns the pending claim to the sequencer role, if any, for resending. The first copy may have
+   * been ignored, because Kafka readers drop a rollup's records until it is registered on L1.
    */
   Optional<Claim> repeat() {
     return switch (phase) {
@@ -132,7 +132,8 @@ final class SequencerElection {
         term = claim.term();
         yield Optional.empty();
       }
-      // Another process claimed the sequencer role first. It may be dead, so claim a higher term.
+      // Another process claimed the sequencer role first. That process may have died since, so try
+      // again with a higher term.
       case CLAIMING_VOTES -> {
         term = claim.term();
         yield Optional.of(claimNextTerm(now));

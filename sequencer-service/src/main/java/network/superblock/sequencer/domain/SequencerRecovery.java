@@ -73,9 +73,9 @@ final class SequencerRecovery {
   }
 
   /**
-   * Returns whether this process is still waiting to read its own election claim from Kafka, and so
-   * may have missed another process's vote. False if the rollup is not a member in this slot,
-   * because its claims are then dropped.
+   * Returns whether this process has yet to confirm through Kafka that it is the rollup's
+   * sequencer. Until then, it may have missed another process's vote. Always false while the rollup
+   * is not a member of the network.
    */
   boolean awaitsClaim() {
     return (isReading() || election.isDoubted())

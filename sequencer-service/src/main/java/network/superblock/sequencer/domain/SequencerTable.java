@@ -87,7 +87,6 @@ final class SequencerTable {
   /** The hash of the candidate block of this process's last commit vote. */
   private Hash32 lastCandidate = Hash32.ZERO;
 
-  /** The highest instance in which this process has voted to commit. */
   private Optional<InstanceId> highestVoted = Optional.empty();
 
   /** The last executed candidate block, on which the next vote is based. */
@@ -164,7 +163,7 @@ final class SequencerTable {
           refuseForNow(p, now);
       case When(BuildingLocked(Unvoted p), Ticked _) when !barred(p, now).isEmpty() ->
           blameBarred(p, now);
-      // Q3: vote to commit, if voting was not possible when the legs finished executing
+      // Q3: the legs succeeded earlier, when the rollup could not vote, so retry the commit vote
       case When(BuildingLocked(Unvoted p), Ticked _) when p.legs().haveSucceeded() ->
           voteIfDone(p, now);
 
@@ -200,7 +199,7 @@ final class SequencerTable {
       // The slot is sealed: the publisher asks the rollups to include its committed xTs
       case When(_, SlotRecordRead(RequestSeal r)) -> seal(r);
 
-      // Q9, Q10: apply the block store's verdict. Any state change follows on the next tick.
+      // Q9, Q10: the block store's verdict on a block arrives
       case When(_, VerdictRead(var verdict)) -> read(verdict);
 
       // Q1b, Q9: recheck whether the rollup can accept xTs, e.g. when draining or near a hard fork
@@ -234,8 +233,8 @@ final class SequencerTable {
   }
 
   /**
-   * Returns whether a newly read slot start is older than the pending vote recovered after a
-   * restart. That can happen because slots and votes are read from Kafka in parallel.
+   * Returns whether a newly read slot start was written before the pending vote that was recovered
+   * after a restart. Slots and votes are separate Kafka topics, so they can be read out of order.
    */
   private boolean precedes(Opens opens, Inherited inherited) {
     return readiness.isLater(opens.slot()) && !opens.slot().isAfter(inherited.instance().slot());
@@ -247,9 +246,9 @@ final class SequencerTable {
   }
 
   /**
-   * Returns whether the publisher's commit decision relies on an outdated vote of this rollup. That
-   * is unsafe, because the rollup may since have sent a block without the xTs. Votes are compared
-   * by block hash as well as by number, because the publisher can start the same instance twice.
+   * Returns whether the publisher's commit decision relies on a vote other than this rollup's
+   * current one. Such a commit is unsafe, because the rollup may have sent a block without the xTs
+   * since it cast the older vote.
    */
   private boolean countsAnotherVote(BundleParticipation participation, Decided decided) {
     if (!(decided.decision() instanceof Decision.Commit(var votes))) {
@@ -268,8 +267,9 @@ final class SequencerTable {
   }
 
   /**
-   * Returns whether this process has already voted to commit this bundle or a later one. A late
-   * commit is then refused, or the publisher could save up old votes and use them at any time.
+   * Returns whether a commit decision is stale: this process has voted on that bundle or a later
+   * one, and no longer awaits the decision. Stale commits are refused, so that the publisher cannot
+   * hold back old votes and use them later.
    */
   private boolean isPassed(Decided commit) {
     return highestVoted.filter(it -> commit.instance().compareTo(it) <= 0).isPresent();
@@ -285,10 +285,6 @@ final class SequencerTable {
         && !blocks.next().isDueAfter(unvoted.legs().deadline());
   }
 
-  /**
-   * Returns the xTs whose bindings forbid the next block's timestamp, with reasons. This is checked
-   * before each trial build, so an xT that has expired meanwhile gets no new vote to commit.
-   */
   private SequencedMap<XtId, VoteRefusal> barred(Unvoted unvoted, Instant now) {
     return unvoted.legs().barredFrom(blocks.next().earliestTimestamp(), now);
   }
@@ -357,7 +353,7 @@ final class SequencerTable {
    * next block is almost due.
    */
   private SequencerState voteIfDone(Unvoted unvoted, Instant now) {
-    // The last candidate block still extends the head: a new head would have forced a new build.
+    // The last trial build is still valid, because a new head would have forced another one.
     var executed = lastTrial.orElseThrow();
     if (!blocks.canVote() || !blocks.next().acceptsVotes(now)) {
       return new BuildingLocked(unvoted);
@@ -416,10 +412,6 @@ final class SequencerTable {
     return readiness.idle(now);
   }
 
-  /**
-   * Records a decision, and frees the rollup for the next bundle. If the xTs have committed and are
-   * not in the draft, their candidate block is adopted.
-   */
   private SequencerState end(Decided decided, Instant now) {
     outstanding.read(decided);
     return readiness.idle(now);

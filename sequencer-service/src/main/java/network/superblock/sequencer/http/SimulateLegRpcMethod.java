@@ -43,21 +43,22 @@ final class SimulateLegRpcMethod {
   private static final Duration ADOPTION = Duration.ofMillis(50);
 
   /**
-   * The poll interval for op-node's attributes, which follow a new head by tens of milliseconds.
+   * How often to poll for the next block's payload attributes, which op-node sends tens of
+   * milliseconds after each new head.
    */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
   private static final int MAX_POLLS = 10;
 
   /**
-   * The coordinator's minimum balance, as a multiple of the cost of its mailbox calls for a leg
-   * without messages. The margin covers messages and gas limits.
+   * The coordinator account must be able to pay this many times for the mailbox calls of a leg
+   * without messages. Otherwise the sequencer refuses simulations.
    */
   private static final int LEGS_TO_AFFORD = 20;
 
   /**
-   * Caps the total gas limit of the draft's transactions in a simulation, as a multiple of the
-   * block gas limit. It is generous, because gas limits may far exceed the gas used.
+   * A simulation first runs the committed xTs that await the next block. Their gas limits may add
+   * up to this many block gas limits, because a gas limit often far exceeds the gas used.
    */
   private static final int BLOCKS_OF_A_DRAFT = 8;
 
@@ -145,8 +146,8 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Returns the next block's real attributes, such as prevRandao, for use in simulations. Omits L1
-   * deposits, because with them each fee estimate would need a block build.
+   * Returns the next block's attributes, such as prevRandao, for use in simulations. Leaves out the
+   * block's L1 deposits, because simulating those would require building a block.
    */
   private Optional<BlockAttributes> plannedAfter(BlockHeader head) {
     for (var polls = 0; polls < MAX_POLLS && awaitsOpNode(head); polls++) {
@@ -183,8 +184,9 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Simulates a bundle, unless its gas limits exceed a block or the result is too large. If voting
-   * on the next block has already ended, may first wait for that block, so as not to delay it.
+   * Simulates a bundle for the queue. Responds with a refusal if the bundle needs more gas than a
+   * block has, or if the result is too large. If the next block is about to be built, the
+   * simulation may wait for that build so as not to delay it.
    *
    * @throws JsonRpcException if the request names another chain or an unknown parent
    * @throws network.superblock.service.lifecycle.UnavailableException if the client cannot simulate
@@ -216,8 +218,8 @@ final class SimulateLegRpcMethod {
   }
 
   /**
-   * Refuses to simulate a block whose parent is not on this chain. With a false block number, the
-   * BLOCKHASH opcode would make the client walk back the whole chain for only 20 gas.
+   * Refuses a simulation whose parent block is not on this chain. Otherwise an attacker could name
+   * a false block number, and make each cheap BLOCKHASH opcode scan the whole chain.
    */
   private void requireOwnParent(
       ExecutionClient client, BlockHeader head, ChainId chain, AnnouncedBlock block) {

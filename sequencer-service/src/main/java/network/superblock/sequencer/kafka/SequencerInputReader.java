@@ -58,7 +58,10 @@ public final class SequencerInputReader implements AutoCloseable {
   /** The clocks of brokers and writers may differ by this much. */
   private static final Duration MARGIN = Duration.ofMinutes(1);
 
-  /** How many records to replay without a stored offset: several busy slots, not all history. */
+  /**
+   * How many of a topic's latest records to replay at startup if no offset is stored. This covers
+   * several busy slots.
+   */
   private static final long RECENT_RECORDS = 100_000;
 
   private final TopicClients clients;
@@ -218,7 +221,7 @@ public final class SequencerInputReader implements AutoCloseable {
         return true;
       }
     } catch (MalformedRlpException | IllegalArgumentException _) {
-      // A block that cannot be decoded is logged and rejected below.
+      // A block that cannot be decoded is rejected like one with the wrong hash.
     }
     log.warn("the block store returned bytes that do not match block {}", claimed.ref());
     return false;

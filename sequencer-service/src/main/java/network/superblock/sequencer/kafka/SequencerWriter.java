@@ -77,9 +77,9 @@ public final class SequencerWriter implements AutoCloseable {
   }
 
   /**
-   * Passes messages to the Kafka producer, which retries by itself. Retries the handoff while no
-   * broker's name resolves, the remote signer is down, or the outgoing blocks' hashes cannot be
-   * saved to disk.
+   * Passes messages to the Kafka producer. The producer retries failed writes itself, so this
+   * method retries only failures before that point: a broker name that does not resolve, a remote
+   * signer that is down, or a failure to save the block hashes to disk.
    */
   private void write(List<OutgoingMessage> batch) throws InterruptedException {
     var messages = batch.stream().map(OutgoingMessage::message).toList();

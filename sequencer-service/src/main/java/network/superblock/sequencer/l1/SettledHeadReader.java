@@ -17,9 +17,9 @@ import network.superblock.protocol.superblock.SettlementLog.RolledBack;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one rollup's settled heads from the settlement contract's events. It keeps only the events
- * that are not final. It searches the final ones backwards, so a start costs the same however old
- * the network is. Only one thread may use it. See docs/spec/sequencer.md, "Sequencers follow L1".
+ * Reads from the settlement contract's events which of one rollup's blocks are settled on L1.
+ * Non-final events are cached. Finalized events are searched newest first, so startup does not slow
+ * down as the network ages. Not thread-safe. See docs/spec/sequencer.md, "Sequencers follow L1".
  */
 final class SettledHeadReader {
 
@@ -53,8 +53,10 @@ final class SettledHeadReader {
   record Reading(Heads heads, List<BlockRef> added) {}
 
   /**
-   * A cached search result: the rollup's newest head that was settled by {@code l1Block}, in a
-   * superblock numbered at most {@code lastValid}.
+   * The cached result of a search of L1 for the rollup's newest settled block.
+   *
+   * @param l1Block the newest L1 block that was searched
+   * @param lastValid superblocks with a higher number were ignored as rolled back
    */
   private record Search(long l1Block, long lastValid, Optional<HeadSettled> found) {
 
@@ -102,8 +104,8 @@ final class SettledHeadReader {
     }
     var continues = before != null && isCanonical(before);
     var readUpTo = before != null && continues ? before.number() : last.l1Block();
-    // After long downtime, do not scan all missed L1 blocks. A separate backward search finds the
-    // rollup's last settled head in the finalized ones.
+    // After long downtime, skip the older finalized L1 blocks here. If the rollup last settled in
+    // one of them, the backward search below finds it.
     var added = events(Math.max(readUpTo, finalized - FIRST_RANGE) + 1, latest.number());
     if (!isCanonical(latest)) {
       return new Reading(heads, List.of());
@@ -112,8 +114,8 @@ final class SettledHeadReader {
         Stream.concat(continues ? notFinal.stream() : Stream.empty(), added.stream())
             .filter(event -> event.block().number() > finalized)
             .toList();
-    // Apply a rollback of superblocks even before it is final on L1. Otherwise the rollup's
-    // finalized head would be ahead of its safe head.
+    // Let even a non-final rollback of superblocks lower the rollup's finalized head. It lowers the
+    // safe head at once, and the finalized head must never be ahead of the safe head.
     var lastValid = lastValid(recent, NO_ROLLBACK);
     last = new Search(finalized, lastValid, search(finalized, lastValid));
     seen = latest;

@@ -62,7 +62,7 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
   /** Preconfirmation hashes by block number. Each is the parent of the next preconfirmation. */
   private final Map<UInt256, Hash32> made = new LruMap<>(REMEMBERED);
 
-  /** The highest number that an accepted block has had. */
+  /** The highest block number that the block store has accepted, even if a reorg followed. */
   private long highest;
 
   /** Completes when all preconfirmations so far are written. */
@@ -70,7 +70,10 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
 
   private volatile boolean isCaughtUp;
 
-  /** Recent preconfirmations, resent if any may be lost, as gateways need an unbroken chain. */
+  /**
+   * The Kafka writes of recent preconfirmations. They are repeated if one may have been lost,
+   * because gateways need every preconfirmation's parent.
+   */
   private final Deque<Runnable> lastWrites = new ArrayDeque<>();
 
   private final AtomicBoolean mayHaveLost = new AtomicBoolean();

@@ -125,7 +125,6 @@ final class BlockObserver implements OpNodeHandler, AutoCloseable {
       trialTime.record(Duration.ofNanos(System.nanoTime() - start));
       return Optional.of(new Trial.Executed(job, payload));
     } catch (RuntimeException e) {
-      // Ignore a failed test build if op-node has already requested another block.
       return Optional.of(job).equals(newest.get())
           ? Optional.of(new Trial.Failed(job, Failures.describe(e)))
           : Optional.empty();

@@ -81,9 +81,9 @@ final class BlockTranslator {
   }
 
   /**
-   * Parses a getPayload result and checks whether the block uses the coordinator's key. Recovers
-   * every signer, because with EIP-7702 delegation a coordinator transaction can reach the mailbox
-   * without being addressed to it.
+   * Parses a getPayload result, and checks whether anything in the block is signed with the
+   * coordinator's key. All transactions are checked, not just those addressed to the mailbox,
+   * because EIP-7702 delegation lets others reach the mailbox too.
    */
   static ClientsBlock clientsBlock(JsonNode envelope, Address coordinator) {
     var all =

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the execution client's missing capabilities, like {@code rollup check-client}. Runs in the
- * background and builds no block, so it delays neither op-node nor an xT.
+ * Logs a warning at startup for each required capability that the execution client lacks. The check
+ * runs in the background and builds no block, so it delays neither op-node nor an xT.
  */
 final class ClientCheckAtStart implements AutoCloseable {
 

@@ -131,7 +131,10 @@ public final class EngineProxy implements AutoCloseable {
     return forkChoiceLock.latest();
   }
 
-  /** Prepares for a sequencer restart: forgets op-node's block builds, and may delay getPayload. */
+  /**
+   * Prepares the proxy for a restart of the sequencer. Forgets the block builds that op-node has
+   * started, and makes getPayload wait for the new sequencer if an xT could otherwise be lost.
+   */
   void awaitNewSequencer() {
     forkChoiceLock.forgetJobs();
     setHandler(new StartingSequencer(note, this::mayPass));

@@ -11,8 +11,9 @@ import tools.jackson.databind.JsonNode;
 /**
  * op-node's latest fork choice that the execution client accepted as valid.
  *
- * @param safe zero until op-node knows a safe block; so is {@code finalized}
- * @param job the latest block build on this head, which an earlier fork choice may have started
+ * @param safe the safe block's hash; zero until op-node knows one
+ * @param finalized the finalized block's hash; zero until op-node knows one
+ * @param job the latest block build that op-node has started on this head
  */
 record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job) {
 
@@ -34,7 +35,10 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
       return attributes.path("noTxPool").asBoolean(false);
     }
 
-    /** Returns whether op-node must get the client's own block, even if xTs are outstanding. */
+    /**
+     * Returns whether the sequencer must not add xTs to this block, because op-node forbids extra
+     * transactions or an unsupported hard fork is active.
+     */
     boolean isClosed() {
       return noTxPool() || fork instanceof ForkStatus.Active;
     }
@@ -69,10 +73,6 @@ record ForkChoice(Hash32 head, Hash32 safe, Hash32 finalized, Optional<Job> job)
         .map(Hash32::fromHex);
   }
 
-  /**
-   * Returns this fork choice with the previous one's block build attached, if it keeps the head and
-   * starts no build of its own.
-   */
   ForkChoice after(ForkChoice earlier) {
     return job.isEmpty() && head.equals(earlier.head)
         ? new ForkChoice(head, safe, finalized, earlier.job)

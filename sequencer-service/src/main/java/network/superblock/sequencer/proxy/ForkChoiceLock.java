@@ -93,8 +93,8 @@ final class ForkChoiceLock implements Interceptor {
   }
 
   /**
-   * Forgets op-node's block builds, so that a restarted sequencer runs for election only once
-   * op-node requests a new block.
+   * Forgets the block builds that op-node has started. This keeps a restarted sequencer from
+   * claiming the sequencer role until op-node asks it for a new block.
    */
   synchronized void forgetJobs() {
     jobs.clear();

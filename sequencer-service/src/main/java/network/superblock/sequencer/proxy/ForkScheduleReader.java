@@ -22,8 +22,8 @@ final class ForkScheduleReader implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ForkScheduleReader.class);
 
   /**
-   * The poll interval. The fork schedule changes only when op-node restarts, but a new sequencer
-   * cannot vote without it.
+   * How often op-node's hard fork schedule is polled. It rarely changes, but the interval is short
+   * because a new sequencer cannot vote until it has read the schedule.
    */
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 

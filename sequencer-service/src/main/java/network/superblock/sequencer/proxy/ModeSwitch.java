@@ -58,7 +58,6 @@ public final class ModeSwitch implements SmartLifecycle {
   private volatile Instant since;
   private volatile boolean isRunning;
 
-  /** Whether the sequencer's mode is chosen yet. Until then the proxy assumes xTs are enabled. */
   private boolean hasMode;
 
   private sealed interface State {
@@ -165,8 +164,9 @@ public final class ModeSwitch implements SmartLifecycle {
       since = clock.instant();
       engineMeters.restartReport();
       if (wanted == Mode.ON) {
-        // Clear the on-disk "vote may be pending" marker, since xTs were off until now. op-node can
-        // then get the execution client's own blocks while the sequencer starts.
+        // No vote can be pending, because xTs were off until now. Record that on disk, so that
+        // op-node gets the execution client's own blocks instead of waiting for the sequencer to
+        // start.
         proxy.note().change(it -> it.withOpen(false));
       }
       enter(wanted);
@@ -300,9 +300,10 @@ public final class ModeSwitch implements SmartLifecycle {
   }
 
   /**
-   * Chooses the sequencer's mode if none is persisted. A rollup without a mailbox is new, and
-   * starts in {@code observe}. Otherwise this sequencer has lost its disk and may have committed
-   * xTs to include, so it starts in {@code on}. Checks again while the execution client is syncing.
+   * Chooses the sequencer's mode if none is stored on disk. If the rollup has a mailbox contract,
+   * the sequencer may have lost its disk with committed xTs outstanding, so it starts in {@code
+   * on}. Otherwise it starts in {@code observe}, and checks again until the execution client is in
+   * sync.
    */
   private void findMode() {
     if (!isRunning || file.read().isPresent()) {

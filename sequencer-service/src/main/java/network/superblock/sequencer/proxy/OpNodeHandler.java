@@ -16,7 +16,8 @@ interface OpNodeHandler {
   OpNodeHandler FORWARDING = (_, _, forward) -> forward.get();
 
   /**
-   * Returns true if xTs are enabled, so blocks that the execution client loses must be restored.
+   * Returns true if xTs are enabled. Only then does the proxy restore blocks that the execution
+   * client has lost in a crash.
    */
   default boolean guardsXts() {
     return false;

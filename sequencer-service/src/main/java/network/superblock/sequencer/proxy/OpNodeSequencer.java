@@ -148,8 +148,9 @@ final class OpNodeSequencer implements BlockSource, OpNodeHandler, AutoCloseable
 
   /** Passes only op-node's newest fork choice to the sequencer, to avoid a backlog during sync. */
   private synchronized void feedForkChoice() {
-    // Read the hashes of our own recent blocks before reading op-node's head. In the other order,
-    // the head might already be evicted from them, and would look like another sequencer's block.
+    // Read the list of this sequencer's recent blocks before op-node's head. The list is bounded,
+    // so if read later it might no longer contain the head, which would look like another
+    // sequencer's.
     var note = proxy.note().note();
     var newest = proxy.forkChoice();
     if (newest.isEmpty() || newest.equals(fed)) {
@@ -177,7 +178,7 @@ final class OpNodeSequencer implements BlockSource, OpNodeHandler, AutoCloseable
     events.accept(this, Event.BEGUN);
   }
 
-  /** Ignores new heads, because the Engine API proxy already measures how late blocks are. */
+  /** Does nothing: on an OP rollup, the Engine API proxy measures how late each new head is. */
   @Override
   public void headMoved(BlockRef head, Instant timestamp, Instant now) {}
 

@@ -13,16 +13,17 @@ import org.springframework.boot.convert.DurationStyle;
  * The settings of a sequencer that follows op-node instead of running standalone.
  *
  * @param port the Engine API port for op-node, on the service's {@code server.address}. It requires
- *     the client's JWT secret
+ *     the execution client's JWT secret
  * @param opNode op-node's JSON-RPC URL, from which the rollup's fork schedule is read
- * @param maxBlockDelay how long a block waits for the decision on a vote. With a duration such as
- *     {@code 3s}, an outage can break an xT, and the rollup's partners bear the loss
+ * @param maxBlockDelay how long a block waits for the decision on a vote. If this is limited, e.g.
+ *     to {@code 3s}, a publisher outage can leave an xT executed only on the other rollups
  * @param maxSafeLag the sequencer does not vote while the safe head is older than this
- * @param maxDoubt how long conflicting local transactions may wait for a vote in doubt
- * @param maxRestore how long the sequencer tries to restore a lost xT; blocks exclude the mempool
- *     meanwhile. Votes stop this long before an unknown fork
- * @param conductor the JSON-RPC URL of this node's op-conductor, which transfers leadership before
- *     the service stops
+ * @param maxDoubt how long transactions that conflict with an in-doubt bundle are kept out of
+ *     blocks
+ * @param maxRestore how long the sequencer tries to restore a lost xT, during which blocks take no
+ *     mempool transactions. Voting also stops this long before an unsupported hard fork
+ * @param conductor the JSON-RPC URL of this node's op-conductor, which is asked to transfer
+ *     leadership before the service stops
  */
 public record OpStackProperties(
     int port,
@@ -50,7 +51,11 @@ public record OpStackProperties(
     var _ = parse(maxBlockDelay);
   }
 
-  /** Builds an OP Stack sequencer's rules from its settings and the network's minimum L1 depth. */
+  /**
+   * Converts these settings into the sequencer's rules.
+   *
+   * @param minL1Depth how old a block's L1 origin must be for the sequencer to vote
+   */
   public OpRules rules(Duration minL1Depth) {
     return new OpRules(parse(maxBlockDelay), maxSafeLag, maxDoubt, maxRestore, minL1Depth);
   }

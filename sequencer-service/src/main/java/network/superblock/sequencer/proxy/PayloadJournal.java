@@ -65,8 +65,8 @@ final class PayloadJournal {
    * reorged-out blocks are not restored after a crash.
    */
   synchronized void follow(Hash32 head) {
-    // Ignore an unchanged head. op-node may repeat it right after newPayload, which must not delete
-    // the new block's crash recovery copy.
+    // op-node may repeat its old head right after sending a new block with newPayload. Ignore that,
+    // or the new block's saved copy would be deleted for being above the head.
     if (head.equals(chosen)) {
       return;
     }

@@ -48,8 +48,8 @@ final class StartingSequencer implements OpNodeHandler {
       throws InterruptedException {
     var clients = forward.get();
     if (job.filter(Job::isClosed).isPresent()) {
-      // Persist that this rollup may have an undecided vote: a block derived from L1 may come from
-      // another sequencer, which may then have voted on a bundle.
+      // This block bypasses the sequencer, for example because it is derived from L1. Another
+      // sequencer process may have built it and then voted, so record that a vote may be pending.
       note.change(it -> it.withOpen(true));
       return clients;
     }

@@ -69,7 +69,7 @@ final class UnknownForkDetector {
   void noteSchedule(ForkSchedule read) throws IOException {
     schedule = Optional.of(read);
     if (!persisted.equals(schedule)) {
-      // Forget the cached copy of the fork schedule file: even a failed write may change it.
+      // Even a failed write may change the fork schedule file, so treat its content as unknown.
       persisted = Optional.empty();
       directory.write(FILE, JsonMapper.shared().writeValueAsBytes(read));
       persisted = schedule;
@@ -127,10 +127,6 @@ final class UnknownForkDetector {
                 .findFirst());
   }
 
-  /**
-   * Looks for a transaction of an unknown type in the block. It decodes only the first byte of each
-   * transaction, because op-node waits.
-   */
   private static Optional<String> unknownTypeIn(JsonNode block) {
     return KnownForks.unknownType(
         block

@@ -235,8 +235,8 @@ public final class SequencerMonitor {
   }
 
   /**
-   * Returns why the sequencer is out of sync. A fault in its L1 registration is reported as the
-   * root cause, because Kafka consumers, even its own, reject an unregistered signer's records.
+   * Returns why the sequencer is out of sync. If its registration on L1 is faulty, returns that as
+   * the root cause, because all Kafka consumers then reject the sequencer's records.
    */
   private Optional<String> outOfSync(SequencerStatus now) {
     return unknownFork.or(() -> now.outOfSync().map(reason -> registration.fault().orElse(reason)));

@@ -13,7 +13,7 @@ public sealed interface PublisherInput {
    */
   record LogIsWhole() implements PublisherInput {}
 
-  /** A slot topic record was read whose writer was the leader, possibly this replica itself. */
+  /** A record written by the leader, which may be this replica, was read from the slot topic. */
   record LogRead(SlotRecord record) implements PublisherInput {}
 
   /**

@@ -121,9 +121,9 @@ public record ScpLeader(
   }
 
   /**
-   * Limits the xTs blamed for an abort to those in the bundle, since a malicious sequencer may name
-   * any id. A lone xT is implicitly to blame, so it is listed only after an execution timeout,
-   * where a slow machine could be the cause instead.
+   * Filters the xTs that an abort decision blames, keeping only those in the bundle, since a
+   * malicious sequencer may name any id. A bundle's only xT is blamed by default and so is not
+   * listed, except after an execution timeout, for which blame must be explicit.
    */
   private Decision withinBundle(Decision.Abort abort) {
     var blamed =
@@ -167,10 +167,10 @@ public record ScpLeader(
   /**
    * One rollup's votes on a bundle, and the block store's verdicts on its candidate blocks.
    *
-   * @param withdrawn votes up to this sequence number are withdrawn
-   * @param votes the votes that are not withdrawn; only the last counts
-   * @param accepted the verdicts on its valid candidate blocks, by vote number
-   * @param rejected its invalid blocks, each with the rule that it violates
+   * @param withdrawn the sequence number up to which the rollup has withdrawn its votes
+   * @param votes the remaining votes by sequence number; only the last one counts
+   * @param accepted the verdicts on valid candidate blocks, by their vote's sequence number
+   * @param rejected the hashes of invalid candidate blocks, each with the rule that it violates
    */
   public record Participant(
       VoteNumber withdrawn,

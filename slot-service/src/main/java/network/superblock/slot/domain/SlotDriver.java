@@ -28,9 +28,9 @@ import network.superblock.slot.domain.SlotState.StartingSlot;
 import network.superblock.slot.domain.scheduling.SlotRules;
 
 /**
- * Runs the slot state machine for one leader term. Starts no xT and starts or ends no slot until it
- * has replayed the previous leader's inputs, which may show that blocks that seem missing were
- * already accepted.
+ * Runs the slot state machine for one leader term. It first replays the previous leader's inputs,
+ * and only then starts xTs or starts and ends slots. Otherwise it could treat blocks as missing
+ * that the block store has already accepted.
  */
 final class SlotDriver {
 

@@ -21,9 +21,9 @@ import network.superblock.slot.domain.ledger.LedgerState;
 import network.superblock.slot.domain.scheduling.OpenSlotState;
 
 /**
- * Applies slot topic records to the publisher's state. The leader applies its own records the same
- * way, so a new leader reaches the same state. That state lacks only votes, offers and verdicts,
- * which are replayed from the offsets in the slot's opening.
+ * Applies slot topic records to the publisher's state. The leader and its followers all use this
+ * class, so they reach the same state. Votes, offers and verdicts are not in the slot topic; a new
+ * leader replays them from their own topics.
  */
 public final class SlotLogApplier {
 

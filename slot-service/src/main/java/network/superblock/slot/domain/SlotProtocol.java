@@ -64,7 +64,6 @@ final class SlotProtocol {
   private final SlotRules rules;
   private final StartConditions conditions;
 
-  /** The start time of each undecided bundle. Previous leaders' bundles are aborted (P0). */
   private final Map<InstanceId, Instant> startedAt = new HashMap<>();
 
   SlotProtocol(SlotRules rules) {
@@ -113,7 +112,6 @@ final class SlotProtocol {
       case When(SlotState s, Received(RollBackFinalized e)) when isNew(s.ledger(), e) ->
           Step.to(s.with(s.ledger().rolledBack(e)));
 
-      // A late, early or repeated event changes nothing.
       case When(_, TookLead _),
           When(_, SlotDue _),
           When(_, Received _),
@@ -287,8 +285,8 @@ final class SlotProtocol {
   }
 
   /**
-   * Returns true if this rollback of superblocks is not applied yet, and includes the publisher's
-   * newest superblock.
+   * Returns true if the publisher must still apply this rollback of superblocks: it has not been
+   * applied yet, and the publisher's newest superblock is among those that it discards.
    */
   private static boolean isNew(LedgerState ledger, RollBackFinalized e) {
     return e.ordinal() > ledger.rollBacks() && e.last().compareTo(ledger.number()) >= 0;

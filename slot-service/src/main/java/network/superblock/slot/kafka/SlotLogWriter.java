@@ -69,8 +69,9 @@ public final class SlotLogWriter implements AutoCloseable {
   }
 
   /**
-   * Writes the leader's heartbeat to the heartbeat topic, and falls back to the slot topic if that
-   * fails or is slow. The leader thus steps down only if it cannot write to the slot topic.
+   * Writes the leader's heartbeat to the heartbeat topic, or to the slot topic if that write fails
+   * or is slow. This way, an outage of the heartbeat topic alone does not make the leader step
+   * down.
    */
   public CompletableFuture<?> sendHeartbeat(SlotRecord.LeaderClaim claim) {
     var heartbeat = new OutgoingMessage(Topic.HEARTBEAT, claim.term(), claim);

@@ -31,7 +31,7 @@ final class RegistryRollups implements ActiveRollupSource {
       view.activeIn(slot).forEach((chain, rollup) -> anchors.put(chain, rollup.anchor()));
       return Optional.of(new ActiveRollups(view.at(), anchors));
     } catch (UnavailableException _) {
-      // The health check reports the L1 outage. The first slot starts once L1 has been read.
+      // No slot starts until the L1 registry can be read. A health check reports the outage.
       return Optional.empty();
     }
   }

@@ -72,8 +72,8 @@ final class RollupMetrics implements SlotObserver {
   @Override
   public void leadershipChanged(LeadershipState leadershipState) {
     votings.clear();
-    // A replica joins the leader election only once it has caught up with the slot topic. The
-    // metrics do not count the old records replayed before that.
+    // A change of role implies that the replica has caught up with the slot topic, so the metrics
+    // can start counting records.
     caughtUp = true;
   }
 

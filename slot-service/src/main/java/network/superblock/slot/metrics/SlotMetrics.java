@@ -30,8 +30,9 @@ import network.superblock.slot.domain.leadership.LeadershipState;
 import org.springframework.stereotype.Component;
 
 /**
- * Measures slots, decisions and leadership from the log. It does not count records from before the
- * replica's start, which would all seem to happen now. Confined to the publisher's thread.
+ * Records metrics on slots, decisions and leadership from the slot topic. Old records replayed at
+ * startup are not counted, because they would appear as a burst of activity. Confined to the
+ * publisher's thread.
  */
 @Component
 final class SlotMetrics implements SlotObserver {
@@ -120,7 +121,7 @@ final class SlotMetrics implements SlotObserver {
 
   @Override
   public void leadershipChanged(LeadershipState leadershipState) {
-    // A replica joins the leader election only once it has caught up with the slot topic.
+    // A change of role implies that the replica has caught up with the slot topic.
     caughtUp = true;
     leading.set(leadershipState instanceof LeadershipState.LeaderState ? 1 : 0);
   }

@@ -29,10 +29,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/**
- * A health check that reports rollups that make every xT abort, even though they may produce blocks
- * on time.
- */
+/** A health check that reports any rollup that keeps causing xTs to abort. */
 @Component("votesHealthIndicator")
 final class VotesHealth implements SlotObserver, HealthIndicator {
 

@@ -86,8 +86,8 @@ public final class RecentSlotReports implements SlotObserver {
   }
 
   /**
-   * Returns the rollup pairs between which xTs were suspended at the last slot's start. Each pair
-   * maps to its rollups that have already reset their mailbox roots, a step in the repair.
+   * Returns the rollup pairs between which xTs were suspended at the last slot's start. Both
+   * rollups must reset their mailbox roots to resume, so each pair maps to those that have done so.
    */
   public synchronized SortedMap<ChainPair, SortedSet<ChainId>> suspended() {
     return builders.isEmpty()

@@ -15,11 +15,11 @@ import network.superblock.protocol.superblock.SuperblockHeader;
 /**
  * A stored superblock with its blocks and xTs.
  *
- * @param header the published header
- * @param hash the published hash
- * @param closed the record that closed its slot; empty once pruned
- * @param blocks the accepted blocks
- * @param includedXts in sequence order
+ * @param header the header as published on L1
+ * @param hash the hash as published on L1
+ * @param closed the Kafka record that closed the superblock's slot; empty once pruned
+ * @param blocks each rollup's block in the superblock
+ * @param includedXts the superblock's xTs, in sequence order
  */
 public record StoredSuperblock(
     SuperblockHeader header,

@@ -14,8 +14,8 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
   private static final int MIN_BUMP_PERCENT = 10;
 
   /**
-   * A replacement L1 transaction tips at least 1% of the configured priority fee cap, because a
-   * percentage bump would barely raise a tiny tip.
+   * Sets the minimum tip of a replacement L1 transaction to 1/100 of the configured tip cap.
+   * Without a minimum, a tiny tip would need many percentage bumps to become competitive.
    */
   private static final int MIN_TIP_DIVISOR = 100;
 
@@ -29,7 +29,8 @@ public record FeeRules(long maxFee, long maxPriorityFee, int bumpPercent) {
   }
 
   /**
-   * Returns an initial fee that lets the base fee double; empty if the base fee reaches the cap.
+   * Returns the fees for a new L1 transaction: twice the current base fee plus the tip, up to the
+   * configured cap. Returns empty if the base fee alone has reached that cap.
    */
   Optional<GasFee> first(GasMarket market) {
     if (market.baseFee() >= maxFee) {

@@ -8,9 +8,10 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.superblock.SettlementLog;
 
 /**
- * The publications and rollbacks of superblocks that recent L1 events add up to.
+ * The net effect of the settlement contract's recent events on L1.
  *
- * @param published the superblocks still on L1, up to the first non-final rollback
+ * @param published the superblocks that were published and not rolled back. Events after a rollback
+ *     that is not final yet are ignored
  * @param finalRollBacks the newly finalized rollbacks, in order
  */
 record NetSettlementEvents(

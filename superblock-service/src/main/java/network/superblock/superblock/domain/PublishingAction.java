@@ -11,7 +11,7 @@ public sealed interface PublishingAction {
    * Signs, stores and sends an L1 transaction.
    *
    * @param headers the superblocks to publish, in order
-   * @param ordinal numbers the transactions of this nonce from 1
+   * @param ordinal 1 for the first transaction with this nonce, and one more for each replacement
    */
   record Publish(List<SuperblockHeader> headers, Nonce nonce, int ordinal, GasFee fee)
       implements PublishingAction {}

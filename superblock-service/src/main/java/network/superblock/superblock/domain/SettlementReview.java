@@ -80,8 +80,8 @@ public final class SettlementReview {
           ordinal > settlement.rollBacks() ? List.of(new RollBackReorgedOut(ordinal)) : List.of();
       case RollBackHold.Held(var ordinal) when counted > ordinal ->
           List.of(new RollBackSeen(counted));
-      // An L1 reorg removed some, but not all, pending superblock rollbacks. Report a remaining
-      // rollback before the removed one, so that publishing never resumes in between.
+      // An L1 reorg removed some pending superblock rollbacks, but others remain. Report a
+      // remaining one first: reporting the removal first would briefly unpause publishing.
       case RollBackHold.Held(var ordinal) when counted < ordinal ->
           List.of(new RollBackSeen(counted), new RollBackReorgedOut(ordinal));
       case RollBackHold.Held _ -> List.of();

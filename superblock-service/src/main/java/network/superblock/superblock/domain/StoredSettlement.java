@@ -11,10 +11,10 @@ import network.superblock.protocol.SuperblockNumber;
  * What the database knows about the superblocks and their rollbacks on L1.
  *
  * @param base the last final superblock, or genesis
- * @param candidates the consecutive superblocks after the base that are not rolled back
- * @param rollBacks how many settlement rollbacks are final and applied
- * @param hold whether a further rollback is pending
- * @param followed the L1 block up to which all events are final and applied
+ * @param candidates the consecutive later superblocks, except those that were rolled back
+ * @param rollBacks how many rollbacks are final on L1 and recorded in the database
+ * @param hold whether publishing is paused for a rollback that is not final yet
+ * @param followed the L1 block up to which all contract events are final and processed
  */
 public record StoredSettlement(
     SuperblockRef base,

@@ -100,7 +100,8 @@ class SuperblockController {
                 queries
                     .events(id, limit)
                     .map(event -> new StreamEvent<>(event.id(), event.type(), event)));
-    // from=now skips past events. A browser cannot send Last-Event-ID on its first connection.
+    // The query parameter from=now skips past events. It exists because a browser cannot set the
+    // Last-Event-ID header on its first connection.
     var start = from == null ? Mono.just(0L) : queries.lastEventId();
     return start
         .map(first -> EventStreams.lastEventId(lastEventId, first))

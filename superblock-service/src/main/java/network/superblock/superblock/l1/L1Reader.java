@@ -60,9 +60,10 @@ public final class L1Reader {
   }
 
   /**
-   * Reads L1's newest block, and the contract's events since the stored state.
+   * Reads a snapshot of L1, including the settlement contract's events that the database has not
+   * processed yet.
    *
-   * @param seen the highest block seen so far; a node with a lower head is lagging
+   * @param seen the highest L1 block seen so far; a node with a lower head is lagging
    * @throws UnavailableException if the node does not respond, lags, or reorgs during the read
    */
   public L1View readView(StoredSettlement stored, long seen) {

@@ -26,7 +26,10 @@ public final class AuditStore {
      */
     record Nothing() implements Lookup {}
 
-    /** A superblock to verify. It is on L1, or it is faulty and an L1 reorg has removed it. */
+    /**
+     * A superblock to verify: one that is on L1, or one that failed an earlier verification and has
+     * since been reorged out of L1.
+     */
     record Found(StoredSuperblock superblock, boolean onL1) implements Lookup {}
 
     /** The superblock's database rows are corrupt. */

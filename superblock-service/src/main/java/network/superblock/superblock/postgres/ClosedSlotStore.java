@@ -75,7 +75,10 @@ public final class ClosedSlotStore {
     this.genesis = genesis;
   }
 
-  /** Makes this replica the only database writer. The lease holds its slot topic offset. */
+  /**
+   * Makes this replica the only one that may write to the database. The returned lease includes the
+   * offset at which to resume reading the slot topic.
+   */
   public Mono<Lease> takeOver() {
     return transactions.takeOver();
   }
@@ -96,8 +99,8 @@ public final class ClosedSlotStore {
 
   private Mono<SlotResult> store(SlotCheckResult.Built slot) {
     var number = slot.superblock().number();
-    // slot-service may have seen a rollback on L1 before this service did. So mark the superblocks
-    // that the new one replaces as rolled back first.
+    // The new superblock may follow an L1 rollback that this service has not seen yet, and so reuse
+    // a superblock number. Mark the superblocks that it replaces as rolled back before storing it.
     return superblocks
         .markRolledBack(slot.rollBacks(), number.value() - 1, clock.instant())
         .then(settlement.isRolledBack(slot.rollBacks(), number))
@@ -150,7 +153,7 @@ public final class ClosedSlotStore {
       EventType event,
       @Nullable String refusal) {
     var superblock = slot.superblock();
-    // The rollback message only serves to serialize the rollups' settled heads for the database.
+    // This message is never sent. It is only a format for storing the rollups' settled heads.
     var settled = new RollBackFinalized(1, slot.settled(), superblock.number(), new TreeMap<>());
     var row =
         new NewSuperblock(

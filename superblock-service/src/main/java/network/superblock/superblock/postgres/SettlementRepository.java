@@ -98,7 +98,10 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
       """)
   Mono<Void> announceLastRollBack(Instant now);
 
-  /** Returns true if a rollback on L1 with an ordinal above {@code known} discards a superblock. */
+  /**
+   * Returns true if the superblock was discarded by a rollback on L1, ignoring the first {@code
+   * known} rollbacks.
+   */
   @Query("SELECT EXISTS (SELECT FROM roll_back WHERE ordinal > :known AND last_valid < :number)")
   Mono<Boolean> isRolledBack(long known, SuperblockNumber number);
 

@@ -59,9 +59,10 @@ public final class SettlementStore {
   }
 
   /**
-   * A change on L1 that has been saved to the database.
+   * A change in the superblocks' status on L1 that has been saved to the database.
    *
-   * @param sinceClosed if a superblock was included or finalized, the time since its slot closed
+   * @param sinceClosed the time from the end of a superblock's slot to its inclusion or
+   *     finalization; zero for other changes
    */
   public record Applied(L1Change change, Duration sinceClosed) {}
 

@@ -159,8 +159,8 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
   Mono<Void> markRolledBack(long ordinal, long lastValid, Instant now);
 
   /**
-   * Stores a superblock's verification result, and inserts a mismatch event if the fault is new.
-   * This works because the SQL's INSERT sees the row as it was before the UPDATE.
+   * Stores a superblock's verification result. If it is a fault that differs from the one stored
+   * before, also inserts a mismatch event.
    */
   @Query(
       """

@@ -27,8 +27,9 @@ import network.superblock.superblock.domain.UnfinalizedSuperblock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of the table {@code superblock}. Its binary columns stay raw until they are used, so that a
- * {@link DamagedSuperblockException} can name the row. Most queries leave out the two large ones.
+ * A row of the table {@code superblock}. Binary columns are decoded only on use, so that a decoding
+ * error ({@link DamagedSuperblockException}) can name the row. Most queries do not load the large
+ * columns {@code slot_closed} and {@code settled}.
  */
 record SuperblockRow(
     SuperblockNumber number,

@@ -43,7 +43,9 @@ public final class LaggingBalancer implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  /** Routes the requests whose body matches to the lagging node. */
+  /**
+   * Makes the load balancer send a request to its lagging node if the predicate accepts the body.
+   */
   public void lagFor(Predicate<String> requests) {
     toLagging = requests;
     staleResponses.set(0);
@@ -59,9 +61,7 @@ public final class LaggingBalancer implements AutoCloseable {
     isOverQuota = true;
   }
 
-  /**
-   * Returns how many requests the load balancer sent to its outdated node since {@link #lagFor}.
-   */
+  /** Returns how many requests went to the lagging node since the routing last changed. */
   public int staleResponses() {
     return staleResponses.get();
   }

@@ -175,7 +175,7 @@ public record RawHttp(URI base, Map<String, String> headers, Duration timeout) {
   /** One server-sent event, with its fields {@code id}, {@code event} and {@code data}. */
   public record Event(String rawId, String name, String data) {
 
-    /** Returns the event id as a number. Only the console's merged stream has non-numeric ids. */
+    /** Returns the server-sent event's id, which must be numeric. */
     public long id() {
       return Long.parseLong(rawId);
     }

@@ -185,8 +185,8 @@ public final class RawTopics implements AutoCloseable {
   public record Corrupted(String position, String reason) {}
 
   /**
-   * Writes invalid records to every partition: a null value, garbage and, if the partition has
-   * records, copies of the last one that are truncated, have a flipped bit or declare another key.
+   * Writes invalid Kafka records to every partition of a topic: a null value, garbage, and damaged
+   * copies of the partition's last record (truncated, one bit flipped, wrong key).
    */
   public List<Corrupted> corrupt(String topic) {
     var genuine = new HashMap<Integer, ConsumerRecord<byte[], byte[]>>();

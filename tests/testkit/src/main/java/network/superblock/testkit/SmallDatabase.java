@@ -17,8 +17,8 @@ public final class SmallDatabase implements AutoCloseable {
   }
 
   /**
-   * Creates a database on a small tmpfs in {@code other}'s Postgres. Skips the test if it cannot
-   * mount.
+   * Creates a database on a small tmpfs, in the same Postgres server as the given database. Skips
+   * the test if the tmpfs cannot be mounted.
    */
   public static SmallDatabase beside(PostgresDatabase other) {
     var disk = SmallDisk.mount(MEBIBYTES, new PostgresAdmin(other).dataDirectory());
@@ -38,7 +38,7 @@ public final class SmallDatabase implements AutoCloseable {
     return admin.database();
   }
 
-  /** Fills the disk. Postgres can still use the free space in its existing pages. */
+  /** Fills the database's disk. Small writes may still succeed, if they fit into existing pages. */
   public void fill() {
     disk.fill();
   }

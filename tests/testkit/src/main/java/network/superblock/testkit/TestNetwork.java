@@ -80,7 +80,7 @@ public final class TestNetwork implements AutoCloseable {
 
   public static final NetworkId ID = new NetworkId("test");
 
-  /** The address of every mailbox, in tests that run no rollup. */
+  /** A placeholder address for the mailbox contract, for tests that run without a real rollup. */
   public static final Address MAILBOX = Address.fromHex("0x" + "4d".repeat(20));
 
   /** The parent hash of the first superblock. */
@@ -170,7 +170,7 @@ public final class TestNetwork implements AutoCloseable {
     return head.with(HEADS.sign(chain, head.ref(), HeadSignature.UNKNOWN_ROOTS, 0, key));
   }
 
-  /** Returns a stub of the L1 key registry that has {@link #keyOf} for every sender. */
+  /** Returns a stub of the L1 key registry, in which every sender's test key is registered. */
   public static KeyRing keyRing() {
     return new KeyRing() {
       @Override
@@ -183,7 +183,7 @@ public final class TestNetwork implements AutoCloseable {
     };
   }
 
-  /** Returns the registry's entry for an active rollup whose sequencer has {@link #keyOf}. */
+  /** Returns an L1 registry entry for an active rollup whose sequencer uses its test key. */
   public static RegisteredRollup rollup(ChainId chain, BlockRef anchor, Address mailbox) {
     return new RegisteredRollup(
         chain,

@@ -10,10 +10,8 @@ import org.codehaus.plexus.compiler.javac.JavacCompiler;
 import org.codehaus.plexus.compiler.javac.JavaxToolsCompiler;
 
 /**
- * Gives Maven a javac with Error Prone and NullAway, which the JVM loads once for the whole build.
- *
- * <p>As a plugin of javac they would be loaded and warmed up twice for each module. Plexus has a
- * class like this one, but it cannot add NullAway.
+ * Gives Maven a javac with Error Prone and NullAway built in, so that they are loaded once per
+ * build instead of twice per module.
  */
 public final class CheckingJavac extends JavacCompiler {
 

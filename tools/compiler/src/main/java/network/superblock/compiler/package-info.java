@@ -1,2 +1,2 @@
-/** The compiler that Maven builds the other modules with. */
+/** A Java compiler with Error Prone and NullAway, which Maven uses for the other modules. */
 package network.superblock.compiler;

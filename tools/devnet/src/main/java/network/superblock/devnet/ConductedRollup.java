@@ -55,8 +55,8 @@ public final class ConductedRollup {
     var folder = chain.directory().resolve(name + "-sequencer");
     try {
       Files.copy(mode, Files.createDirectories(folder).resolve(mode.getFileName()));
-      // The restart note tells a starting sequencer that no xT is in progress. Give it only to
-      // op-conductor's initial leader.
+      // Only op-conductor's initial leader gets the restart note, the file that tells a starting
+      // sequencer that no xT is in progress.
       var note = mode.resolveSibling(Chains.NOTE_FILE);
       if (member == 0 && Files.exists(note)) {
         Files.move(note, folder.resolve(Chains.NOTE_FILE));

@@ -41,7 +41,7 @@ public final class Devnet implements AutoCloseable {
 
   private Devnet(DevnetOptions options, ShutdownSequence shutdown, Consumer<String> progress) {
     this.shutdown = shutdown;
-    // Build the OP Stack binaries, which takes minutes, before choosing the genesis time.
+    // Build the OP Stack binaries first: it takes minutes, which would make the genesis time stale.
     var saved = new NetworkFile(options.data).read().map(NetworkFacts::clients);
     if (saved.or(() -> options.clients).orElse(List.of()).contains(RollupClient.OP_STACK)) {
       OpPrograms.ofThisProcess().install(progress);

@@ -102,15 +102,15 @@ public final class DevnetOptions {
     return this;
   }
 
-  /** Sets L1's epoch length, 1 block by default. Blocks can be reorged for two epochs. */
+  /** Sets the number of blocks in an L1 epoch, 1 by default. L1 finality takes two epochs. */
   public DevnetOptions l1Epoch(int blocks) {
     l1Epoch = blocks;
     return this;
   }
 
   /**
-   * Sets op-node's L1 confirmation depth, 2 by default. The network requires the same depth, so
-   * only a deeper L1 reorg affects an xT.
+   * Sets how many blocks op-node stays behind the L1 head, 2 by default. Only an L1 reorg deeper
+   * than that can affect an xT.
    */
   public DevnetOptions l1Confs(int blocks) {
     l1Confs = blocks;

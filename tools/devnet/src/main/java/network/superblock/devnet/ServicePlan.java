@@ -54,7 +54,8 @@ public final class ServicePlan {
         withPostgres(publisher(PublisherRole.SUPERBLOCK_SERVICE))
             .with("superblock.publishing.key", Accounts.l1Publisher().privateKey()));
     services.add(queue());
-    // Start gateways before sequencers: a gateway does not gossip preconfirmations it reads late.
+    // Start the gateways before the sequencers, because a gateway gossips only fresh
+    // preconfirmations.
     for (var rollup : facts.rollups()) {
       services.add(gateway(rollup));
     }
@@ -101,10 +102,7 @@ public final class ServicePlan {
     return console;
   }
 
-  /**
-   * Configures the relayer. It charges a fee only in the tutorial's GOLD token, so that apps with
-   * other tokens work without configuration.
-   */
+  /** Configures the devnet's relayer. Only orders in GOLD, the tutorial's token, pay a fee. */
   private ServiceSpec relayer() {
     var program = Program.RELAYER_SERVICE;
     var firstAppsGold =
@@ -137,8 +135,8 @@ public final class ServicePlan {
           withEngine(
               store, "block-store.verifying-clients." + node.rollup().chain(), node.verifier());
       if (infrastructure.chains().opChain(node.rollup()).isPresent()) {
-        // In the devnet, the block store asks the sequencer's own node which blocks are finalized.
-        // A production network would run an independent node for that.
+        // The block store needs a trusted node to learn which of an OP rollup's blocks are
+        // finalized. The devnet reuses the sequencer's node; production needs an independent one.
         store = store.with("block-store.trusted-nodes." + node.rollup().chain(), node.node().rpc());
       }
     }

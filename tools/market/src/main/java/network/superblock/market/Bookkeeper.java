@@ -135,8 +135,9 @@ final class Bookkeeper {
   }
 
   /**
-   * Matches an xT's legs with the bridge transactions that the rollups executed. Removes the
-   * matches from {@code unclaimed}, so that only transactions of unknown xTs remain there.
+   * Matches an xT's legs with the bridge transactions that the rollups executed.
+   *
+   * @param unclaimed the bridge transactions not yet matched with any xT; matches are removed
    */
   private BookedXt book(XtReport report, Map<Hash32, Leg> unclaimed) {
     var commit =

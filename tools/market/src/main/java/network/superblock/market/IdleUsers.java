@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A pool of funded, idle users of one role. The oldest are reused first, so low load comes from
- * regular users with reputation, and a burst brings in new wallets. Thread-safe.
+ * A pool of funded, idle users of one role. It hands out the earliest added user first, so new
+ * wallets without reputation are used only under high load. Thread-safe.
  */
 final class IdleUsers {
 

@@ -13,9 +13,7 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import org.web3j.crypto.ContractUtils;
 
-/**
- * Signs ordinary transactions of one key with consecutive nonces, so that one block can take all.
- */
+/** Signs a batch of one account's ordinary (non-xT) transactions, with consecutive nonces. */
 final class LocalBatch {
 
   private static final Wei TIP = Wei.of(1_000_000_000L);

@@ -233,15 +233,15 @@ public final class Market implements AutoCloseable {
   }
 
   /**
-   * Funds more users for {@link #arrive}. Needs a healthy network. A newcomer is used only once;
-   * other users can be reused 4 s after their swap.
+   * Creates and funds simulated users for {@link #arrive}, which needs a healthy network. A user in
+   * the NEWCOMER role swaps only once; the others can swap again after 4 s.
    *
    * @throws NodeException if a transaction fails or is not included
    */
   public void addArrivingUsers(TraderRole role, int count) {
     openRoutedPoolFor(role, count);
-    // Fund simulated newcomers now, and run them in the SWAPPER role. In the NEWCOMER role they
-    // would fund their own wallets during the measurement.
+    // A simulated NEWCOMER would fund its own wallet during the measurement. Avoid that by funding
+    // the wallet now and giving the user the ordinary SWAPPER role.
     var actsAs = role == TraderRole.NEWCOMER ? TraderRole.SWAPPER : role;
     for (var left = count; left > 0; left -= FUNDING_BATCH_SIZE) {
       var onA = fundersBatch(exchange.a());
@@ -309,8 +309,8 @@ public final class Market implements AutoCloseable {
   }
 
   /**
-   * Lets only the given subset of the simulated users trade, at that subset's rate. Trades in
-   * progress continue, and this call does not wait for them.
+   * Lets only the given subset of the simulated users start new trades, with the pauses that it
+   * specifies. Does not wait for the trades already in progress.
    */
   public void start(Crowd part) {
     stop.countDown();
@@ -328,9 +328,9 @@ public final class Market implements AutoCloseable {
   }
 
   /**
-   * Stops starting new trades, and waits for those in progress. Stop every {@link Wave} first. An
-   * xT expires after 30 s and an order after 45 s.
+   * Stops starting new trades, and waits for those in progress. Stop every {@link Wave} first.
    *
+   * @param timeout should allow for xTs to expire (30 s), and for orders (45 s)
    * @throws IllegalStateException if a trade does not finish in time, or a user or listener threw
    */
   public void stop(Duration timeout) {

@@ -158,8 +158,8 @@ final class OpenTrade {
   }
 
   /**
-   * Submits an xT and reads the outcome from its events, because the queue may reject a retry of an
-   * xT that it has already accepted.
+   * Submits an xT and reads the outcome from its events. A rejected submission is not conclusive,
+   * because the queue may have accepted an earlier request whose response was lost.
    */
   private Outcome submit(XtRequest xt) throws InterruptedException {
     while (true) {

@@ -12,8 +12,8 @@ import network.superblock.contracts.ReserveContract;
  * @param gold the contract that takes rollup A's wrapped test token and pays B's native one
  * @param ether the contract that takes B's ether and pays A's wrapped ether
  * @param delivered the ether that the users have received on A
- * @param unbacked the growth of the wrapped ether's supply beyond the locked ether since setup
- * @param leftBehind the sum of all four tokens left on B with users or intermediary contracts
+ * @param unbacked the wrapped ether minted since setup for which no ether is locked
+ * @param leftBehind the total of these tokens that users or intermediary contracts still hold on B
  */
 public record ReserveBooks(
     Ledger gold, Ledger ether, BigInteger delivered, BigInteger unbacked, BigInteger leftBehind) {
@@ -43,8 +43,10 @@ public record ReserveBooks(
   }
 
   /**
-   * Lists balance errors in the contracts that convert between bridged and native tokens. Unbacked
-   * wrapped ether is tolerated if some xT is known to have run on only one rollup.
+   * Lists balance errors in the contracts that convert between bridged and native tokens.
+   *
+   * @param anXtIsBroken whether some xT ran on only one rollup, which excuses unbacked wrapped
+   *     ether
    */
   List<String> faults(boolean anXtIsBroken) {
     var faults = new ArrayList<String>();

@@ -20,8 +20,8 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.transaction.Wei;
 
 /**
- * A Uniswap pool that trades a test token native to rollup B for B's ether, and two "reserve"
- * contracts that convert these from and to tokens bridged from rollup A.
+ * A Uniswap pool on rollup B that trades only B's native assets: a test token and ether. Two
+ * reserve contracts exchange these for tokens bridged from rollup A, so that A's users can trade.
  */
 final class RoutedPool {
 

@@ -28,12 +28,12 @@ final class TokenHistory {
   private static final int BLOCKS_PER_CALL = 100;
 
   /**
-   * The rollup's tokens at one block.
+   * A snapshot of the bridge's test token balances and transfers on one rollup, at one block.
    *
    * @param runs the transactions in which the bridge has taken or paid out tokens, by their hash
    * @param held the bridge's balance of the rollup's own token
    * @param locked the locked amount in the bridge's own accounting
-   * @param wrapped the supply of the wrapper of the other rollup's token
+   * @param wrapped the supply of the other rollup's wrapped token
    */
   record Snapshot(
       Map<Hash32, List<Run>> runs, BigInteger held, BigInteger locked, BigInteger wrapped) {}

@@ -57,7 +57,7 @@ final class Trader {
 
   private static final int SWAPS_PER_FAILURE = 10;
 
-  /** A sponsored transaction tips geth's minimum, so that it is still mined if its xT fails. */
+  /** The tip of a sponsored transaction: the minimum for which geth would mine it outside an xT. */
   private static final Wei SPONSORED_TIP = Wei.of(1_000_000);
 
   private final TraderRole role;

@@ -4,7 +4,7 @@ package network.superblock.market;
 public enum TraderRole {
   /** Swaps tokens from rollup A on B's pool and bridges the output back, in one self-signed xT. */
   SWAPPER,
-  /** Swaps across rollups by posting an order to the relayer, and has no ether. */
+  /** A user without ether, who swaps across rollups by posting an order to the relayer. */
   RELAYED_SWAPPER,
   /** Bridges tokens to its own account on the other rollup, in either direction. */
   MOVER,
@@ -18,8 +18,8 @@ public enum TraderRole {
    */
   NONCE_THIEF,
   /**
-   * An attacker whose bridge transfers succeed only in the block in which each rollup tried them
-   * for its vote, and fail if included later.
+   * An attacker whose bridge transfers succeed only at the current block height. They pass the
+   * vote, but fail if a rollup includes them in a later block.
    */
   ONE_BLOCK,
   /**
@@ -43,8 +43,8 @@ public enum TraderRole {
   }
 
   /**
-   * Returns whether this simulated user attacks atomicity, by making its legs fail unless each
-   * rollup includes them in the very next block.
+   * Returns whether this simulated user attacks atomicity, by trying to make a leg fail after its
+   * xT has committed.
    */
   public boolean isGreedy() {
     return this == NONCE_THIEF || this == ONE_BLOCK;

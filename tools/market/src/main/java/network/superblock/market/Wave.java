@@ -51,7 +51,7 @@ public final class Wave {
         return Optional.empty();
       }
     } catch (TimeoutException _) {
-      // Expected: the load generator was not stopped before this user's arrival time.
+      // The timeout is the normal case: the simulated user's arrival time has come.
     }
     var givesUpAt = arrival.plus(RETRY_PERIOD);
     return Optional.of(

@@ -32,7 +32,7 @@ public final class BatchAdmission {
   /** A well-formed xT, with the account states that the sequencers reported. */
   public record Request(Passed xt, XtOrigin origin, AccountStates accounts) {}
 
-  /** An xT already in the database. Copies that differ only in signatures count as one xT. */
+  /** An xT already in the database. It is matched by its binding, so signatures may differ. */
   public record KnownXt(
       Hash32 binding, XtId id, StatusName status, boolean failed, boolean cancelled) {}
 
@@ -97,7 +97,8 @@ public final class BatchAdmission {
           "Chains " + pair.get() + " are suspended until both admins resume the pair");
     }
     var id = before == null ? xt.id() : before.id();
-    // Anyone can copy a failed xT from Kafka, so a resubmission affects no signer's reputation.
+    // A resubmitted xT does not affect its signers' reputation, because anyone can copy a failed xT
+    // from Kafka and submit it again.
     var isResent = before != null;
     var signed = xt.signed(isResent ? List.of() : request.origin().ownersOf(xt));
     var now = xt.receivedAt();

@@ -8,8 +8,8 @@ import network.superblock.protocol.queue.CallerName;
 /**
  * Identifies who submitted an xT. See docs/policy/reputation.md, "Penalties".
  *
- * @param namedOwners the users whose reputation applies instead of the signers'; present only if a
- *     trusted relayer submitted the xT
+ * @param namedOwners the users for whom a trusted relayer submitted the xT, if it did. Their
+ *     reputation then counts instead of the signers'
  */
 public record XtOrigin(CallerName caller, Optional<List<Address>> namedOwners) {
 

@@ -17,11 +17,11 @@ import network.superblock.xtqueue.domain.mempool.ReputationBook;
 public sealed interface XtValidation permits XtValidation.Passed, AdmissionResult.Refused {
 
   /**
-   * The submission is a well-formed xT that all its signers have signed as a whole.
+   * The submission is a well-formed xT, and its signatures cover all of its legs.
    *
-   * @param nonces one per transaction except a sponsored one, in order
-   * @param objection why the xT cannot be admitted now, such as an inactive rollup or its deadline;
-   *     ignored if it is already queued
+   * @param nonces the nonce of each transaction in order, omitting a sponsored transaction
+   * @param objection why the xT cannot be admitted now, such as an inactive rollup or a passed
+   *     deadline; ignored if the xT is already queued
    */
   record Passed(
       XtRequest xt,

@@ -36,8 +36,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Checks that a submission is an xT. It checks the sizes before the signatures, so an oversized
- * request costs little. See docs/spec/xt.md, "The life of an xT".
+ * Checks that a submitted xT is well-formed and correctly signed. Sizes are checked first, so an
+ * oversized request costs little. See docs/spec/xt.md, "The life of an xT".
  */
 @Component
 public final class XtValidator {
@@ -86,8 +86,8 @@ public final class XtValidator {
   }
 
   private XtValidation checkBound(XtRequest xt, BindingCheck.Bound bound, Instant now) {
-    // Check that the rollups are registered before checking their mailbox addresses. The address
-    // check skips unknown rollups, so one that registered in between would escape it.
+    // Reject unregistered rollups before validating the legs' mailbox addresses. In the opposite
+    // order, a rollup that registers between the two checks would pass without its address checked.
     var objection = objection(xt.chains()).or(() -> badDeadline(bound.binding(), now));
     var nonces = new ArrayList<NonceUse>();
     for (var leg : bound.legs()) {
@@ -104,8 +104,8 @@ public final class XtValidator {
       for (var signed : leg.transactions()) {
         objection = objection.or(() -> neverValid(leg.chain(), signed));
       }
-      // Anyone can wrap another user's ordinary transaction in an xT, so such a transaction
-      // reserves no nonce, and its sender does not count as a signer of the xT.
+      // A sponsored transaction reserves no nonce in the queue, because anyone can wrap it in an xT
+      // without its sender's consent.
       leg.bound().forEach(it -> nonces.add(NonceUse.of(leg.chain(), it, L1Fees.NONE)));
     }
     return new XtValidation.Passed(
@@ -181,7 +181,7 @@ public final class XtValidator {
   /**
    * Runs the admission checks that are possible before an xT is signed.
    *
-   * @param outline the xT's chains, with placeholders of the size of its transactions
+   * @param outline a dummy xT with the same chains and transaction sizes
    * @param mayGrow whether legs may still be added, so that a single leg is acceptable
    */
   public Optional<Refused> refusalOfUnsigned(

@@ -41,7 +41,10 @@ final class ProtobufSubmissionReader {
     };
   }
 
-  /** Parses valid protobuf that is not a valid xT, so that the validator can report the reason. */
+  /**
+   * Leniently parses a protobuf request that failed strict decoding as an xT, so that the validator
+   * can tell the user what is wrong with it.
+   */
   private static Optional<XtSubmission> parseInvalidXt(byte[] body) {
     try {
       var legs =

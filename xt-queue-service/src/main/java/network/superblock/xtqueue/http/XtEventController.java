@@ -77,7 +77,7 @@ class XtEventController {
                     : reader.eventsOf(id, after, limit))
                 .map(EventRow::streamed);
     var stream = byXt.after(id, from, history);
-    // A reconnecting client must also get a 404 if its xT is unknown.
+    // Look up the xT even when a client resumes its event stream, so an unknown xT gives a 404.
     return from == FROM_ADMISSION ? stream : sinceAdmission.thenMany(stream);
   }
 }

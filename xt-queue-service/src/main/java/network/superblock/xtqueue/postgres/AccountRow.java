@@ -22,7 +22,7 @@ record AccountRow(Address account, Role role) {
     CALLED
   }
 
-  /** The most accounts to index from a leg's logs, and separately from its transactions. */
+  /** The limit on accounts indexed per leg. It applies separately to logs and transactions. */
   static final int MAX_PER_LEG = 32;
 
   /**

@@ -5,8 +5,10 @@ import network.superblock.xtqueue.domain.mempool.Clearance;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database columns that say whether a waiting xT is eligible for a bundle. An eligible xT has
- * {@code covered} set, and a blocked xT has {@code checkAt}, the time of its next nonce check.
+ * The database columns that say whether a waiting xT is eligible for a bundle.
+ *
+ * @param covered whether reputation backs the xT; null if the xT is not eligible
+ * @param checkAt when to recheck the xT's nonces; null if the xT is eligible
  */
 record ClearanceColumns(@Nullable Boolean covered, @Nullable Instant checkAt, boolean behindGap) {
 

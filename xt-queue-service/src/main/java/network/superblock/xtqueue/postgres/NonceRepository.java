@@ -16,7 +16,6 @@ interface NonceRepository extends Repository<XtRow, Long> {
   /** One transaction of an xT that is blocked until its nonces are rechecked. */
   record HeldBackRow(XtId id, long rank, Instant queuedAt, NonceUse use) {}
 
-  /** Finds the xTs that hold these nonces, or the nonce before one of them. */
   @Query(
       """
       SELECT n.*, x.* FROM (
@@ -31,8 +30,8 @@ interface NonceRepository extends Repository<XtRow, Long> {
   Flux<NonceBook.HeldNonce> held(JsonRows nonces);
 
   /**
-   * Counts each account's nonces that xTs hold, from the given nonce on, and sums their gas costs.
-   * Reads a limited number of rows, in case a sequencer reported a false nonce.
+   * For each account, counts the nonces that xTs use from a given nonce upwards, and sums their gas
+   * costs. The row limit bounds the work if a sequencer reported a starting nonce that is too low.
    */
   @Query(
       """
@@ -65,8 +64,8 @@ interface NonceRepository extends Repository<XtRow, Long> {
   Mono<Void> holdBack(JsonRows seqs, Instant now);
 
   /**
-   * Schedules an immediate nonce check for the blocked xTs that follow these xTs in nonce order. At
-   * most two are checked per given xT, since one commit earns reputation for at most two more.
+   * Schedules an immediate recheck of the blocked xTs whose nonces follow those of the given xTs.
+   * Rechecks at most two per given xT, to match the reputation that one commit can earn.
    */
   @Query(
       """

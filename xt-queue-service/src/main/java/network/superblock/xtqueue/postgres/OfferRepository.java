@@ -14,8 +14,8 @@ import reactor.core.publisher.Flux;
 public interface OfferRepository extends Repository<XtRow, Long> {
 
   /**
-   * Selects xTs with the reputation that backs each. An xT's users back it in equal shares, so the
-   * amount is the lowest reputation among them times their number.
+   * Selects xTs together with the reputation available to each. An xT's users stake equal shares,
+   * so that amount is the number of users times the lowest reputation among them.
    */
   String OFFERS =
       """
@@ -26,10 +26,10 @@ public interface OfferRepository extends Repository<XtRow, Long> {
       """;
 
   /**
-   * An xT that has just been flagged as offered in the database.
+   * The result of marking an xT in the database as offered to the publisher.
    *
    * @param hasMore whether more xTs are ready to be offered
-   * @param hasCancelled whether an xT flagged earlier has been cancelled or replaced
+   * @param hasCancelled whether any xT offered in this slot has been cancelled or replaced
    */
   record Marked(WindowXt xt, Hash32 binding, boolean hasMore, boolean hasCancelled) {}
 

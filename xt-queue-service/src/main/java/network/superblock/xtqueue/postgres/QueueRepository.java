@@ -20,8 +20,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
   String WITH_IDS = "WHERE id = ANY (ARRAY(SELECT jsonb_array_elements_text(:ids)::bytea))";
 
   /**
-   * Tests whether any queued xT is blocked until a nonce check. Uses min() because, with stale
-   * statistics, Postgres may not use the index for EXISTS.
+   * SQL that tests whether any queued xT is waiting for a recheck of its nonces. It uses min()
+   * instead of EXISTS, for which Postgres may skip the index when its statistics are stale.
    */
   String HAS_HELD_BACK =
       "(SELECT min(check_at) IS NOT NULL FROM xt"
@@ -79,7 +79,6 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + " WHERE binding = ANY (ARRAY(SELECT jsonb_array_elements_text(:bindings)::bytea))")
   Flux<BatchAdmission.KnownXt> known(JsonRows bindings);
 
-  /** Marks xTs as replaced and cancelled. Locks their rows, like {@link #markCancelled}. */
   @Query(
       """
       UPDATE xt x SET cancelled = true, replaced_by = i.successor
@@ -161,7 +160,6 @@ interface QueueRepository extends Repository<XtRow, Long> {
           + "WHERE status = 'QUEUED' AND offered_slot IS NULL AND expires_at <= :now LIMIT :limit FOR UPDATE")
   Flux<XtRow> lockExpired(Instant now, int limit);
 
-  /** Clears a queued xT's offered mark, and locks its row. */
   @Query(
       "UPDATE xt SET offered_slot = NULL WHERE id = :id AND status = 'QUEUED' RETURNING"
           + XtRow.COLUMNS)
@@ -288,9 +286,6 @@ interface QueueRepository extends Repository<XtRow, Long> {
       """)
   Mono<Integer> pruneXts(Instant before, Instant now, int limit);
 
-  /**
-   * Deletes expired reputations, and the signer, inclusion and superblock rows that no xT needs.
-   */
   @Query(
       """
       WITH reputations AS (DELETE FROM reputation WHERE updated_at < :reputationsBefore),

@@ -265,8 +265,8 @@ public final class QueueStore {
   }
 
   /**
-   * Stores the legs' results. It runs before the changes of status, because the event COMMITTED
-   * copies the stored results.
+   * Stores the legs' execution results. Call it before storing status changes, because an xT's
+   * COMMITTED event copies the results from the database.
    */
   private Flux<Void> saveResults(RecordBatch batch, Instant now) {
     var byChain = new HashMap<ChainId, Mono<ContractAddresses>>();
@@ -305,8 +305,8 @@ public final class QueueStore {
   }
 
   /**
-   * Deletes one batch of xTs past their retention, and returns the count. Also persists the Kafka
-   * offsets, which may have advanced over irrelevant records.
+   * Deletes one batch of xTs past their retention, and returns the count. Also stores the Kafka
+   * offsets, so that they advance even while no record changes an xT.
    */
   public int prune(Lease lease, LogPosition position, Instant now) {
     var before = now.minus(queue.retention());
@@ -430,8 +430,8 @@ public final class QueueStore {
     static XtUpdate of(XtEventApplier.XtChange change) {
       var xt = change.after();
       var columns = XtStatusColumns.of(xt.status());
-      // An xT may start and be decided within one batch of records. Its row must still record the
-      // slot, sequence number and attempt count of that start.
+      // If the xT both started and was decided in this batch of records, its final status may lack
+      // the slot, sequence number and attempt count. So take them from its STARTED status.
       for (var each : change.transitions()) {
         if (each.xt().status() instanceof XtStatus.Started start) {
           columns = XtStatusColumns.of(xt.status()).withInstanceOf(start);

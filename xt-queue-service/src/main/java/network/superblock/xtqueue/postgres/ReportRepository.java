@@ -44,7 +44,10 @@ public interface ReportRepository extends Repository<XtRow, Long> {
   String EVENTS =
       "SELECT e.*, x.id AS xt_id FROM event e JOIN xt x ON x.seq = e.xt WHERE e.id > :after";
 
-  /** An xT's row for the REST API. Only {@link #find} also loads its request and bundles. */
+  /**
+   * An xT's row for the REST API. Only {@link #find} loads the xT's transactions and the ids of the
+   * xTs that shared a bundle with it.
+   */
   record ReportRow(
       long seq,
       XtId id,
@@ -129,8 +132,8 @@ public interface ReportRepository extends Repository<XtRow, Long> {
       Address account, @Nullable ChainId chain, @Nullable String status, long before, int limit);
 
   /**
-   * Lists the xTs that an account has signed, and the committed ones that call it or hold its
-   * orders.
+   * Lists an account's xTs: those that it signed, and the committed xTs that call it or execute one
+   * of its orders.
    */
   @Query(
       COLUMNS
@@ -176,7 +179,6 @@ public interface ReportRepository extends Repository<XtRow, Long> {
   /** An account's nonce on a chain. */
   record NonceRow(ChainId chain, Address signer, long nonce) {}
 
-  /** Lists the nonces that each account uses in xTs that have not failed, from a given nonce on. */
   @Query(
       """
       SELECT i.chain, i.signer, n.nonce

@@ -22,8 +22,8 @@ interface ReputationRepository extends Repository<XtRow, Long> {
   record SignerRow(ReputationBook.Key key, Reputation reputation, int waiting) {}
 
   /**
-   * Loads the xT fields needed to update signers' reputation. The gas of a leg with a sponsored
-   * transaction is not counted, because the xT's signer did not pay for most of it.
+   * Loads the xT fields needed to update signers' reputation. A leg with a sponsored transaction
+   * earns no reputation, because another account paid for most of its gas.
    */
   @Query(
       """

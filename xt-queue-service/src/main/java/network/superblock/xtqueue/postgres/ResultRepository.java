@@ -33,8 +33,8 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
       List<AccountRow> accounts) {
 
     /**
-     * Added to the version of a leg's execution result if it comes from an accepted block. It then
-     * supersedes any result from a candidate block, whose version is a 31-bit vote number.
+     * The lowest version of a leg's execution result from an accepted block. Results from candidate
+     * blocks have versions below it, so they never overwrite one from an accepted block.
      */
     private static final long FIRST_RUN_IN_A_BLOCK = 1L << 31;
 
@@ -127,8 +127,7 @@ interface ResultRepository extends Repository<ResultRepository.ResultRow, Long> 
 
   /**
    * Adds a CORRECTED event to each committed xT whose execution results have changed since they
-   * were reported. Clears the results in older such events, so repeated reorgs do not accumulate
-   * them.
+   * were reported. To save space, it removes the results from the xT's older CORRECTED events.
    */
   @Query(
       """

@@ -79,8 +79,8 @@ final class SignerBooks {
     var reserved =
         JsonRows.of(firstNonces.entrySet(), each -> new NonceKey(each.getKey(), each.getValue()))
             .ifAny(nonces::reserved);
-    // Load both the accounts whose reputation backs each xT, and its signers, whose waiting xTs are
-    // limited. They differ when the relayer signs for a user.
+    // Load each xT's users for their reputation, and its signers for their limit on waiting xTs.
+    // Users and signers differ when the relayer signs for a user.
     var signed =
         requests.stream()
             .flatMap(each ->
@@ -120,8 +120,8 @@ final class SignerBooks {
   }
 
   /**
-   * Returns whether the xT has just committed or entered a block. Either may unblock its signers'
-   * later xTs: a commit earns reputation, and a mined nonce lets the next xT be simulated alone.
+   * Returns whether the xT has just committed or entered a block. Either event may make its
+   * signers' xTs with later nonces eligible for a bundle.
    */
   private static boolean unblocksSuccessors(XtChange change) {
     return change.transitions().stream()

@@ -50,8 +50,8 @@ public final class XtCalls {
     if (xt.columns().status() != StatusName.ABORTED || reason == null || blamed == null) {
       return Flux.empty();
     }
-    // Show the transaction that an abort reason blames only if it is in the reporting rollup's own
-    // leg, so that a dishonest rollup cannot expose the other legs' calls.
+    // An abort reason names a failed transaction. Reveal it only if it is on the rollup that gave
+    // the reason, so that a dishonest rollup cannot expose the calls of other legs.
     return reports
         .transactions(xt.seq())
         .filter(row -> reason.chains().contains(row.chain()) && row.index() == blamed.index());

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Puts the reports on xTs together from their rows, blocks and events. */
+/** Builds the REST API's reports on xTs from the database. */
 @Component
 public final class XtReports {
 
@@ -84,8 +84,8 @@ public final class XtReports {
 
   private static XtReport report(ReportRow row, @Nullable List<EventReport> timeline) {
     var reason = XtReasons.fromJson(row.reason());
-    // If a rollup lost this xT's leg for good in a reorg, report no block for that rollup, even
-    // though the rest of the xT's bundle may be in one.
+    // Omit the block of a rollup that permanently lost this xT's leg in a reorg. That block holds
+    // only the other xTs of the bundle.
     var brokenOn =
         reason != null && reason.kind() == XtReason.Kind.BROKEN
             ? reason.chains()

@@ -153,7 +153,7 @@ class XtRowMappers {
               row.get("offered_slot") == null ? NonceBook.Stage.WAITING : NonceBook.Stage.OFFERED;
           case CANCELLING -> NonceBook.Stage.LEAVING;
           case STARTED -> NonceBook.Stage.STARTED;
-          // Failed xTs have no rows in the nonce table, so any other status means committed.
+          // The remaining statuses are committed or failed, and a failed xT holds no nonce.
           default -> NonceBook.Stage.COMMITTED;
         };
     return new NonceBook.HeldNonce(

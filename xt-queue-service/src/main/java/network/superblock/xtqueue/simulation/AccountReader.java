@@ -34,14 +34,14 @@ import reactor.core.scheduler.Schedulers;
 public final class AccountReader {
 
   /**
-   * The minimum time for which nonce and balance lookups are batched before calling a sequencer.
-   * Each call and the database transaction after it have a high fixed cost.
+   * The minimum time to collect nonce and balance lookups into one call to a sequencer. Batching
+   * pays off because each call, and the database transaction that follows it, is expensive.
    */
   private static final Duration MIN_LINGER = Duration.ofMillis(20);
 
   private static final Duration MAX_LINGER = Duration.ofMillis(250);
 
-  /** Each ms of extra sequencer latency extends the batching of account lookups by this many ms. */
+  /** Account lookups are batched this many ms longer for each ms that a sequencer slows down. */
   private static final int LINGER_PER_DELAY = 10;
 
   private static final int BATCH_THRESHOLD = 32;
@@ -171,8 +171,8 @@ public final class AccountReader {
     }
 
     /**
-     * Completes a call to a sequencer, and adapts how long account lookups are batched for the next
-     * call. That delay grows with the load, measured as latency above the fastest response so far.
+     * Records that a batch of account lookups has ended, and sets how long to collect the next
+     * batch. The slower the sequencer's response compared with its fastest, the longer that time.
      */
     private synchronized void called(long nanos, boolean hasResponse) {
       if (hasResponse) {

@@ -14,8 +14,8 @@ import network.superblock.xtqueue.xt.RollupContracts;
 import org.springframework.stereotype.Component;
 
 /**
- * Helps to debug a leg that reverted without a reason, by naming the targets of its incoming
- * cross-rollup calls, which its transaction does not show. Call arguments are not revealed.
+ * Helps to debug a leg that reverted without a reason, by listing the contracts that other rollups
+ * called in that leg. It does not reveal the calls' arguments.
  */
 @Component
 final class BareReverts {

@@ -62,7 +62,7 @@ final class LegPreparation {
    * A sender's nonces, and its balance in wei.
    *
    * @param pending the next free nonce according to the sequencer
-   * @param waiting the nonces from {@code pending} on that waiting xTs hold
+   * @param waiting the nonces, equal to or above that one, that queued xTs have reserved
    */
   record Sender(long pending, Set<Long> waiting, BigInteger balance) {}
 
@@ -76,7 +76,7 @@ final class LegPreparation {
   /**
    * Starts preparing a leg for signing, from its last simulation result.
    *
-   * @param round the request that repeats that simulation
+   * @param round the request that produced that result, used to simulate the leg again
    * @param known the nonces and balance of each of the leg's senders
    * @param checksFunds whether the senders must be able to pay for the gas
    */
@@ -97,7 +97,8 @@ final class LegPreparation {
 
   /** Finds the leg's gas limits, fees and nonces, or fails with a {@link SimulationException}. */
   Mono<Outcome> run() {
-    // A 50% gas margin covers the largest refund (EIP-3529) and a dozen nested calls (EIP-150).
+    // Set each gas limit 50% above the gas used. A call needs more than it ends up using, because
+    // of refunds (EIP-3529) and the 1/64 withheld from nested calls (EIP-150).
     var limits =
         indexes()
             .mapToLong(i ->
@@ -208,8 +209,8 @@ final class LegPreparation {
       throw SimulationException.at(
           leg.chainId(), Kind.SEQUENCER_DECLINED, ReasonText.of(policyViolation.get()));
     }
-    // A leg's tips must cover the cost of delivering its messages. Compute the tip from two thirds
-    // of the simulated gas, so it suffices if gas use falls by a third or prices rise by half.
+    // A leg's tips must repay the sequencer for delivering its messages. As a safety margin, choose
+    // a tip per gas that is enough even if the leg uses only two thirds of its simulated gas.
     var leastGas = indexes().mapToLong(i -> used(first, i)).sum() * 2 / 3;
     var covering =
         CoordinatorCost.sufficientTip(
@@ -339,7 +340,10 @@ final class LegPreparation {
         call.from(), Optional.ofNullable(call.to()), call.wei(), call.input(), gasLimit);
   }
 
-  /** Returns the gas limit set on a call, less the gas for the xT's binding; 0 if none is set. */
+  /**
+   * Returns the gas that a call may use for execution: its gas limit minus the cost of attaching
+   * the xT's binding. Returns 0 if the user set no gas limit.
+   */
   static long ownGas(UnsignedCall call) {
     return call.gas() == null ? 0 : call.gas() - XtBinding.ENTRY_GAS;
   }

@@ -51,16 +51,15 @@ final class PlanningNodes {
   /** The response size limit. Traces are large: they include each modified account's code. */
   private static final long MAX_RESPONSE_BYTES = 8 << 20;
 
-  /** How often to poll a node for the block to simulate on, which arrives tens of ms late. */
   private static final Duration POLL = Duration.ofMillis(20);
 
   private static final Duration NEVER_SLOW = ChronoUnit.FOREVER.getDuration();
 
   /**
-   * An execution client that runs simulations. Concurrency limits leave it time to validate blocks.
-   * Bundle planning has its own limit, so other simulations cannot delay it.
+   * An execution client that runs simulations. Their concurrency is limited so that it can still
+   * validate blocks. Bundle planning has a separate limit, so other simulations cannot delay it.
    *
-   * @param planning has a shorter timeout than {@code rpc}, because a late bundle is useless
+   * @param planning the JSON-RPC client for bundle planning, which has a shorter timeout
    */
   private record Node(
       JsonRpcClient rpc,
@@ -135,7 +134,7 @@ final class PlanningNodes {
         .delayUntil(block -> awaitParent(chain, block, requester));
   }
 
-  /** Fetches a rollup's next block from its sequencer, and caches it for simulations. */
+  /** Asks a sequencer for the attributes of its next block, and caches them for simulations. */
   Mono<AnnouncedBlock> announcement(ChainId chain, Requester requester) {
     return sequencers.ask(
         chain,

@@ -14,7 +14,6 @@ import org.springframework.stereotype.Component;
 @Component
 public final class PlanningPriority {
 
-  /** The longest that a user's simulation yields to bundle planning, in case that is stuck. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
   private final Duration longestWait;
@@ -28,7 +27,7 @@ public final class PlanningPriority {
     this.longestWait = longestWait;
   }
 
-  /** Sets the rollups on which users' simulations must wait for bundle planning. */
+  /** Sets the rollups that bundle planning needs now. Users' simulations on them will wait. */
   public synchronized void need(Set<ChainId> chains) {
     if (!chains.equals(needed)) {
       needed = Set.copyOf(chains);

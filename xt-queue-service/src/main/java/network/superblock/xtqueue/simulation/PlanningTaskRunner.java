@@ -34,7 +34,7 @@ public final class PlanningTaskRunner {
     PlanningTask task();
   }
 
-  /** A sequencer has described its next block, and the simulating node has that block's parent. */
+  /** The attributes of a rollup's next block are known, and simulations in it can start. */
   public record Announced(PlanningTask.Announce task, AnnouncedBlock block, Instant respondedAt)
       implements Result {}
 
@@ -114,8 +114,8 @@ public final class PlanningTaskRunner {
   }
 
   /**
-   * Fetches the attributes of a rollup's next block, then waits until the node that simulates
-   * bundles has its parent. Each of the two calls has its own timeout.
+   * Fetches the attributes of a rollup's next block, then waits until the execution client that
+   * simulates bundles has imported the parent block.
    */
   private Result announce(PlanningTask.Announce task) {
     var chain = task.chain();

@@ -10,11 +10,11 @@ import network.superblock.service.simulation.SimulationPurpose;
  */
 record Requester(SimulationPurpose purpose, String name) {
 
-  /** The identity under which the queue calls rollups to plan bundles. */
+  /** The caller name and purpose that the queue gives a rollup when it plans bundles. */
   static final Requester PLANNER =
       new Requester(SimulationPurpose.PLAN, SimulationPurpose.PLAN.callerName().value());
 
-  /** The identity under which the queue calls rollups to admit an xT or to simulate it alone. */
+  /** The caller name and purpose that the queue gives a rollup when it checks a single xT. */
   static final Requester QUEUE =
       new Requester(SimulationPurpose.OFFER, SimulationPurpose.OFFER.callerName().value());
 

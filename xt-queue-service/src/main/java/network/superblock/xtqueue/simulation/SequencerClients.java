@@ -30,8 +30,8 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Calls the rollups' sequencers, and proves to them that the queue is calling. A user chooses what
- * a call costs, so no call is retried and none can open a circuit breaker. Thread-safe.
+ * Makes authenticated calls from the queue to the rollups' sequencers. There are no retries and no
+ * circuit breaker, because a user can make a call slow on purpose. Thread-safe.
  */
 @Component
 final class SequencerClients {

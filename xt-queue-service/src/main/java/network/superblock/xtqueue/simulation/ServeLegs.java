@@ -42,10 +42,10 @@ import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 
 /**
- * Completes a user's xT with a leg for each other rollup that it calls. Such a leg executes its
- * incoming calls through the router contract's {@code serve}, and grows as the simulation finds
- * more calls. Does no I/O, and is not thread-safe. See docs/apps/submit.md, "Calls between
- * rollups".
+ * Adds a leg to a user's unsigned xT for each other rollup that the xT calls. An added leg executes
+ * the incoming calls through the router contract's {@code serve}, and is extended whenever the
+ * simulation finds another call. Does no I/O, and is not thread-safe. See docs/apps/submit.md,
+ * "Calls between rollups".
  */
 final class ServeLegs implements Simulation.Legs {
 
@@ -66,10 +66,10 @@ final class ServeLegs implements Simulation.Legs {
   private final Predicate<ChainId> isActive;
   private final ViewCalls views;
 
-  /** For each automatically added leg, the source rollups of its incoming calls, in call order. */
+  /** For each rollup that the xT calls, the rollup that each incoming call is from, in order. */
   private final SortedMap<ChainId, List<ChainId>> callers = new TreeMap<>();
 
-  /** Maps each rollup that checks a swap's minimum output to the rollup that asked it to. */
+  /** For each rollup that checks an order's minimum output, the rollup the order came from. */
   private final Map<ChainId, ChainId> origins = new HashMap<>();
 
   /** The calls that need a view call's result from another rollup, and so revert outside an xT. */
@@ -138,13 +138,13 @@ final class ServeLegs implements Simulation.Legs {
     if (askedMore) {
       planner.runAgain(round.chain());
     } else if (!partners.equals(round.partners()) && planner.hasSucceeded(round.chain())) {
-      // A rollup was added to the xT, so simulate this leg again: the mailbox's gas use depends on
-      // which rollups take part.
+      // The xT has gained a rollup since this leg was simulated. Simulate the leg again, because
+      // the mailbox's gas use depends on which rollups take part.
       planner.runAgain(round.chain());
     }
     callers.forEach((chain, served) -> serveNextCall(planner, chain, served));
-    // Add a swap order's minimum-output check only once all legs succeed, because the tokens may
-    // arrive with the xT's very last call.
+    // Append the call that checks an order's minimum output only once all legs succeed. It must run
+    // last, because any earlier call may still deliver tokens.
     if (all().stream().allMatch(leg -> planner.hasSucceeded(leg.chainId()))) {
       callers.keySet().forEach(chain -> checkMinimum(planner, chain));
     }
@@ -182,8 +182,8 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   /**
-   * Returns whether a transaction needs the result of a view call to another rollup. The mailbox's
-   * events do not show that dependency.
+   * Returns whether a transaction needs the result of a view call to another rollup, and so cannot
+   * run outside its xT.
    */
   boolean needsAView(TransactionPosition position) {
     return callAt(position.chainId(), position.index()).filter(needingViews::contains).isPresent();
@@ -201,8 +201,9 @@ final class ServeLegs implements Simulation.Legs {
   }
 
   /**
-   * Adds the next incoming cross-rollup call to a leg, and simulates the leg again. Skips a leg
-   * that awaits the result of an outgoing call, because it executes incoming calls while it waits.
+   * Extends a leg so that it executes the next call from another rollup, and simulates it again. A
+   * leg that still awaits the result of its own outgoing call needs no extension, because the
+   * router executes incoming calls during that wait.
    */
   private void serveNextCall(Planner planner, ChainId chain, List<ChainId> served) {
     var call = planner.unreadBy(chain).stream().filter(this::isCall).findFirst();

@@ -30,8 +30,8 @@ final class Simulation {
     SimulateLegRequest request(Round round, AnnouncedBlock block);
 
     /**
-     * Passes a leg's simulation result to the planner. An implementation may also add the calls or
-     * legs that the result shows to be needed.
+     * Passes a leg's simulation result to the planner. An implementation may also extend the xT,
+     * for example with a leg for a rollup that the simulated leg called.
      */
     default void recordResult(Planner planner, Round round, SimulatedLeg response) {
       planner.recordResult(round, response);
@@ -75,8 +75,8 @@ final class Simulation {
   }
 
   /**
-   * Fails the simulation if a rollup refused its leg for a temporary reason other than a nonce gap,
-   * because such a refusal does not show whether the xT would commit.
+   * Throws if a rollup refused its leg for a temporary reason, because the simulation then cannot
+   * predict whether the xT would commit. A nonce that is too high does not count as temporary.
    */
   private static Planner requirePrediction(Planner planner) {
     if (planner.objection().orElse(null) instanceof AbortReason.VotedDown(var chain, var refusal)
@@ -88,7 +88,10 @@ final class Simulation {
     return planner;
   }
 
-  /** Lists the transactions that did not use the mailbox, and so could run outside their xT. */
+  /**
+   * Lists the transactions that never called the mailbox. Only the mailbox enforces the binding, so
+   * these could be executed on their own, outside their xT.
+   */
   static List<TransactionPosition> unsafeAlone(Planner planner, List<ChainId> chains) {
     var positions = new ArrayList<TransactionPosition>();
     for (var chain : chains) {

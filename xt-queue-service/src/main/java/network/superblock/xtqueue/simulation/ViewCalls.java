@@ -26,7 +26,10 @@ final class ViewCalls {
     this.router = router;
   }
 
-  /** Parses a leg's revert or return data for cross-rollup view calls that lack a result. */
+  /**
+   * Returns the view calls to other rollups whose results a simulated leg still needs. The router
+   * contract reports them in the leg's revert or return data.
+   */
   static List<ViewRequest> missingViewsIn(SimulatedLeg response) {
     var data =
         response.result() instanceof SimulationResult.Failed(var refusal)
@@ -51,8 +54,8 @@ final class ViewCalls {
   }
 
   /**
-   * Prepends to a leg the router call that executes other rollups' read-only calls ({@code
-   * runViews}), or that receives their results ({@code readViewResults}).
+   * Prepends a router call to a leg if the xT makes view calls across rollups. On a called rollup
+   * it executes the views, and on the calling rollup it receives their results.
    */
   List<UnsignedCall> before(List<UnsignedCall> calls, ChainId chain, Address signer) {
     var own = requests.stream().filter(it -> it.chain().equals(chain)).toList();

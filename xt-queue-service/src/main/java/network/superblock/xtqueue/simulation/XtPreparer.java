@@ -115,8 +115,8 @@ public final class XtPreparer {
       CallerName caller, UnsignedXt xt, Format format, boolean checksFunds) {
     return Mono.defer(() -> {
       requireAdmissible(xt.legs(), deadlineOf(xt), /* mayGrow= */ xt.serveFrom() != null);
-      // Decide on load shedding from the load at the request's arrival, so that an overload that
-      // begins later does not discard a simulation in progress.
+      // Check for overload against a snapshot taken when the request arrives, so that a simulation
+      // already in progress is not rejected by a later overload.
       var atArrival = overload.current();
       Predicate<List<UnsignedLeg>> isRefused =
           legs -> atArrival.refuses(chainsOf(legs), caller, Backlog.Work.QUOTE);
@@ -251,8 +251,8 @@ public final class XtPreparer {
   }
 
   /**
-   * Adds the nonces of a sender's queued xTs to its account state. If an xT uses the sender's
-   * pending nonce, fetches that nonce again, since mempool transactions may follow the xT.
+   * Adds the nonces that xTs have reserved to a sender's account state. If they include the
+   * sender's pending nonce, that value may be outdated, so it is fetched from the sequencer again.
    */
   private Mono<Map.Entry<Account, Sender>> withQueuedNonces(
       Map.Entry<Account, Sender> read, Map<Account, Collection<Long>> taken, Requester requester) {

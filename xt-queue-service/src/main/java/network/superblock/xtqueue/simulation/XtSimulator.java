@@ -37,13 +37,11 @@ public final class XtSimulator {
   /** The limit on queued simulations, each of which keeps its request in memory. */
   private static final int WAITING = 64;
 
-  /** The timeouts for a whole simulation, one call to a rollup, and a user's queueing time. */
   public record Timeouts(Duration simulation, Duration call, Duration queueing) {
 
     static final Timeouts DEFAULT =
         new Timeouts(ApiLimits.SIMULATION, Duration.ofSeconds(3), Duration.ofSeconds(1));
 
-    /** Returns the simulation timeouts, which are longer for users, since they share the nodes. */
     Timeouts of(SimulationPurpose purpose) {
       return switch (purpose) {
         case PLAN, OFFER -> this;

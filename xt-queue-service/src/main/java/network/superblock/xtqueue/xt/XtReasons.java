@@ -46,7 +46,10 @@ public final class XtReasons {
     };
   }
 
-  /** Returns why a transition aborted an xT or undid its progress; empty for a normal step. */
+  /**
+   * Returns the reason for a status change that aborted, requeued or otherwise set back an xT.
+   * Empty if the xT progressed normally.
+   */
   public static Optional<XtReason> of(XtTransition transition) {
     var event = transition.event();
     if (event instanceof XtEvent.Deferred(_, var abort)) {

@@ -111,8 +111,8 @@ public record XtStatusColumns(
   }
 
   /**
-   * Returns these xT status columns with the two-phase commit instance (slot and sequence number)
-   * of another status. Also copies the attempt count if these columns have none.
+   * Returns a copy of these database columns with the slot and sequence number of another xT
+   * status. The attempt count is taken from that status only if it is missing here.
    */
   public XtStatusColumns withInstanceOf(XtStatus other) {
     var columns = of(other);
@@ -125,7 +125,7 @@ public record XtStatusColumns(
         l1Transaction);
   }
 
-  /** Returns whether the xT's status is terminal. The SQL that stores a status reads this too. */
+  /** Returns whether the xT's status is terminal. Serialized for the SQL that stores it. */
   @JsonProperty("final")
   public boolean hasEnded() {
     return status.hasEnded();

@@ -11,9 +11,9 @@ public interface BlockCheck {
   BlockValidity check(ExpectedBlock expected, L2Block block);
 
   /**
-   * Checks whether an OP block with invalid xTs is otherwise valid. The rollup cannot replace such
-   * a block, so it is accepted, but its xTs do not count as included. A valid result lists the peer
-   * rollups that may be affected, and changes no mailbox root. Defaults to {@link #check}.
+   * Validates an OP block while ignoring its xTs, after {@link #check} has found them invalid. An
+   * OP rollup cannot replace such a block, so the block store accepts it if the rest is valid. The
+   * result lists the other rollups that the xTs may affect, and leaves the mailbox roots unchanged.
    */
   default BlockValidity checkWithoutXts(ExpectedBlock expected, L2Block block) {
     return check(expected, block);

@@ -14,9 +14,9 @@ import network.superblock.protocol.mailbox.MailboxEvent.Ended;
 import network.superblock.protocol.message.XtRequest;
 
 /**
- * Reads a block's top: for each xT the coordinator's {@code begin} and the xT's own transactions,
- * then one {@code end}. Recognises the coordinator's calls by the mailbox's logs, because anyone
- * can send such a call, which then fails and logs nothing.
+ * Parses the xTs at the start of a block: a {@code begin} call and a leg for each, then one {@code
+ * end} call. Identifies these mailbox calls by their logs and not by calldata, because anyone can
+ * send the same calldata, but only the coordinator's calls succeed and emit logs.
  */
 final class BlockTop {
 

@@ -23,7 +23,7 @@ public record BlockTransaction(
     resets = List.copyOf(resets);
   }
 
-  /** Wraps an ordinary transaction that comes after the block's xTs, and so needs no receipt. */
+  /** Creates a transaction without receipt data, for those that follow the block's xTs. */
   static BlockTransaction withoutReceipt(Bytes signed) {
     return new BlockTransaction(signed, false, List.of(), List.of());
   }

@@ -30,8 +30,8 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.PairChanges;
 
 /**
- * Validates a block against the evidence that its sequencer attaches: header, top, receipts and
- * mailbox storage proofs. Only an execution client can verify the state transition itself. See
+ * Checks a block's header and xTs against the receipts and mailbox storage proofs that its
+ * sequencer attaches. Does not execute the block, so it cannot verify the state transition. See
  * docs/spec/block-store.md, "Verdicts".
  */
 public final class BlockValidation implements BlockCheck {

@@ -15,8 +15,8 @@ public sealed interface BlockValidity {
   /**
    * The block passed all checks that need no execution.
    *
-   * @param head the block, with its mailbox roots for {@link ExpectedBlock#peers() each rollup that
-   *     shares its xTs}
+   * @param head the block, with its mailbox roots for {@link ExpectedBlock#peers() the other
+   *     rollups that take part in its xTs}
    * @param digests the hashes of the mailbox messages of each bundle in the block
    */
   record Valid(ChainHead head, SortedMap<InstanceId, Digests> digests, PairChanges pairs)
@@ -26,9 +26,7 @@ public sealed interface BlockValidity {
       digests = Collections.unmodifiableSortedMap(new TreeMap<>(digests));
     }
 
-    /**
-     * Creates the result for a valid block in which only the expected xTs changed mailbox roots.
-     */
+    /** Creates the result for a valid block without mailbox root resets or incorrect xTs. */
     public Valid(ChainHead head, SortedMap<InstanceId, Digests> digests) {
       this(head, digests, PairChanges.NONE);
     }

@@ -20,11 +20,11 @@ import network.superblock.protocol.message.block.ChainHead;
  * The requirements on a rollup's next block or candidate block, derived from the slot log.
  *
  * @param parent the last accepted block, with all of its mailbox roots
- * @param bundles the exact content of the top, in order: the committed bundles not yet in a block,
- *     and for a candidate block also the bundle under vote
+ * @param bundles the bundles that the block must start with, in order: those that are committed but
+ *     not yet included, and for a candidate block also the one being voted on
  * @param latest the latest timestamp that the block may have
- * @param committed on an OP rollup, the committed bundles; otherwise empty. Their deadlines no
- *     longer apply, because a rewind may move them to a much later block
+ * @param committed the bundles whose deadlines are not checked. These are an OP rollup's committed
+ *     bundles, which a rewind may move to a much later block
  */
 public record ExpectedBlock(
     ChainId chain,

@@ -11,8 +11,8 @@ import network.superblock.protocol.block.L1Depth;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * Wraps another block check, and also requires a minimum age of an OP candidate block's L1 origin.
- * Regular blocks are exempt, because they cannot be replaced.
+ * Wraps another block check, and also rejects an OP candidate block whose L1 origin is so recent
+ * that L1 may reorg it. Regular blocks are exempt, because the rollup cannot replace them.
  */
 public record L1DepthCheck(BlockCheck first, Duration minL1Depth) implements BlockCheck {
 

@@ -11,10 +11,11 @@ import network.superblock.protocol.block.BlockFault;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * Wraps another block check, and also requires a block with xTs to prove the mailbox's code hash.
- * Other code could forge events and roots. See docs/spec/block-store.md, "The code of the mailbox".
+ * Wraps another block check, and also verifies the mailbox contract's code hash in blocks with xTs,
+ * because a modified mailbox could forge its events and roots. See docs/spec/block-store.md, "The
+ * code of the mailbox".
  *
- * @param first must require mailbox storage proofs from a block whose xTs have messages
+ * @param first the wrapped check; it must reject a block that has xT messages but no mailbox proofs
  */
 public record MailboxCodeCheck(BlockCheck first, Address mailbox, Hash32 codeHash)
     implements BlockCheck {
@@ -22,9 +23,8 @@ public record MailboxCodeCheck(BlockCheck first, Address mailbox, Hash32 codeHas
   @Override
   public BlockValidity check(ExpectedBlock expected, L2Block block) {
     var validity = first.check(expected, block);
-    // Check the mailbox's code only in blocks with xTs. Other blocks may carry a mailbox proof
-    // before the contract is deployed, because any user can make the logs bloom match a mailbox
-    // event.
+    // Check the mailbox's code only in blocks with xTs. In other blocks, the mailbox may not be
+    // deployed yet.
     if (!(validity instanceof BlockValidity.Valid)
         || expected.xts().isEmpty()
         || block.evidence().mailboxSlots().isEmpty()) {

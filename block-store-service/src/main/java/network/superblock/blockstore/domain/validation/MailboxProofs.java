@@ -33,8 +33,8 @@ final class MailboxProofs {
   /**
    * Checks that a block's storage proofs show exactly the expected roots in the mailbox contract.
    *
-   * @param begins the expected value of the mailbox's per-block xT counter; empty if the receipts
-   *     or the logs bloom make a proof of that counter unnecessary
+   * @param begins how many xTs the mailbox's storage must have counted in this block; empty to skip
+   *     that check
    */
   static void requireState(
       MailboxRoots roots,
@@ -52,8 +52,8 @@ final class MailboxProofs {
     if (slots.isEmpty()) {
       return;
     }
-    // For a block without xTs, accept a proof that the mailbox is not deployed yet. Any user can
-    // force a block to need a mailbox proof, by making its logs bloom match a mailbox event.
+    // A block without xTs may prove that the mailbox is not deployed yet. Such a block needs a
+    // proof whenever its logs bloom matches a mailbox event, which any user can cause.
     var mayBeMissing = expected.isEmpty() && begins.orElse(0) == 0;
     var storageRoot = storageRoot(contract, header.stateRoot(), evidence, mayBeMissing);
     var proven = new TreeMap<Hash32, Hash32>();

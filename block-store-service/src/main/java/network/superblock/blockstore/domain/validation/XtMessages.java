@@ -18,8 +18,8 @@ import network.superblock.protocol.message.Bundle;
 public final class XtMessages {
 
   /**
-   * Caps how many mailbox root resets a verdict lists for chains that never shared an xT with the
-   * rollup. An admin can reset any chain id, which could otherwise inflate the verdict.
+   * Bounds the size of a verdict, which lists the chains whose mailbox roots the rollup's admin has
+   * reset. A chain that never shared an xT with the rollup is listed only below this count.
    */
   public static final int MAX_UNKNOWN_PEERS = 64;
 
@@ -46,10 +46,10 @@ public final class XtMessages {
     return reset;
   }
 
-  /** Applies an admin's reset, which zeroes the mailbox roots for a peer. */
+  /** Records that the rollup's admin has zeroed the mailbox roots for another rollup. */
   void reset(ChainId peer) {
-    // A rollup's admin can reset the mailbox roots for arbitrary chain ids. To bound the verdict's
-    // size, list only a limited number of chains that never shared an xT with the rollup.
+    // The verdict lists the chains whose roots were reset, and an admin can reset any chain id. So
+    // cap the list, but always include chains that have shared an xT with this rollup.
     var hasRoots = roots.containsKey(peer) || parent.pairs().containsKey(peer);
     if (hasRoots) {
       roots.put(peer, PairRoots.NONE);

@@ -4,10 +4,10 @@ import java.math.BigInteger;
 import network.superblock.ethereum.ChainId;
 
 /**
- * The head of a chain as the gateway knows it, and whether the gateway has caught up.
+ * A rollup's head as the p2p-gateway knows it, and the gateway's sync status.
  *
- * @param blockNumber the highest preconfirmed block of the latest slot, or the confirmed tip if
- *     that is higher; 0 if none is known
+ * @param blockNumber the highest preconfirmed block of the latest slot, or the highest confirmed
+ *     block if that is higher; 0 if none is known
  * @param submissionWindowEnd when the latest slot ends, in Unix seconds; 0 if none is known
  * @param status how far the gateway has caught up, for people, such as {@code live at block 7}
  */

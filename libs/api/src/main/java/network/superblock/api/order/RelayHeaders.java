@@ -12,7 +12,10 @@ public final class RelayHeaders {
    */
   public static final String CALLER = "Superblock-Caller";
 
-  /** The address of the user whose reputation and penalties apply to a submitted xT. */
+  /**
+   * The header that names the user for whom a relayer submits an xT. The queue applies that user's
+   * reputation and penalties to the xT.
+   */
   public static final String USER = "Superblock-User";
 
   private RelayHeaders() {}

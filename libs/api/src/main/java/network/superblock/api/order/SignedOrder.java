@@ -14,7 +14,6 @@ import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.hash.Keccak256;
 import org.jspecify.annotations.Nullable;
 
-// docs/apps/orders.md explains how users sign orders and how the relayer executes them.
 /**
  * An order as its user posts it.
  *

@@ -48,8 +48,8 @@ public record ModeReport(
    * The results of a sequencer's observe mode, in which it builds each block as a dry run (a trial)
    * and compares it with the execution client's own.
    *
-   * @param same how many blocks enabling xTs would have left as they are
-   * @param different how many blocks it would have changed, or had a trial that failed
+   * @param same how many trials produced the same block as the execution client
+   * @param different how many trials produced a different block, or failed
    * @param skipped how many blocks had no trial, because op-node derived them or was catching up
    * @param trialTime how long the client took to build and execute a trial
    * @param differences the last 20 differences at most, newest first

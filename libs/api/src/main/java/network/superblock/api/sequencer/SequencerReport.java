@@ -12,22 +12,23 @@ import network.superblock.protocol.block.WaitingTransaction;
 /**
  * The sequencer's status.
  *
- * @param state {@code WAITING} while it takes no xT, {@code BUILDING_LOCKED} while one runs, {@code
- *     SUBMISSION} while an xT of a sealed slot is in no accepted block yet, and otherwise {@code
- *     BUILDING_FREE}
+ * @param state {@code WAITING} while it accepts no xTs, {@code BUILDING_LOCKED} during a two-phase
+ *     commit, {@code SUBMISSION} while a sealed slot's xTs still await an accepted block, and
+ *     otherwise {@code BUILDING_FREE}
  * @param head the execution client's head; absent before the client has responded
  * @param headAt the head's timestamp; present with {@code head}
  * @param blockTime the time between the rollup's blocks, in seconds
  * @param maxBlockDelayMs how long an OP Stack rollup waits for a decision, in milliseconds; absent
- *     unless its operator has set a limit. With one, an outage can break its partners' xTs
+ *     unless its operator has set a limit. With a limit, an outage can make the rollup miss its leg
+ *     of a committed xT
  * @param outOfSync why no xT can run now; absent when one can
  * @param outstandingXts committed xTs that no accepted block of the rollup holds yet
  * @param blocksWithheld how many blocks of its chain it has not sent to the block store yet
  * @param blocksWithoutVerdict how many blocks are sent and wait for the block store's verdict
  * @param rejection the block that the block store rejects, and why; absent if there is none. The
  *     rollup keeps its chain and gets no xTs until the cause is fixed
- * @param waitingTransactions the first local transactions that stay in the mempool while a vote is
- *     in doubt
+ * @param waitingTransactions the first of the ordinary transactions that must wait in the mempool
+ *     because the decision on a bundle is overdue
  * @param alarms the latest alarms, newest first
  */
 @JsonInclude(JsonInclude.Include.NON_ABSENT)

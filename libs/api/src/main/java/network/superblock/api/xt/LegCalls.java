@@ -27,7 +27,8 @@ public record LegCalls(
    * @param index its position in the leg, from 0
    * @param from the account that signed it
    * @param to the account that it calls; absent if it creates a contract
-   * @param selector the first four bytes of its data; absent if it has fewer, or creates a contract
+   * @param selector the first four bytes of its calldata; absent if the calldata is shorter, or the
+   *     transaction creates a contract
    * @param value the ether that it sends, in wei; absent unless the xT has committed
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -81,9 +81,9 @@ public record PreparedXt(
    */
   public record AccessListItem(String address, List<Hash32> storageKeys) {}
 
-  // An unsigned transaction's JSON must suit the signing libraries. Addresses have checksums, which
-  // web3.py needs. Fees are numbers, because viem would compare strings as text. A zero value is
-  // omitted, because viem would encode "0x0" wrongly.
+  // This record's JSON works around quirks of the signing libraries. Addresses have checksums,
+  // which web3.py requires. Fees are JSON numbers, because viem would compare strings as text. An
+  // ether value of zero is omitted, because viem would encode "0x0" wrongly.
   /**
    * An EIP-1559 transaction in the form that viem, ethers and web3.py sign. They find its type from
    * its fields.

@@ -38,17 +38,17 @@ import org.jspecify.annotations.Nullable;
  *     committed
  * @param queuedAt when the queue last admitted it
  * @param deadline the latest timestamp of a block that may hold it
- * @param covered whether its signers' reputation covers its gas limits; only while it is {@code
- *     QUEUED} and not held back
+ * @param covered whether its signers have enough reputation to stake for its gas limits; only while
+ *     it is {@code QUEUED} and not held back
  * @param heldBack {@code true} while it is {@code QUEUED} but waits for an earlier nonce, for
- *     reputation, or for a new check; absent otherwise
+ *     reputation, or to be checked again; absent otherwise
  * @param replacedBy the xT that has taken one of its nonces with a higher tip; absent if none has
  * @param reason why it was aborted, returned to an earlier status, or will never execute on one
  *     rollup; absent if its last event was ordinary progress
  * @param blocks the accepted blocks that hold it, as far as they are known; absent while none is
  * @param transactions its signed transactions, by leg; absent in lists, and until it has committed,
  *     so that nobody can send a leg alone
- * @param results the latest receipts of its legs, without a leg that will never execute; absent in
+ * @param results the latest receipts of each leg, except legs that will never execute; absent in
  *     lists, and until it has committed and they are known
  * @param bundles the instances that it shared with other xTs; absent in lists
  * @param timeline its events, oldest first; absent in lists

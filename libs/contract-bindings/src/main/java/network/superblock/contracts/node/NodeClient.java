@@ -247,8 +247,8 @@ public final class NodeClient {
   }
 
   /**
-   * Has a test node sign and send for an account that it holds or impersonates. The transaction
-   * creates a contract if {@code to} is empty.
+   * Sends a transaction from an account that a dev node has unlocked or impersonates. The
+   * transaction creates a contract if {@code to} is empty.
    */
   public Hash32 sendAs(Address from, Optional<Address> to, Bytes data, long gas) {
     var call = request(from, to, data);

@@ -63,8 +63,8 @@ public final class ClientCheck {
   public record Result(String ability, Optional<String> failure, String remedy) {}
 
   /**
-   * How many blocks back state proofs must work, for a sequencer that catches up after downtime.
-   * Even a pruning client keeps this many states.
+   * The number of recent blocks for which the execution client must serve state proofs. A sequencer
+   * needs them to catch up after downtime.
    */
   private static final int PROOF_DEPTH = 32;
 
@@ -296,8 +296,8 @@ public final class ClientCheck {
   }
 
   /**
-   * Creates a test call that reverts with the block's timestamp. Its sender has no funds and offers
-   * no fee, as when a user simulates an unsigned call.
+   * Creates a call that tests whether the execution client can simulate without fees or funds. The
+   * call reverts with the block's timestamp.
    */
   private static BlockSimulation.Call probe() {
     return new BlockSimulation.Call(

@@ -25,8 +25,6 @@ public record CallWatch(Address contract, Bytes selector, long maxCalls, long ma
    */
   public record Failure(String reason, Bytes output) implements Result {}
 
-  /**
-   * The tracer gave up, because the transaction makes too many calls or passes too much calldata.
-   */
+  /** Tracing was aborted, because the transaction exceeded the limit on calls or on calldata. */
   public record OverLimit() implements Result {}
 }

@@ -22,7 +22,10 @@ public record DaLimit(long limit, long perByte) {
     return perByte * L1Fees.largestCompressed(transaction.size());
   }
 
-  /** Returns a stateful filter that accepts transactions while they surely fit the DA limit. */
+  /**
+   * Returns a filter that accepts transactions until their worst-case total size would exceed the
+   * block's data availability limit. The filter is stateful.
+   */
   public Predicate<PoolTransaction> capacityFilter(long used) {
     var left = new AtomicLong(limit - used);
     return transaction -> {

@@ -51,10 +51,10 @@ public interface ExecutionClient {
   BuildResult build(BlockAttributes attributes, List<Bytes> transactions);
 
   /**
-   * Builds a block of {@code top}, followed by the mempool transactions that {@code admitted}
-   * accepts. Mempool transactions that are invalid after the top are skipped.
+   * Builds a block that starts with the given transactions (the top), and continues with mempool
+   * transactions. Skips mempool transactions that the top has made invalid.
    *
-   * @param admitted is not called for transactions of the top, which are never included twice
+   * @param admitted filters the mempool transactions, after those already in the top are removed
    */
   BuildResult build(
       BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted);
@@ -76,23 +76,22 @@ public interface ExecutionClient {
   AccountProof prove(Payload executed, Address account, List<Hash32> slots);
 
   /**
-   * Traces each transaction of a block that this client has built on its head. Geth stores nothing
-   * for this, so the block need not be imported first. The list may end before a transaction whose
-   * calls have too much input to trace.
+   * Traces each transaction of a block that was built on the client's head, but need not be
+   * imported yet. The result may stop early, at a transaction with too much calldata to trace.
    */
   List<CallSummary> trace(Payload built);
 
   /**
-   * Returns true if these transactions execute within {@code limit} after the deposits. They are
-   * only timed on execution clients where a slow build would delay the next block.
+   * Returns true if a block of these transactions executes within the time limit. Always true for
+   * execution clients on which a slow build cannot delay the next block.
    */
   default boolean runsWithin(BlockAttributes attributes, List<Bytes> transactions, Duration limit) {
     return true;
   }
 
   /**
-   * Predicts the next block's payload attributes. On an OP rollup op-node chooses them; on a
-   * standalone rollup this returns {@code planned} unchanged.
+   * Predicts the payload attributes that op-node will choose for the next block. A standalone
+   * rollup has no op-node, so it uses the attributes that the caller passes.
    */
   default BlockAttributes expectedAttributes(BlockHeader parent, BlockAttributes planned) {
     return planned;

@@ -87,14 +87,20 @@ public record MempoolSection(List<PoolTransaction> transactions, Set<Address> ex
     return new MempoolSection(transactions.stream().sorted(order).toList(), excluded);
   }
 
-  /** Drops all transactions from this sender's first one onward, and excludes the sender. */
+  /**
+   * Cuts off the block's mempool transactions before this sender's first one, and bars the sender
+   * from the rest of the block.
+   */
   public MempoolSection before(Address sender) {
     return new MempoolSection(
         transactions.stream().takeWhile(each -> !each.sender().equals(sender)).toList(),
         and(sender));
   }
 
-  /** Drops the transaction at this index and all later ones, and excludes its sender. */
+  /**
+   * Cuts off the block's mempool transactions before the one at this index, and bars that
+   * transaction's sender from the rest of the block.
+   */
   public MempoolSection before(int index) {
     return new MempoolSection(
         transactions.subList(0, index), and(transactions.get(index).sender()));

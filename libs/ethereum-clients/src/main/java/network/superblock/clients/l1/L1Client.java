@@ -43,7 +43,7 @@ public final class L1Client {
 
   private static final int ATTEMPTS = 6;
 
-  /** A block range that every provider accepts for log queries, so it is never split further. */
+  /** Log queries of at most this many blocks are never split, as every provider accepts them. */
   private static final int SMALLEST_RANGE = 5;
 
   private static final int RESOURCE_UNAVAILABLE = -32002;
@@ -81,7 +81,10 @@ public final class L1Client {
         Optional.ofNullable(node.call(method).getResult()).orElseThrow(() -> noResult("a call")));
   }
 
-  /** Makes a raw L1 JSON-RPC call that web3j cannot express. Its string result must exist. */
+  /**
+   * Calls an L1 JSON-RPC method that web3j does not support, and returns its string result. Throws
+   * if there is none.
+   */
   public String get(String method, Object... params) {
     return withRetry(
         node -> node.call(method, params).stringValueOpt().orElseThrow(() -> noResult(method)));
@@ -114,7 +117,10 @@ public final class L1Client {
     return ref(block(LATEST));
   }
 
-  /** Reads the latest L1 block, rejecting any node whose head is below the height {@code seen}. */
+  /**
+   * Reads the latest L1 block. Retries if the node lags, that is, if its head is below a height
+   * that the caller has already seen.
+   */
   public EthBlock.Block latestSince(long seen) {
     return withRetry(node -> {
       var block = node.call(web3 -> web3.ethGetBlockByNumber(LATEST, false)).getBlock();

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 import org.web3j.protocol.Web3j;
 
 /**
- * Sends each call to the first L1 endpoint that responds, runs the right chain and does not lag. A
- * single endpoint has nothing to be compared with, so it gets every call.
+ * Fails over between L1 endpoints: sends each call to one that responds, runs the right chain and
+ * does not lag. If only one endpoint is configured, it gets every call.
  */
 final class L1Endpoints implements Interceptor {
   private static final Logger log = LoggerFactory.getLogger(L1Endpoints.class);
@@ -92,8 +92,8 @@ final class L1Endpoints implements Interceptor {
   }
 
   /**
-   * Sends a call to the usable endpoint whose last error is the oldest. A failure excludes the
-   * endpoint until the next health check. Retrying is up to the caller.
+   * Sends a request to the healthy L1 endpoint that has gone longest without an error. If the
+   * request fails, it is not retried here, and the endpoint is skipped until the next health check.
    */
   @Override
   public Response intercept(Chain chain) throws IOException {

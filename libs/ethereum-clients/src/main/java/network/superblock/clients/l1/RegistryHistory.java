@@ -22,7 +22,10 @@ record RegistryHistory(RegistryView head, NavigableMap<Long, RegistryView> chang
     return new RegistryHistory(RegistryView.empty(first), new TreeMap<>());
   }
 
-  /** Returns the registry's state at a block, or at the last finalized block if that is earlier. */
+  /**
+   * Returns the registry's state at an L1 block. For a block that is not finalized yet, returns the
+   * latest finalized state.
+   */
   RegistryView at(long block) {
     if (block >= head.at().number()) {
       return head;

@@ -29,7 +29,7 @@ import org.web3j.protocol.core.DefaultBlockParameterName;
 public final class RegistryReader implements Dependency, KeyRing {
 
   private static final Logger log = LoggerFactory.getLogger(RegistryReader.class);
-  // Limits reads of the L1 registry during a flood of Kafka records signed by unknown keys.
+  // Keeps a flood of Kafka records with unknown signers from causing a flood of L1 registry reads.
   private static final Duration MIN_REFRESH_INTERVAL = Duration.ofMillis(250);
 
   // One week of L1 blocks. Kafka retains votes that long, so signing keys that were registered in
@@ -63,8 +63,8 @@ public final class RegistryReader implements Dependency, KeyRing {
   }
 
   /**
-   * Reads the registry at startup. With the wrong registry a service would reject every record as
-   * forged.
+   * Loads the L1 registry at startup, and fails fast if it is misconfigured. Otherwise the service
+   * would know no valid signers, and would reject every Kafka record.
    *
    * @throws IllegalStateException if the node runs another chain, or the registry is missing or
    *     empty
@@ -106,8 +106,8 @@ public final class RegistryReader implements Dependency, KeyRing {
   }
 
   /**
-   * Returns the registry's state at a block, or at the last known finalized block if that is
-   * earlier.
+   * Returns the registry's state at an L1 block. For a block after the last finalized one that we
+   * know, returns the latest finalized state.
    *
    * @throws UnavailableException if the registry has not been read since startup
    */
@@ -176,8 +176,8 @@ public final class RegistryReader implements Dependency, KeyRing {
       return;
     }
     readUpTo(until.number());
-    // Apply only the registry changes up to this finalized block. An earlier attempt may have
-    // fetched later ones, from an L1 node that was further ahead.
+    // Apply only the registry changes up to this finalized block. Later changes may already be
+    // buffered, if a previous read reached an L1 node that was further ahead.
     var later = unapplied.stream().takeWhile(it -> it.block() <= until.number()).toList();
     history = (known == null ? RegistryHistory.before(until) : known).extended(later, until);
     unapplied.subList(0, later.size()).clear();

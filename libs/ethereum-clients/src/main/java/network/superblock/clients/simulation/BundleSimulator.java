@@ -37,7 +37,10 @@ public final class BundleSimulator {
 
   private sealed interface PreparedLeg {}
 
-  /** A leg to simulate. Its first call is the coordinator's, which delivers its messages. */
+  /**
+   * A leg that takes part in the simulation. Its calls begin with the coordinator's call that
+   * delivers the leg's mailbox messages.
+   */
   private record Included(List<Call> calls) implements PreparedLeg {}
 
   /** A leg that is excluded from the simulation because it cannot be valid in this block. */
@@ -60,10 +63,11 @@ public final class BundleSimulator {
   }
 
   /**
-   * Simulates a bundle's legs on one rollup, after the committed xTs of its draft. If the execution
-   * client rejects a request that holds a single leg, traces that leg to find the reason.
+   * Simulates a bundle's legs on one rollup, after the xTs that are already committed for the next
+   * block. If the bundle has a single leg and the execution client rejects it, a trace finds the
+   * reason.
    *
-   * @param block a fresh simulation of the target block
+   * @param block an unused simulation of the block that the bundle would enter
    * @return one result per leg; empty if the client rejects the whole request
    * @throws network.superblock.service.lifecycle.UnavailableException if the client does not
    *     respond
@@ -85,9 +89,9 @@ public final class BundleSimulator {
   }
 
   /**
-   * Prepares a bundle's legs for simulation. Excludes a leg if its sponsored transaction has an
-   * invalid nonce, or conflicts with its sender's own xTs. Otherwise a sponsor could cause an abort
-   * that is blamed on that sender's xTs.
+   * Prepares a bundle's legs for simulation. Excludes a leg if its sponsored transaction has the
+   * wrong nonce, or if that transaction's sender has another one in the bundle. Otherwise a sponsor
+   * could use a user's transaction to make that user's own xT abort and be penalized.
    */
   private List<PreparedLeg> withValidSponsoredTxs(
       BlockSimulation block, BundleRound round, List<Call> draft) {
@@ -124,10 +128,6 @@ public final class BundleSimulator {
     return leg instanceof Included(var calls) ? calls : List.of();
   }
 
-  /**
-   * Prepares a leg of an undecided xT for simulation, or excludes it if the rollup's admission
-   * policy rejects it.
-   */
   private PreparedLeg prepareNew(SignedLeg leg, AnnouncedBlock block) {
     var prepared = prepare(leg, block);
     return block

@@ -20,8 +20,8 @@ final class DecodedTransactions {
   private static final int BYTES_OF_AN_ENTRY = 512;
 
   /**
-   * How long an unused transaction stays cached. The cache evicts by access frequency, so without
-   * expiry it would keep the transactions of finished xTs instead of new ones.
+   * How long an unused transaction stays in the cache of decoded transactions. The cache favours
+   * frequently used entries, so without expiry those of finished xTs would crowd out new ones.
    */
   private static final Duration IDLE_EXPIRY = Duration.ofSeconds(5);
 

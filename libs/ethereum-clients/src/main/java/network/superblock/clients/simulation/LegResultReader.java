@@ -25,10 +25,9 @@ import network.superblock.protocol.scp.SimulationResult.MissingMessage;
 import network.superblock.protocol.scp.SimulationResult.Succeeded;
 
 /**
- * Derives a leg's result from its execution, for a vote or a simulation. The first failed mailbox
- * {@code read} determines the result, even if a contract caught the revert. Finding such a read
- * needs a trace, which is skipped if every read emitted its event. See docs/spec/sequencer.md,
- * "Executing a leg".
+ * Determines whether an executed leg succeeded, failed, or is waiting for a message. The leg's
+ * first failed mailbox {@code read} decides the result, even if a contract caught the revert. See
+ * docs/spec/sequencer.md, "Executing a leg".
  */
 public final class LegResultReader {
 
@@ -43,7 +42,8 @@ public final class LegResultReader {
    * Creates a reader that derives a leg's result from its executed transactions.
    *
    * @param delivered how many messages the coordinator delivered to the mailbox for the leg
-   * @param withTransaction adds the failing transaction, given by its index, to an abort reason
+   * @param withTransaction takes a reason to abort and the index of the failed transaction, and
+   *     returns a reason that names that transaction
    */
   public LegResultReader(
       MailboxView mailbox,
@@ -63,8 +63,8 @@ public final class LegResultReader {
   }
 
   /**
-   * Derives a leg's result from its traced transactions. Stops at the first that fails or reads an
-   * undelivered mailbox message.
+   * Derives a leg's result from the traces of its transactions. Stops at the first transaction that
+   * fails, or that tries to read a mailbox message that has not been delivered.
    */
   public SimulationResult read(List<TracedTransaction> leg) {
     for (index = 0; index < leg.size(); index++) {
@@ -76,7 +76,10 @@ public final class LegResultReader {
     return new Succeeded(accesses);
   }
 
-  /** Derives a leg's result without a trace: from its logs, or its first failure's revert data. */
+  /**
+   * Derives a leg's result without tracing it. Uses the revert data if one of its transactions
+   * failed, and otherwise the mailbox's events.
+   */
   SimulationResult readUntraced(List<ExecutedTransaction> leg) {
     for (index = 0; index < leg.size(); index++) {
       var summary = leg.get(index).summary();
@@ -100,8 +103,8 @@ public final class LegResultReader {
     }
     var mayUseMailbox = reads > 0 || summary.callsOf(MailboxView.WRITE) > 0;
     var own = mayUseMailbox ? mailbox.accessesOf(transaction.logs()) : List.<MailboxAccess>of();
-    // Each successful, unreverted mailbox read emits one event. If read calls and events differ in
-    // number, a contract may have caught a failed read, so trace the transaction to find it.
+    // A successful mailbox read emits one event. If the transaction has more reads than events, a
+    // contract may have caught a failed read, which only a trace can reveal.
     var end = reads == consumed(own) ? Optional.<SimulationResult>empty() : trace(transaction);
     accesses.addAll(own);
 
@@ -110,8 +113,8 @@ public final class LegResultReader {
 
   private SimulationResult afterFailure(TracedTransaction transaction, long reads) {
     var summary = transaction.summary();
-    // If the leg's mailbox reads exceed its delivered messages by one, try to identify the missing
-    // message from the revert data, which saves a trace.
+    // If the leg made exactly one more mailbox read than it was given messages, its revert data may
+    // name the missing message. In that case no trace is needed.
     var isOnlyMissingRead = consumed(accesses) + reads == delivered + 1;
     var missingRead =
         isOnlyMissingRead ? mailbox.missingReadIn(summary.output()) : Optional.<MissingRead>empty();
@@ -125,7 +128,10 @@ public final class LegResultReader {
     return failed(summary.refusal(EXECUTION_FAILED));
   }
 
-  /** Traces a transaction to find a failed mailbox read, which would decide the leg's result. */
+  /**
+   * Traces a transaction to find its first failed mailbox read. Returns the leg's result if there
+   * is such a read or a tracing limit is exceeded; otherwise empty.
+   */
   private Optional<SimulationResult> trace(TracedTransaction transaction) {
     var tooMany = LegBudget.checkTraces(++traces);
     if (tooMany.isPresent()) {

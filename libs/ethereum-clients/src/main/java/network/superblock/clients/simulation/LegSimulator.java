@@ -39,10 +39,9 @@ import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulateLegRequest;
 
 /**
- * Simulates one leg on an execution client, without storing anything. A leg of one transaction
- * needs a single {@code eth_simulateV1}. A longer leg is traced transaction by transaction, so that
- * it stops once it exceeds its resource limits. If the client rejects a leg, a trace finds the
- * reason. See docs/spec/queue.md, "Solo simulation".
+ * Simulates one leg on an execution client, without storing anything. A leg of several transactions
+ * is traced one at a time, so that we can stop when it exceeds its resource limits. See
+ * docs/spec/queue.md, "Solo simulation".
  */
 public final class LegSimulator {
 
@@ -61,9 +60,9 @@ public final class LegSimulator {
   private final Set<SignedTransaction> validated = new HashSet<>();
 
   /**
-   * Prepares one simulation of a leg.
+   * Creates a single-use simulator for one leg.
    *
-   * @param block a fresh simulation of the requested block
+   * @param block an unused simulation of the block that the leg would enter
    */
   public LegSimulator(BlockSimulation block, Address mailbox, SimulateLegRequest leg) {
     this.block = block;
@@ -111,7 +110,6 @@ public final class LegSimulator {
                 .orElseGet(() -> toSimulatedLeg(reader.readUntraced(ran), ran, false)));
   }
 
-  /** Executes the leg up to its first failed transaction. */
   private SimulatedLeg traced() {
     var closed = openMailbox();
     if (closed.isPresent()) {
@@ -195,8 +193,8 @@ public final class LegSimulator {
   }
 
   /**
-   * Checks a transaction's nonce, fee and funds, with geth's error messages. Unlike a block, a
-   * simulated call checks neither the nonce nor the fee.
+   * Checks a transaction's nonce, fee and funds, because the execution client skips the nonce and
+   * fee checks in a simulation. Failures use geth's error messages.
    */
   private Validity validated(SignedTransaction signed) {
     var sender = signed.sender();
@@ -300,10 +298,7 @@ public final class LegSimulator {
     return new Refused(new VoteRefusal(INVALID_TRANSACTION, reason));
   }
 
-  /**
-   * Returns a failed simulation result for a rejected leg, marked so that no caller retries it with
-   * a tracer.
-   */
+  /** Returns the result for a rejected leg, marked as traced so that nobody simulates it again. */
   static SimulatedLeg refused(VoteRefusal refusal) {
     return new SimulatedLeg(new SimulationResult.Failed(refusal), List.of(), true);
   }

@@ -10,9 +10,8 @@ package network.superblock.ethereum.rlp;
 public record RlpLimits(int maxBytes, int maxDepth, int maxItems) {
 
   /**
-   * RLP decoding limits that fit a block or a receipt of 160 million gas. A byte of a log costs 8
-   * gas, and an empty log costs 375 gas and has four items. A block's deepest items, the storage
-   * keys of an access list, are nested in six lists.
+   * RLP decoding limits that fit any block or receipt of up to 160 million gas. The worst cases are
+   * large logs (8 gas per byte), and many empty logs (375 gas for four RLP items).
    */
   public static final RlpLimits BLOCK =
       new RlpLimits(/* maxBytes= */ 20 << 20, /* maxDepth= */ 8, /* maxItems= */ 1 << 21);

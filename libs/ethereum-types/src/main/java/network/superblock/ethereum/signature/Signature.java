@@ -8,8 +8,8 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A secp256k1 signature in the 64 bytes of EIP-2098: r, then s with the y parity in its highest
- * bit. The signer's address follows from it, which is all that a registry knows of a key.
+ * A secp256k1 signature in the 64-byte form of EIP-2098: r, then s with the y parity in its highest
+ * bit. The signer's address can be recovered from it.
  */
 public record Signature(Bytes bytes) {
 

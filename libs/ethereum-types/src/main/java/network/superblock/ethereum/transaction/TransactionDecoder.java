@@ -136,7 +136,7 @@ public final class TransactionDecoder {
     if (v.equals(BigInteger.valueOf(27)) || v.equals(BigInteger.valueOf(28))) {
       return malformed("only replay-protected (EIP-155) transactions allowed over RPC");
     }
-    // EIP-155: v = 35 + 2 * chain + parity.
+    // EIP-155 encodes the chain id in the signature: v = 35 + 2 * chain id + y parity.
     var shifted = v.subtract(BigInteger.valueOf(35));
     if (shifted.signum() < 0) {
       return invalidSignature();
@@ -180,7 +180,10 @@ public final class TransactionDecoder {
         .orElseGet(() -> invalidSignature());
   }
 
-  /** Packs the signature as in EIP-2098. EIP-2 forbids an s that would not fit. */
+  /**
+   * Encodes a signature in the 64 bytes of EIP-2098. Returns empty if s needs all 256 bits, which
+   * EIP-2 forbids anyway.
+   */
   private static Optional<Signature> signature(BigInteger r, BigInteger s, int parity) {
     if (s.bitLength() > 255) {
       return Optional.empty();

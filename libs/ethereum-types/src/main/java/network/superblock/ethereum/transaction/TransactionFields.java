@@ -54,7 +54,6 @@ final class TransactionFields {
   }
 
   static Transaction readTyped(Transaction.Type type, RlpList fields) throws MalformedRlpException {
-    // An EIP-1559 transaction has two fee fields and EIP-2930 has one; later fields are the same.
     var gas = hasTip(type) ? 4 : 3;
     return new Transaction(
         type,

@@ -39,14 +39,12 @@ public final class TransactionSender {
   }
 
   /**
-   * Returns whether the account's key has signed this transaction, or one of its authorizations
-   * (EIP-7702), whatever their chain and nonce. It recovers each signature, and is false for a
-   * deposit and for bytes that are no transaction.
+   * Returns true if the account has signed this transaction, or one of its EIP-7702 authorizations,
+   * for any chain and nonce. Returns false for deposits and malformed transactions.
    */
   public static boolean usesKeyOf(Address account, Bytes raw) {
     var wanted = Optional.of(account);
     try {
-      // Use generous RLP limits, so that we see the signatures of any transaction a node accepts.
       var fields = fieldsOf(raw, RlpLimits.BLOCK);
       if (raw.get(0) == TransactionFields.SET_CODE) {
         for (var entry : fields.list(AUTHORIZATIONS_FIELD).items()) {
@@ -75,7 +73,7 @@ public final class TransactionSender {
     }
     var signed = new ArrayList<>(unsigned(fields));
     var v = fields.string(signed.size()).toUint256();
-    // EIP-155: v = 35 + 2 * chain + parity, and the chain is signed too.
+    // With EIP-155, v = 35 + 2 * chain id + y parity, and the signed data includes the chain id.
     var isProtected = v.compareTo(FIRST_PROTECTED) >= 0;
     if (isProtected) {
       var chain = v.subtract(FIRST_PROTECTED).shiftRight(1);

@@ -27,10 +27,11 @@ public final class OrderedRoot {
   }
 
   /**
-   * Builds a Merkle-Patricia proof of a list's first {@code count} values. The list's length fixes
-   * the trie's shape, so the proof needs only the hashes of the omitted subtrees.
+   * Builds a Merkle-Patricia proof of a list's first {@code count} values. The proof holds only the
+   * hashes of the omitted subtrees, because a verifier can derive the trie's shape from the list's
+   * length.
    *
-   * @param values each has 32 bytes or more, as a receipt has, so that no node is embedded
+   * @param values at least 32 bytes each, so that every trie node is referenced by its hash
    * @param count at least 1
    */
   public static List<Hash32> proveFirst(List<Bytes> values, int count) {
@@ -47,8 +48,8 @@ public final class OrderedRoot {
   }
 
   /**
-   * Computes the trie root of a list of {@code size} values from its first values and a Merkle
-   * proof; empty if the proof has too few or too many hashes.
+   * Computes the Merkle-Patricia root of a list, given only its length, its first values and a
+   * proof for them. Returns empty if the proof has the wrong number of hashes.
    *
    * @param first at least one value and at most {@code size}; none is empty
    * @param proof from {@link #proveFirst}

@@ -34,11 +34,11 @@ public final class PatriciaTrie {
   private final Function<Supplier<Hash32>, Hash32> hidden;
 
   /**
-   * Creates a trie for a Merkle proof that reveals only some entries.
+   * Creates a trie for building or verifying a Merkle proof that reveals only some entries.
    *
    * @param isShown selects the revealed entries by their keys
-   * @param hidden is called in key order for the hash of each omitted subtree. A prover computes
-   *     the hash with the given supplier, and a verifier takes it from the proof
+   * @param hidden returns the hash of each omitted subtree, in key order. When building a proof it
+   *     calls its argument to compute the hash; when verifying, it reads the hash from the proof
    */
   PatriciaTrie(Predicate<Bytes> isShown, Function<Supplier<Hash32>, Hash32> hidden) {
     this.isShown = isShown;

@@ -247,7 +247,7 @@ public final class Gossip implements AutoCloseable {
       if (link == null || link.connection != connection) {
         return;
       }
-      // The gossip stream's connection has closed, so reopen the stream on another, if any.
+      // Our gossip stream to this peer has lost its connection. Reopen it on another one, if any.
       post(new GossipEvent.PeerLost(peer));
       validation.execute(() -> swarm.connection(peer).ifPresent(this::openLink));
     }

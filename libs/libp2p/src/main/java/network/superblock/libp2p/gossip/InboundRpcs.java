@@ -27,7 +27,6 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
   /** Extend the yamux receive window in steps of this size, as each update wakes the event loop. */
   private static final int WINDOW_UPDATE_BYTES = 16 * 1024;
 
-  /** Receives a peer's RPC, and runs {@code done} once the gossip router has processed it. */
   @FunctionalInterface
   interface RpcSink {
     void accept(Connection from, Rpc rpc, Runnable done);
@@ -64,7 +63,6 @@ final class InboundRpcs implements StreamListener, ReassemblyBudget.FrameReceive
         }
       }
     } catch (ProtocolViolation e) {
-      // An honest peer never violates the protocol, so close the whole connection.
       log.debug("gossip of {}: {}", connection.peer(), e.getMessage());
       connection.close();
       throw e;

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.proto.Rpc;
 
-/** Tells peers outside the mesh about messages and requests theirs: IHAVE, IWANT, IDONTWANT. */
+/** Advertises, requests and declines gossip messages by id (IHAVE, IWANT and IDONTWANT). */
 final class LazyGossip {
 
   /** Limits the bytes that one IWANT can make us send. */
@@ -81,8 +81,8 @@ final class LazyGossip {
   }
 
   /**
-   * Removes repeated ids, and keeps the order. A peer can choose ids whose hash codes collide, so a
-   * hash set would take quadratic time.
+   * Removes duplicate message ids, and keeps their order. Uses a tree set, because a peer could
+   * make a hash set take quadratic time by choosing ids that collide.
    */
   private static List<ByteString> distinct(List<ByteString> ids) {
     var seen = new TreeSet<>(ByteString.unsignedLexicographicalComparator());

@@ -23,7 +23,6 @@ final class MessageCache {
   private long beat;
   private long bytes;
 
-  /** A cached gossip message, the heartbeat of its arrival, and each peer's request count. */
   private record CachedMessage(
       ByteString id, GossipMessage message, long beat, Map<PeerId, Integer> sent) {
 

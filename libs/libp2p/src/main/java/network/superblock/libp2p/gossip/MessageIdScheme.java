@@ -9,7 +9,7 @@ import network.superblock.libp2p.peer.Sha256;
 import network.superblock.libp2p.proto.GossipMessage;
 import org.xerial.snappy.Snappy;
 
-/** Derives message ids by Optimism's rule, as the Kona node does. */
+/** Computes gossipsub message ids in the same way as OP Stack nodes. */
 final class MessageIdScheme {
 
   private static final int SIZE = 20;

@@ -15,8 +15,8 @@ import network.superblock.libp2p.yamux.YamuxStream;
 final class PeerOutbox {
 
   /**
-   * How many bytes are buffered in a peer's gossip stream to keep it busy. Further RPCs wait in
-   * priority queues.
+   * The most bytes that we write ahead into a peer's gossip stream. Further RPCs stay in our own
+   * queues, where urgent ones can overtake the others.
    */
   private static final int STREAM_FILL = 64 * 1024;
 

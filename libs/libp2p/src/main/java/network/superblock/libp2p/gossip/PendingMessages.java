@@ -16,7 +16,7 @@ final class PendingMessages {
   private static final int PENDING_MESSAGES = 2048;
   private static final long PENDING_BYTES = 128L << 20;
 
-  /** One peer may use at most 1/PEER_SHARE of the validation buffer. */
+  /** The buffer of messages that await validation is divided by this to get each peer's quota. */
   private static final int PEER_SHARE = 4;
 
   private final LinkedHashMap<LocalId, HeldMessage> pending = new LinkedHashMap<>();

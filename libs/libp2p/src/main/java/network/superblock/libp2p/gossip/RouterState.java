@@ -103,7 +103,10 @@ final class RouterState {
     chosen.addAll(pick(others, Meshes.DEGREE - chosen.size()));
   }
 
-  /** Returns the gossipsub RPC that collects control messages to send to a peer in one batch. */
+  /**
+   * Returns the pending gossipsub RPC for a peer. Control messages are added to it, so that they
+   * are sent together.
+   */
   Rpc.Builder rpcTo(PeerId peer) {
     return controls.computeIfAbsent(peer, _ -> Rpc.newBuilder());
   }

@@ -29,7 +29,10 @@ final class RpcCodec {
     return Protobuf.parse(Rpc.parser(), encoded);
   }
 
-  /** Limits a gossip RPC's protobuf elements before parsing: two bytes can allocate an object. */
+  /**
+   * Counts a gossip RPC's protobuf elements before it is parsed, and throws if there are too many.
+   * Otherwise a peer could make us allocate an object for every two bytes that it sends.
+   */
   private static int countElements(CodedInputStream in, Descriptor type) throws IOException {
     var elements = 0;
     for (var tag = in.readTag(); tag != 0; tag = in.readTag()) {

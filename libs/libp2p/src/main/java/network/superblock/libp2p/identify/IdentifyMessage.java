@@ -50,7 +50,10 @@ final class IdentifyMessage {
     }
   }
 
-  /** Applies a libp2p identify message to a peer's known data. Throws if it names another key. */
+  /**
+   * Updates a peer's known data from its libp2p identify message. Throws if the message has a
+   * different public key than the one that authenticated the connection.
+   */
   PeerDescription applyTo(PeerDescription known, PublicKey sender) {
     if (fields.hasPublicKey() && !fields.getPublicKey().equals(sender.toProtobuf())) {
       throw new ProtocolViolation("identify names another key than the connection's");

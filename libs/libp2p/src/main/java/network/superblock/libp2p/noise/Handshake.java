@@ -101,7 +101,7 @@ final class Handshake {
     }
   }
 
-  /** Builds the Noise payload without extensions, since multistream-select negotiates the muxer. */
+  /** Builds the Noise handshake payload: our identity key and its signature over our Noise key. */
   static ByteString payload(Identity identity, byte[] staticKey) {
     return HandshakePayload.newBuilder()
         .setIdentityKey(identity.publicKey().toProtobuf())

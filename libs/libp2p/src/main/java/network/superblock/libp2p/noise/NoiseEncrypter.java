@@ -50,7 +50,7 @@ final class NoiseEncrypter extends ChannelOutboundHandlerAdapter {
   }
 
   private CoalescingBufferQueue queue(ChannelHandlerContext context) {
-    // Tie the write buffer to the Netty channel, so unencrypted bytes cause backpressure too.
+    // Bytes that await encryption count towards the channel's write buffer, for backpressure.
     if (written == null) {
       written = new CoalescingBufferQueue(context.channel());
     }

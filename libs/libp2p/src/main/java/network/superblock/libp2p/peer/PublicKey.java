@@ -28,7 +28,7 @@ public record PublicKey(KeyType type, ByteString raw) {
     return type.encode(raw);
   }
 
-  /** Returns false for a wrong or malformed signature. */
+  /** Returns true if the signature is well-formed and was made with this key over the message. */
   public boolean verifies(ByteString message, ByteString signature) {
     return type.verify(raw, message.toByteArray(), signature.toByteArray());
   }

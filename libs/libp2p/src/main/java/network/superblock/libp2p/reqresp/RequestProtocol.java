@@ -3,11 +3,11 @@ package network.superblock.libp2p.reqresp;
 import java.time.Duration;
 
 /**
- * A request/response protocol and its limits, which apply before anything is allocated.
+ * A libp2p request-response protocol with its size, time and rate limits.
  *
- * @param maxRequest in bytes, like {@code maxResponse}
- * @param timeout for one exchange, from opening the stream to the last byte
- * @param rate how many requests of one peer are served in any {@code window}; more are dropped
+ * @param maxRequest the maximum request size in bytes
+ * @param timeout the timeout for one request, from opening the stream to the response's last byte
+ * @param rate the maximum requests per peer in any {@code window}; further ones are dropped
  */
 public record RequestProtocol(
     String name, int maxRequest, int maxResponse, Duration timeout, int rate, Duration window) {}

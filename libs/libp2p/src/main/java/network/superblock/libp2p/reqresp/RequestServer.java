@@ -76,7 +76,7 @@ public final class RequestServer implements StreamHandler {
     stream.closeWrite();
   }
 
-  /** One inbound request. The peer's half-close neither delays nor cancels the response. */
+  /** Handles one inbound request, and responds even if the peer has half-closed the stream. */
   private final class InboundExchange implements StreamListener {
 
     private final PeerId peer;

@@ -10,8 +10,8 @@ import network.superblock.libp2p.yamux.YamuxStream;
 public interface StreamOpener {
 
   /**
-   * Called when we have proposed exactly one protocol for a new stream, and the peer has not
-   * confirmed it yet. Sending data at this point saves a round trip.
+   * Called after we propose a single protocol for a new stream. Data may be sent right away, before
+   * the peer confirms the protocol, which saves a round trip.
    */
   default void proposed(YamuxStream stream) {}
 

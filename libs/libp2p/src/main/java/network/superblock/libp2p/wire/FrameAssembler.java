@@ -63,7 +63,7 @@ public final class FrameAssembler {
     return Math.max(length, 0);
   }
 
-  /** Returns the memory of the incomplete frame, which is up to twice its received bytes. */
+  /** Returns the size in bytes of the buffer that holds the partly received frame. */
   public int held() {
     return frame.length;
   }

@@ -11,7 +11,7 @@ public final class Protobuf {
 
   private Protobuf() {}
 
-  /** Drops unknown fields, and throws {@link ProtocolViolation} if the bytes are malformed. */
+  /** Parses protobuf, dropping unknown fields. Malformed input is a {@link ProtocolViolation}. */
   public static <T extends Message> T parse(Parser<T> parser, ByteString encoded) {
     try {
       return DiscardUnknownFieldsParser.wrap(parser).parseFrom(encoded);

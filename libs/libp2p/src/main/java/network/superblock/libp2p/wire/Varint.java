@@ -3,9 +3,9 @@ package network.superblock.libp2p.wire;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Unsigned LEB128 as libp2p writes lengths and codes: at most nine bytes (63 bits) and always in
- * its shortest form. See multiformats, "unsigned-varint". Protobuf's reader will not do: it takes
- * longer forms and cannot wait for more bytes.
+ * Reads and writes libp2p's varints: unsigned LEB128 of at most nine bytes, in its shortest form.
+ * See multiformats, "unsigned-varint". Protobuf's varint reader is not used, because it accepts
+ * longer forms and cannot handle incomplete input.
  */
 public final class Varint {
 

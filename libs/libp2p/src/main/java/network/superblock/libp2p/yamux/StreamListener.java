@@ -6,8 +6,8 @@ import io.netty.buffer.ByteBuf;
 public interface StreamListener {
 
   /**
-   * Called when bytes arrive. They are valid during the call only, and count against the window
-   * until {@link YamuxStream#consumed} returns them.
+   * Called when a stream receives bytes. The buffer is valid only during the call. The bytes use up
+   * the stream's receive window until the listener calls {@link YamuxStream#consumed}.
    */
   void received(YamuxStream stream, ByteBuf bytes);
 

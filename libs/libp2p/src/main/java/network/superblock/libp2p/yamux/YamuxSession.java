@@ -26,7 +26,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
 
   // Keep sent frames small, or they would delay other streams and their window updates.
   private static final int MAX_SENT_BODY = 16 * 1024;
-  // js-libp2p fills its whole window with one frame. Bodies are streamed, so large ones are safe.
+  // Accept large frames, which js-libp2p sends. This is safe, as frames are never buffered whole.
   private static final int MAX_RECEIVED_BODY = 16 << 20;
   private static final int GO_AWAY_TIMEOUT_SECONDS = 5;
   private static final int NORMAL = 0;
@@ -349,8 +349,7 @@ public final class YamuxSession extends ByteToMessageDecoder {
     }
     pumping = true;
     try {
-      // Keep sending after a flush, which may have drained the buffer and made the channel
-      // writable.
+      // Loop, because flushing can make a full channel writable again.
       do {
         while (!ready.isEmpty() && channel.isWritable()) {
           sendFrom(ready.removeFirst());

@@ -47,8 +47,8 @@ public final class YamuxStream {
   }
 
   /**
-   * Queues bytes and takes ownership of them. It resets a stream whose reader falls too far behind,
-   * and does nothing on a closed one.
+   * Queues bytes for sending, and takes ownership of the buffer. Resets the stream if too many
+   * bytes are queued. Discards the bytes if the stream is closed.
    */
   public void write(ByteBuf bytes) {
     if (closing || localClosed || !bytes.isReadable()) {

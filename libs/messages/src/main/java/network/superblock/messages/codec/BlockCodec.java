@@ -31,10 +31,10 @@ final class BlockCodec {
   // Limits the hashes in a Merkle proof of a block's first receipts. The proof follows two paths
   // through the trie, each with up to 8 levels of 15 siblings.
   private static final int MAX_LATER_RECEIPTS = 256;
-  // A block has one entry per EIP-7685 request type. Ethereum has three types so far.
+  // A generous limit on a block's EIP-7685 request types, of which Ethereum has three so far.
   private static final int MAX_REQUESTS = 256;
-  // A block message proves two mailbox storage slots per peer rollup (the roots of the received and
-  // sent messages), and one for the mailbox's xT counter.
+  // The most storage proofs that a block needs: the mailbox's inbox and outbox root for each other
+  // rollup, and its count of xTs.
   private static final int MAX_STORAGE_PROOFS = 2 * Scalars.MAX_CHAINS + 1;
   // The maximum path length in a Merkle Patricia trie with 32-byte keys.
   private static final int MAX_PROOF_NODES = 65;
@@ -111,7 +111,7 @@ final class BlockCodec {
 
   private static L2Block block(RollupV1.L2Block in) {
     return new L2Block(
-        // Slot 0 is allowed, because a rollup may produce blocks before the network's first slot.
+        // A block's slot may be 0, because a rollup can be older than the network's slot 1.
         new Slot(in.getSlot()),
         chainId(in.getChainId(), "chain_id"),
         new BlockNumber(in.getBlockNumber()),

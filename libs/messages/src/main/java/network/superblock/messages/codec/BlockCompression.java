@@ -4,8 +4,8 @@ import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
 
 /**
- * Compresses a block message into one zstd frame, because receipts and calldata are mostly zeroes.
- * A frame starts with 0x28, which no protobuf Message does: it would mean field 5 as a varint.
+ * Compresses block messages with zstd. A reader can tell compressed from uncompressed messages,
+ * because zstd's first byte, 0x28, never starts one of our protobuf messages.
  */
 final class BlockCompression {
 

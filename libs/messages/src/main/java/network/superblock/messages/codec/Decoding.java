@@ -9,9 +9,9 @@ public sealed interface Decoding {
   record Decoded(Sender sender, ProtocolMessage message) implements Decoding {}
 
   /**
-   * The value is not a message of this protocol.
+   * The Kafka record's value could not be decoded as a protocol message.
    *
-   * @param reason human-readable text for the dead-letter topic; names the field if possible
+   * @param reason a human-readable error, which names the invalid field if possible
    */
   record Malformed(String reason) implements Decoding {}
 }

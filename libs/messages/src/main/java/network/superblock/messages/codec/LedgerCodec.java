@@ -39,8 +39,8 @@ import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 final class LedgerCodec {
 
   /**
-   * The decoder's limit on one rollup's accepted but unsettled blocks in the publisher's state.
-   * Normally there is about one per unsettled slot.
+   * The maximum number of accepted but unsettled blocks per rollup that a decoded ledger (the
+   * publisher's settlement state) may list.
    */
   private static final int MAX_ACCEPTED = 64;
 
@@ -74,7 +74,6 @@ final class LedgerCodec {
     return out.build();
   }
 
-  /** Groups by two-phase commit the candidate blocks of xTs that rollups have yet to include. */
   private static Map<InstanceId, List<RollupV1.CommittedXt.Outstanding>> outstandingOf(
       Ledger ledger) {
     var byXt = new TreeMap<InstanceId, List<RollupV1.CommittedXt.Outstanding>>();

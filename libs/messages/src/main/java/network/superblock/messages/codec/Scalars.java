@@ -82,8 +82,8 @@ final class Scalars {
   }
 
   /**
-   * Decodes a bundle's xT ids from two protobuf fields: the first id, and all the others. The split
-   * keeps the Compose specification's single-xT field.
+   * Decodes a bundle's xT ids. The first id has its own protobuf field, for compatibility with the
+   * Compose Network's specification, which votes on one xT at a time.
    */
   static List<XtId> bundleIds(ByteString first, List<ByteString> more) {
     requireAtMost(Bundle.MAX_SIZE - 1, more, "more_xt_ids");
@@ -170,7 +170,6 @@ final class Scalars {
     return UntrustedText.clean(value.toStringUtf8());
   }
 
-  /** Reads a list into a map, and refuses duplicate keys. */
   static <W, K extends Comparable<K>, V> SortedMap<K, V> map(
       List<W> items, int max, String field, Function<W, K> key, Function<W, V> value) {
     requireAtMost(max, items, field);

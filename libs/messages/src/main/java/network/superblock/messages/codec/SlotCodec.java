@@ -77,10 +77,6 @@ final class SlotCodec {
         .build();
   }
 
-  /**
-   * Decodes the record that starts a slot. Reads the superblock's number and hash from the {@code
-   * ledger} field, and ignores their top-level copies.
-   */
   static StartSlot fromWire(RollupV1.StartSlot in) {
     return new StartSlot(
         new SlotOpening(
@@ -121,7 +117,6 @@ final class SlotCodec {
         new TreeSet<>(Scalars.xtIds(in.getVoidXtsList(), "void_xts")));
   }
 
-  /** Encodes each rollup's head as an L2BlockRequest: the next block's number and parent hash. */
   private static List<RollupV1.L2BlockRequest> requests(SortedMap<ChainId, BlockRef> heads) {
     return heads.entrySet().stream()
         .map(head ->

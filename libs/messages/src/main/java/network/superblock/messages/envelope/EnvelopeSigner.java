@@ -23,7 +23,7 @@ import network.superblock.protocol.message.vote.Ballot;
 /** Signs the Kafka records of one sender. Thread-safe. */
 public final class EnvelopeSigner {
 
-  /** The placeholder term for records on topics without leadership terms. */
+  /** The leadership term in a Kafka record whose topic does not fence stale leaders. */
   static final Term NO_TERM = new Term(0);
 
   private final NetworkId network;

@@ -33,8 +33,8 @@ public final class EnvelopeVerifier {
   }
 
   /**
-   * Checks a record's size, envelope and content, and returns its message or a refusal. It never
-   * throws, whatever the record.
+   * Checks a Kafka record's size, signature, sender and content. Returns the decoded message or the
+   * reason for rejecting it, and never throws.
    */
   public Verification verify(SignedRecord received) {
     if (received.size() > received.topic().maxMessageBytes()) {
@@ -78,8 +78,8 @@ public final class EnvelopeVerifier {
             received.value());
     var digest = content.digest();
     return isSigned(envelope, digest)
-        // A remote signer hashes its input, so also accept a Kafka record signed over a double
-        // hash.
+        // Also accept a signature over the digest's hash, because remote signers hash their input
+        // before signing.
         || isSigned(envelope, Hash32.of(Keccak256.hash(digest.toArray())));
   }
 
@@ -110,8 +110,8 @@ public final class EnvelopeVerifier {
     if (!RecordKey.of(message).equals(received.key())) {
       return new Refused(Fault.WRONG_RECORD_KEY, received.key().toString());
     }
-    // A commit vote has its own signature, which the decision passes on to the other rollups. Check
-    // it now, because they would reject a decision that contains a bad one.
+    // Check a commit vote's own signature too. The commit decision will quote it, and the
+    // sequencers reject a decision that contains an invalid signature.
     if (message instanceof Vote vote && !hasSignedBallot(vote, envelope.keyId())) {
       return new Refused(Fault.BAD_SIGNATURE, "the ballot is not signed by " + envelope.keyId());
     }
@@ -130,9 +130,9 @@ public final class EnvelopeVerifier {
   }
 
   /**
-   * Checks that a block from a sequencer is signed with one of its keys, because L1 rejects a whole
-   * superblock for one bad signature. Blocks that the block store resends are not checked: they may
-   * be unsigned candidate blocks, or be signed with a key that has since been rotated.
+   * Checks that a sequencer has signed its block with a registered key, because one bad block
+   * signature would make L1 reject the whole superblock. Returns true for other senders: the block
+   * store may resend blocks that are unsigned, or signed with an old key.
    */
   private boolean hasSignedHead(Sender sender, L2Block block) {
     return !(sender instanceof Sender.Sequencer)

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import network.superblock.ethereum.signature.SigningKey;
 
-/** Reads private keys from files. {@link SigningKey} cannot, because its library does no I/O. */
+/** Reads a {@link SigningKey} from a file. */
 public final class KeyFile {
 
   private static final int MAX_FILE_SIZE = 128;

@@ -12,8 +12,8 @@ public interface KeyRing {
   SenderKeys since(long l1Block);
 
   /**
-   * Returns the signing keys valid in a slot: by default, those registered at or after the slot's
-   * L1 block.
+   * Returns the signing keys that are valid in a slot. By default, these are the keys that the
+   * registry has listed at any time since the L1 block named in the slot's start record.
    */
   default SenderKeys in(SlotOpening slot) {
     return since(slot.l1Block().number());

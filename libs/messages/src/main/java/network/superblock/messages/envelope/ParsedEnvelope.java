@@ -17,7 +17,7 @@ record ParsedEnvelope(
   private static final Pattern TERM = Pattern.compile("0|[1-9][0-9]{0,18}");
   private static final Pattern ANY = Pattern.compile("[ -~]{1,128}");
 
-  /** Parses a Kafka record's headers; an {@link IllegalArgumentException} names a bad one. */
+  /** Parses a Kafka record's headers. Throws {@link IllegalArgumentException} if one is invalid. */
   static ParsedEnvelope of(SignedRecord from) {
     var type = text(from, EnvelopeHeader.MESSAGE_TYPE, ANY);
     return new ParsedEnvelope(

@@ -90,7 +90,6 @@ final class SenderAuthorization {
       case SequencerClaim m -> Optional.of(m.chain());
       case PreconfirmationRecord m -> Optional.of(m.chain());
 
-      // Sequencers may not write these message types to any topic.
       case XtRequest _,
           SlotRecord _,
           BlockVerdict _,

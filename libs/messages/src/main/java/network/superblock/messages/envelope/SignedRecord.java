@@ -16,7 +16,7 @@ import network.superblock.messages.Topic;
  */
 public record SignedRecord(Topic topic, Bytes key, List<Header> headers, Bytes value) {
 
-  // Kafka's 61-byte batch header, plus the record's length, offset and count fields.
+  // An upper bound on the bytes that Kafka's batch format adds to a single record.
   private static final int BATCH_OVERHEAD = 100;
   // The bytes that encode the lengths of one Kafka header's key and value.
   private static final int LENGTHS = 10;

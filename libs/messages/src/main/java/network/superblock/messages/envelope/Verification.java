@@ -37,7 +37,7 @@ public sealed interface Verification {
     IMPERSONATION,
     /** The block is not signed with its sequencer's key. */
     BAD_HEAD_SIGNATURE,
-    /** The record has the wrong key for its message, so it may be in the wrong partition. */
+    /** The Kafka partition key is not the one that the record's message requires. */
     WRONG_RECORD_KEY
   }
 }

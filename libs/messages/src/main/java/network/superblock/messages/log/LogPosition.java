@@ -6,7 +6,7 @@ import network.superblock.protocol.message.slot.InputOffsets;
 /**
  * A service's read position in all Kafka topics.
  *
- * @param slot the position after the last record read from the slot topic
+ * @param slot the position from which to continue reading the slot topic
  * @param others the next offset in each partition of the other topics
  */
 public record LogPosition(SlotLogPosition slot, InputOffsets others) {

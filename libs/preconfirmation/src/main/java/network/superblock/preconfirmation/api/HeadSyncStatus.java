@@ -11,7 +11,7 @@ public sealed interface HeadSyncStatus {
   /** The gossip node is asking its peers for their latest preconfirmed blocks. */
   record Discovering() implements HeadSyncStatus {}
 
-  /** The node has preconfirmations up to block {@code local}, and syncs up to {@code remote}. */
+  /** The node is fetching missed preconfirmations, from its own head towards its peers' head. */
   record Syncing(UInt256 local, UInt256 remote) implements HeadSyncStatus {}
 
   /** The node has synced all preconfirmations that its peers could serve, and follows gossip. */

@@ -57,7 +57,7 @@ public final class PeerReputation {
     return scoreOf(peer, now) < AVOIDED_BELOW;
   }
 
-  /** Returns the peers whose score has been too low for too long, each only once. */
+  /** Returns the peers to ban because their score has stayed too low, and forgets their scores. */
   public synchronized List<PeerId> toBan(Instant now) {
     var banned = new ArrayList<PeerId>();
     for (var peer : List.copyOf(records.keySet())) {

@@ -41,8 +41,8 @@ public sealed interface SdkCommand<R> {
   record StartCatchUp() implements SdkCommand<HeadSyncStatus> {}
 
   /**
-   * Revalidates preconfirmations from block {@code from} on after an L1 reorg. Send {@link
-   * UpdateHead} first if the last L1-confirmed block moved back.
+   * Revalidates the preconfirmations from the given block number onwards, after an L1 reorg. If the
+   * reorg has lowered the last block confirmed on L1, report that first with {@link UpdateHead}.
    */
   record NoticeReorg(UInt256 from) implements SdkCommand<UInt256> {}
 }

@@ -116,10 +116,10 @@ public record SdkConfig(
    *
    * @param gossipsubValidationSoftFail whether a commitment that contradicts the signer schedule is
    *     buffered instead of rejected
-   * @param executorSlotGrace how far a commitment's slot end may differ from the schedule's. An
-   *     inexact commitment is stored, but not forwarded
-   * @param sameNumberAfterEop whether a block may reuse its parent's number if that parent only
-   *     signals end of preconfirmation (EOP)
+   * @param executorSlotGrace how far the slot end time in a commitment may differ from that in the
+   *     signer schedule. A commitment that uses this tolerance is stored, but not forwarded
+   * @param sameNumberAfterEop whether a commitment may have the same block number as its parent, if
+   *     the parent has no transactions and only announces a sequencer handover (EOP)
    */
   public record Rules(
       boolean gossipsubValidationSoftFail, Duration executorSlotGrace, boolean sameNumberAfterEop) {
@@ -131,8 +131,9 @@ public record SdkConfig(
   /**
    * The maximum number of requests per peer and protocol in each time window.
    *
-   * @param asked the outbound limit; keep it below the peer's, which drops excess requests
-   * @param served the inbound limit
+   * @param asked the limit on requests that this node sends. Keep it below the peers' inbound
+   *     limit, because they drop excess requests
+   * @param served the limit on requests that this node serves
    */
   public record RequestRate(int asked, int served, Duration window) {
     public RequestRate {
@@ -150,15 +151,12 @@ public record SdkConfig(
   public static final class Builder {
 
     /**
-     * How long a preconfirmation may wait for its parent. If the parent was lost, the wait ends
-     * only when L1 confirms the parent's block, which takes up to 20 minutes on Ethereum.
+     * How long a preconfirmation with an unknown parent is buffered. If the parent never arrives,
+     * validation must wait until L1 confirms the parent's block, which can take 20 minutes.
      */
     private static final Duration PENDING_TTL = Duration.ofMinutes(30);
 
-    /**
-     * How many unvalidated preconfirmations are buffered per peer: enough for one block per second
-     * until they expire.
-     */
+    /** The maximum number of preconfirmations from one peer that may await validation. */
     private static final int PENDING_PER_PEER = (int) PENDING_TTL.toSeconds();
 
     public SigningDomain domain = SigningDomain.DEFAULT;

@@ -20,7 +20,7 @@ public sealed interface SdkEvent {
   /** The gossip node has stored a block's transaction list. */
   record TxListAccepted(Hash32 hash, int size, Origin origin) implements SdkEvent {}
 
-  /** A preconfirmation cannot be validated until its parent or scheduled signer is known. */
+  /** A preconfirmation was buffered, because its parent or its slot's signer is not known yet. */
   record CommitmentPending(KnownCommitment commitment, ValidationReason reason)
       implements SdkEvent {}
 
@@ -36,13 +36,10 @@ public sealed interface SdkEvent {
   /** The status of syncing missed preconfirmations from peers has changed. */
   record SyncChanged(HeadSyncStatus status) implements SdkEvent {}
 
-  /**
-   * Signals that sync is stuck at block {@code local}: peers claim to have blocks up to {@code
-   * remote}, but none serves the next one.
-   */
+  /** Sync is stuck: peers claim to be ahead of this node, but none serves the next block. */
   record GapFound(UInt256 local, UInt256 remote) implements SdkEvent {}
 
-  /** After an L1 reorg, the preconfirmations from block {@code from} on were revalidated. */
+  /** The node has revalidated its preconfirmations from the given block on, after an L1 reorg. */
   record ReorgNoticed(UInt256 from) implements SdkEvent {}
 
   /** This node handled a peer's request. {@code protocol} is the protocol id's last segment. */
@@ -51,7 +48,7 @@ public sealed interface SdkEvent {
   /** A peer is banned until its ban expires. */
   record PeerBanned(PeerId peer) implements SdkEvent {}
 
-  /** This many events were dropped for a slow subscriber. Read the current state from storage. */
+  /** The subscriber was too slow and has missed events, so it should reread the node's storage. */
   record EventsMissed(long count) implements SdkEvent {}
 
   /** How a preconfirmation or transaction list arrived: by gossip, by request or locally. */

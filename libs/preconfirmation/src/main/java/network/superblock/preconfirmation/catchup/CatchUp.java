@@ -41,7 +41,7 @@ public final class CatchUp {
 
   private static final int PEERS_PER_DISCOVERY = 8;
 
-  /** After this many failures in a row, sync counts as done even if peers claim more blocks. */
+  /** Sync gives up after this many consecutive failed requests, even if peers claim to be ahead. */
   private static final int MAX_FAILURES_BEFORE_LIVE = 6;
 
   private static final int STEP_BACK = 16;
@@ -150,8 +150,8 @@ public final class CatchUp {
         claims.put(peer, head);
         stopAwaiting(peer);
       }
-      // During a sync, only note the head block that a peer reports late. Syncing from that peer
-      // would let lying peers keep displacing honest ones.
+      // Do not switch peers in the middle of a sync, even if this one claims a higher head.
+      // Otherwise lying peers could keep interrupting the sync from an honest one.
       case Fetching _, BackingOff _ -> highestClaim = highestClaim.max(head);
       case Live _ when head.isAfter(local) -> {
         claims.clear();
@@ -235,10 +235,7 @@ public final class CatchUp {
     }
   }
 
-  /**
-   * Stops syncing from a peer whose request failed, then schedules a retry or ends the sync. An
-   * unresponsive peer may still have the missing blocks, so in that case the node keeps syncing.
-   */
+  /** Stops syncing from a peer whose request failed, then schedules a retry or ends the sync. */
   private void fail(PeerId peer, UInt256 reached, boolean hasResponded) {
     local = local.max(reached);
     claims.remove(peer);

@@ -18,9 +18,6 @@ public sealed interface CatchUpEffect {
 
   record Announce(HeadSyncStatus status) implements CatchUpEffect {}
 
-  /**
-   * Reports that sync is stuck at block {@code local}: peers claim to have blocks up to {@code
-   * remote}, but none serves the next one.
-   */
+  /** Reports that sync is stuck: peers claim to be ahead, but none serves the next block. */
   record ReportGap(UInt256 local, UInt256 remote) implements CatchUpEffect {}
 }

@@ -6,7 +6,7 @@ import network.superblock.preconfirmation.ssz.UInt256;
 /** An input to the state machine that fetches missed preconfirmations from peers. */
 public sealed interface CatchUpEvent {
 
-  /** The execution client has synced, so preconfirmations after {@code local} can be fetched. */
+  /** The execution client has synced, so the node can start to fetch missed preconfirmations. */
   record ExecutionSynced(UInt256 local) implements CatchUpEvent {}
 
   record PeerJoined(PeerId peer) implements CatchUpEvent {}
@@ -18,14 +18,14 @@ public sealed interface CatchUpEvent {
   record HeadFailed(PeerId peer) implements CatchUpEvent {}
 
   /**
-   * A peer's page of preconfirmations was validated. The local head, which gossip may also have
-   * advanced, is now {@code local}.
+   * The node has validated a page of preconfirmations that it fetched from a peer.
    *
-   * @param hasNewBlocks whether the page itself contained new blocks
+   * @param local the number of the node's latest preconfirmed block afterwards
+   * @param hasNewBlocks whether the page contained blocks that the node did not have
    */
   record PageValidated(PeerId peer, UInt256 local, boolean hasNewBlocks) implements CatchUpEvent {}
 
-  /** A peer returned no valid page of preconfirmations. Our head is block {@code local}. */
+  /** A request to a peer for a page of preconfirmations failed, or the page was invalid. */
   record PageFailed(PeerId peer, UInt256 local) implements CatchUpEvent {}
 
   /** A local failure prevented fetching or validating a peer's page of preconfirmations. */
@@ -37,10 +37,10 @@ public sealed interface CatchUpEvent {
    */
   record LocalAdvanced(UInt256 local) implements CatchUpEvent {}
 
-  /** Gossip brought a block whose parent is unknown. */
+  /** A gossiped preconfirmation has an unknown parent, so this node may have missed blocks. */
   record ParentMissing() implements CatchUpEvent {}
 
-  /** After an L1 reorg, the preconfirmations above block {@code local} must be refetched. */
+  /** An L1 reorg has invalidated preconfirmations, so sync resumes from the last valid block. */
   record Reorganised(UInt256 local) implements CatchUpEvent {}
 
   /** A sync timeout or retry timer has fired. Only the most recently started timer counts. */

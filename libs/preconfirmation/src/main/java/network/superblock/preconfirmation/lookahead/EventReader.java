@@ -28,11 +28,7 @@ final class EventReader implements BodySubscriber<Boolean> {
   private boolean isAfterReturn;
   private volatile long lastReceivedNanos = System.nanoTime();
 
-  /**
-   * Creates a parser of server-sent events, which fails if the {@code events} callback throws.
-   *
-   * @param maxEventBytes the maximum size of one event, in bytes
-   */
+  /** Creates a parser that passes each server-sent event to a callback. */
   EventReader(Consumer<String> events, int maxEventBytes) {
     this.events = events;
     this.maxEventBytes = maxEventBytes;

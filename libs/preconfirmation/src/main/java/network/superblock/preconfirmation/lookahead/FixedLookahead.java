@@ -5,10 +5,8 @@ import network.superblock.ethereum.Address;
 import network.superblock.preconfirmation.ssz.UInt256;
 
 /**
- * A preconfirmation signer schedule with fixed-length slots, assigned round-robin from genesis.
- *
- * <p>The commitment's timestamp selects the slot. The caller compares the commitment's window end
- * with {@link SlotAssignment.Known#windowEnd()}.
+ * A preconfirmation signer schedule with fixed-length slots, assigned round-robin from genesis. A
+ * preconfirmation belongs to the slot that contains its timestamp.
  *
  * @param genesis when the first slot begins, seconds since 1970
  * @param slotSeconds a slot's length

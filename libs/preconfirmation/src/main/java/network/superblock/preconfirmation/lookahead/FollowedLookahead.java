@@ -99,8 +99,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
         Thread.sleep(hasEvents ? source.firstPause() : source.longestPause());
       }
     } catch (Exception _) {
-      // The thread that fetches the signer schedule ends only on close(); it retries other
-      // failures.
+      // The schedule follower was closed. Failed fetches are retried and never get here.
     }
   }
 
@@ -185,8 +184,7 @@ public final class FollowedLookahead implements Lookahead, AutoCloseable {
           }
           throw new IOException("it responds with status " + response.statusCode());
         } catch (TimeoutException _) {
-          // Keep waiting for the HTTP response, because data received meanwhile may have extended
-          // the idle timeout.
+          // Keep waiting: the loop checks whether the connection has really been idle too long.
         }
       }
       throw new IOException("it does not respond");

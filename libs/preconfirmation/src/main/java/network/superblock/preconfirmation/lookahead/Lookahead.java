@@ -10,7 +10,7 @@ public interface Lookahead {
    * Returns who may preconfirm blocks in the slot that contains a block's timestamp.
    *
    * @param timestamp the block's timestamp, in Unix seconds
-   * @param submissionWindowEnd the slot's end according to the preconfirmation
+   * @param submissionWindowEnd the end time of that slot, as claimed by the block's preconfirmation
    */
   SlotAssignment assignmentOf(UInt256 timestamp, UInt256 submissionWindowEnd);
 }

@@ -6,11 +6,12 @@ import java.time.Duration;
 /**
  * The URL of a signer schedule and the timeouts for reading it.
  *
- * @param address the URL that serves both the schedule and its updates as server-sent events
+ * @param address the URL that serves the schedule, and streams its updates as server-sent events
  * @param responseTimeout the timeout for a response
  * @param idleTimeout the idle timeout of the event stream
  * @param firstPause the initial retry delay, doubled after each failure
- * @param longestPause the maximum retry delay, and the poll interval for a source without events
+ * @param longestPause the maximum retry delay. It is also the polling interval if the server does
+ *     not stream updates
  */
 public record ScheduleSource(
     URI address,

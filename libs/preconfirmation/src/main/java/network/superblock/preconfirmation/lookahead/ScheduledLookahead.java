@@ -4,7 +4,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import network.superblock.ethereum.Address;
 import network.superblock.preconfirmation.ssz.UInt256;
 
-/** A signer schedule that the caller fills slot by slot. In gaps, the signer is unknown. */
+/** A signer schedule whose slots the caller adds one by one. Other slots' signers are unknown. */
 public final class ScheduledLookahead implements Lookahead {
 
   private final ConcurrentSkipListMap<Long, ScheduledSlot> slots = new ConcurrentSkipListMap<>();
@@ -20,11 +20,7 @@ public final class ScheduledLookahead implements Lookahead {
     this.maxSlots = maxSlots;
   }
 
-  /**
-   * Sets or replaces the signer of a slot.
-   *
-   * @param start the slot's start in Unix seconds, like {@code end}
-   */
+  /** Sets or replaces the signer of a slot. The slot's start and end are in Unix seconds. */
   public void learn(long start, long end, Address signer) {
     learn(
         start,

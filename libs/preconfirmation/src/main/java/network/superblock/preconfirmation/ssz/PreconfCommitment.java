@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import network.superblock.ethereum.Address;
 
 /**
- * A preconfirmation and the contract that slashes its signer for breaking it.
+ * A preconfirmation, with the address of the contract that can slash its signer.
  *
  * @param slasherAddress the network's slashing contract
  */

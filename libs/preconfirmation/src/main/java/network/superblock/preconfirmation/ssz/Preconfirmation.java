@@ -8,7 +8,8 @@ import network.superblock.ethereum.hash.Keccak256;
 /**
  * A sequencer's preconfirmation of one L2 block.
  *
- * @param eop end of preconfirmation: the sequencer hands over; only then is the list optional
+ * @param eop "end of preconfirmation": whether the sequencer hands over to the next one. Only such
+ *     a preconfirmation may omit the transaction list
  * @param timestamp in Unix seconds, like all times in this record
  * @param anchorBlockNumber the L1 block that the L2 block refers to
  * @param rawTxListHash keccak256 of the compressed transaction list; zero for none

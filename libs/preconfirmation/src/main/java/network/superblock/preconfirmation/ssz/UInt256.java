@@ -29,7 +29,7 @@ public record UInt256(BigInteger value) implements Comparable<UInt256> {
     return sum.bitLength() > 256 ? ZERO : new UInt256(sum);
   }
 
-  /** Subtracts, saturating at zero. */
+  /** Returns this value minus the argument, or zero if the result would be negative. */
   public UInt256 minus(int less) {
     return new UInt256(value.subtract(BigInteger.valueOf(less)).max(BigInteger.ZERO));
   }

@@ -7,7 +7,7 @@ import network.superblock.preconfirmation.ssz.SignedCommitment;
 public sealed interface CommitmentWrite {
 
   /**
-   * The preconfirmation was stored, so its signer may not sign another for this block and slot.
+   * The preconfirmation was newly stored.
    *
    * @param head the latest preconfirmed block after the write
    * @param withNewList whether the accompanying transaction list was new

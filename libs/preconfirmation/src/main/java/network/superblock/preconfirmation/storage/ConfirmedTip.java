@@ -5,9 +5,10 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.preconfirmation.ssz.UInt256;
 
 /**
- * The last block that L1 has confirmed.
+ * The last rollup block that L1 has confirmed.
  *
- * @param preconfirmation the hash of its preconfirmation, if known; its child must reference it
+ * @param preconfirmation the hash of the block's preconfirmation, if known. The next block's
+ *     preconfirmation must name this hash as its parent
  */
 public record ConfirmedTip(UInt256 blockNumber, Optional<Hash32> preconfirmation) {
 

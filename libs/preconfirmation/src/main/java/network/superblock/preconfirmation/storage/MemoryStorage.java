@@ -61,8 +61,8 @@ public final class MemoryStorage implements PreconfirmationStorage {
     if (first != null && !first.hash().equals(commitment.hash())) {
       return new CommitmentWrite.Contradicts(first.signed());
     }
-    // Store the transaction list with a dummy timestamp: a list that a preconfirmation references
-    // does not expire.
+    // The transaction list's arrival time is a dummy value. It only determines expiry, and a list
+    // does not expire while a preconfirmation references it.
     var stored =
         list.map(sent -> txLists.store(sent, Instant.EPOCH)).orElse(TxListWrite.ALREADY_STORED);
     if (stored == TxListWrite.STORAGE_FULL) {
@@ -105,8 +105,8 @@ public final class MemoryStorage implements PreconfirmationStorage {
     if (last.isEmpty()) {
       return page.stream().map(NavigableSet::last).toList();
     }
-    // If two preconfirmations share a block number, find the canonical chain by following the
-    // parent hashes from the head.
+    // Two preconfirmations with the same block number mean a fork. Select the canonical ones by
+    // following the parent hashes back from the head.
     if (page.stream().anyMatch(ofOneNumber -> ofOneNumber.size() > 1)) {
       return chainTo(last.get(), from).stream().limit(limit).toList();
     }
@@ -309,8 +309,8 @@ public final class MemoryStorage implements PreconfirmationStorage {
   }
 
   /**
-   * Identifies a preconfirmation that awaits validation. The key includes the signer, because
-   * anyone can sign a copy with the same hash.
+   * Identifies a preconfirmation that awaits validation. Its hash alone is not enough, because the
+   * hash does not cover the signature, and anyone can sign the same content.
    */
   private record SignedHash(Hash32 hash, Address signer) {
     static SignedHash of(KnownCommitment known) {

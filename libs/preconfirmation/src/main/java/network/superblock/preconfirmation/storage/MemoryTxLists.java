@@ -59,8 +59,10 @@ final class MemoryTxLists {
   }
 
   /**
-   * Drops a preconfirmation's reference to a transaction list. After the last reference, the list
-   * is deleted at once or, if {@code stays} is given, expires one TTL after that time.
+   * Decrements a transaction list's reference count, and deletes the list when that reaches zero.
+   *
+   * @param stays if present, the unreferenced list is kept, and its expiry is counted from this
+   *     time
    */
   void release(Hash32 hash, Optional<Instant> stays) {
     var entry = entries.get(hash);
@@ -118,7 +120,6 @@ final class MemoryTxLists {
     return bytes;
   }
 
-  /** Evicts transaction lists without a preconfirmation, but only if that frees enough bytes. */
   private boolean ensureCapacity(int size) {
     var free = capacity - bytes;
     var leaving = new ArrayList<Hash32>();

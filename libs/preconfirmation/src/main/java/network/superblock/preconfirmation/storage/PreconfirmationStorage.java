@@ -37,8 +37,8 @@ public interface PreconfirmationStorage {
   List<KnownCommitment> allFrom(UInt256 from);
 
   /**
-   * Applies an L1 reorg: deletes the affected preconfirmations or buffers them for revalidation,
-   * but keeps their transaction lists.
+   * Deletes the preconfirmations that an L1 reorg invalidated, and buffers those that must be
+   * validated again. The transaction lists of both are kept.
    */
   void rewind(ReorgChanges rewind);
 
@@ -54,8 +54,8 @@ public interface PreconfirmationStorage {
   List<Hash32> missingTxLists(int limit);
 
   /**
-   * Returns the highest preconfirmed block of the latest slot, even if an earlier slot has a higher
-   * one, or {@link PreconfHead#NONE}.
+   * Returns the head: the highest block of the latest slot that has preconfirmations, or {@link
+   * PreconfHead#NONE} if there are none.
    */
   PreconfHead head();
 
@@ -93,8 +93,10 @@ public interface PreconfirmationStorage {
   void removePending(KnownCommitment commitment);
 
   /**
-   * Deletes the preconfirmations awaiting validation that arrived before {@code since}, or whose
-   * block number is at most {@code upTo}.
+   * Deletes stale entries from the buffer of preconfirmations that await validation.
+   *
+   * @param upTo entries with this block number or a lower one are deleted
+   * @param since entries that arrived before this time are deleted
    */
   void prunePending(Optional<UInt256> upTo, Instant since);
 
@@ -104,8 +106,8 @@ public interface PreconfirmationStorage {
   List<Equivocation> evidence(int limit);
 
   /**
-   * Deletes preconfirmations below a block number, and unused transaction lists. The records for
-   * detecting equivocation remain until their slot ends.
+   * Deletes preconfirmations below a block number, and unused transaction lists. Remembers what
+   * each signer has signed until its slot ends, so that equivocation is still detected.
    */
   void prune(UInt256 below, Instant now);
 

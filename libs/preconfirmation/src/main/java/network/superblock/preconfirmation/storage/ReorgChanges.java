@@ -10,8 +10,9 @@ import network.superblock.preconfirmation.ssz.PreconfHead;
  * The changes to the stored preconfirmation commitments after an L1 reorg.
  *
  * @param gone the commitments that are no longer valid
- * @param waiting the commitments that must wait again, each for its parent or the signer schedule
- * @param since when that wait began
+ * @param waiting the commitments that cannot be validated until their parent or their slot's signer
+ *     is known
+ * @param since the time from which the expiry of the waiting commitments is counted
  * @param head the highest block that is still valid
  */
 public record ReorgChanges(

@@ -79,8 +79,8 @@ public record CommitmentRules(
     if (drift.compareTo(grace) > 0) {
       return invalid(ValidationReason.SLOT_DRIFT);
     }
-    // Defer a preconfirmation with a future timestamp. It would become the node's head, and no
-    // block of the current slot could replace it.
+    // Defer a preconfirmation with a future timestamp. If accepted, it would become the node's head
+    // and outrank all blocks of the current slot.
     if (isAhead(promised)) {
       return pending(ValidationReason.MISSING_SCHEDULE);
     }
@@ -100,7 +100,8 @@ public record CommitmentRules(
     if (parent.isPresent()) {
       return validateAgainstParent(parent.get().preconfirmation(), child);
     }
-    // The parent preconfirmation may be unknown only if its block is the last one confirmed on L1.
+    // The parent is not stored. The preconfirmation can still be valid if it directly follows the
+    // last block confirmed on L1.
     var followsTip = tip.filter(t -> t.blockNumber().next().equals(child.blockNumber()));
     if (followsTip.isEmpty()) {
       return pending(ValidationReason.MISSING_PARENT);
@@ -125,8 +126,8 @@ public record CommitmentRules(
   }
 
   /**
-   * Rejects a preconfirmation whose block number is not its parent's plus one. A skipped number
-   * does not penalize the peer, because an honest peer may forward such a preconfirmation.
+   * Rejects a preconfirmation whose block number is not its parent's plus one. The sending peer is
+   * penalized only if the number is too low, because honest peers may forward one that is too high.
    */
   private static ValidationOutcome validateNumber(Preconfirmation parent, Preconfirmation child) {
     return child.blockNumber().isAfter(parent.blockNumber())

@@ -6,7 +6,10 @@ import network.superblock.preconfirmation.ssz.Preconfirmation;
 @FunctionalInterface
 public interface LinkRule {
 
-  /** Requires a later timestamp than the parent block's, and no earlier L1 anchor block. */
+  /**
+   * The default rule: a block's timestamp must be later than its parent's, and the L1 block that it
+   * refers to must not be older than its parent's.
+   */
   LinkRule DEFAULT =
       (parent, child) ->
           child.timestamp().isAfter(parent.timestamp())

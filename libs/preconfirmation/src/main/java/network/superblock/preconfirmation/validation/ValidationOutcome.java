@@ -26,7 +26,7 @@ public record ValidationOutcome(
     return new ValidationOutcome(Status.VALID, false, ValidationReason.NONE, Verdict.ACCEPT);
   }
 
-  /** Accepts a gossip message locally without forwarding it, because other nodes may reject it. */
+  /** Marks a gossip message to be stored but not forwarded, because peers might reject it. */
   public static ValidationOutcome validLocally(ValidationReason reason) {
     return new ValidationOutcome(Status.VALID, false, reason, Verdict.IGNORE);
   }

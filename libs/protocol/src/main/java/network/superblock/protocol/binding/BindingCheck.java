@@ -21,9 +21,10 @@ public sealed interface BindingCheck {
   }
 
   /**
-   * A valid binding: every sender, except that of a sponsored transaction, signed the whole xT.
+   * The xT passed the binding check: each transaction's signature covers the whole xT. Only a
+   * sponsored transaction is exempt.
    *
-   * @param legs in the order of the request
+   * @param legs the decoded legs, in the order in which the xT lists them
    * @param home the rollup that runs the xT's sponsored transaction, if it has one
    */
   record Bound(XtBinding binding, List<BoundLeg> legs, Optional<Home> home)
@@ -34,8 +35,8 @@ public sealed interface BindingCheck {
     }
 
     /**
-     * Returns the sorted, distinct accounts that signed the xT's binding. A sponsored transaction
-     * has no binding, so it adds no signer.
+     * Returns the distinct senders of the xT's transactions in sorted order, not counting the
+     * sender of a sponsored transaction.
      */
     public List<Address> signers() {
       var all = legs.stream().flatMap(leg -> leg.bound().stream());
@@ -43,8 +44,8 @@ public sealed interface BindingCheck {
     }
 
     /**
-     * Rejects the xT if its transactions on {@code chain} list the binding under another address
-     * than the mailbox's, or if it is a sponsored xT that calls the wrong router contract.
+     * Checks that the xT uses a rollup's real contract addresses. The access list entries that
+     * carry the binding must name the mailbox, and a sponsor's transactions must call the router.
      */
     public Optional<Refused> checkAddresses(ChainId chain, Address mailbox, Address router) {
       return legs.stream()
@@ -58,16 +59,18 @@ public sealed interface BindingCheck {
   }
 
   /**
-   * The rollup on which a sponsored transaction runs.
+   * The rollup on which an xT's sponsored transaction runs.
    *
-   * @param router the contract that all other transactions of the xT call
+   * @param router the address that the sponsor's own transactions call, which should be the router
+   *     contract
    */
   record Home(ChainId chain, Address router) {}
 
   /**
    * An xT's decoded transactions for one rollup.
    *
-   * @param mailbox the address in the access-list entries that carry the binding
+   * @param mailbox the mailbox address that the transactions name in their access lists, not yet
+   *     verified
    */
   record BoundLeg(ChainId chain, Address mailbox, List<SignedTransaction> transactions) {
 

@@ -22,8 +22,8 @@ import network.superblock.protocol.binding.BindingCheck.Refused;
 import network.superblock.protocol.message.XtRequest;
 
 /**
- * Extracts the binding from a signed xT. The entry is found by position (last in the access list),
- * because a sequencer does not know the mailbox addresses of other rollups.
+ * Extracts the binding from a signed xT. It takes the last entry of each access list instead of
+ * searching for the mailbox's address, because a sequencer knows only its own rollup's mailbox.
  */
 final class BindingReader {
 
@@ -91,8 +91,6 @@ final class BindingReader {
         }
       }
     }
-    // Only one leg may contain a sponsored transaction. Take the first such leg; the format check
-    // rejects the xT if there is a second.
     var home = legs.stream().filter(SponsoredTxForm::isHome).findFirst();
     return home.<BindingCheck>flatMap(it -> SponsoredTxForm.refusalOf(it, legs))
         .orElseGet(() ->

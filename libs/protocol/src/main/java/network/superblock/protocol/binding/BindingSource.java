@@ -4,8 +4,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.XtRequest;
 
 /**
- * Provides the bindings of xTs to a sequencer or the block store. The services recover real
- * signatures and cache the results; the simulator's transactions are unsigned.
+ * Checks the bindings of xTs for a sequencer or the block store. It is an interface so that the
+ * simulator, whose transactions are unsigned, can skip signature recovery.
  */
 public interface BindingSource {
 

@@ -11,8 +11,8 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
- * The result of checking an xT's binding for one rollup. The sequencer and the block store share
- * this check, so an honest vote is never rejected. See docs/spec/xt.md, "The binding".
+ * The result of checking an xT's binding for one rollup. The sequencer and the block store run the
+ * same check, so they agree on which xTs are valid. See docs/spec/xt.md, "The binding".
  */
 public sealed interface LegBinding {
 
@@ -22,16 +22,13 @@ public sealed interface LegBinding {
    */
   Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
-  /**
-   * The binding is valid: all of the xT's transactions carry it, and those for this rollup list it
-   * under the correct mailbox address.
-   */
+  /** The xT's binding is valid, and the xT uses this rollup's real mailbox and router addresses. */
   record Valid(XtBinding binding) implements LegBinding {}
 
   /** The xT's binding is invalid, so no block may include it. The error names the transaction. */
   record Invalid(String message) implements LegBinding {}
 
-  /** Completes an xT's binding check with a rollup's Mailbox and CallRouter addresses. */
+  /** Validates a checked binding against one rollup's mailbox and router addresses. */
   static LegBinding of(BindingCheck check, ChainId chain, Address mailbox, Address router) {
     return switch (check) {
       case BindingCheck.Refused refused -> new Invalid(refused.message());

@@ -18,8 +18,9 @@ import network.superblock.protocol.binding.BindingCheck.Refused;
 
 /**
  * The required format of an xT that wraps a sponsored transaction (a wallet's ordinary
- * transaction). The wallet has not signed the xT's other transactions, so they may only relay the
- * sponsored transaction's own calls. See docs/spec/xt.md, "Sponsored transactions".
+ * transaction). The user has not signed the transactions that the sponsor adds, so those may only
+ * carry out the cross-rollup calls that the user's transaction makes. See docs/spec/xt.md,
+ * "Sponsored transactions".
  */
 public final class SponsoredTxForm {
 
@@ -51,8 +52,8 @@ public final class SponsoredTxForm {
   }
 
   /**
-   * Returns whether the leg consists of a call to the router contract's {@code serve([])} or {@code
-   * readViewResults}, followed by a sponsored transaction.
+   * Returns whether this is the leg that holds an xT's sponsored transaction. Such a leg has two
+   * transactions: the sponsor's call to the router contract, and then the user's transaction.
    */
   static boolean isHome(BoundLeg leg) {
     var first = leg.transactions().getFirst().body().data();
@@ -61,17 +62,14 @@ public final class SponsoredTxForm {
         && mayBeSponsored(leg.transactions().getLast().body(), leg.mailbox());
   }
 
-  /**
-   * Returns the address that a sponsored xT uses as the cross-chain call router. Each rollup checks
-   * that this is the address of its real router contract.
-   */
+  /** Returns the address that the sponsor's first transaction calls, supposedly the router. */
   static Address routerOf(BoundLeg home) {
     return home.transactions().getFirst().body().recipient().orElse(Address.ZERO);
   }
 
   /**
-   * Rejects the xT if a transaction that the sponsor added around the user's sponsored transaction
-   * does not have the required format.
+   * Checks the transactions that a sponsor added to a user's transaction to form an xT. Returns an
+   * error if one of them is not a permitted call to the router contract.
    */
   static Optional<Refused> refusalOf(BoundLeg home, List<BoundLeg> legs) {
     var gas = home.transactions().getLast().body().gasLimit();
@@ -106,9 +104,9 @@ public final class SponsoredTxForm {
   }
 
   /**
-   * Returns whether the calldata invokes {@code CallRouter.serve} to execute the incoming calls of
-   * exactly one rollup. Requires canonical ABI encoding, because a crafted offset could hide
-   * others.
+   * Returns whether the calldata is a call to the router's {@code serve} function with exactly one
+   * source rollup. Only the canonical ABI encoding is accepted, because a crafted encoding could
+   * hide further rollups.
    */
   public static boolean servesOneRollup(Bytes input) {
     var count = input.size() / AbiWord.SIZE - 2;

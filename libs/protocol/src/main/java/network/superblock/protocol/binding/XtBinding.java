@@ -17,12 +17,12 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.protocol.NetworkId;
 
 /**
- * Ties each transaction of an xT to all the others. Each one carries a hash and a deadline as the
- * last entry of its access list, so signing one transaction signs the whole xT. {@link
- * BindingCheck} checks a signed xT. See docs/spec/xt.md, "The binding".
+ * Ties each transaction of an xT to all the others. Each transaction carries the xT's hash and
+ * deadline as the last entry of its access list, so signing one transaction signs the whole xT.
+ * {@link BindingCheck} checks a signed xT. See docs/spec/xt.md, "The binding".
  *
- * @param hash covers the network, the deadline and all transactions, except the signatures of those
- *     that carry the binding
+ * @param hash the hash of the network, the deadline and all transactions. It excludes their
+ *     signatures, except that of a sponsored transaction
  * @param deadline the latest timestamp of a block that may hold the xT, in whole seconds
  */
 public record XtBinding(Hash32 hash, Instant deadline) {
@@ -48,7 +48,8 @@ public record XtBinding(Hash32 hash, Instant deadline) {
   }
 
   /**
-   * A sponsored transaction, the only kind without a binding entry; see {@link SponsoredTxForm}.
+   * A sponsored transaction's input to an xT's binding hash. The hash covers this transaction,
+   * although the transaction does not carry the binding. See {@link SponsoredTxForm}.
    *
    * @param digest the sponsored transaction's hash
    */
@@ -121,9 +122,8 @@ public record XtBinding(Hash32 hash, Instant deadline) {
   }
 
   /**
-   * Returns whether an access list marks its transaction as part of an xT. An entry at the wrong
-   * position or with extra keys also counts, since the signer did not intend the transaction to run
-   * alone.
+   * Returns whether an access list contains an xT binding. A malformed binding also counts, because
+   * it still shows that the signer did not intend the transaction to run alone.
    */
   public static boolean isIn(List<AccessListEntry> accessList, Address mailbox) {
     return accessList.stream()

@@ -53,8 +53,8 @@ public final class XtBuilder {
   }
 
   /**
-   * Appends a user's ordinary signed transaction, without a binding, to a sponsor's xT. The xT must
-   * match {@link SponsoredTxForm}.
+   * Appends a sponsored transaction: a user's ordinary transaction, which is already signed and so
+   * gets no binding. The finished xT must have the format that {@link SponsoredTxForm} describes.
    */
   public XtBuilder addSponsoredTx(ChainId chain, SignedTransaction sponsoredTx) {
     return append(

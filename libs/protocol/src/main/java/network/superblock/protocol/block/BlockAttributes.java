@@ -12,12 +12,12 @@ import network.superblock.ethereum.block.BlockRef;
 import network.superblock.ethereum.hash.Keccak256;
 
 /**
- * The inputs of a block other than its transactions. They are fixed once the parent is the head, so
- * a candidate block has the same attributes as the block that is then built at its height.
+ * A block's inputs other than its transactions, such as its parent and timestamp. A candidate block
+ * has the same attributes as the real block that is later built on the same parent.
  *
- * @param timestamp in whole seconds; the block is due when the clock reaches it
+ * @param timestamp the block's time in whole seconds, which is also when it is due to be built
  * @param randomness what contracts read as {@code prevrandao}
- * @param op all of op-node's attributes; empty for a standalone rollup
+ * @param op the payload attributes from op-node; empty for a standalone rollup
  */
 public record BlockAttributes(
     BlockRef parent,
@@ -33,9 +33,9 @@ public record BlockAttributes(
   }
 
   /**
-   * Returns the next block's attributes for a chain without a beacon. The randomness is
-   * predictable. It follows anvil's formula, which cannot be changed: Keccak-256 of the parent's
-   * hash and the block's number as eight little-endian bytes.
+   * Returns the attributes of a standalone rollup's next block. Its randomness is predictable:
+   * Keccak-256 of the parent's hash and the block's number as eight little-endian bytes. We use
+   * this formula because anvil hard-codes it.
    */
   public static BlockAttributes after(BlockRef parent, Instant timestamp, Address feeRecipient) {
     var number = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);

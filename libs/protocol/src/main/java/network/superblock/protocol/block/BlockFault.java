@@ -23,8 +23,8 @@ public enum BlockFault {
   /** The block header's transactions root does not match the block's transactions. */
   WRONG_TRANSACTIONS_ROOT,
   /**
-   * A receipt sent with the block cannot be decoded, a transaction of the block's top has no
-   * receipt, or the receipts' Merkle proof has the wrong length.
+   * The receipts sent with the block are malformed, omit a transaction of an xT, or have a Merkle
+   * proof of the wrong length.
    */
   MALFORMED_RECEIPTS,
   /** The block header's receipts root does not match the receipts sent with the block. */
@@ -48,7 +48,7 @@ public enum BlockFault {
   STRAY_COORDINATOR_CALL,
   /** The block has a mailbox message outside any xT, or for a chain where its xT has no leg. */
   STRAY_MESSAGE,
-  /** An xT has exchanged other messages than in the candidate block that was voted on. */
+  /** An xT's mailbox messages in the block differ from those in its candidate block. */
   WRONG_MESSAGES,
   /** The block does not come with exactly the storage proofs that its xTs require. */
   WRONG_PROOFS,

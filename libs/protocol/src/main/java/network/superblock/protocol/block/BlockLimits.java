@@ -18,12 +18,15 @@ public final class BlockLimits {
   public static final long MAX_BYTES = MAX_GAS_LIMIT / MIN_GAS_PER_BYTE + (1 << 19);
 
   /**
-   * The maximum size of a Kafka record, rounded up to whole MiB. Fits the largest block and half a
-   * MiB of proofs without compression.
+   * The maximum size in bytes of a Kafka record. It fits the largest block, uncompressed, plus half
+   * a MiB of Merkle proofs.
    */
   public static final int RECORD_BYTES = (int) Math.ceilDiv(MAX_BYTES + (1 << 19), 1 << 20) << 20;
 
-  /** At most this many blocks of a rollup wait for a verdict. See docs/spec/sequencer.md, Q10. */
+  /**
+   * The maximum number of blocks that a sequencer may have sent to the block store without getting
+   * a verdict. See docs/spec/sequencer.md, Q10.
+   */
   public static final int WINDOW = 64;
 
   /** A sequencer stops sending blocks while those that await a verdict total this many bytes. */

@@ -14,7 +14,10 @@ import network.superblock.ethereum.transaction.Deposit;
  */
 public final class L1Depth {
 
-  /** The byte offset of the L1 origin's timestamp in the L1 attributes, since Ecotone. */
+  /**
+   * The byte offset of the L1 origin's timestamp in the calldata of an OP block's L1 attributes
+   * transaction, since the Ecotone fork.
+   */
   private static final int TIMESTAMP_AT = 20;
 
   private L1Depth() {}

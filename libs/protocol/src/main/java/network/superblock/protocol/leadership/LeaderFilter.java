@@ -26,8 +26,8 @@ public sealed interface LeaderFilter {
   }
 
   /**
-   * Accepts a slot topic record only from the current leader or as a winning leadership claim, and
-   * returns the updated filter.
+   * Filters one slot topic record, and returns the result with the filter's next state. Accepts the
+   * current leader's records and a claim that wins the leadership, and drops all others.
    */
   default Reading read(Leader writer, SlotRecord record) {
     return switch (record) {

@@ -10,14 +10,13 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.message.vote.VoteRefusal;
 
 /**
- * Computes the coordinator's cost for one leg: the mailbox's {@code begin} call, which delivers the
- * leg's messages, and the full {@code end} call, which closes the mailbox. A block's xTs share one
- * {@code end}, but splitting its cost would make an xT's result depend on the others. See
+ * Computes what the coordinator spends on one leg: the mailbox's {@code begin} call, which delivers
+ * the leg's messages, and its {@code end} call. A block has only one {@code end} call, but each leg
+ * is charged for it in full, so that a leg's cost does not depend on other xTs. See
  * docs/policy/budgets.md, "Tips".
  *
- * <p>The numbers are upper bounds for the {@code Mailbox} contract from Cancun to Osaka. They
- * depend only on the number of partner rollups and the message sizes, so re-signing does not change
- * the cost.
+ * <p>The costs are upper bounds for the hard forks from Cancun to Osaka. They depend only on the
+ * number of the xT's rollups and the sizes of its messages.
  */
 public final class CoordinatorCost {
 
@@ -28,8 +27,8 @@ public final class CoordinatorCost {
   public static final long END_SIZE = 150;
 
   /**
-   * The extra gas to initialize two mailbox storage slots for the first xT with another rollup. The
-   * coordinator pays it, because a leg's price must not depend on earlier xTs.
+   * The extra gas for a rollup's first xT with another rollup, which initializes two mailbox
+   * storage slots. It is not charged to the leg, whose price must not depend on earlier xTs.
    */
   public static final long NEW_PARTNER_GAS = 34_200;
 
@@ -40,7 +39,7 @@ public final class CoordinatorCost {
   private static final long LABEL_BYTE_GAS = 40;
   private static final long DATA_BYTE_GAS = 18;
 
-  // Gas costs of Inbox.sol, which keeps a leg's messages in storage or, if large, as contract code.
+  // Sizes and gas costs for storing a leg's incoming messages on chain, as in Inbox.sol.
   private static final int ENTRY_HEAD = 26;
   private static final int SLOT_SIZE = 31;
   private static final int SLOTS = 32;
@@ -103,7 +102,7 @@ public final class CoordinatorCost {
     return gas + gas / 2 + 50_000;
   }
 
-  /** Bounds the compressed size of the transaction that delivers a leg's mailbox messages. */
+  /** Returns the most bytes that the transaction delivering a leg's messages compresses to. */
   public static long beginSize(int partners, List<MailboxMessage> inbox) {
     return END_SIZE
         + BEGIN_BYTES

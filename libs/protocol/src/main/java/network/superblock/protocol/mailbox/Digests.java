@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
 
 /**
- * Hashes of the messages that one rollup sent and consumed in a bundle.
+ * Hashes of the mailbox messages that one rollup sent and received in a bundle.
  *
- * @param byPeer for each other participant, one digest per xT, in bundle order. Trailing empty
- *     digests are trimmed, so that equal messages give equal values
+ * @param byPeer for each other rollup, one digest per xT, in bundle order. Empty digests at the end
+ *     of a list are removed, so that the representation is canonical
  */
 public record Digests(SortedMap<ChainId, List<MailboxDigest>> byPeer) {
 
@@ -43,7 +43,7 @@ public record Digests(SortedMap<ChainId, List<MailboxDigest>> byPeer) {
     return new Digests(byPeer);
   }
 
-  /** Returns the digest of the messages exchanged with {@code peer} by the xT at this index. */
+  /** Returns the digest of the messages that one xT of the bundle exchanged with a peer rollup. */
   public MailboxDigest towards(ChainId peer, int position) {
     var digests = byPeer.getOrDefault(peer, List.of());
     return position < digests.size() ? digests.get(position) : MailboxDigest.NONE;

@@ -10,8 +10,8 @@ import java.util.List;
 public final class InboxLimits {
 
   /**
-   * The maximum number of messages per leg. Each may cost the planner another simulation, and all
-   * reads must fit the leg's gas budget.
+   * The maximum number of mailbox messages that a leg may receive. The limit bounds the queue's
+   * simulation rounds, and the gas that the leg needs to read its messages.
    */
   public static final int MAX_MESSAGES = 32;
 

@@ -2,7 +2,7 @@ package network.superblock.protocol.mailbox;
 
 import network.superblock.ethereum.ChainId;
 
-/** A write or read of the mailbox by a call that was not reverted. */
+/** A mailbox event that records a contract writing or reading a message. */
 public sealed interface MailboxAccess extends MailboxEvent {
 
   MailboxMessage message();

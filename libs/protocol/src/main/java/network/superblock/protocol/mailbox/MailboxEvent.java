@@ -29,9 +29,10 @@ public sealed interface MailboxEvent permits MailboxAccess, MailboxEvent.Begun, 
   Hash32 CONSUMED = messageTopic("MessageConsumed");
 
   /**
-   * The coordinator has opened the mailbox for an xT.
+   * The coordinator has called the mailbox's {@code begin} to start an xT's leg.
    *
-   * @param partners the xT's other rollups; the mailbox root for each now covers the xT's id
+   * @param partners the xT's other rollups. The call hashes the xT's id into the inbox and outbox
+   *     roots for each of them
    */
   record Begun(XtId xt, SortedSet<ChainId> partners) implements MailboxEvent {
 

@@ -64,8 +64,8 @@ public final class MailboxLayout {
    * of the {@link #BEGINS} storage slot. Returns 0 if there was no call.
    */
   public static BlockNumber lastBegin(Hash32 word) {
-    // The storage slot packs, from the right: the coordinator's address (20 bytes), the block
-    // number (5) and the number of calls to the mailbox's begin() (2).
+    // This mailbox storage slot packs three values. From the lowest byte, they are the
+    // coordinator's address (20 bytes), the block number (5) and the count of begin() calls (2).
     return new BlockNumber(new BigInteger(1, word.bytes().slice(7, 12).toArray()).longValue());
   }
 

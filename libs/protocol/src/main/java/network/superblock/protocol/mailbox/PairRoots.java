@@ -3,7 +3,7 @@ package network.superblock.protocol.mailbox;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 
-/** A chain's running mailbox roots towards one other chain, as its contract stores them. */
+/** Running hashes of the messages that a rollup has received from and sent to one other rollup. */
 public record PairRoots(Hash32 inbox, Hash32 outbox) {
 
   public static final PairRoots NONE = new PairRoots(Hash32.ZERO, Hash32.ZERO);
@@ -25,7 +25,7 @@ public record PairRoots(Hash32 inbox, Hash32 outbox) {
     };
   }
 
-  /** Returns true if both chains ran the same xTs, and each consumed all the other's messages. */
+  /** Returns true if two rollups' mailboxes agree: each inbox root is the other's outbox root. */
   public boolean mirrors(PairRoots peers) {
     return equals(peers.mirrored());
   }

@@ -20,8 +20,8 @@ import network.superblock.protocol.message.block.LostBundle;
 import network.superblock.protocol.message.block.PairChanges;
 
 /**
- * The block store's verdict on a block, or its notice of a reorg, of a finalized block, or of a
- * committed xT that a rollup will never execute.
+ * A message from the block store about a rollup's chain. It accepts or rejects a block, or reports
+ * a reorg, a finalized block, or a committed xT that will never execute.
  */
 public sealed interface BlockVerdict extends ProtocolMessage {
 
@@ -33,10 +33,11 @@ public sealed interface BlockVerdict extends ProtocolMessage {
   /**
    * The block is valid, stored, and now the rollup's accepted head.
    *
-   * @param head the block, with only the mailbox roots that it changed
-   * @param xts the bundle instances that the block includes, in commit order
+   * @param head the accepted block, with those mailbox roots that it changed
+   * @param xts the instance ids of the bundles in the block, in commit order
    * @param rewinds the rollup's number of rewinds before this block
-   * @param results the receipts of the legs whose results may differ from the candidate block's
+   * @param results the receipts of those legs that may have executed differently than in their
+   *     candidate block
    */
   record Accepted(
       ChainId chain,
@@ -66,7 +67,7 @@ public sealed interface BlockVerdict extends ProtocolMessage {
       this(chain, head, parentHash, xts, checkedBy, rewinds, pairs, List.of());
     }
 
-    /** Creates a verdict that accepts a block of a rollup with no reorgs or mailbox root resets. */
+    /** Creates a verdict that accepts a block, with a rewind count of 0 and no xT results. */
     public Accepted(
         ChainId chain,
         ChainHead head,
@@ -85,9 +86,9 @@ public sealed interface BlockVerdict extends ProtocolMessage {
   /**
    * The candidate block is valid and stored.
    *
-   * @param vote the number of the vote that the candidate block backs
-   * @param digests hashes of the mailbox messages exchanged with each other rollup, computed from
-   *     the receipts. The vote counts only if it has the same hashes
+   * @param vote the number of the rollup's vote for which it built the candidate block
+   * @param digests hashes of the block's mailbox messages, computed from its receipts. The vote
+   *     counts only if it states the same hashes
    * @param results the receipts of the bundle's legs on this rollup
    */
   record CandidateAccepted(
@@ -136,12 +137,13 @@ public sealed interface BlockVerdict extends ProtocolMessage {
   }
 
   /**
-   * The block store has dropped an OP rollup's blocks above {@code head}.
+   * The block store has dropped an OP rollup's latest blocks because of a reorg.
    *
    * @param head the new accepted head, with all of its mailbox roots
    * @param rewinds the rollup's number of rewinds, including this one
    * @param lost the xTs of the dropped blocks, which must be included again
-   * @param disturbed the rollups whose mailbox roots will differ from this rollup's even after that
+   * @param disturbed the other rollups whose mailbox roots will disagree with this rollup's even
+   *     once the lost xTs are included again
    */
   record Rewound(
       ChainId chain,
@@ -162,12 +164,13 @@ public sealed interface BlockVerdict extends ProtocolMessage {
   }
 
   /**
-   * An OP rollup, or a rollup that has left the network, will never execute some committed xTs of a
-   * bundle. New xTs between the bundle's rollups are suspended.
+   * A rollup will never execute some committed xTs of a bundle, so new xTs between the bundle's
+   * rollups are suspended. This happens only to an OP rollup, or one that has left the network.
    *
-   * @param hash the dropped block or the candidate block in which the xTs ran first
-   * @param isWhole whether this covers all of the bundle's xTs that await inclusion. If not, a
-   *     verdict that accepts the remaining xTs follows
+   * @param hash the hash of the block in which the xTs first ran: a candidate block, or a block
+   *     that a reorg dropped
+   * @param isWhole whether the rollup gives up all of the bundle's xTs that it has yet to include.
+   *     If not, a later verdict accepts the block with the others
    */
   record Broken(
       ChainId chain,

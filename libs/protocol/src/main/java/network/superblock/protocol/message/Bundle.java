@@ -15,13 +15,15 @@ import network.superblock.protocol.mailbox.MailboxHashChain;
 import network.superblock.protocol.mailbox.MailboxMessage;
 
 /**
- * A batch of xTs that span the same rollups and are voted on together, in execution order. Its plan
- * predicts their mailbox messages, which sequencers verify. See docs/spec/queue.md, "Plans".
+ * A batch of xTs that span the same rollups and are voted on together. It carries the queue's plan:
+ * the mailbox messages predicted by simulation, which the sequencers verify. See
+ * docs/spec/queue.md, "Plans".
  *
+ * @param xts the xTs in execution order
  * @param messages each xT's messages, ordered so that each is written before it is read
- * @param bases for each rollup, the {@link #baseOf state} on which the planner simulated its legs.
- *     On any other state the plan is stale, and no xT is blamed for deviating from it
- * @param logs for some rollups, a hash of each leg's simulated event logs; not signed by votes
+ * @param bases for each rollup, a {@link #baseOf hash} of the state that the simulation used. If
+ *     the rollup's state has changed since, an xT that deviates from the plan is not blamed
+ * @param logs for some rollups, a hash of each leg's simulated event logs. Votes do not sign these
  */
 public record Bundle(
     List<XtRequest> xts,
@@ -55,7 +57,7 @@ public record Bundle(
     }
   }
 
-  /** Creates a bundle without the hashes of the event logs from its legs' simulation. */
+  /** Creates a bundle whose plan does not predict any event logs. */
   public Bundle(
       List<XtRequest> xts, List<List<MailboxMessage>> messages, SortedMap<ChainId, Hash32> bases) {
     this(xts, messages, bases, new TreeMap<>());
@@ -113,8 +115,8 @@ public record Bundle(
   }
 
   /**
-   * Hashes the bundle's planned messages in order, each with its xT's position; zero if there are
-   * none. Commit votes sign this hash, so all rollups must agree on the order of the messages.
+   * Returns a hash of the bundle's planned mailbox messages, or zero if there are none. It covers
+   * their order and the xT that each belongs to. Every commit vote signs this hash.
    */
   public Hash32 planHash() {
     var hash = Hash32.ZERO;
@@ -130,9 +132,9 @@ public record Bundle(
   /**
    * Returns a hash that identifies the state on which a rollup runs a bundle.
    *
-   * @param timestamp the block's, in seconds since 1970
+   * @param timestamp the timestamp of the block that will hold the bundle, in Unix seconds
    * @param randomness the block's {@code prevrandao}
-   * @param draft the xTs that have committed for this block before the bundle, in order
+   * @param draft the already committed xTs that precede the bundle in that block, in order
    */
   public static Hash32 baseOf(Hash32 parent, long timestamp, Hash32 randomness, List<XtId> draft) {
     var hasher = new Keccak256().update(parent.bytes()).update(AbiWord.of(timestamp).bytes());

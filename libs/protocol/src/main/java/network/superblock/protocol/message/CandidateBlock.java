@@ -4,10 +4,10 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 
 /**
- * A block that a rollup has executed, but not made its head, to back its vote on a bundle. It
- * contains the draft's committed xTs, followed by the bundle under vote.
+ * A trial block that a sequencer executes in order to vote on a bundle, without making it the head.
+ * It contains the committed xTs that await the next block, followed by the bundle.
  *
- * @param vote the number of the vote that the block backs
+ * @param vote the number of the vote for which the block was built
  */
 public record CandidateBlock(InstanceId instance, VoteNumber vote, L2Block block)
     implements ProtocolMessage {}

@@ -16,10 +16,10 @@ import network.superblock.protocol.message.block.HeadSignature;
  * A rollup's block, as sent to the block store.
  *
  * @param slot the slot that contains the block's timestamp
- * @param includedXts the xTs in the block's top, in commit order
+ * @param includedXts the xTs in the block, in commit order
  * @param block the RLP of the Ethereum block
- * @param requests the execution layer requests (EIP-7685). The header has only their hash, but an
- *     execution client needs them in full
+ * @param requests the block's execution layer requests (EIP-7685), which an execution client needs
+ *     to import it
  * @param broken the committed xTs that an OP rollup declares it will never execute
  * @param head the sequencer's signature on this block; a candidate block has none
  */
@@ -69,7 +69,7 @@ public record L2Block(
         HeadSignature.NONE);
   }
 
-  /** Creates a block message with an empty list of abandoned xTs. */
+  /** Creates a block message that does not declare any committed xT impossible to execute. */
   public L2Block(
       Slot slot,
       ChainId chain,
@@ -90,8 +90,8 @@ public record L2Block(
   }
 
   /**
-   * Returns an unsigned copy of the block that states how many times its sequencer has abandoned
-   * already sent blocks in a reorg.
+   * Returns an unsigned copy of the block with the given rewind count: how often the rollup has
+   * reorged blocks that were already sent to the block store.
    */
   public L2Block withRewinds(long rewinds) {
     return withHead(new HeadSignature(rewinds, Hash32.ZERO, Bytes.EMPTY));

@@ -8,8 +8,9 @@ import network.superblock.ethereum.block.ContractLog;
 import network.superblock.ethereum.hash.Keccak256;
 
 /**
- * A short hash of a leg's event logs. A sequencer compares it with the simulated one to find which
- * xT made a bundle fail. See docs/spec/sequencer.md, "Griefers".
+ * A short hash of a leg's event logs. When a bundle fails, the sequencer compares these hashes with
+ * those from the queue's simulation, to find the xT that behaved differently. See
+ * docs/spec/sequencer.md, "Griefers".
  */
 public record LogsDigest(long value) {
 

@@ -19,7 +19,7 @@ public sealed interface PreconfirmationRecord extends ProtocolMessage {
    */
   record Commitment(ChainId chain, Bytes signed) implements PreconfirmationRecord {
 
-    /** The size of a SignedCommitment in bytes. */
+    /** The size in bytes of a signed preconfirmation in its SSZ encoding. */
     public static final int SIZE = 382;
 
     public Commitment {

@@ -5,12 +5,12 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
 
 /**
- * Reports that op-node has reorged blocks which the sequencer had already sent. Written to the
- * block topic before the replacement blocks.
+ * A sequencer's report to the block store that op-node has reorged blocks which were already sent.
+ * The sequencer sends it before the replacement blocks.
  *
  * @param common the last sent block that is still canonical
- * @param dropped the last sent block that was abandoned. The block store ignores the report if it
- *     has already dropped this block, so a duplicate report drops no newer block
+ * @param dropped the hash of the highest sent block that the reorg removed. If the block store has
+ *     already dropped that block, it ignores the report as a duplicate
  */
 public record RewindReport(ChainId chain, BlockRef common, Hash32 dropped)
     implements ProtocolMessage {}

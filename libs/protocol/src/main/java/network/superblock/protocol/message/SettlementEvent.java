@@ -12,8 +12,8 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 
 /**
- * A rollback in the settlement contract, which voids published superblocks. {@code ordinal} numbers
- * the rollbacks from 1, for deduplication.
+ * An event about a rollback, in which the settlement contract on L1 voids published superblocks.
+ * Each event carries the rollback's ordinal, counted from 1, so that duplicates can be detected.
  */
 public sealed interface SettlementEvent extends ProtocolMessage {
 
@@ -26,12 +26,12 @@ public sealed interface SettlementEvent extends ProtocolMessage {
   record RollBackReorgedOut(long ordinal) implements SettlementEvent {}
 
   /**
-   * A rollback of superblocks is final on L1. The event is sent again if the publisher builds
-   * another superblock before it applies the rollback.
+   * A rollback of superblocks is final on L1. A superblock that the publisher builds before it has
+   * processed this event is void too, and causes an updated event.
    *
-   * @param lastValid the last superblock that remains
-   * @param last the last superblock that was ever built; all after {@code lastValid} are void
-   * @param xts the xTs of the void superblocks: the next superblocks settle them again
+   * @param lastValid the state after the last superblock that remains valid
+   * @param last the highest void superblock
+   * @param xts the xTs of the void superblocks, which later superblocks must settle again
    */
   record RollBackFinalized(
       long ordinal,
@@ -46,10 +46,11 @@ public sealed interface SettlementEvent extends ProtocolMessage {
   }
 
   /**
-   * The state of settlement after a superblock.
+   * What is settled on L1 as of a given superblock.
    *
    * @param slot the slot that produced the superblock
-   * @param heads the settled head of each rollup that had one, with all of its mailbox's roots
+   * @param heads each rollup's latest settled block, if it has one, with the mailbox roots after
+   *     that block
    */
   record SettledState(
       SuperblockNumber number, Hash32 hash, Slot slot, SortedMap<ChainId, ChainHead> heads) {

@@ -44,8 +44,8 @@ public sealed interface SlotRecord extends ProtocolMessage {
   record StartSlot(SlotOpening opening) implements Opens {}
 
   /**
-   * Starts a slot after superblocks were rolled back on L1. Their blocks and xTs must settle again,
-   * but no rollup's chain is reorged.
+   * Starts a slot after superblocks were rolled back on L1. The rollups keep their blocks, but the
+   * blocks and xTs of those superblocks must settle again.
    *
    * @param lastVoid the highest superblock that was rolled back
    * @param xts the xTs of the superblocks that were rolled back
@@ -72,8 +72,8 @@ public sealed interface SlotRecord extends ProtocolMessage {
   record StartSc(InstanceId instance, Bundle bundle) implements OfInstance {}
 
   /**
-   * Confirms a vote withdrawal that arrived before the decision. The rollup's votes up to this
-   * number no longer count, and it may vote again.
+   * The leader's confirmation that a rollup has withdrawn its vote before the bundle was decided.
+   * The rollup's votes up to the given vote number no longer count, and it may vote again.
    */
   record VoteReleased(InstanceId instance, ChainId chain, VoteNumber number)
       implements OfInstance {}
@@ -86,8 +86,8 @@ public sealed interface SlotRecord extends ProtocolMessage {
     }
 
     /**
-     * Returns true if the bundle aborted but its xTs will be retried, because it held several xTs,
-     * was planned on an outdated state, or took too long to execute.
+     * Returns true if the bundle aborted but its xTs will be retried. They are retried if the
+     * bundle had several xTs, was planned on an outdated state, or took too long to execute.
      */
     public boolean defersXts() {
       return decision instanceof Decision.Abort abort
@@ -98,9 +98,9 @@ public sealed interface SlotRecord extends ProtocolMessage {
   /**
    * A rollup has not included committed xTs in time, so the other rollups settle without it.
    *
-   * @param instance the last overdue bundle instance
-   * @param hasLeft whether the registry no longer lists the rollup as active. If so, the block
-   *     store declares that the rollup will never execute those xTs
+   * @param instance the latest committed bundle that the rollup is late to include
+   * @param hasLeft whether the rollup has left the network according to the registry. If so, the
+   *     block store declares that the rollup will never execute those xTs
    */
   record XtsOverdue(InstanceId instance, ChainId chain, boolean hasLeft) implements OfInstance {}
 
@@ -117,11 +117,11 @@ public sealed interface SlotRecord extends ProtocolMessage {
   }
 
   /**
-   * Closes a sealed slot. Committed xTs of this and earlier slots settle if their blocks were
-   * accepted.
+   * Closes a sealed slot, and states what it settles. A committed xT settles once the block store
+   * has accepted its block on each of its rollups.
    *
-   * @param leftOut the rollups that do not settle in this slot, because they have not delivered a
-   *     block with such an xT, or share an unsettled xT with a rollup that has not
+   * @param leftOut the rollups that do not settle in this slot. Each has yet to deliver the block
+   *     for a committed xT, or shares an unsettled xT with a rollup that is left out
    */
   record SlotClosed(Slot slot, Outcome outcome, SortedSet<ChainId> leftOut) implements InSlot {
 
@@ -135,9 +135,10 @@ public sealed interface SlotRecord extends ProtocolMessage {
     /**
      * The outcome of a slot that produced a superblock.
      *
-     * @param heads the rollups whose settled head moved, each with all of its mailbox's roots
+     * @param heads the newly settled head of each rollup that advanced, with its mailbox roots
      * @param xts the xTs that the superblock settles
-     * @param suspended the pairs of rollups whose mailbox roots need not agree
+     * @param suspended the pairs of rollups that run no xTs with each other, because their mailbox
+     *     roots may disagree
      */
     record Built(
         SuperblockNumber number,
@@ -157,7 +158,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
         suspended = Collections.unmodifiableSortedSet(new TreeSet<>(suspended));
       }
 
-      /** Describes a new superblock at a time when no pair of rollups is suspended. */
+      /** Creates the outcome of a slot that built a superblock, with no suspended rollup pairs. */
       public Built(
           SuperblockNumber number,
           Hash32 hash,
@@ -168,7 +169,7 @@ public sealed interface SlotRecord extends ProtocolMessage {
       }
     }
 
-    /** No superblock is built: no xT settles, and the last superblock is still recent. */
+    /** The slot built no superblock, because it had no xT to settle and the last one is recent. */
     record NothingToSettle() implements Outcome {}
   }
 }

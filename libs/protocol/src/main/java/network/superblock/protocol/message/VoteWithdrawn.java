@@ -5,11 +5,12 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.VoteNumber;
 
 /**
- * A rollup withdraws its votes, usually because its next block is due before the decision. The vote
- * still counts, and may commit the xT, until the leader responds with {@link
- * SlotRecord.VoteReleased}.
+ * A rollup asks to withdraw its vote, usually because its next block is due and the bundle is still
+ * undecided. The vote counts until the leader confirms with {@link SlotRecord.VoteReleased}, so the
+ * bundle may still commit.
  *
- * @param number all votes up to this number are withdrawn, even if they arrive later
+ * @param number the rollup's votes up to this vote number are withdrawn, even those that reach the
+ *     leader after this request
  */
 public record VoteWithdrawn(InstanceId instance, ChainId from, VoteNumber number)
     implements ProtocolMessage {}

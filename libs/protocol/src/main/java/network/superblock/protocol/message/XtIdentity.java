@@ -10,12 +10,11 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.XtId;
 
 /**
- * Serializes an XTRequest canonically: protobuf with ascending fields and no unknown ones. The xT's
- * id depends on it. Tests in libs/messages check that both encodings are equal.
+ * Serializes an xT to the canonical protobuf bytes from which its id is computed: fields in
+ * ascending order, and no unknown ones. Tests in libs/messages compare it with the real codec.
  */
 final class XtIdentity {
 
-  // The protobuf tags of the length-delimited fields 1 and 2.
   private static final int FIELD_1 = 0x0a;
   private static final int FIELD_2 = 0x12;
 

@@ -36,8 +36,7 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
   }
 
   /**
-   * An upper bound on the gas and bytes that a leg and the delivery of its messages take in a
-   * block.
+   * An upper bound on the block space that a leg needs, including the delivery of its messages.
    *
    * @param bytes the compressed size of each transaction
    */
@@ -104,7 +103,7 @@ public record LegPolicy(boolean requiresTips, Wei minTip, int blockShare, Thrott
     return objectionTo(Size.of(partners, inbox, leg), gasLimit);
   }
 
-  /** Returns whether any transaction of a leg would pay a priority fee at a zero base fee. */
+  /** Returns whether any transaction of a leg offers a tip, however small. */
   public static boolean offersTips(List<Bytes> leg) {
     return leg.stream().anyMatch(raw -> !TransactionDecoder.tipOf(raw, Wei.ZERO).equals(Wei.ZERO));
   }

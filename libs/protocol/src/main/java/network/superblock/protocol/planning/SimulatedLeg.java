@@ -29,7 +29,7 @@ public record SimulatedLeg(
    *
    * @param gasUsed the gas used after refunds, as in a receipt; too low to serve as a gas limit
    * @param usedMailbox whether it read or wrote a mailbox message, and so fails outside an xT
-   * @param cut whether its return data or last logs were omitted because of the size limit
+   * @param cut whether the result was truncated to the size limit, and lacks return data or logs
    */
   public record CallResult(
       long gasUsed, boolean usedMailbox, Bytes returnData, List<ContractLog> logs, boolean cut) {

@@ -11,7 +11,8 @@ import network.superblock.ethereum.transaction.Wei;
 
 /**
  * The nonces and balances of an xT's senders, as reported by the sequencers. Rollups that did not
- * respond are absent. A rollup that lies harms only its own xTs.
+ * respond are absent. The values are not verified, because a false one affects only xTs on the
+ * rollup that reported it.
  *
  * @param prices the gas prices of each rollup's latest block
  */

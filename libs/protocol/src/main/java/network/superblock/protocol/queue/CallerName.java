@@ -6,7 +6,7 @@ package network.superblock.protocol.queue;
  */
 public sealed interface CallerName {
 
-  /** A caller without credentials. An attacker can obtain many IP addresses. */
+  /** A caller without credentials, identified only by its IP address. */
   record IpAddress(String value) implements CallerName {}
 
   /** A caller with an API key, identified by the name that the operator gave the key. */

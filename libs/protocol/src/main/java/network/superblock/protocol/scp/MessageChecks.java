@@ -23,7 +23,7 @@ import network.superblock.protocol.message.vote.VoteRefusal;
 /** Validates a leg's mailbox writes and reads, for the planner and for sequencers. */
 public final class MessageChecks {
 
-  /** The advice in the error for a leg whose mailbox messages differ between executions. */
+  /** The start of the error message for a leg whose mailbox messages vary between executions. */
   public static final String MUST_REPEAT =
       "a leg must write and read the same messages each time it runs, so build them from its"
           + " arguments and read them in calls that do not revert; ";

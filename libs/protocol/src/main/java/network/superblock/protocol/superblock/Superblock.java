@@ -13,10 +13,10 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 
 /**
- * The rollups' settled heads after a slot.
+ * A superblock: the rollups' head blocks and the xTs that settle together at the end of a slot.
  *
- * @param parentHash the superblock before it
- * @param includedXts in sequence order
+ * @param parentHash the previous superblock's hash
+ * @param includedXts the ids of the settled xTs, in sequence order
  */
 public record Superblock(
     SuperblockNumber number,

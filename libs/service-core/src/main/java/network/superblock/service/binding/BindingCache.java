@@ -22,8 +22,8 @@ public final class BindingCache {
   private static final int CAPACITY = 16_384;
 
   private final NetworkId network;
-  // A FIFO cache of binding checks. A full Caffeine cache would keep frequently used old xTs and
-  // reject new ones.
+  // Evicts the oldest binding check first. A Caffeine cache evicts by frequency of use, so it would
+  // keep old xTs and drop new ones.
   private final SequencedMap<XtId, CachedCheck> checks = new LinkedHashMap<>();
 
   public BindingCache(NetworkId network) {
@@ -31,8 +31,8 @@ public final class BindingCache {
   }
 
   /**
-   * Returns a function that looks up an xT's binding in this cache, and checks it for the rollup
-   * with these mailbox and router contracts.
+   * Returns a function that validates an xT's binding for one rollup, given that rollup's mailbox
+   * and router addresses. The function reuses this cache's results.
    */
   public BindingSource forRollup(Address mailbox, Address router) {
     return (xt, chain) -> LegBinding.of(check(xt), chain, mailbox, router);

@@ -14,9 +14,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Named points at which crash tests stop a process. A test writes {@code halt} or {@code pause}
- * into a file with the point's name. The process renames it to {@code <point>.reached}, and a pause
- * lasts until the test deletes that file. Only both system properties together turn this on.
+ * Named points at which crash tests stop a process. A test arms a point by writing {@code halt} or
+ * {@code pause} into a file named after it. On reaching the point, the process renames the file to
+ * {@code <point>.reached}. A pause lasts until the test deletes that file. Failpoints work only in
+ * a process that system properties mark as a test.
  */
 public final class Failpoints {
 

@@ -86,9 +86,9 @@ public final class EventStreams {
   }
 
   /**
-   * Shares one reader of new events among SSE streams that each follow one subject, such as an xT.
-   * Each stream queries stored events only at its start and at each keep-alive. A stream that lags
-   * too far is closed, and its client reconnects.
+   * Creates SSE streams that each carry the events of one subject, such as an xT. They share one
+   * reader of new events, so a stream queries the store itself only at its start and at each
+   * keep-alive. A stream that lags too far is closed, and its client reconnects.
    *
    * @param newest reads the id of the newest event
    * @param all the stored events of all subjects

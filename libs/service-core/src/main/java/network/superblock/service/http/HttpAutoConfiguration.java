@@ -101,7 +101,7 @@ public class HttpAutoConfiguration {
     };
   }
 
-  /** Applies CORS. Runs first, because a page can read an error only if it has CORS headers too. */
+  /** Adds CORS headers before any other filter runs, so that browsers can read errors too. */
   @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)
   CorsWebFilter corsFilter(CorsProperties properties) {
@@ -116,8 +116,8 @@ public class HttpAutoConfiguration {
       // Allow any origin on the console's JSON-RPC paths. GET is for the WebSocket handshake.
       others.registerCorsConfiguration("/rpc/*", allowing(List.of("*"), "GET", "POST"));
       others.registerCorsConfiguration("/wallet/*", allowing(List.of("*"), "POST"));
-      // Allow any origin on "/", where a sequencer serves JSON-RPC. No other service accepts a POST
-      // on that path.
+      // Allow any origin to call a sequencer's JSON-RPC, which is at "/". This rule is harmless in
+      // other services, which accept no POST there.
       others.registerCorsConfiguration("/", allowing(List.of("*"), "GET", "POST"));
     }
     CorsConfigurationSource source =

@@ -10,9 +10,9 @@ import reactor.netty.NettyPipeline;
 import reactor.netty.http.server.HttpServer;
 
 /**
- * Requests a read after each response, to work around reactor-netty issue 4361. Versions 1.3.6 and
- * 1.3.7 stop reading a connection when a queued request gets an immediate response, and so never
- * see the next request. An extra read is harmless, because a request that it brings is queued.
+ * Makes Netty read from the connection after each HTTP response, to work around reactor-netty issue
+ * 4361. Versions 1.3.6 and 1.3.7 stop reading when a pipelined request gets an immediate response,
+ * and so never see the next request.
  */
 @Sharable
 final class KeepAliveReads extends ChannelDuplexHandler implements NettyServerCustomizer {
@@ -27,10 +27,7 @@ final class KeepAliveReads extends ChannelDuplexHandler implements NettyServerCu
     });
   }
 
-  /**
-   * Resumes reading from the connection once the last part of an HTTP response is written. The
-   * future that Netty's write returns is the promise passed to it, so ignoring it is safe.
-   */
+  /** Resumes reading from the connection once the last part of an HTTP response is written. */
   @Override
   @SuppressWarnings("FutureReturnValueIgnored")
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {

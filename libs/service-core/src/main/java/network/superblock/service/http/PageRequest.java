@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request for one page of a list.
  *
- * @param limit how many items at most
- * @param after the last item that was seen; empty for the first page
+ * @param limit the maximum number of items on the page
+ * @param after the cursor of the previous page's last item; empty for the first page
  */
 public record PageRequest(int limit, Optional<Cursor> after) {
 

@@ -71,8 +71,8 @@ final class ProblemResponder implements WebExceptionHandler {
   }
 
   /**
-   * Logs a failed HTTP request as an outage, because health checks miss some, such as a full disk.
-   * The outage is logged as over after a minute without a failed request.
+   * Logs an outage when an HTTP request fails on a dependency, because health checks miss some
+   * outages, such as a full disk. Logs the recovery after a minute without such a failure.
    */
   private void logOutage(Throwable failure) {
     allClear.update(Mono.delay(Duration.ofMinutes(1)).subscribe(_ -> outage.worked()));

@@ -76,7 +76,8 @@ public final class SlowReaders implements NettyServerCustomizer {
         .execute(() -> {
           if (channel.isOpen()) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
-            // Bypass Netty's handlers, so that none sends a WebSocket close frame before the reset.
+            // Close the socket directly, so that no Netty handler first sends a WebSocket close
+            // frame.
             var _ = channel.pipeline().firstContext().close();
           }
         });
@@ -119,8 +120,8 @@ public final class SlowReaders implements NettyServerCustomizer {
       }
       deadline.cancel(false);
       deadline = null;
-      // Count no unsent bytes for a closed connection. They could otherwise exceed the server's
-      // buffer limit, and get another client disconnected.
+      // A closed connection's unsent bytes must not count against the server's buffer limit, or
+      // they could get another client disconnected.
       record(channel, channel.isOpen() ? bytes : 0);
       if (bytes > 0 && channel.isOpen()) {
         startDeadline(channel);

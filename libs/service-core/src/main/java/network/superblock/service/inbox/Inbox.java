@@ -17,9 +17,9 @@ import network.superblock.service.clock.ObservableClock;
 import network.superblock.service.lifecycle.Threads;
 
 /**
- * A bounded queue of messages and timers, with one thread that handles them in the order in which
- * they arrived or fell due. A timer never overtakes a message that arrived in time. Producers block
- * while the inbox is full. A failed batch stops the inbox for good.
+ * A bounded queue of messages and timers, which one thread handles in batches. They are ordered by
+ * a message's arrival time and a timer's due time. Producers block while the inbox is full. If the
+ * handler throws, the inbox stops permanently.
  */
 public final class Inbox<E> implements AutoCloseable {
 

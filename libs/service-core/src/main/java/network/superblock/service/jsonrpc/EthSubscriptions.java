@@ -18,8 +18,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Serves one WebSocket connection, with {@code eth_subscribe}. Each subscription is a filter at the
- * execution client, so the client needs no WebSocket of its own.
+ * Serves {@code eth_subscribe} for one WebSocket connection. It implements each subscription by
+ * polling a filter on the execution client, which therefore need not support WebSockets.
  */
 final class EthSubscriptions {
 

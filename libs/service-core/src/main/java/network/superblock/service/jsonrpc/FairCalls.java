@@ -24,16 +24,16 @@ public final class FairCalls {
 
   private static final int WAITING = 2_048;
 
-  /** A throttled executor spends at most 1/PARTS of the wall-clock time on slow requests. */
+  /** Where slow requests are throttled, their share of wall-clock time is 1 divided by this. */
   private static final int PARTS = 3;
 
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();
 
   /**
-   * The limits on requests that wait for a concurrency permit.
+   * The admission limits of the queue in which requests wait to run.
    *
    * @param length above this queue length, only callers with no waiting request are admitted
-   * @param reserved the number of permits reserved for callers with no running request
+   * @param reserved how many concurrency permits are reserved for callers with no running request
    * @param target a new request is rejected if one ahead of it has waited longer than this
    */
   private record QueueLimits(int length, int reserved, Duration target) {
@@ -62,8 +62,8 @@ public final class FairCalls {
    * @param name names the threads
    * @param maxConcurrent the maximum of concurrent calls
    * @param perCaller the maximum of concurrent calls per caller
-   * @param slow a call that takes longer than this counts against {@code perCaller} for twice its
-   *     duration
+   * @param slow a call that takes longer than this still counts against its caller's limit after it
+   *     ends, for as long again as it ran
    */
   public FairCalls(String name, int maxConcurrent, int perCaller, Duration slow) {
     this(name, maxConcurrent, perCaller, slow, 0, QueueLimits.LONG);
@@ -80,9 +80,11 @@ public final class FairCalls {
   }
 
   /**
-   * Creates an executor in which requests longer than {@code slow} take at most a third of the
-   * wall-clock time in total. Each caller runs one request at a time, and after a slow one waits at
-   * least five times its duration.
+   * Creates an executor that throttles slow requests, so that together they run for at most a third
+   * of the wall-clock time. Each caller may run one request at a time. After a slow request, its
+   * caller must wait at least five times as long as that request ran.
+   *
+   * @param slow the duration above which a request counts as slow
    */
   public static FairCalls paced(String name, int permits, Duration slow) {
     return new FairCalls(name, permits, 1, slow, PARTS * permits - 1, QueueLimits.LONG);
@@ -149,10 +151,6 @@ public final class FairCalls {
     return true;
   }
 
-  /**
-   * Returns whether a new request from this caller would queue behind one that has already waited
-   * too long. Ignores the queues of other callers that have a request running.
-   */
   private boolean isBehindLateCall(String caller) {
     var limit = System.nanoTime() - limits.target().toNanos();
     return waiting.entrySet().stream()
@@ -192,10 +190,6 @@ public final class FairCalls {
     threads.newThread(() -> serve(caller, task)).start();
   }
 
-  /**
-   * Runs a call, and delays the release of its permit if it was slow. This cooldown lets other
-   * callers make several calls between two slow calls of a heavy caller.
-   */
   private void serve(String caller, Runnable task) {
     var start = System.nanoTime();
     try {

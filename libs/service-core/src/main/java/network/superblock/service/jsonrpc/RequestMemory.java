@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * Limits the memory of in-flight requests: their bodies, their parsed form and partial batch
- * responses. A small request always fits. Thread-safe.
+ * responses. Small requests are never rejected. Thread-safe.
  */
 final class RequestMemory {
 

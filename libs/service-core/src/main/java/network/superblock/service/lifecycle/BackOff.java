@@ -60,8 +60,8 @@ public record BackOff(Duration first, Duration longest) {
     try {
       return retry.executeCallable(call);
     } catch (Exception e) {
-      // After an interrupted wait, resilience4j sets the interrupt flag and throws the last
-      // failure.
+      // Report an interrupt as such. If resilience4j is interrupted between retries, it only sets
+      // the interrupt flag and rethrows the call's last failure.
       if (Thread.interrupted() || isInterrupt(e)) {
         throw new InterruptedException(what);
       }

@@ -1,6 +1,6 @@
 package network.superblock.service.lifecycle;
 
-/** An outside system that a service needs. One thread calls it, and may block. */
+/** An external system that a service needs, such as Kafka. Its methods may block. */
 public interface Dependency {
 
   String name();

@@ -1,6 +1,6 @@
 package network.superblock.service.lifecycle;
 
-/** Orders the start of a service's parts. HTTP starts last, and they stop in reverse order. */
+/** The Spring lifecycle phases: dependencies start first, then background tasks, then HTTP. */
 public final class Phases {
 
   public static final int DEPENDENCIES = 0;

@@ -4,8 +4,9 @@ package network.superblock.service.lifecycle;
 public interface ServiceTask {
 
   /**
-   * Starts this background task and returns. Called again after an {@link UnavailableException},
-   * which must leave nothing running; any other exception stops the service.
+   * Starts this background task without waiting for it to finish. If it throws an {@link
+   * UnavailableException}, it must leave nothing running, because it will be called again. Any
+   * other exception stops the service.
    */
   void start() throws Exception;
 

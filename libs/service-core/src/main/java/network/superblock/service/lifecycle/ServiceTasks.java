@@ -12,8 +12,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
 /**
- * Starts a service's tasks in order once all its dependencies are open, and stops them in reverse
- * order. The service is ready when all have started.
+ * Starts a service's tasks in order once all its dependencies are available, and stops them in
+ * reverse order. The service is ready when all tasks have started.
  */
 // The bean name makes this health check appear as "activities" in the health endpoint.
 @Component("activitiesHealthIndicator")

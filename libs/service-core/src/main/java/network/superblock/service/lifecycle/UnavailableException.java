@@ -1,6 +1,6 @@
 package network.superblock.service.lifecycle;
 
-/** A dependency does not respond. A retry may succeed. */
+/** Thrown when an external system, such as Kafka, does not respond. A retry may succeed. */
 public class UnavailableException extends RuntimeException {
 
   public UnavailableException(String message) {

@@ -10,6 +10,6 @@ import org.springframework.http.HttpMethod;
  */
 public interface DeclaresProblems {
 
-  /** Returns the controller-specific RFC 9457 error types for requests with this HTTP method. */
+  /** Returns the RFC 9457 problem types that this controller can return for an HTTP method. */
   List<ProblemType> problemsOf(HttpMethod method);
 }

@@ -38,11 +38,12 @@ import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
 /**
- * Derives OpenAPI schemas for records, enums and events from the service's JSON mapper. Swagger
- * would ask a mapper of Jackson 2, which knows neither our modules nor JSpecify.
+ * Derives OpenAPI schemas for records, enums and events from the service's JSON mapper. Swagger's
+ * default uses Jackson 2, which knows neither our custom serializers nor JSpecify's nullness
+ * annotations.
  *
- * <p>A property is required unless it is {@code @Nullable} or an {@code Optional}. Such a property
- * may also be null, unless {@code @JsonInclude} leaves it out.
+ * <p>A property is required unless it is {@code @Nullable} or an {@code Optional}. A property that
+ * is not required may also be null, unless {@code @JsonInclude} omits nulls.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE) // Makes Swagger call this converter last, after unwrapping Mono.
 final class JsonSchemas implements ModelConverter {
@@ -61,7 +62,6 @@ final class JsonSchemas implements ModelConverter {
       AnnotatedType asked, ModelConverterContext context, Iterator<ModelConverter> chain) {
     var type = Json31.mapper().constructType(asked.getType());
     if (type.hasRawClass(byte[].class)) {
-      // byte[] occurs only as a raw HTTP body. Swagger's format "byte" would mean Base64.
       return typed("string").format("binary");
     }
     if (type.isRecordType()
@@ -170,8 +170,8 @@ final class JsonSchemas implements ModelConverter {
   }
 
   /**
-   * Registers a type's schema, and returns a reference to it. It throws if another type has the
-   * same name, because Swagger would let one stand for both.
+   * Registers a type's OpenAPI schema, and returns a reference to it. Throws if another type has
+   * the same schema name, because Swagger would silently use one schema for both.
    */
   private Schema<?> define(JavaType type, Schema<?> schema, ModelConverterContext context) {
     var name = nameOf(type);

@@ -88,7 +88,6 @@ final class OperationDescriber implements GlobalOperationComponentsCustomizer {
     return requireNonNullElse(operation.getParameters(), List.of());
   }
 
-  /** Chooses an HTTP parameter's OpenAPI schema by its name, which all services use alike. */
   private static Schema<?> schemaOf(Parameter parameter) {
     return switch (parameter.getName()) {
       case "limit" -> JsonSchemas.atLeast(1).maximum(BigDecimal.valueOf(PageRequest.MAX_LIMIT));

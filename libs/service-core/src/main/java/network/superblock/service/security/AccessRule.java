@@ -4,10 +4,10 @@ import java.util.function.Predicate;
 import org.springframework.http.HttpMethod;
 
 /**
- * The API key role that a state-changing HTTP request requires.
+ * Says which role an API key needs for state-changing HTTP requests to a path.
  *
- * @param path a pattern as in Spring's mappings
- * @param isOpen whether the settings allow the request without a key
+ * @param path a Spring path pattern
+ * @param isOpen tests whether the security settings allow such requests without a key
  */
 public record AccessRule(
     HttpMethod method, String path, ApiRole role, Predicate<SecurityProperties> isOpen) {

@@ -13,8 +13,8 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 
 /**
- * The API keys that a service accepts. It knows only their hashes. A key is 32 random bytes, so a
- * plain SHA-256 protects it.
+ * The SHA-256 hashes of the API keys that a service accepts. They need no salt, because each key is
+ * 32 random bytes.
  */
 record ApiKeys(List<Key> keys) {
 

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum ApiRole {
   /** Allows an API key to submit and simulate xTs. */
   SUBMIT,
-  /** Lets a relayer name the original caller and user of each order that it submits. */
+  /** Allows an API key to submit xTs on behalf of other callers and users, as a relayer does. */
   RELAY,
   /** Allows an API key to publish preconfirmations. */
   PUBLISH,

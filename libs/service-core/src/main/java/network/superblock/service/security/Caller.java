@@ -6,16 +6,16 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.web.server.ServerWebExchange;
 
 /**
- * The sender of a request. A request that holds many calls, such as a JSON-RPC batch or a
- * WebSocket, applies the limits and roles to each call itself.
+ * The sender of a request. Handlers of JSON-RPC batches and WebSockets use it to check the rate
+ * limit and permissions for each individual call.
  *
  * @param name the sender, or the user on whose behalf a relayer sends
  * @param limiter counts the sender's requests
  * @param maySubmit whether its API key or the settings let it submit and simulate xTs
  * @param identity the headers that name this caller to another service: its API key, if it sent
  *     one, and its IP address
- * @param isRelayed whether a known relayer has supplied the name. The limits and roles stay the
- *     relayer's
+ * @param isRelayed whether a known relayer sent the request for a user. The relayer's rate limit
+ *     and roles then apply
  */
 public record Caller(
     CallerName name,

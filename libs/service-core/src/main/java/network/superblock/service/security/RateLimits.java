@@ -142,13 +142,13 @@ final class RateLimits implements WebFilter {
     try {
       return network(InetAddress.ofLiteral(hop));
     } catch (IllegalArgumentException _) {
-      // Replace spaces, so that a forged X-Forwarded-For value cannot match the rate-limit identity
-      // of an API key or a service, such as "key shop".
+      // This X-Forwarded-For value is no IP address and may be forged. Remove its spaces, so that
+      // it cannot share a rate limit with an API key or a service, whose names contain one.
       return StringUtils.truncate(hop, 64).replace(' ', '_');
     }
   }
 
-  /** Names a host by its IPv4 address, or by its IPv6 /64, all of which it usually owns. */
+  /** Returns an IPv4 address, or an IPv6 address's /64 prefix, since one host often owns a /64. */
   private static String network(InetAddress address) {
     return address instanceof Inet6Address
         ? HexFormat.of().formatHex(address.getAddress(), 0, 8) + "/64"

@@ -37,12 +37,13 @@ public record SecurityProperties(
   }
 
   /**
-   * Limits all requests except GET, HEAD and OPTIONS.
+   * The rate limits for all HTTP requests except GET, HEAD and OPTIONS.
    *
-   * @param perAddress requests in a period from one address (IPv6: one /64) without a valid key
-   * @param perKey requests in a period with one key
+   * @param perAddress the requests allowed per period from one IP address (IPv6: one /64) without a
+   *     valid API key
+   * @param perKey the requests allowed per period with one API key
    * @param period the time over which requests are counted
-   * @param callers how many callers are counted; a new one replaces the least recent one
+   * @param callers the maximum number of tracked callers; the least recently seen is evicted
    * @param trustedProxies how many proxies in front of the service add to X-Forwarded-For
    */
   public record Limit(

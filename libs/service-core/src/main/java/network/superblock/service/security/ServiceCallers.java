@@ -8,8 +8,8 @@ import org.springframework.http.HttpHeaders;
 public interface ServiceCallers {
 
   /**
-   * Authenticates a service by its headers, and returns its name or that of the user on whose
-   * behalf it calls. Must not block.
+   * Authenticates a request from another of the network's services by its HTTP headers. Returns
+   * that service's name, or the user's if it calls on a user's behalf. Must not block.
    */
   Optional<CallerName> nameOf(HttpHeaders headers);
 }

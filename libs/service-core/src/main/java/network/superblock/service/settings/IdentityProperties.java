@@ -18,13 +18,14 @@ import org.springframework.util.StringUtils;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * Gives the service's name and signing key.
+ * The service's name and signing key. The key comes from exactly one of three sources: {@code key},
+ * {@code keyFile} or {@code signer}.
  *
- * @param sender its role and name, as {@code slot-service/a} or {@code sequencer/77777}
- * @param key its private key in hex, from the environment alone; else {@code keyFile}
- * @param keyFile a file that holds the private key in hex; read again while the service runs
- * @param reload how often the file is polled
- * @param signer the remote signer that holds the key; else {@code key} or {@code keyFile}
+ * @param sender its role and name, such as {@code slot-service/a} or {@code sequencer/77777}
+ * @param key the private key in hex, to be set only through the environment
+ * @param keyFile a file that holds the private key in hex; reloaded while the service runs
+ * @param reload how often the key file is polled
+ * @param signer the remote signer that holds the key
  */
 @Validated
 @ConfigurationProperties("superblock.identity")
@@ -40,7 +41,6 @@ public record IdentityProperties(
       var _ = Sender.parse(sender);
     }
 
-    // An unset environment variable may arrive as an empty string.
     key = key == null || key.isBlank() ? null : key;
     keyFile = keyFile == null || keyFile.toString().isBlank() ? null : keyFile;
 

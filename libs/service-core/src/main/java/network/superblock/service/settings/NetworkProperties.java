@@ -20,17 +20,17 @@ import org.springframework.boot.convert.DurationUnit;
 import org.springframework.validation.annotation.Validated;
 
 /**
- * The network that a service belongs to. Every service of one network must agree on all of it.
+ * The network's settings, which must be the same in all its services.
  *
  * @param id names the network; part of what is signed, so that no message is valid in another
  *     network
  * @param genesis when slot 1 starts; aligned with an Ethereum slot, never a process's start time
  * @param genesisHash the parent of the first superblock; not zero
  * @param slotDuration a slot's length
- * @param sealCutover how far into the slot it stops taking xTs
+ * @param sealCutover the time into a slot after which the slot takes no more xTs
  * @param scpTimer how long the participants of an xT have to vote
- * @param minL1Depth how much older than an OP rollup's block its L1 origin must be, or the rollup
- *     takes no xT. The default is four Ethereum slots, which op-node keeps by default
+ * @param minL1Depth the minimum time by which an OP block's L1 origin must precede the block, for
+ *     the block to take xTs. The default, four Ethereum slots, matches op-node's default
  */
 @Validated
 @ConfigurationProperties("superblock.network")

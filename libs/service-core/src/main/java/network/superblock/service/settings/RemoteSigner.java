@@ -103,8 +103,8 @@ final class RemoteSigner implements Signer {
   }
 
   /**
-   * Creates the exception for a remote signer's outage. No cause is attached, because logs would
-   * show only the root cause's message.
+   * Creates the exception for a remote signer's outage. It wraps no other exception, because our
+   * logs print only the innermost one and would hide this message.
    */
   private UnavailableException unavailable(String what) {
     // Show only the URL's origin, because its other parts may contain an access token.

@@ -23,8 +23,8 @@ import org.springframework.boot.origin.Origin;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Warns of unused settings, because a misspelt one leaves its default in force. Boot's own check
- * would stop the service, and it skips environment variables.
+ * Warns of unknown settings, because a misspelt one silently leaves the default in force. Spring
+ * Boot's own check is unsuitable: it stops the service, and ignores environment variables.
  */
 public final class UnknownSettings
     implements ConfigurationPropertiesBindHandlerAdvisor,

@@ -23,11 +23,11 @@ public record SimulateLegRequest(
     Round round, AnnouncedBlock block, List<Bytes> transactions, List<Call> calls) {
 
   /**
-   * A transaction that nobody has signed yet. It runs with its sender's next nonce and pays no fee,
-   * but the sender must own the value.
+   * An unsigned transaction to simulate. It runs with its sender's next nonce and pays no gas fee,
+   * but the sender's balance must cover the ether that it transfers.
    *
    * @param to empty if the call creates a contract
-   * @param gasLimit 0 lets the call use what is left of the leg's budget
+   * @param gasLimit 0 lets the call use all the gas that the leg has left
    */
   public record Call(Address from, Optional<Address> to, Wei value, Bytes data, long gasLimit) {
     public Call {

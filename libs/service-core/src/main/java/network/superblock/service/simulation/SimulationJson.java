@@ -32,7 +32,7 @@ public final class SimulationJson {
    */
   public static final int MAX_BUNDLE_BYTES = 1_000_000;
 
-  /** Caps how long a rollup can make the queue wait for its next block. */
+  /** The upper limit on the time until the next block that a sequencer may report. */
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(12);
 
   private static final JsonMapper JSON =

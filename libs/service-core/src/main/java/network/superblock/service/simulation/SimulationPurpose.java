@@ -15,7 +15,8 @@ public enum SimulationPurpose {
   USER;
 
   /**
-   * Returns the identity under which a sequencer throttles the queue's simulations of this kind.
+   * Returns the caller name for the queue's simulations with this purpose. Sequencers limit each
+   * caller separately, so each purpose gets its own capacity.
    */
   public CallerName callerName() {
     return new CallerName.Service("xt-queue-service " + name());

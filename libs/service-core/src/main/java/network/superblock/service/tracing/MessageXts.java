@@ -34,8 +34,8 @@ import network.superblock.protocol.message.block.BrokenXt;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 
 /**
- * Finds the xTs that a message is about. Verdicts and superblock statuses name only a hash, so it
- * remembers the xTs of recent blocks and superblocks. Safe for many threads.
+ * Finds the xTs that a message is about. It caches the xT ids of recent blocks and superblocks,
+ * because verdicts and status messages refer to those only by hash. Thread-safe.
  */
 final class MessageXts {
 
@@ -43,8 +43,8 @@ final class MessageXts {
   // hundred rollups, plus many pending superblocks.
   private static final int REMEMBERED = 1024;
 
-  // A FIFO cache of xT ids by block or superblock hash. A full Caffeine cache would drop new blocks
-  // before their verdicts arrive.
+  // Caches xT ids by block or superblock hash, and evicts the oldest first. Caffeine evicts by
+  // frequency of use, so it could drop a new block before the verdict on it arrives.
   private final Map<Hash32, List<XtId>> xtsByHash =
       new LinkedHashMap<>() {
         @Override

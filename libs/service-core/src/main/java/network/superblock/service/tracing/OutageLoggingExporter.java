@@ -14,7 +14,8 @@ final class OutageLoggingExporter implements SpanExporter {
 
   private static final org.slf4j.Logger log = LoggerFactory.getLogger(OutageLoggingExporter.class);
 
-  // A strong reference, or OpenTelemetry's logger could be garbage-collected and lose its level.
+  // Keep a reference to OpenTelemetry's logger, which we silence. If it were garbage-collected, its
+  // replacement would log again.
   private static final Logger WORDY = Logger.getLogger("io.opentelemetry.exporter");
 
   private final SpanExporter exporter;

@@ -25,7 +25,7 @@ final class RootIds implements IdGenerator {
         TraceState.getDefault());
   }
 
-  /** Runs {@code start}, whose span becomes the root of the xT's trace. */
+  /** Runs a function that starts a span, and makes that span the root of the xT's trace. */
   static <T> T rootOf(XtId xt, ScopedValue.CallableOp<T, RuntimeException> start) {
     return ScopedValue.where(ROOT_OF, xt).call(start);
   }

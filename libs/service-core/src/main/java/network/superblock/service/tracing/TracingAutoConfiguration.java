@@ -10,9 +10,7 @@ import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.S
 import org.springframework.boot.micrometer.tracing.opentelemetry.autoconfigure.SpanExporters;
 import org.springframework.context.annotation.Bean;
 
-/**
- * Adds the traces of xTs to Spring Boot's OpenTelemetry. Its settings are in defaults.properties.
- */
+/** Adds the tracing of xTs to Spring Boot's OpenTelemetry setup. */
 @AutoConfiguration(before = OpenTelemetryTracingAutoConfiguration.class)
 public class TracingAutoConfiguration {
 

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ConcurrentLruCache;
 
 /**
- * Writes one trace for each xT. Its admission is the root, and each record about it adds a span for
- * the writer and for every reader. Spring Kafka's observation cannot do this: it puts a record into
- * one trace, while a block belongs to those of all its xTs.
+ * Records one trace for each xT. The root span is the xT's admission to the queue, and each Kafka
+ * record about the xT adds a span for its writer and for every reader. Spring Kafka's own tracing
+ * is unsuitable, because it puts a record into only one trace, while a block may hold many xTs.
  */
 public final class XtTracer {
 
@@ -58,7 +58,6 @@ public final class XtTracer {
   private final @Nullable Tracer tracer;
   private final InstantSource clock;
   private final MessageXts subjects = new MessageXts();
-  // An xT's latest span in this process is the parent of its next one.
   private final ConcurrentLruCache<XtId, AtomicReference<SpanContext>> latest =
       new ConcurrentLruCache<>(4096, xt -> new AtomicReference<>(RootIds.root(xt)));
 

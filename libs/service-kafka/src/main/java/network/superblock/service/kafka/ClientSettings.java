@@ -23,9 +23,9 @@ final class ClientSettings {
   private static final int LARGEST_RECORD = Topic.BLOCK.maxMessageBytes();
 
   /**
-   * A Kafka client replaces a connection that is unresponsive for this long. A sequencer that
-   * awaits a commit decision may delay its block meanwhile. See docs/operators/faults.md, "Keep the
-   * wait short".
+   * How long a Kafka connection may be unresponsive before the client replaces it. It is short,
+   * because a sequencer may hold back its block until a commit decision arrives through Kafka. See
+   * docs/operators/faults.md, "Keep the wait short".
    */
   private static final int CONNECTION_TIMEOUT_MILLIS = 3_000;
 
@@ -104,8 +104,8 @@ final class ClientSettings {
     var settings = common(properties.buildAdminProperties(), "admin");
     settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, 2000);
     settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, 3000);
-    // Despite its timeouts, the admin client can hang on a connection opened in a network
-    // partition.
+    // Close idle connections, because Kafka's admin client can otherwise hang, despite its request
+    // timeouts, on a connection that it opened while the network was down.
     settings.putIfAbsent(
         AdminClientConfig.CONNECTIONS_MAX_IDLE_MS_CONFIG, CONNECTION_TIMEOUT_MILLIS);
     return settings;

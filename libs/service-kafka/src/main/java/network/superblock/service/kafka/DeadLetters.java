@@ -36,7 +36,10 @@ final class DeadLetters implements AutoCloseable {
   private final MeterRegistry meters;
   private final InstantSource clock;
 
-  /** Rate-limits dead letters, or one rollup's bad records could exhaust every reader's quota. */
+  /**
+   * Rate-limits the copying of invalid records to dead-letter topics. Otherwise one rollup's
+   * invalid records could use up the Kafka write quota of every service that reads them.
+   */
   private final ByteAllowance allowance =
       new ByteAllowance(new ByteAllowance.Rate(1 << 20, 64 << 20, 16 << 10));
 

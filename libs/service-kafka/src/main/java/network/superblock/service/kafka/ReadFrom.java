@@ -5,8 +5,10 @@ import network.superblock.protocol.message.slot.InputOffsets;
 import org.apache.kafka.clients.admin.OffsetSpec;
 
 /**
- * Where a Kafka reader starts in each partition: at {@code start}, or at the partition's offset in
- * {@code next} if that is later.
+ * Where a Kafka reader starts in each partition: at the later of two positions.
+ *
+ * @param start a position for all partitions, such as the earliest offset or a timestamp
+ * @param next the offsets at which to resume individual partitions
  */
 public record ReadFrom(OffsetSpec start, InputOffsets next) {
 

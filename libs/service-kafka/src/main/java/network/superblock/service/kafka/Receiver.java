@@ -7,9 +7,9 @@ import network.superblock.messages.log.ReceivedRecord;
 public interface Receiver {
 
   /**
-   * Handles a non-empty batch of Kafka records, ordered per partition, and may block. The batch is
-   * redelivered after an outage. A stopped inbox ends the reader, and any other failure stops the
-   * service.
+   * Handles a non-empty batch of Kafka records, ordered per partition, and may block. If it throws
+   * because of a dependency's outage, the batch is redelivered. If it throws because the service's
+   * inbox has stopped, reading ends. Any other exception stops the service.
    */
   void receive(List<ReceivedRecord> records) throws Exception;
 

@@ -93,8 +93,8 @@ final class RecordDecoder {
       ring.refresh();
     } catch (UnavailableException e) {
       // L1 is unreachable, so the record's unknown signing key cannot be looked up. On the slot
-      // topic, throw to retry, because all readers must accept the same records. On other topics,
-      // go on, so that one sender cannot block the others.
+      // topic, throw and retry, because all readers must accept the same records. On other topics,
+      // verify with the keys already known, so that one sender cannot block the others.
       if (topic == Topic.SLOT) {
         throw e;
       }

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores a position in the slot topic for services without a database, as the offset of a consumer
- * group without members.
+ * Stores how far a service without a database has read the slot topic. The position is kept in
+ * Kafka, as the committed offset of a consumer group that no consumer joins.
  */
 public final class SharedSlotLogPosition {
 
@@ -33,11 +33,11 @@ public final class SharedSlotLogPosition {
   }
 
   /**
-   * Reads the service's checkpoint in the slot topic; empty if there is none or the Kafka user
-   * lacks access. Blocks.
+   * Returns the stored position at which the service resumes reading the slot topic. Returns empty
+   * if there is none, or if Kafka denies access to it. Blocks.
    *
-   * @throws UnavailableException if Kafka does not respond, or the topic has lost records that had
-   *     been read when the position was stored
+   * @throws UnavailableException if Kafka does not respond, or the topic has lost records that the
+   *     service had already read
    */
   public Optional<SlotLogPosition> read() {
     try {
@@ -73,9 +73,9 @@ public final class SharedSlotLogPosition {
   /**
    * Asynchronously stores where this service resumes reading the slot topic after a restart.
    *
-   * @param position must be just after an accepted record
-   * @param read the offset after the last record read; a topic that later ends before it has lost
-   *     data
+   * @param position where to resume; must directly follow a valid record of the leader
+   * @param read the offset after the last record read, stored to detect whether the topic later
+   *     loses records
    */
   public void store(SlotLogPosition position, long read) {
     var leader = position.leader().orElseThrow();

@@ -60,7 +60,7 @@ final class SlotFilter implements Receiver {
     if (received.isEmpty()) {
       refusedSlotStart |= type.equals(MessageType.START_SLOT.wireName());
     }
-    // Skip Kafka records that were already processed, since a batch is retried after an L1 outage.
+    // Skip records that were already processed: a batch is redelivered if it fails halfway.
     else if (record.offset() >= next) {
       add(received.get());
     }

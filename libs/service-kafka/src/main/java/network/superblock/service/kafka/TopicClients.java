@@ -56,8 +56,8 @@ public final class TopicClients {
   private final MeterRegistry meters;
   private final InstantSource clock;
   private final ServiceStop serviceStop;
-  // The registered keys against which Kafka records are verified: those in force in the newest
-  // slot, or at the finalized L1 block if no slot has been read yet.
+  // The public keys from L1's registry that verify Kafka records. They are the keys valid in the
+  // newest slot, or, until a slot has been read, those at the finalized L1 block.
   private volatile SenderKeys keys;
 
   TopicClients(
@@ -111,7 +111,7 @@ public final class TopicClients {
    * Kafka is down.
    */
   public TopicReader readHeartbeats(Receiver receiver) {
-    // Seek past the topic's end, so that the Kafka consumer resets to the latest offset.
+    // Start at an out-of-range offset, which makes the Kafka consumer jump to the topic's end.
     var beyond = new TreeMap<>(Map.of(Topic.HEARTBEAT.topicName() + "-0", Long.MAX_VALUE));
     var range = new OffsetRange(beyond, new TreeMap<>());
     return start(
@@ -151,8 +151,8 @@ public final class TopicClients {
   }
 
   /**
-   * Reads the slot topic for slot-service. Stops the service if all slot-start records fail
-   * verification, rather than let it mistake the topic for an empty one.
+   * Reads the slot topic for slot-service. If the topic has records that start a slot, but none
+   * passes verification, stops the service, which would otherwise take the network for a new one.
    */
   public TopicReader readOwnSlots(String purpose, SlotLogPosition from, SlotReceiver receiver) {
     var filter = new SlotFilter(from, decoder, ring, receiver, changed -> keys = changed, true);
@@ -161,7 +161,8 @@ public final class TopicClients {
 
   /**
    * Returns the position {@code count} records before the slot topic's end. A reader that starts
-   * there does not know the leader, so it skips records until a replica next claims leadership.
+   * there skips all records until the next one that announces a leader, because it cannot tell
+   * whose records to accept.
    */
   public SlotLogPosition beforeLastSlotRecords(long count) {
     var all = broker.slotRange(SlotLogPosition.BEGINNING);
@@ -225,8 +226,8 @@ public final class TopicClients {
   }
 
   /**
-   * Throws unless this service may read the topics directly. Mirrors Kafka's ACLs, so that tests,
-   * which run without ACLs, catch violations.
+   * Throws if this service's role may not read the topics. This repeats Kafka's ACLs, so that tests
+   * without ACLs catch violations too. Also rejects the slot topic, which has its own reader.
    */
   private void requireReadable(Set<Topic> topics) {
     if (topics.contains(Topic.SLOT)) {

@@ -14,14 +14,14 @@ import org.springframework.validation.annotation.Validated;
  * {@code spring.kafka.*}.
  *
  * @param create whether missing topics are created; false where the operator does it
- * @param replicationFactor 1 is for trials only
+ * @param replicationFactor the number of replicas of each partition; use more than 1 in production
  * @param minInsyncReplicas how many replicas have a record before it is acknowledged
- * @param partitions by topic name, where it is not the default; a totally ordered topic always has
- *     one
- * @param retention of every topic but the slot topic; must reach beyond L1 finality
- * @param slotRetention how much of the slot topic is kept, however old it is: the publisher's log
- *     must hold the last slot's end, also after a month without slots. Must reach beyond L1
- *     finality too
+ * @param partitions overrides the partition count by topic name; a totally ordered topic always has
+ *     one partition
+ * @param retention how long all topics but the slot topic keep records; must exceed L1's time to
+ *     finality
+ * @param slotRetention how many bytes the slot topic keeps; must also cover L1's time to finality.
+ *     It has no time limit, so that the publisher's state survives a long downtime
  * @param deadLetterRetention how long the operator has to look into dead letters
  */
 @Validated

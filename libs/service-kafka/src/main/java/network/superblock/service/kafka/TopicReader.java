@@ -96,7 +96,7 @@ public final class TopicReader implements AutoCloseable {
     });
     var properties = new ContainerProperties(starts.toArray(TopicPartitionOffset[]::new));
     properties.setAckMode(AckMode.MANUAL);
-    // Poll often: the Kafka client detects unresponsive connections only when it wakes up.
+    // Use a short poll timeout, as Kafka's client detects dead connections only when it wakes up.
     properties.setPollTimeout(ClientSettings.FETCH_WAIT_MILLIS);
     properties.setAuthExceptionRetryInterval(Duration.ofSeconds(10));
     return properties;
@@ -109,7 +109,7 @@ public final class TopicReader implements AutoCloseable {
     return this;
   }
 
-  /** Returns the offset after the last received or refused record of each partition. */
+  /** Returns each partition's next offset to read. Invalid records count as read. */
   public synchronized InputOffsets next() {
     return new InputOffsets(next);
   }
@@ -207,8 +207,8 @@ public final class TopicReader implements AutoCloseable {
 
   private synchronized void setReceiving(@Nullable Thread thread) {
     receiving = thread;
-    // Clear the interrupt with which close() stopped the record handler, so that it does not also
-    // abort a call of the Kafka consumer.
+    // close() may have interrupted this thread to stop the record handler. Clear the flag, or the
+    // Kafka consumer's next call would fail too.
     if (hasInterrupted) {
       var _ = Thread.interrupted();
     }
@@ -243,8 +243,9 @@ public final class TopicReader implements AutoCloseable {
         case OffsetOutOfRangeException e when isBeyondEnd(e, consumer) -> {
           outage.failed(
               name + " waits, because a topic has lost its last records: " + e.getMessage());
-          // Seek to the same offset to clear the Kafka consumer's cached leader epoch. With the
-          // stale epoch, the consumer would reject that offset forever.
+          // Seek to the current offset, which makes the Kafka consumer forget the partition's
+          // leader epoch. Otherwise it would keep rejecting the offset even after the records are
+          // restored.
           e.offsetOutOfRangePartitions().forEach(consumer::seek);
           LockSupport.parkNanos(PAUSE.toNanos());
         }

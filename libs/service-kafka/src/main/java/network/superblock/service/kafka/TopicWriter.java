@@ -96,7 +96,8 @@ public final class TopicWriter implements AutoCloseable {
       for (var i = 0; i < signed.size(); i++) {
         var one = send(signed.get(i), traced.get(i), at);
         sent.add(one);
-        // Stop sending after a failed record, or later records could leave a gap in the topic.
+        // Stop at the first failed record, so that the topic never holds a record without its
+        // predecessors.
         if (stopsAtFailure && one.isCompletedExceptionally()) {
           break;
         }
@@ -112,8 +113,8 @@ public final class TopicWriter implements AutoCloseable {
   }
 
   /**
-   * Closes the Kafka writer, so later appends fail. Flushes for a few seconds, unless the writer
-   * was configured to stop at its first failed record.
+   * Closes the Kafka writer, so later appends fail. Waits a few seconds for unsent records, except
+   * that a writer configured to stop at its first failure discards them.
    */
   @Override
   public void close() {
@@ -150,8 +151,8 @@ public final class TopicWriter implements AutoCloseable {
       failure = cause;
     }
     var open = producer;
-    // Close the Kafka producer at once, on its own callback thread, so that it discards the records
-    // queued after the failed one instead of sending them.
+    // Close the Kafka producer with a zero timeout, so that it discards the records queued after
+    // the failed one instead of sending them.
     if (open != null) {
       open.close(Duration.ZERO);
     }

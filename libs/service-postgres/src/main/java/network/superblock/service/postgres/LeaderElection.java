@@ -29,11 +29,12 @@ import reactor.core.Exceptions;
 import reactor.core.publisher.Mono;
 
 /**
- * Runs the service's {@link LeaderLoop} while this replica's session holds an advisory lock.
- * Postgres ends the session of an unresponsive replica, and {@link TopicPositions} then rejects its
- * writes. The session also listens on the channel {@code <schema>_news}, which wakes the event
- * streams. Notifications with a payload go only to the leader, which loses none, because its lock
- * ends with the session.
+ * Elects a service's leader: runs its {@link LeaderLoop} while this replica's Postgres session
+ * holds an advisory lock. If the replica hangs, Postgres ends the session and frees the lock, and
+ * {@link TopicPositions} rejects the old leader's writes once another replica takes over.
+ *
+ * <p>The same session receives Postgres notifications on the channel {@code <schema>_news}. Those
+ * without a payload wake the server-sent event streams. Those with one go to the leader's loop.
  */
 public final class LeaderElection implements ServiceTask {
 
@@ -45,8 +46,8 @@ public final class LeaderElection implements ServiceTask {
   private static final Duration BETWEEN_PINGS = Duration.ofSeconds(3);
 
   /**
-   * How long startup waits for the leading replica to catch up. After that it serves its API
-   * anyway, so that an operator can repair it.
+   * How long a starting leader waits to catch up with Kafka before it serves its API. The wait is
+   * limited, so that an operator can use the API to repair a stuck service.
    */
   private static final Duration LONGEST_START = Duration.ofSeconds(15);
 
@@ -162,7 +163,7 @@ public final class LeaderElection implements ServiceTask {
       }
     } finally {
       leader = null;
-      // Clear the interrupt flag, so that the topic readers close completely.
+      // Clear the interrupt flag, which would otherwise cut short the closing of the Kafka readers.
       var _ = Thread.interrupted();
       loop.close();
       log.info("this replica no longer leads");
@@ -198,7 +199,6 @@ public final class LeaderElection implements ServiceTask {
           .getNotifications()
           .subscribe(it -> notified(it.getParameter()), failure -> failures.add(lost(failure)));
       query(LISTEN);
-      // Check the database for new events, whose notifications were missed before this LISTEN.
       storeChanged();
     }
 

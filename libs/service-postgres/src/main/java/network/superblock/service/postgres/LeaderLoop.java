@@ -13,9 +13,10 @@ import network.superblock.service.inbox.Inboxes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The main loop of a service's leading replica, for one leadership term. A subclass is a prototype
- * bean whose constructor takes the database over from the previous leader. It never retries: an
- * outage ends the loop, and {@link LeaderElection} starts a new one from the stored state.
+ * The main loop of a service's leading replica, for one leadership term. Spring creates a new
+ * instance for each term, and its constructor must fence off the previous leader's database writes.
+ * The loop never retries: an outage ends it, and {@link LeaderElection} starts a new one from the
+ * stored state.
  *
  * @param <E> the inputs of its inbox
  */
@@ -30,7 +31,7 @@ public abstract class LeaderLoop<E> {
     this.options = options;
   }
 
-  /** Starts the Kafka readers that feed this loop, which may get inputs before this returns. */
+  /** Starts the Kafka readers that feed this loop. Records may arrive before this returns. */
   protected abstract void open();
 
   /** Handles a batch of inputs on the inbox's thread. */

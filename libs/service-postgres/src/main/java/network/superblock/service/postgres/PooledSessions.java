@@ -18,10 +18,10 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Keeps unresponsive connections and standbys out of the pool. After a failover the old server
- * sends nothing, and the driver has no timeout for that; a statement timeout would also abort
- * merely slow queries. So connections are validated on checkout, and those checked out for long are
- * looked up on the server to see whether they are still active. Thread-safe.
+ * Keeps dead connections, and connections to a Postgres standby, out of the pool. After a failover,
+ * a query to the old server would hang forever, because the driver has no read timeout. So each
+ * connection is validated on checkout, and one that stays checked out for long is closed unless the
+ * server reports its session as active. Thread-safe.
  */
 final class PooledSessions {
 
@@ -35,7 +35,7 @@ final class PooledSessions {
 
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
 
-  /** The inactivity after which either side suspects a checked-out Postgres connection is dead. */
+  /** How long a Postgres connection in use may be silent before we or the server suspect it. */
   private static final Duration INACTIVITY_TIMEOUT = Duration.ofSeconds(10);
 
   /**
@@ -48,7 +48,10 @@ final class PooledSessions {
       """
           .formatted(INACTIVITY_TIMEOUT.toMillis());
 
-  /** Identifies a Postgres session by PID and server start time, as servers may reuse a PID. */
+  /**
+   * Queries whether the server is a standby, and an id for the session. The id includes the
+   * server's start time, because another server may use the same PID.
+   */
   private static final String CHECK =
       "SELECT pg_backend_pid() || ' ' || pg_postmaster_start_time(), pg_is_in_recovery()";
 
@@ -83,8 +86,8 @@ final class PooledSessions {
   }
 
   /**
-   * Records a database connection's return to the pool. It is not called for a connection that
-   * fails validation; {@link #closeUnresponsive} cleans up after those.
+   * Stops tracking a database connection that has returned to the pool. Connections that fail
+   * validation never return, so {@link #closeUnresponsive} removes those.
    */
   Mono<Void> takeBack(Connection connection) {
     loans.remove(connection);
@@ -143,8 +146,8 @@ final class PooledSessions {
   }
 
   /**
-   * Closes a connection without waiting, since the close handshake may hang. The driver fails open
-   * statements at once.
+   * Closes a connection, which at once fails its running statements. Does not wait for the close
+   * handshake, which may hang.
    */
   private static void close(Connection connection) {
     Mono.from(connection.close()).onErrorComplete().subscribe();

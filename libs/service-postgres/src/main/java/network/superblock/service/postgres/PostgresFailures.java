@@ -13,7 +13,8 @@ final class PostgresFailures implements FailureClassifier {
   @Override
   public boolean isOutage(Throwable failure) {
     return failure instanceof DataAccessResourceFailureException
-        // The driver reports a connection lost during TLS negotiation as permission denied.
+        // Any failure to begin a transaction is an outage, even "permission denied": the driver
+        // reports that for a connection lost during TLS negotiation.
         || failure instanceof CannotCreateTransactionException
         || failure instanceof TransientDataAccessException
         || failure instanceof R2dbcTransientException

@@ -9,7 +9,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Derives Spring's settings of R2DBC and Flyway from the few that say where Postgres is:
+ * Derives Spring's R2DBC and Flyway properties from these Postgres settings:
  *
  * <ul>
  *   <li>{@code superblock.postgres.url}: {@code postgresql://host:port/database}
@@ -17,7 +17,7 @@ import org.springframework.core.env.MapPropertySource;
  *   <li>{@code superblock.postgres.schema}: by default the application's name, with underscores
  *   <li>{@code superblock.postgres.migrations}: a folder on the class path, by default {@code
  *       migration/} and the application's name
- *   <li>{@code superblock.postgres.pool}: the most connections, 8 by default
+ *   <li>{@code superblock.postgres.pool}: the maximum pool size, 8 by default
  * </ul>
  *
  * <p>Spring's own properties take precedence if they are set.
@@ -59,7 +59,7 @@ public final class PostgresSettings implements EnvironmentPostProcessor, Ordered
     derived.put("spring.r2dbc.properties.schema", schema);
     derived.put("spring.r2dbc.properties.applicationName", service);
     derived.put("spring.r2dbc.properties.connectTimeout", "PT3S");
-    // Default to sslMode=prefer, like libpq and JDBC, but never override the URL's own mode.
+    // Use TLS if Postgres offers it, as libpq does, unless the URL sets its own SSL mode.
     if (!url.matches("(?i).*[?&]ssl(mode)?=.*")) {
       derived.put("spring.r2dbc.properties.sslMode", "prefer");
     }

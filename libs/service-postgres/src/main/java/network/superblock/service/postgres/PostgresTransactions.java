@@ -8,9 +8,9 @@ import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 
 /**
- * Leaves it to Postgres whether a transaction may write. Spring begins each with READ WRITE, which
- * overrules {@code default_transaction_read_only}: a database that was made read-only to be copied
- * or moved would take writes that the copy lacks.
+ * Begins transactions without Spring's explicit READ WRITE, which would override Postgres's {@code
+ * default_transaction_read_only}. An operator can thus make the database read-only while copying
+ * it, and no write is missing from the copy.
  */
 final class PostgresTransactions extends R2dbcTransactionManager {
 

@@ -24,9 +24,9 @@ import org.springframework.data.r2dbc.convert.R2dbcCustomConversions;
 import org.springframework.data.r2dbc.dialect.PostgresDialect;
 
 /**
- * Lets repositories use the protocol's values as parameters and as fields of rows. A query that
- * returns one such value needs a record around it. Numbers are {@code bigint}. Hashes, addresses
- * and messages are {@code bytea}.
+ * Converts the protocol's value types to and from SQL: numbers as {@code bigint}, and hashes,
+ * addresses and messages as {@code bytea}. A repository query cannot return such a value directly,
+ * only as a field of a Java record.
  */
 public final class ProtocolConverters {
 

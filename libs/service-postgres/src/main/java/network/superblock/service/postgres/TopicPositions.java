@@ -13,9 +13,10 @@ import org.springframework.r2dbc.core.DatabaseClient.GenericExecuteSpec;
 import reactor.core.publisher.Mono;
 
 /**
- * Stores a reader's topic offsets, and fences off its earlier processes. Call it in the transaction
- * that stores the records' effects. The service's migrations create the table {@code topic_position
- * (reader text PRIMARY KEY, epoch bigint NOT NULL, position jsonb NOT NULL)}.
+ * Stores a Kafka reader's offsets in Postgres, and rejects writes from a process that a newer one
+ * has replaced. Save the offsets in the same transaction as the effects of the records read. The
+ * service's migrations create the table {@code topic_position (reader text PRIMARY KEY, epoch
+ * bigint NOT NULL, position jsonb NOT NULL)}.
  */
 public final class TopicPositions {
 
@@ -33,10 +34,6 @@ public final class TopicPositions {
    */
   public record Lease(String reader, long epoch, LogPosition position) {}
 
-  /**
-   * A Kafka reader's progress, as stored in the JSON column {@code position}. {@code leader} is
-   * empty until a replica has claimed leadership in the slot topic.
-   */
   private record PositionJson(
       long next, Term term, String leader, long l1Block, SortedMap<String, Long> offsets) {}
 
@@ -72,7 +69,7 @@ public final class TopicPositions {
 
   /**
    * Stores a Kafka reader's offsets. Fails with a {@link DeposedException} if another process has
-   * taken over.
+   * since acquired the lease on them.
    */
   public Mono<Void> save(Lease lease, LogPosition position) {
     var update =

@@ -8,7 +8,7 @@ import network.superblock.ethereum.Bytes;
  *
  * @param holdsCoordinatorCall whether the coordinator signed any transaction or EIP-7702
  *     authorization in the block
- * @param flagged the block's raw transactions, or at least all that may belong to a leg
+ * @param flagged the block's raw transactions; those that cannot belong to an xT may be omitted
  */
 public record ClientsBlock(boolean holdsCoordinatorCall, Set<Bytes> flagged) {
 

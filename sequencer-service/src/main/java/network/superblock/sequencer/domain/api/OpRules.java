@@ -9,8 +9,10 @@ import java.util.Optional;
  * @param maxBlockDelay how long op-node's getPayload may wait for the publisher; empty if unlimited
  * @param maxSafeLag voting stops while the safe head lags the head by more than this
  * @param maxDoubt how long blocks exclude transactions that conflict with an xT in doubt
- * @param maxRestore how long blocks exclude the mempool while lost xTs are restored
- * @param minL1Depth voting stops while the L1 origin is younger than this; set by the network
+ * @param maxRestore how long blocks exclude mempool transactions while reorged-out xTs wait to be
+ *     included again
+ * @param minL1Depth voting stops while the next block's L1 origin is younger than this; set by the
+ *     network
  */
 public record OpRules(
     Optional<Duration> maxBlockDelay,

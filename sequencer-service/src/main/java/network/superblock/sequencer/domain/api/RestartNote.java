@@ -4,22 +4,21 @@ import java.util.List;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A persisted marker that tells a restarted OP sequencer whether it may give op-node a block before
- * replaying the slot log. See docs/spec/op-stack.md, "Restarts".
+ * A marker on disk that tells a restarted OP sequencer whether a vote may be pending. If none can
+ * be, it may give op-node a block before replaying Kafka. See docs/spec/op-stack.md, "Restarts".
  *
- * <p>The marker tracks only this node's votes. That suffices under op-conductor: a sequencer votes
- * only after producing two consecutive blocks itself, so no other node has voted on top of a block
- * in {@code own}.
+ * <p>The marker need not track the votes of other op-conductor nodes. A node votes only after
+ * producing two consecutive blocks itself, so no other node has voted on top of this node's blocks.
  *
  * @param isOpen whether a vote may be pending, or a committed xT may still need to be included
- * @param own the hash of the last block that this sequencer produced. Until that block is the head,
- *     its parent's hash comes first, if this sequencer produced the parent too
+ * @param own the hash of the last block that this sequencer produced. While that block is not yet
+ *     the head, the list starts with its parent's hash if this sequencer produced the parent too
  */
 public record RestartNote(boolean isOpen, List<Hash32> own) {
 
   /**
-   * The on-disk state that makes a restarted sequencer assume that a vote is pending. A corrupt or
-   * missing file means the same.
+   * The marker that tells a restarted sequencer that a vote may be pending. It is also the default
+   * if the marker's file is corrupt or missing.
    */
   public static final RestartNote OPEN = new RestartNote(true, List.of());
 
@@ -42,8 +41,8 @@ public record RestartNote(boolean isOpen, List<Hash32> own) {
   }
 
   /**
-   * Updates the restart marker for op-node's new head. Unless this sequencer produced that head,
-   * the marker then says that a vote may be pending.
+   * Updates the restart marker for op-node's new head. If this sequencer did not produce that head,
+   * another node may have voted on top of it, so the marker says that a vote may be pending.
    */
   public RestartNote withHead(Hash32 head) {
     return own.contains(head)

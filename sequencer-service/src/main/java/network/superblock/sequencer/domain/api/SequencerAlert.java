@@ -18,7 +18,10 @@ public sealed interface SequencerAlert {
   /** The publisher has announced a commit that its votes do not prove. The rollup ignores it. */
   record CommitRefused(InstanceId instance, String reason) implements SequencerAlert {}
 
-  /** The publisher began a slot with a head that this rollup rejects. It keeps its chain (Q1). */
+  /**
+   * When a slot started, the publisher reported a head for this rollup that the sequencer cannot
+   * accept. The sequencer keeps its own chain (Q1).
+   */
   record HeadRefused(BlockRef block, String reason) implements SequencerAlert {}
 
   /** The publisher uses a newer protocol version. The rollup builds blocks but refuses xTs. */

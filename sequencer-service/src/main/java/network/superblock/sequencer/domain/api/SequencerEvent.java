@@ -33,10 +33,11 @@ public sealed interface SequencerEvent
         SequencerEvent.TrialFailed {
 
   /**
-   * This process has replayed the topics and won the sequencer election.
+   * This process has replayed the Kafka topics and won the sequencer election.
    *
-   * @param opening the last slot opening in the log, if any
-   * @param instance the undecided instance in which an earlier process may have voted
+   * @param opening the start of the latest slot in the log, if any
+   * @param instance the undecided two-phase commit, if any, in which an earlier process may have
+   *     voted
    */
   record Recovered(Optional<SlotOpening> opening, Optional<Inherited> instance)
       implements SequencerEvent {}

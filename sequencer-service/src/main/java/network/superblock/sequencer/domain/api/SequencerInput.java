@@ -53,11 +53,12 @@ public sealed interface SequencerInput {
   record BlockDue(BlockAttributes attributes) implements SequencerInput, SequencerEvent {}
 
   /**
-   * The execution client returned VALID for a fork choice of op-node. The head may be unchanged.
+   * op-node called forkchoiceUpdated, and the execution client returned VALID. The head may be the
+   * same as before.
    *
    * @param timestamp the head's timestamp
    * @param safeTimestamp the safe block's timestamp
-   * @param note the on-disk record of whether a vote may be pending, after this fork choice
+   * @param note the on-disk record of whether a vote may be pending, after this call
    */
   record HeadChosen(
       BlockRef head,
@@ -69,11 +70,12 @@ public sealed interface SequencerInput {
       implements SequencerInput {}
 
   /**
-   * op-node calls getPayload. Each request gets exactly one {@link SequencerEffect.ReturnPayload}.
+   * op-node has called getPayload. The sequencer must respond with exactly one {@link
+   * SequencerEffect.ReturnPayload}.
    *
    * @param request a unique id for this call
    * @param job the payload attributes of the requested block
-   * @param clients the block that the execution client built by itself, if it is available
+   * @param clients the block that the execution client built from its mempool alone, if available
    */
   record PayloadRequested(long request, BlockAttributes job, Optional<ClientsBlock> clients)
       implements SequencerInput {}

@@ -13,9 +13,9 @@ import network.superblock.sequencer.domain.voting.BundleParticipation;
 public sealed interface SequencerState {
 
   /**
-   * Returns the undecided legs' transactions, which no block may take from the mempool. Omits
-   * sponsored transactions, or anyone could delay another user's transaction by wrapping it in an
-   * xT.
+   * Returns the transactions of the undecided bundle's legs, which blocks must not take from the
+   * mempool. Sponsored transactions are exempt, because otherwise anyone could delay another user's
+   * transaction by wrapping it in an xT.
    */
   default SortedSet<Bytes> withheld() {
     var transactions = new TreeSet<Bytes>();

@@ -15,13 +15,13 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
  * @param head the execution client's head
  * @param timestamp the head's timestamp
  * @param outOfSync why no xT can run now; empty when one can
- * @param holdsBlock whether the next block waits for the network; {@code outOfSync} says why
+ * @param holdsBlock whether the next block is delayed; {@code outOfSync} says why
  * @param maxBlockDelay the operator's timeout for a decision, if any
  * @param outstanding committed xTs that are in no accepted block of the rollup yet
- * @param withheld blocks that the client has adopted but that are not sent, for any reason
- * @param awaitingVerdict sent blocks without a verdict
+ * @param withheld how many canonical blocks have not been sent to the block store
+ * @param awaitingVerdict how many sent blocks have no verdict yet
  * @param rejection the verdict that stops block sending until an operator fixes its cause (Q9)
- * @param waiting the first local transactions that stay in the mempool while a vote is in doubt
+ * @param waiting some of the mempool transactions that are deferred while a vote is in doubt
  */
 public record SequencerStatus(
     SequencerState state,

@@ -15,20 +15,22 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.L2Block;
 
 /**
- * Tracks which blocks are sent and accepted. It buffers a few unsent blocks, and all that contain
- * xTs. Other blocks are read from the execution client just before they are sent.
+ * Tracks which blocks have been sent to the block store, and which it has accepted. Unsent blocks
+ * with xTs are buffered, as are a few others. The rest are read from the execution client just
+ * before they are sent.
  *
- * <p>Invariant: once the rollup has joined, {@code awaitingVerdict} contains only blocks above
- * {@code accepted} and up to {@code sent}. Before that it collects the blocks of earlier processes.
+ * <p>Invariant: after startup, every block that awaits a verdict is above the last accepted block,
+ * and at or below the last sent block.
  *
- * <p>{@link Flow} limits how many blocks may be sent (Q9). {@link Probe} and {@link Gap} detect and
- * repair the loss of a sent block (Q10) in any flow state.
+ * <p>{@link Flow} pauses sending after a rejection (Q9). {@link Probe} and {@link Gap} detect lost
+ * blocks, so that they are resent (Q10).
  */
 public final class BlockOutbox {
 
   /**
-   * Flow control for sending blocks to the block store. A rejection pauses sending until a retry in
-   * the next slot. An accepted block, a rewind or {@link #restartAfter} resumes it.
+   * Flow control for sending blocks to the block store. After a rejection, sending pauses until the
+   * next slot and then retries one block. It returns to normal when a block is accepted, after a
+   * reorg, or on {@link #restartAfter}.
    */
   private sealed interface Flow {
 
@@ -36,12 +38,12 @@ public final class BlockOutbox {
     record Streaming() implements Flow {}
 
     /**
-     * The block store rejected a block, so no block is sent until the retry in the next slot.
-     * Invariant: {@code sent} equals {@code accepted}, and no block awaits a verdict.
+     * The block store rejected a block, so sending is paused until the next slot. Meanwhile, all
+     * blocks after the last accepted one count as unsent.
      */
     record Withheld(Rejected verdict) implements Flow {}
 
-    /** Retrying after the block store's rejection, with at most one block awaiting a verdict. */
+    /** Sending is being retried after the block store rejected a block, one block at a time. */
     record Retrying(Rejected verdict) implements Flow {}
   }
 
@@ -59,11 +61,11 @@ public final class BlockOutbox {
   }
 
   private enum Gap {
-    /** The block store has reported no missing parent since it last accepted a sent block. */
+    /** The block store is not known to be missing any block that was sent to it. */
     CLOSED,
     /**
-     * The block store rejected a block because it lacked the parent. Once it accepts a block again,
-     * all later blocks that await a verdict are resent.
+     * The block store rejected a block because it had not received that block's parent. When it
+     * next accepts a block, all later blocks that await a verdict are resent.
      */
     OPEN
   }
@@ -73,7 +75,6 @@ public final class BlockOutbox {
   private BlockRef accepted;
   private BlockRef sent;
 
-  /** These blocks are sent and have no verdict yet. */
   private final TreeMap<BlockNumber, L2Block> awaitingVerdict = new TreeMap<>();
 
   private final TreeMap<BlockNumber, L2Block> unsent = new TreeMap<>();
@@ -84,9 +85,8 @@ public final class BlockOutbox {
   private Gap gap = Gap.CLOSED;
 
   /**
-   * Blocks with xTs that must be resent because the block store rejected them or an ancestor. They
-   * are cached because the execution client does not know their xT ids, and are resent only if
-   * still canonical.
+   * Blocks with xTs that await resending because the block store rejected them or an ancestor. They
+   * are kept here because a block read from the execution client would lack its xT ids.
    */
   private final TreeMap<BlockNumber, L2Block> retained = new TreeMap<>();
 
@@ -161,8 +161,8 @@ public final class BlockOutbox {
   }
 
   /**
-   * Chooses where sending resumes at startup: after the block store's last accepted block, and
-   * after any unrejected descendants that an earlier process has sent.
+   * Chooses, at startup, the next block to send to the block store. Skips the accepted blocks, and
+   * those that an earlier process has already sent unless they were rejected.
    */
   public void join(BlockRef named) {
     start(named);
@@ -192,7 +192,10 @@ public final class BlockOutbox {
     return sent != null && sent.ref().equals(block);
   }
 
-  /** Queues the new head block for the block store, unless a block at its height was sent. */
+  /**
+   * Queues the new head block for sending to the block store, unless sending has already reached
+   * its height.
+   */
   public void add(L2Block block) {
     unsent.tailMap(block.number(), true).clear();
     retained.tailMap(block.number(), true).clear();
@@ -248,7 +251,10 @@ public final class BlockOutbox {
     return Optional.ofNullable(unsent.get(number));
   }
 
-  /** Marks the block as sent to the block store, and returns it with the reorg count set. */
+  /**
+   * Marks the block as sent to the block store. Returns it labelled with the rollup's number of
+   * reorgs so far, which the block's signature covers.
+   */
   public L2Block send(L2Block block) {
     var counted = history.send(block);
     sent = block.ref();
@@ -258,8 +264,8 @@ public final class BlockOutbox {
   }
 
   /**
-   * Returns the oldest block without a verdict if it has waited a whole slot and may be lost. Call
-   * when a slot begins. Only this block is resent, because the block store may just be down.
+   * Returns the oldest sent block if it has had no verdict for a whole slot, so that the caller can
+   * resend it in case it was lost. Call when a slot begins.
    */
   public Optional<L2Block> probe() {
     if (flow instanceof Flow.Withheld(var verdict)) {
@@ -277,8 +283,8 @@ public final class BlockOutbox {
   }
 
   /**
-   * Records that the block store accepted a block. If the store had reported a missing parent,
-   * returns the later blocks, which must be resent.
+   * Records that the block store accepted a block. Returns the later blocks to resend, if the store
+   * rejected any earlier because it had not received their parent.
    */
   public List<L2Block> accept(BlockRef block) {
     if (!awaitsVerdict(block)) {
@@ -293,8 +299,8 @@ public final class BlockOutbox {
   }
 
   /**
-   * Cancels the resending of blocks up to this one, because the block store has accepted the copy
-   * that was sent earlier.
+   * Skips resending the blocks up to this one, because the block store has meanwhile accepted this
+   * block from an earlier transmission.
    */
   public void skipTo(BlockRef block) {
     if (block.number().compareTo(sent.number()) <= 0 || !history.holds(block)) {
@@ -309,17 +315,16 @@ public final class BlockOutbox {
   }
 
   /**
-   * Returns the last accepted block; empty if the rejected block was not awaiting a verdict.
-   * Verdicts arrive in order, so the blocks between the two were rejected too.
+   * Returns the last accepted block, to which the sequencer falls back when the block store rejects
+   * {@code block}. Empty if that block was not awaiting a verdict.
    */
   public Optional<BlockRef> parentOfRejected(BlockRef block) {
     return awaitsVerdict(block) ? Optional.of(accepted) : Optional.empty();
   }
 
   /**
-   * Pauses sending at the block that the block store rejected. Blocks from there on are read from
-   * the execution client again, so they get fresh receipts and proofs, and an operator may rewind
-   * the client meanwhile.
+   * Pauses sending after the block store has rejected a block. The unaccepted blocks are later read
+   * from the execution client again, in case an operator has repaired or rewound the client.
    */
   public void withhold(Rejected verdict) {
     awaitingVerdict.values().forEach(this::retainForRetry);
@@ -350,7 +355,7 @@ public final class BlockOutbox {
     sent = block;
   }
 
-  /** Discards the sent blocks above {@code common}, so that those heights are sent again. */
+  /** Handles a reorg: sending to the block store resumes after the common ancestor. */
   public void rewind(BlockRef common) {
     if (common.number().compareTo(accepted.number()) < 0) {
       accepted = common;

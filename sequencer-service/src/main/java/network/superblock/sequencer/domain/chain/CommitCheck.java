@@ -16,14 +16,17 @@ import network.superblock.sequencer.domain.api.SequencerSignatures;
  */
 record CommitCheck(ChainId chain, SequencerSignatures signatures) {
 
-  /** Returns why the votes do not prove that these xTs have committed in this instance. */
+  /**
+   * Checks that the signed votes in a commit decision prove that these xTs have committed. Returns
+   * the reason if they do not.
+   */
   Optional<String> fault(InstanceId instance, List<XtId> xts, CommitProof proof) {
     var votes = proof.votes();
     if (!votes.containsKey(chain)) {
       return Optional.of("it lacks this rollup's vote");
     }
-    // Each vote signs a hash that includes the set of voting rollups. So if our own vote verifies,
-    // the publisher has omitted no rollup's vote.
+    // Every vote's signature covers the list of the bundle's rollups. So if the publisher has left
+    // out a rollup's vote, our own vote fails to verify.
     var bundle = Bundle.hashOf(votes.keySet(), xts);
     for (var each : votes.entrySet()) {
       var voter = each.getKey();

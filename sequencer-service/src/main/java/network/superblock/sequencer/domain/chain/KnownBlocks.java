@@ -15,7 +15,10 @@ public final class KnownBlocks {
 
   private static final int CAPACITY = 128;
 
-  /** The block cache's size: twice what may await a verdict, so that no such block is evicted. */
+  /**
+   * The block cache's capacity. It is twice the limit on the bytes of blocks that await a verdict,
+   * so that those blocks are not evicted.
+   */
   private static final long CAPACITY_BYTES = 2 * BlockLimits.WINDOW_BYTES;
 
   private final LinkedHashMap<Hash32, L2Block> blocks = new LinkedHashMap<>();
@@ -36,8 +39,8 @@ public final class KnownBlocks {
   }
 
   /**
-   * Looks up a block by hash. The number must match too, because a slot record or a child block can
-   * claim any height for a hash.
+   * Returns the cached block with this hash and number. The number is checked too, because the
+   * reference may come from an untrusted record.
    */
   public Optional<L2Block> find(BlockRef ref) {
     return Optional.ofNullable(blocks.get(ref.hash())).filter(block -> block.ref().equals(ref));

@@ -18,7 +18,7 @@ import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import network.superblock.sequencer.domain.client.TopXt;
 import network.superblock.sequencer.domain.voting.VotingTime;
 
-/** Tracks the head, and the attributes and draft of the next block, which votes are based on. */
+/** Tracks the rollup's head, and the attributes and draft of the block that will follow it. */
 public final class NextBlock {
 
   private final Duration lead;
@@ -26,7 +26,7 @@ public final class NextBlock {
   private Instant timestamp;
   private Optional<BlockAttributes> attributes = Optional.empty();
 
-  /** Whether the final block is being built, which ends trial builds of bundles. */
+  /** Whether the next block's final build has started, so that it can take no more bundles. */
   private boolean isClosed;
 
   private Optional<Instant> dueSince = Optional.empty();
@@ -72,7 +72,10 @@ public final class NextBlock {
     return dueSince;
   }
 
-  /** Returns the next block's timestamp if it still accepts bundles, or else the head's. */
+  /**
+   * Returns a lower bound for the timestamp of the block that would include a new bundle. This is
+   * the next block's timestamp if that block is open to bundles, and otherwise the head's.
+   */
   public Instant earliestTimestamp() {
     return open().map(BlockAttributes::timestamp).orElse(timestamp);
   }
@@ -102,7 +105,7 @@ public final class NextBlock {
     }
   }
 
-  /** Returns whether these attributes are for the next block, and it is not marked as due yet. */
+  /** Returns whether these attributes describe a child of the current head that is not due yet. */
   public boolean awaits(BlockAttributes block) {
     return block.parent().equals(head) && dueSince.isEmpty();
   }
@@ -157,8 +160,8 @@ public final class NextBlock {
   }
 
   /**
-   * Returns whether a candidate block can be built without delaying the next block. Allows time to
-   * execute the users' L1 deposits twice, because a build cannot be cancelled before that.
+   * Returns whether a candidate block can be built without delaying the next block. There must be
+   * time to execute the block's L1 deposits twice, because their execution cannot be cancelled.
    */
   public boolean hasTimeFor(Build trial, Instant now) {
     var block = trial.attributes();
@@ -171,7 +174,7 @@ public final class NextBlock {
     try {
       return Deposit.decode(deposit).gasLimit();
     } catch (MalformedRlpException _) {
-      // Count no gas for a malformed deposit: the client rejects the block without executing it.
+      // A malformed deposit takes no time to execute, because the client rejects the whole block.
       return 0;
     }
   }

@@ -39,8 +39,8 @@ public final class OutstandingXts {
   /**
    * A committed bundle that is in no accepted block of the rollup yet.
    *
-   * @param candidate the block that was voted on or, after a reorg, the reorged-out block with the
-   *     xTs
+   * @param candidate the block that executed the xTs: the candidate block that was voted on, or the
+   *     block that a reorg removed
    * @param parentHash that block's parent; zero after a reorg
    * @param wasDropped whether a reorg removed the xTs from the chain
    */
@@ -66,8 +66,9 @@ public final class OutstandingXts {
   private final TreeMap<InstanceId, Outstanding> xts = new TreeMap<>();
 
   /**
-   * Whether the block store's verdicts show each recent bundle as reorged out (present) or as no
-   * longer needing inclusion (empty). This overrides the publisher's records, which may be older.
+   * What the block store has reported about recent bundles: a value if a reorg removed the bundle,
+   * or empty if the bundle needs no more inclusion. It overrides the publisher's records, which may
+   * be older.
    */
   private final SequencedMap<InstanceId, Optional<Outstanding>> verdicts = new LinkedHashMap<>();
 
@@ -110,7 +111,7 @@ public final class OutstandingXts {
     return start.bundle().concerns(chain) && isOpen(start.instance());
   }
 
-  /** Returns whether the record commits an instance of this rollup, and was not read before. */
+  /** Returns whether this is a commit decision that involves this rollup and is not a duplicate. */
   public boolean commitsHere(Decided end) {
     return end.decision() instanceof Decision.Commit(var votes)
         && votes.containsKey(chain)
@@ -122,7 +123,8 @@ public final class OutstandingXts {
     var isProven =
         end.decision() instanceof Decision.Commit commit
             && addIfProven(end.instance(), end.xts(), CommitProof.of(commit));
-    // A forged commit with a high instance id must not mark all earlier instances as decided.
+    // Ignore a commit without valid votes. Otherwise a forged one with a high instance id would
+    // make all earlier instances count as decided.
     if (isProven || !end.decision().isCommit()) {
       decided = end.instance();
     }
@@ -201,14 +203,17 @@ public final class OutstandingXts {
         .findFirst();
   }
 
-  /** Returns whether a committed xT is still in no accepted block although its slot is sealed. */
+  /**
+   * Returns whether a committed xT is overdue: its slot has been sealed, but the block store has
+   * accepted no block that contains it.
+   */
   public boolean areOverdue() {
     return !xts.isEmpty() && !xts.firstKey().slot().isAfter(sealed);
   }
 
   /**
-   * Returns the last committed bundle if its candidate block is above height {@code sent}. That
-   * block contains all xTs that the rollup must still include.
+   * Returns the last committed bundle, unless a block at its candidate block's height has already
+   * been sent. That candidate block contains all xTs that the rollup must still include.
    */
   public Optional<Outstanding> owedAfter(BlockNumber sent) {
     return Optional.ofNullable(xts.lastEntry())

@@ -41,7 +41,10 @@ public interface RollupBlocks {
    */
   boolean isJoined();
 
-  /** Returns why the chain cannot include xTs, if that will last longer than a block or two. */
+  /**
+   * Returns why the rollup cannot include xTs now, if so. Interruptions of only a block or two are
+   * not reported.
+   */
   Optional<WaitReason> waitReason(Instant now);
 
   /**
@@ -69,10 +72,11 @@ public interface RollupBlocks {
   void join(BlockRef accepted);
 
   /**
-   * Catches up with the rollup's last accepted block, as the publisher reports it when a slot
-   * starts, or resends blocks that the block store may have missed (Q1, Q10).
+   * Compares the rollup's chain with the last accepted block that the publisher announces when a
+   * slot starts. Catches up if the chain is behind, or resends blocks that the block store may have
+   * missed (Q1, Q10).
    *
-   * @param rewinds how many of the block store's rewinds the publisher's report reflects
+   * @param rewinds how many of the rollup's reorgs the publisher knew of at that time
    */
   void reconcile(BlockRef accepted, long rewinds);
 
@@ -112,8 +116,9 @@ public interface RollupBlocks {
   Stream<Instant> wakeTimes();
 
   /**
-   * Returns true if blocks may be sent. Q8 withholds them until the leader responds to a withdrawn
-   * vote, because the next accepted block may still have to include the xT.
+   * Returns whether blocks may be sent to the block store. After withdrawing a vote, the sequencer
+   * sends none until the publisher responds, because the xT may still commit and would then have to
+   * be in the next block (Q8).
    */
   default boolean maySend(SequencerState state) {
     return isJoined() && !(state instanceof BuildingLocked(PendingCancellation _));

@@ -12,8 +12,9 @@ import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.sequencer.domain.api.RecentHeads;
 
 /**
- * Tracks the blocks that the rollup has sent, regardless of later verdicts. It counts rewinds, so
- * that the rollup never signs two different heads with the same height and reorg count.
+ * Tracks the blocks that the rollup has sent to the block store, and counts its reorgs. Each block
+ * is signed with that count, so that no two different blocks are signed with the same height and
+ * count.
  */
 public final class SentHeads {
 
@@ -29,16 +30,16 @@ public final class SentHeads {
   private RecentHeads persisted = RecentHeads.NONE;
 
   /**
-   * The signed reorg count of each block sent before the restart, by height. A block is listed only
-   * if Kafka and the disk agree on its hash.
+   * For each block sent before the restart, by height, the reorg count with which it was signed. A
+   * block is listed only if its hash in Kafka matches the hash on disk.
    */
   private final Map<BlockNumber, Long> confirmed = new HashMap<>();
 
   private long rewinds;
 
   /**
-   * The last block sent on the fork that began with this process's latest reorg. A child of this
-   * block is not another reorg, so it does not increment the reorg count.
+   * The last block sent since this process incremented the reorg count. Its child belongs to the
+   * same reorg, so sending that child does not increment the count again.
    */
   private Optional<Hash32> recounted = Optional.empty();
 
@@ -52,16 +53,16 @@ public final class SentHeads {
   }
 
   /**
-   * Returns whether a candidate block can still become canonical, because the rollup has sent no
-   * block at its height. Blocks sent before a restart count too, even if Kafka hides them.
+   * Returns whether a candidate block that was voted on can still become canonical. It cannot once
+   * the rollup has sent a block at its height, even before a restart.
    */
   public boolean isOpen(BlockRef candidate) {
     return candidates.containsKey(candidate.hash());
   }
 
   /**
-   * Records a candidate block that was voted on, unless a block at its height was already sent.
-   * Anyone who can write to the Kafka topic could replay such an old candidate.
+   * Records a candidate block that was voted on. Ignores it if a block at its height was already
+   * sent, because an attacker could replay old candidate blocks through Kafka.
    */
   public void votedWith(L2Block candidate) {
     if (hashes.ceilingKey(candidate.number()) == null) {
@@ -82,8 +83,8 @@ public final class SentHeads {
   }
 
   /**
-   * Returns whether a block from Kafka is forged: this sequencer is known to have signed a
-   * different block with the same height and reorg count, which it never does twice.
+   * Returns whether a block read from Kafka must be forged. That is so if this sequencer signed a
+   * different block with the same height and reorg count, because it signs only one such block.
    */
   boolean isForged(L2Block block) {
     var count = confirmed.get(block.number());
@@ -99,7 +100,8 @@ public final class SentHeads {
     if (isPersisted(block)) {
       confirmed.put(block.number(), block.head().rewinds());
     }
-    // A higher reorg count means that another machine's sequencer has replaced our sent blocks.
+    // If the block has a higher reorg count than ours, a sequencer on another machine has reorged
+    // the chain. Forget the blocks that we sent from this height on.
     if (block.head().rewinds() > rewinds) {
       hashes.tailMap(block.number(), true).clear();
       candidates.clear();
@@ -110,8 +112,8 @@ public final class SentHeads {
   }
 
   /**
-   * Restores the sequencer's reorg count from one of its own block signatures, in case Kafka has
-   * deleted the records that held the count.
+   * Restores the rollup's reorg count from a signed block head, which includes the count. This is
+   * needed after a restart if Kafka has already deleted the rollup's blocks.
    */
   public void countFrom(HeadSignature signed) {
     rewinds = Math.max(rewinds, signed.rewinds());
@@ -124,7 +126,8 @@ public final class SentHeads {
   L2Block send(L2Block block) {
     var isRecounted = recounted.equals(Optional.of(block.parentHash()));
     var mayReplace = hashes.ceilingKey(block.number()) != null && !holds(block.ref());
-    // Guard against overflow: a thief of an old key may have signed the maximum reorg count.
+    // Never increment the reorg count past its maximum. An attacker with a stolen old key could
+    // have signed a block with that value to cause an overflow.
     var raises = mayReplace && !isRecounted && rewinds < Long.MAX_VALUE;
     var counted = block.withRewinds(raises ? rewinds + 1 : rewinds);
     recounted = Optional.of(block.hash()).filter(_ -> raises || isRecounted);

@@ -75,10 +75,9 @@ public sealed interface ClientCommand {
   record ReadBlock(BlockNumber number) implements ClientCommand {}
 
   /**
-   * Re-execute xTs in a new block on op-node's head, without making that block the head. Each xT
-   * gets a newly signed mailbox {@code begin} call. Transactions after the xTs are skipped if they
-   * became invalid. If mempool transactions precede the xTs, the block only tests for conflicts and
-   * needs no storage proofs. The response is {@code Built} or {@code Unrepeatable}.
+   * Re-execute xTs in a new block on op-node's head, without making that block the head. This
+   * restores xTs after a reorg, or tests whether mempool transactions conflict with them. The
+   * response is {@code Built} or {@code Unrepeatable}.
    *
    * @param first the reorged-out or candidate block in which the xTs first ran, with its receipts
    *     and proofs
@@ -95,8 +94,10 @@ public sealed interface ClientCommand {
   sealed interface Around {
 
     /**
-     * The re-executed xTs are followed by the mempool transactions of their original block, and
-     * then by those of the reorged-out blocks in {@code later}.
+     * After the re-executed xTs, the new block includes the mempool transactions that a reorg
+     * removed, except those that became invalid.
+     *
+     * @param later the reorged-out blocks, besides the xTs' own, whose transactions are included
      */
     record OldPools(List<L2Block> later) implements Around {
       public OldPools {
@@ -105,8 +106,8 @@ public sealed interface ClientCommand {
     }
 
     /**
-     * The xTs are re-executed after all transactions of {@code block}, with the same block
-     * attributes, to test whether those transactions change their results.
+     * The new block starts with all transactions of {@code block} and re-executes the xTs after
+     * them. This tests whether those transactions change the xTs' results.
      */
     record After(L2Block block) implements Around {}
   }

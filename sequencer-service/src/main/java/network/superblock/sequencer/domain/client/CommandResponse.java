@@ -18,8 +18,8 @@ public sealed interface CommandResponse {
   /**
    * The execution client built and executed the block, with exactly the requested xTs.
    *
-   * @param results the results of the block's last xTs, in order, including all that are being
-   *     voted on. Any earlier xTs have succeeded
+   * @param results the results of the xTs being voted on, in order. Results of the already
+   *     committed xTs before them may be omitted, because those have succeeded
    * @param logs a hash of the event logs for each result, or an empty list
    */
   record Built(BuiltBlock block, List<SimulationResult> results, List<LogsDigest> logs)

@@ -32,9 +32,9 @@ final class BlockFetcher {
   private record FetchingOwed(BlockRef block, Instant retryAt) implements Fetching {}
 
   /**
-   * Fetching a reorged-out block that the search for the common ancestor needs.
+   * A reorged-out block is being fetched from the block store, to find the reorg's common ancestor.
    *
-   * @param since when the search began waiting for the block store, or last raised an alert
+   * @param since when the fetch began, or when its delay last raised an alert
    */
   private record FetchingTip(BlockRef block, Instant retryAt, Instant since) implements Fetching {}
 

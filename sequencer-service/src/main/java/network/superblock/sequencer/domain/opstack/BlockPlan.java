@@ -10,7 +10,8 @@ import network.superblock.sequencer.domain.client.TopXt;
 sealed interface BlockPlan {
 
   /**
-   * A block that no user can make fail. op-node gets it if the preferred block fails or is slow.
+   * A fallback block, whose build no user transaction can break. op-node gets it if building the
+   * preferred block fails or takes too long.
    */
   sealed interface Fallback extends BlockPlan {}
 

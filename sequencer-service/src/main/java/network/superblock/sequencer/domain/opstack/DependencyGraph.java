@@ -13,19 +13,14 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.block.Footprint;
 
 /**
- * Finds the local transactions that could change an xT's result. A transaction depends on the xT if
- * it writes state that the xT read, shares a sender with it, or depends on a transaction that does.
- * It depends on an earlier transaction if it reads that transaction's writes or has the same
- * sender.
+ * Finds the mempool transactions that could change an xT's result, and those that depend on them. A
+ * transaction conflicts with the xT if it writes state that the xT read, or has the same sender. A
+ * later transaction depends on an earlier one if it reads its writes, or has the same sender.
  */
 final class DependencyGraph {
 
   private DependencyGraph() {}
 
-  /**
-   * Returns the transactions of {@code pool} that depend on {@code xt}, in order, each with the
-   * account that causes the dependency.
-   */
   static SequencedMap<Bytes, Address> dependents(List<Footprint> xt, List<Footprint> pool) {
     var read = new HashSet<Footprint.Key>();
     var senders = new HashMap<Address, Address>();

@@ -26,9 +26,9 @@ public record ExecutedTop(List<Run> runs, int end) {
   /**
    * One execution of an xT's leg in a block.
    *
-   * @param begin the block index of the mailbox {@code begin} call that precedes the leg
+   * @param begin the position in the block of the mailbox {@code begin} call that precedes the leg
    * @param leg the leg's transactions
-   * @param failed the index in {@code leg} of the first transaction that has failed
+   * @param failed the position in the leg of its first failed transaction, if any
    */
   public record Run(
       XtId xt, int begin, List<Bytes> leg, OptionalInt failed, List<MailboxAccess> accesses) {
@@ -37,7 +37,7 @@ public record ExecutedTop(List<Run> runs, int end) {
       accesses = List.copyOf(accesses);
     }
 
-    /** Describes how this execution differs from the xT's original, successful one, if it does. */
+    /** Compares this re-execution of a leg with the original, and describes any difference. */
     public Optional<String> differenceFrom(Run first) {
       if (failed.isPresent()) {
         return Optional.of("transaction %d of its leg fails now".formatted(failed.getAsInt()));

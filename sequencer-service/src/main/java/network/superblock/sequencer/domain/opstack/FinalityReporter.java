@@ -8,8 +8,8 @@ import network.superblock.protocol.message.FinalityReport;
 import network.superblock.protocol.message.ProtocolMessage;
 
 /**
- * Tells the block store which block op-node has finalized. Invariant: each report names a higher
- * block than the one before, and none above the last accepted block.
+ * Tells the block store which block op-node has finalized. The reported height only increases, and
+ * never exceeds that of the last block that the block store has accepted.
  */
 final class FinalityReporter {
 

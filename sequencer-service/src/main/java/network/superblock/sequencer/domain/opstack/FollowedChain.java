@@ -23,10 +23,10 @@ final class FollowedChain {
   private static final int KEPT_LINKS = 1024;
 
   /**
-   * A canonical block's hashes and xT ids.
+   * A canonical block's hash, parent hash and xT ids.
    *
-   * @param ended the xTs that it includes, then the committed xTs that it declares will never
-   *     execute
+   * @param ended the xTs that need no more inclusion: those in the block, followed by the committed
+   *     xTs that the block declares will never execute
    */
   record Link(BlockRef block, Hash32 parentHash, List<XtId> held, List<XtId> ended) {
     static Link of(L2Block block) {
@@ -37,7 +37,9 @@ final class FollowedChain {
   }
 
   private enum Position {
-    /** op-node's head skipped blocks or changed forks, so a reorg has yet to be ruled out. */
+    /**
+     * op-node's head has jumped, so it is unknown whether the last processed block is canonical.
+     */
     UNCHECKED,
     IN_CHAIN,
     DROPPED

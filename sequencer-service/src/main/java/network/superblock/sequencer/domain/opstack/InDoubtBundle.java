@@ -40,7 +40,7 @@ final class InDoubtBundle {
 
   private sealed interface Step {}
 
-  /** The execution client is building the block from its mempool, before any conflict check. */
+  /** The first step: build a block from the mempool, to check it against the bundle in doubt. */
   private record Filling() implements Step {}
 
   private record Tracing(L2Block block) implements Step {}
@@ -51,8 +51,8 @@ final class InDoubtBundle {
   private record Speculating(L2Block block) implements Step {}
 
   /**
-   * The bundle in doubt fails when run after the block {@code full}, so that block is being rebuilt
-   * without mempool transactions.
+   * The bundle in doubt failed when it was test-executed after the block's mempool transactions, so
+   * the block is being rebuilt without them.
    */
   private record Emptying(L2Block full) implements Step {}
 
@@ -69,8 +69,8 @@ final class InDoubtBundle {
   private Step step = new Filling();
 
   /**
-   * The block in which the bundle in doubt stopped giving the result that was voted on, even
-   * without mempool transactions.
+   * The block number at which the bundle in doubt stopped giving the result that was voted on, for
+   * a reason other than that block's mempool transactions.
    */
   private Optional<BlockNumber> changedIn = Optional.empty();
 
@@ -125,8 +125,8 @@ final class InDoubtBundle {
   }
 
   /**
-   * Returns the best block built so far, which op-node gets if testing it against the in-doubt
-   * bundle fails or times out.
+   * Returns the best version of the next block so far. op-node gets this version if the check for
+   * conflicts with the bundle in doubt cannot finish.
    */
   Optional<L2Block> bestSoFar() {
     return switch (step) {
@@ -140,7 +140,9 @@ final class InDoubtBundle {
 
   /**
    * Returns the next execution client command for building a block that does not conflict with the
-   * in-doubt bundle. {@code block} is the build that would run with no bundle in doubt.
+   * bundle in doubt.
+   *
+   * @param block the ordinary command to build the block, which ignores that bundle
    */
   Optional<ClientCommand> command(Build block) {
     if (footprints.isEmpty()) {
@@ -180,10 +182,10 @@ final class InDoubtBundle {
 
   /**
    * Handles an execution client response while building a block that must not conflict with the
-   * in-doubt bundle. Returns whether the build advanced.
+   * bundle in doubt. Returns whether the build moved on to its next step.
    *
-   * @param needsMempool whether the block must have mempool transactions, because its parent had
-   *     none
+   * @param needsMempool whether to keep the block's mempool transactions even if they conflict,
+   *     because the previous block already had none
    */
   boolean onResponse(Build block, boolean needsMempool, CommandResponse response) {
     if (footprints.isEmpty()) {
@@ -206,7 +208,6 @@ final class InDoubtBundle {
           case Speculating(var built) when response instanceof Unrepeatable -> new Emptying(built);
           case Emptying(var full) when response instanceof Built a ->
               new Comparing(full, rules.block(a.block(), block.top()));
-          // The in-doubt bundle succeeds without the mempool transactions, so they conflict.
           case Comparing(var full, var empty) when response instanceof Built ->
               needsMempool ? new Done(full, true) : new Done(empty, false);
           case Comparing(var full, _) when response instanceof Unrepeatable -> giveUp(full);

@@ -61,8 +61,8 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   /**
-   * How long before its timestamp a block is due. Until op-node calls getPayload, 50 ms before the
-   * timestamp, the sequencer can withdraw a pending vote and add mempool transactions.
+   * How long before its timestamp a block is due. op-node calls getPayload 50 ms before the
+   * timestamp, so this leaves time to withdraw a pending vote and to add mempool transactions.
    */
   public static final Duration LEAD = Duration.ofMillis(250);
 
@@ -102,14 +102,16 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   private boolean hasVotedOnHead;
   private Duration safeLag = Duration.ZERO;
 
-  /** When the next block's L1 origin becomes old enough for the sequencer to vote on xTs. */
+  /**
+   * The sequencer does not vote before this time, because the next block's L1 origin is too new.
+   */
   private Instant shallowUntil = Instant.MIN;
 
   private OpRecoveryState recovery = OpRecoveryState.atStart();
 
   /**
-   * The last write of the on-disk "vote may be pending" marker, kept to avoid duplicate writes.
-   * Cleared when the head moves, because that can change the marker too.
+   * The last value written to the on-disk "vote may be pending" marker, kept to skip duplicate
+   * writes. It is forgotten when the head moves, because a new head can also change the marker.
    */
   private Optional<WriteNote> written = Optional.empty();
 
@@ -200,8 +202,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Returns when the block's L1 origin reaches the minimum age for voting on xTs. While op-node
-   * catches up on old blocks, that time is already past.
+   * Returns the earliest time at which the sequencer may vote on xTs for this block. Voting waits
+   * until the block's L1 origin has a minimum age, which makes an L1 reorg of it unlikely.
    */
   private Instant shallowUntil(BlockAttributes block) {
     var depth = L1Depth.of(block.op().orElseThrow().deposits(), block.timestamp());
@@ -264,8 +266,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Prepares for shutdown by removing the timeout on a held getPayload. The next process would wait
-   * for the decision on a pending vote, so this process does too.
+   * Prepares for shutdown: op-node's getPayload now waits for a pending vote's decision without a
+   * timeout, just as it would after a restart.
    */
   @Override
   public void stop() {
@@ -283,8 +285,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
         && !(state instanceof BuildingLocked(Inherited _))
         && !chain.lacksCandidateOn(head())) {
       recovery = new OpRecoveryState.Complete(0);
-      // Restart the timeout of op-node's waiting getPayload, so that the time spent replaying Kafka
-      // does not count against building the block.
+      // Recovery is complete, so restart the timeout of op-node's pending getPayload call. The time
+      // spent replaying Kafka must not reduce the time for building the block.
       request = request.map(open -> new Request(open.call(), now));
     }
   }
@@ -312,8 +314,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   /**
    * Returns the update, if any, to the file that tells a restarted process whether a vote may be
-   * pending. Even a withdrawn vote counts until the next block, because the coordinator transaction
-   * signed for its candidate block could still be included there.
+   * pending. A withdrawn vote still counts as pending until the next block, because that block
+   * could include the coordinator transaction that was signed for the vote.
    */
   @Override
   public Optional<WriteNote> noteToWrite(SequencerState state) {
@@ -376,8 +378,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   /**
-   * Returns when the requested block counts as late: one block time after it is due. While op-node
-   * catches up, each block gets a full block time from its first build job.
+   * Returns when the block that op-node requested counts as late: one block time after its
+   * timestamp, or after op-node first requested it if that was later.
    */
   private Optional<Instant> lateAt() {
     return job.filter(OpBlocks::allowsTransactions)
@@ -505,7 +507,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   public void votedWith(CandidateBlock candidate) {
     chain.votedWith(candidate.block());
     planner.votedWith(candidate);
-    // A vote replayed from Kafka at startup does not count as this process's vote.
+    // Only votes cast after startup count here, not an earlier process's votes replayed from Kafka.
     hasVotedOnHead = isJoined();
   }
 

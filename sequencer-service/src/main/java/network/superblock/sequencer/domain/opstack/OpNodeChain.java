@@ -26,27 +26,27 @@ import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 import network.superblock.sequencer.domain.client.CommandResponse.BlockRead;
 
 /**
- * An OP rollup's chain as op-node chooses it. Sends each block, reports rewinds and finality, and
- * tracks which committed xTs the chain lacks. It never moves the client's head.
+ * Follows an OP rollup's chain as op-node chooses it. Sends each block to the block store, reports
+ * reorgs and finality, and tracks which committed xTs the chain lacks. It never moves the execution
+ * client's head.
  *
- * <p>Invariant: a block is sent only while the last processed block is known to be canonical, and
- * only after the {@link RewindReport} for the sent blocks that it replaces.
- *
- * <p>Rewinds by op-node ({@link FollowedChain}) and by the block store ({@link StoreRewind}) can
- * overlap with each other and with the check of an anchor block, so neither is a {@link Phase}.
+ * <p>Invariant: a block is sent only while the last processed block is known to be canonical. If it
+ * replaces blocks that were sent earlier, their {@link RewindReport} is sent first.
  */
 final class OpNodeChain {
 
   private sealed interface Phase {
 
     /**
-     * The publisher has not yet listed the rollup as a member in any slot. Until {@link #join},
-     * this process reads, fetches and sends no block, so any verdict is on an earlier process's
-     * block.
+     * The publisher has not yet listed the rollup as a member of the network, so this process
+     * reads, fetches and sends no blocks. Any verdict that arrives is for a block sent before it
+     * started.
      */
     record Unjoined() implements Phase {}
 
-    /** Blocks up to op-node's head are read from the execution client and sent in order. */
+    /**
+     * The normal phase: new blocks are read from the execution client and sent to the block store.
+     */
     record Following() implements Phase {}
 
     /**
@@ -66,9 +66,11 @@ final class OpNodeChain {
     record None() implements StoreRewind {}
 
     /**
-     * The block store has applied a reorg, so the blocks sent up to {@code last} count as unsent
-     * again. It may still accept them, if they reached it after the reorg. Invariant: after each
-     * completed op-node reorg, {@code last} is at or below the common ancestor.
+     * The block store has applied a reorg and revoked accepted blocks, so sending resumes from its
+     * new head. Blocks that were already in flight may still be accepted.
+     *
+     * @param last the highest block that may be in flight; a later op-node reorg lowers it to the
+     *     common ancestor
      */
     record Revoked(BlockRef last) implements StoreRewind {}
   }
@@ -103,12 +105,11 @@ final class OpNodeChain {
 
   private BlockNumber highestSent = new BlockNumber(0);
 
-  /** The blocks passed in the search for the common ancestor, newest first. */
   private final SequencedSet<BlockRef> abandoned = new LinkedHashSet<>();
 
   /**
-   * The last block that re-executed committed xTs, with its build command, until its storage proofs
-   * are read from the execution client. No more xTs are re-executed meanwhile.
+   * The last block that re-executed committed xTs, mapped to the command that built it. It stays
+   * here, and pauses further re-execution, until the execution client has supplied its proofs.
    */
   private Map<BlockRef, Repeat> unread = Map.of();
 
@@ -168,7 +169,6 @@ final class OpNodeChain {
         .or(() -> known.find(block));
   }
 
-  /** Returns whether an xT has committed on this parent but its candidate block is not cached. */
   boolean lacksCandidateOn(BlockRef parent) {
     return isJoined()
         && outstanding.candidateOn(parent).filter(it -> find(it).isEmpty()).isPresent();
@@ -199,11 +199,11 @@ final class OpNodeChain {
   }
 
   /**
-   * Handles the rollup's last accepted block, as the publisher reports it when a slot starts. A
-   * block above all sent blocks may be a newly registered start block, and is checked against the
-   * execution client's chain.
+   * Handles the rollup's last accepted block, which the publisher reports when a slot starts. If it
+   * is higher than any block that this sequencer sent, it may be a new start block from the L1
+   * registry, so it is compared with the execution client's chain.
    *
-   * @param rewinds how many of the block store's rewinds the publisher's report reflects
+   * @param rewinds how many of the rollup's reorgs the publisher knew of when it reported the block
    */
   void reconcile(BlockRef accepted, long rewinds, BlockRef head) {
     if (rewinds >= storeRewinds) {
@@ -232,9 +232,8 @@ final class OpNodeChain {
   }
 
   /**
-   * Tells the block store to rewind if its accepted head is a block that op-node has reorged out.
-   * An earlier report may have had no effect, because the store ignores a report that names a block
-   * it has already dropped.
+   * Reports a reorg to the block store again if its last accepted block is one that op-node has
+   * reorged out. This happens when the store has ignored the first report.
    */
   private void reportIfDropped(BlockRef accepted) {
     if (followed.isTipInChain()
@@ -326,11 +325,11 @@ final class OpNodeChain {
   }
 
   /**
-   * Handles op-node's new head. Our own block is read back from the client if it lacks storage
-   * proofs, which op-reth sometimes provides only once the block is canonical.
+   * Handles op-node's new head. If this sequencer built that block but has no storage proofs for
+   * it, it is read from the execution client again: op-reth may prove only canonical blocks.
    *
-   * @param ours the head, if our getPayload returned it
-   * @param repeat the command that built that block, if it restores xTs
+   * @param ours the new head block, if this sequencer built it
+   * @param repeat the command that built that block, if the block re-executes committed xTs
    */
   void moveTo(HeadChosen choice, Optional<L2Block> ours, Optional<Repeat> repeat) {
     followed.moveTo(choice.head(), choice.parentHash());
@@ -397,8 +396,8 @@ final class OpNodeChain {
     }
     var common = followed.tip();
     alerts.accept(new SequencerAlert.BlocksReplaced(abandoned.getFirst(), common));
-    // Report the last sent block as the reorg's old head if possible. The block store may have
-    // dropped higher blocks already, and ignores a report that names a dropped block.
+    // A reorg report names the old head, and the block store ignores it if it has already dropped
+    // that block. So prefer the last sent block to higher ones, which it may have dropped.
     var last = isAbove(outbox.sent(), common) ? outbox.sent() : furthestSent();
     if (isAbove(last, common)) {
       var report = new RewindReport(rules.chain(), common, last.hash());

@@ -43,8 +43,8 @@ final class OpPlanner {
     if (chain.isJoined()) {
       joinedAt = joinedAt.or(() -> Optional.of(now));
     }
-    // A restarted sequencer learns of earlier reorged-out xTs from the publisher. Ignore such
-    // reports after the max-restore timeout, when it is too late to include the xTs again.
+    // After a restart, the sequencer relies on the publisher to list the xTs lost in earlier
+    // reorgs. Stop relying on it once the time limit for restoring xTs (max-restore) has passed.
     if (!isRestoring() && isMaxRestoreOver(joinedAt, now)) {
       chain.owed().stopTrustingPublisher();
     }
@@ -75,8 +75,8 @@ final class OpPlanner {
   }
 
   /**
-   * Starts protecting an in-doubt bundle from conflicting transactions, if this process has its
-   * candidate block. That block ends with the bundle; its earlier xTs have committed.
+   * Creates the tracker that keeps transactions out of blocks if they conflict with an in-doubt
+   * bundle. Returns empty if this process does not have the bundle's candidate block.
    */
   private Optional<InDoubtBundle> doubtAbout(Withdrawn vote) {
     return lastVote
@@ -93,7 +93,6 @@ final class OpPlanner {
     return doubt.filter(it -> !it.hasChanged()).map(InDoubtBundle::waiting).orElse(List.of());
   }
 
-  /** Returns a candidate block on the head with exactly the committed xTs that the chain lacks. */
   private Optional<L2Block> candidate() {
     if (owed.size() != 1 || chain.owed().isDropped(owed.getFirst())) {
       return Optional.empty();
@@ -156,8 +155,8 @@ final class OpPlanner {
           .<BlockPlan.Fallback>map(BlockPlan.Candidate::new)
           .orElseGet(() -> new BlockPlan.Empty(job));
     }
-    // The execution client's own block may contain a leg that leaked into the mempool. Unless a
-    // vote is pending, tolerate that: only that leg's xT fails.
+    // Fall back to the execution client's own block only if no vote is pending. That block may
+    // contain a leg that leaked into the mempool, which otherwise only makes the leg's xT fail.
     return !(state instanceof BuildingLocked(Withdrawn _)) && isClientsBlockFreeOf(Set.of(), call)
         ? new BlockPlan.ClientsOwn()
         : new BlockPlan.Empty(job);

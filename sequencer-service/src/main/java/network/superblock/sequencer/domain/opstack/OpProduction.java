@@ -45,8 +45,8 @@ final class OpProduction {
   private Instant plannedAt = Instant.MIN;
 
   /**
-   * Transactions of undecided legs, which the block must not take from the mempool. The set changes
-   * only with the block's plan, so that a running build is not restarted.
+   * The transactions of undecided xTs, which the next block must not take from the mempool. The set
+   * is updated only when the block is replanned, so that it never restarts a build by itself.
    */
   private SortedSet<Bytes> withheld = new TreeSet<>();
 
@@ -143,7 +143,10 @@ final class OpProduction {
         && isReservedForMempool(attributes.number());
   }
 
-  /** Handles the execution client's response, and returns whether building the block advanced. */
+  /**
+   * Handles the execution client's response to a build command. Returns false if the command made
+   * no progress on the next block.
+   */
   boolean onResponse(ClientCommand command, CommandResponse response) {
     if (command instanceof Build(_, _, Pool.Empty _)) {
       deposits = Optional.of(response);
@@ -171,8 +174,8 @@ final class OpProduction {
         owed.fail(a);
         return true;
       }
-      // Retry a failed build that re-executes committed xTs, because a leg may no longer succeed
-      // one block later.
+      // If a build that re-executes committed xTs fails, retry it instead of using the fallback
+      // block: the xTs might no longer succeed in a later block.
       case BlockPlan.Restore _, BlockPlan.Unknown _, BlockPlan.Fallback _ -> {}
     }
     return built.isPresent();
@@ -218,7 +221,8 @@ final class OpProduction {
         || (isLastChance() && !(plan instanceof BlockPlan.Unknown))) {
       return requestedAt.plus(LONG_TIMEOUT);
     }
-    // Cap getPayload's timeout, so that the total wait respects the max-block-delay setting.
+    // Shorten the wait for the block's build if op-node's getPayload would otherwise be delayed by
+    // more than the operator's max-block-delay setting.
     var end = start.plus(POOL_TIMEOUT);
     return rules
         .op()

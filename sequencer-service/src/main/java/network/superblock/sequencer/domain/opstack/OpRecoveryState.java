@@ -6,8 +6,8 @@ import network.superblock.sequencer.domain.api.SequencerInput.HeadChosen;
  * Tracks whether this process knows which committed xTs the next block must include. See
  * docs/spec/op-stack.md, "Restarts".
  *
- * <p>{@code ownBlocks} counts the blocks that this sequencer has produced in a row since another
- * process last claimed the sequencer role. Voting requires two. The count starts at two if the
+ * <p>After another process has claimed the sequencer role, this one must produce two blocks in a
+ * row before it may vote; {@code ownBlocks} counts them. A restarted process skips this wait if its
  * state on disk shows that no vote was pending.
  */
 sealed interface OpRecoveryState {
@@ -20,8 +20,8 @@ sealed interface OpRecoveryState {
   int OWN_BLOCKS_NEEDED = 2;
 
   /**
-   * op-node has sent no fork choice since startup, so it is not yet known whether the voting state
-   * on disk matches the head.
+   * op-node has not announced its head since this process started. The process therefore cannot
+   * tell yet whether the voting state that it saved on disk is still current.
    */
   record NoForkChoice(long ownBlocks) implements OpRecoveryState {}
 
@@ -41,7 +41,7 @@ sealed interface OpRecoveryState {
   enum Move {
     /** This sequencer produced op-node's new head. */
     OWN,
-    /** The head moved while this process was tracking the chain, so it saw any reorged-out xTs. */
+    /** This process watched the head move, so it knows of any xTs that were reorged out. */
     FOLLOWED,
     /** The new head may come from another sequencer process, which may have voted on top of it. */
     FOREIGN
@@ -67,8 +67,8 @@ sealed interface OpRecoveryState {
   }
 
   /**
-   * Handles another process's claim to the sequencer role. That process may produce the next block,
-   * so the count of blocks that we produced in a row restarts at zero.
+   * Handles another process's claim to the sequencer role. Since that process may produce blocks
+   * and vote, this one must again produce two blocks in a row before it may vote.
    */
   default OpRecoveryState afterClaimOfAnother() {
     return switch (this) {

@@ -37,10 +37,11 @@ final class OwedXts {
   private static final int LOOKAHEAD = 64;
 
   /**
-   * A reorged-out block or a candidate block from which xTs are restored.
+   * A block whose transactions must be re-executed because the canonical chain lacks them: either a
+   * reorged-out block or a committed candidate block.
    *
-   * @param xts the xTs to restore. A reorged-out block may have none, but later legs may depend on
-   *     its transactions
+   * @param xts the xTs to re-execute. A reorged-out block without xTs is replayed too, because
+   *     later xTs may depend on its transactions
    */
   record Source(BlockRef block, List<XtId> xts) {}
 
@@ -52,8 +53,8 @@ final class OwedXts {
   private final Deque<Source> dropped = new ArrayDeque<>();
 
   /**
-   * Committed xTs that gave a different result when re-executed. The block that should have
-   * included them reports instead that this rollup will never execute them.
+   * Committed xTs that cannot be restored, because re-executing them gave a different result. The
+   * sequencer reports them as abandoned when it sends the block that should have included them.
    */
   private final SequencedMap<XtId, BrokenXt> failed = new LinkedHashMap<>();
 
@@ -61,8 +62,8 @@ final class OwedXts {
   private boolean hasExpired;
 
   /**
-   * Whether to believe the publisher's reports that the chain lacks a committed xT. A new process
-   * must, because it did not see earlier reorgs.
+   * Whether to believe the publisher when it reports that the chain lacks a committed xT. This
+   * starts as true, because a new process has not seen the reorgs from before its start.
    */
   private boolean trustsPublisher = true;
 
@@ -92,8 +93,8 @@ final class OwedXts {
     var later = new ArrayList<Source>();
     for (var bundle : outstanding.bundles()) {
       if (bundle.xts().stream().anyMatch(chain::hasEnded)) {
-        // A block has already included or given up on an xT of this bundle. Skip all earlier
-        // bundles, because they can no longer be included in commit order.
+        // xTs must be included in commit order. The chain has already included or abandoned an xT
+        // of this bundle, so it is too late to restore any earlier bundle.
         later.clear();
       } else if (bundle.xts().stream().noneMatch(known::contains) && isTrusted(bundle)) {
         add(later, new Source(bundle.candidate(), bundle.xts()));
@@ -108,9 +109,8 @@ final class OwedXts {
   }
 
   /**
-   * Stops believing the publisher's reports that the chain lacks a committed xT. Restoring an xT
-   * keeps mempool transactions out of blocks, so from now on this process does it only for losses
-   * that it has observed itself.
+   * From now on, restores only the xTs that this process itself saw go missing, and not those that
+   * the publisher reports. A false report would keep mempool transactions out of blocks.
    */
   void stopTrustingPublisher() {
     trustsPublisher = false;
@@ -121,10 +121,6 @@ final class OwedXts {
         || (!bundle.wasDropped() && blocks.apply(bundle.candidate()).isPresent());
   }
 
-  /**
-   * Appends a block to the list of blocks whose xTs must be re-executed. If the block also contains
-   * the previous entry's xTs, the two entries are merged.
-   */
   private void add(List<Source> sources, Source source) {
     var held = blocks.apply(source.block()).map(L2Block::includedXts).orElse(List.of());
     if (sources.isEmpty() || !new HashSet<>(held).containsAll(sources.getLast().xts())) {
@@ -136,8 +132,8 @@ final class OwedXts {
   }
 
   /**
-   * Returns whether the block in which these xTs first ran was reorged out. Such a block is never
-   * reused unchanged, because its L1 origin may have been reorged out too.
+   * Returns whether the block that first executed these xTs was reorged out. If so, the xTs need a
+   * new block, because the old block's L1 origin may have been reorged out too.
    */
   boolean isDropped(Source source) {
     return dropped.contains(source) || outstanding.wasDropped(source.block());
@@ -217,7 +213,7 @@ final class OwedXts {
 
   /**
    * Updates the list of committed xTs that the chain lacks, given a new canonical block. Returns
-   * the block, annotated with the xTs that this rollup will never execute.
+   * the block together with any xTs that the rollup has now given up on restoring.
    *
    * @param repeat the command that built the block, if it re-executes missing xTs
    */
@@ -257,9 +253,8 @@ final class OwedXts {
   }
 
   /**
-   * Cancels the re-execution of reorged-out blocks and xTs that a new block, not built by this
-   * sequencer, already includes or skips. op-node may reinstate a reorged-out block by itself, or
-   * derive another block with its xTs.
+   * Handles a block that op-node adopted without this sequencer, such as one derived from L1. If
+   * the block contains reorged-out xTs, neither they nor any earlier xTs are re-executed.
    */
   private void applyForeignBlock(L2Block block, Set<XtId> held) {
     while (dropped.stream()
@@ -272,8 +267,8 @@ final class OwedXts {
         dropped.addFirst(new Source(source.block(), rest));
       }
     }
-    // Do not replay reorged-out blocks that have no xTs and are not cached: waiting for them would
-    // delay the restoring of later xTs.
+    // Skip the replay of a reorged-out block that has no xTs and is not cached. Fetching it would
+    // delay the re-execution of the xTs in later blocks.
     dropped.removeIf(it ->
         it.xts().isEmpty()
             && it.block().number().compareTo(block.number()) <= 0

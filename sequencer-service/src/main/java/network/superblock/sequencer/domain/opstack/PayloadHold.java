@@ -9,9 +9,10 @@ import java.util.stream.Stream;
 import network.superblock.sequencer.domain.api.OpRules;
 
 /**
- * Holds op-node's getPayload until the publisher decides or releases a pending vote, and pauses
- * voting after a long hold. Only the operator's timeout ends a hold earlier, and the vote is then
- * in doubt. See docs/spec/op-stack.md, "Holding a block".
+ * Delays the response to op-node's getPayload until the publisher decides the bundle that the
+ * sequencer voted on, or confirms the vote's withdrawal. If the operator's timeout expires first,
+ * the vote is in doubt. After a long delay, the sequencer pauses voting. See docs/spec/op-stack.md,
+ * "Holding a block".
  */
 final class PayloadHold {
 
@@ -43,8 +44,8 @@ final class PayloadHold {
   }
 
   /**
-   * Starts or continues holding getPayload while the vote is undecided. The timer restarts after a
-   * process pause, since the publisher's response may merely be unread.
+   * Tracks how long op-node's getPayload has waited for the decision on a vote. The timer restarts
+   * if this process was frozen, because the decision may have arrived but not been read yet.
    *
    * @param isPayloadRequested whether op-node is waiting for a block
    */
@@ -70,8 +71,8 @@ final class PayloadHold {
   }
 
   /**
-   * Resets the backoff that pauses voting after slow decisions, if the sequencer voted for the new
-   * block and the publisher did not delay it for long.
+   * Handles a new block. If the sequencer voted during that block and the publisher responded
+   * promptly, resets the exponential backoff that pauses voting after slow responses.
    */
   void blockMade(boolean hadVote) {
     if (hadVote && since.isEmpty() && !wasBlockHeldLong) {

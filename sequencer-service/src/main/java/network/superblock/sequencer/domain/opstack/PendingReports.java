@@ -21,7 +21,6 @@ final class PendingReports {
 
   private final Deque<Pending> reports = new ArrayDeque<>();
 
-  /** Records a rewind report and the blocks that op-node dropped, which it may reinstate. */
   void add(RewindReport report, Set<BlockRef> dropped) {
     reports.add(new Pending(report, new HashSet<>(dropped)));
   }
@@ -38,8 +37,9 @@ final class PendingReports {
   }
 
   /**
-   * Handles an accepted block as an implicit acknowledgement of all reorg reports below its height.
-   * A reorged-out block does not count, because its verdict may predate the report.
+   * Treats the block store's acceptance of a block as an acknowledgement of all reported reorgs
+   * that fork below it. Ignores a reorged-out block, which may have been accepted before the
+   * report.
    */
   void accept(BlockRef block) {
     if (reports.stream().noneMatch(it -> it.earlier().contains(block))) {

@@ -28,8 +28,8 @@ import network.superblock.sequencer.domain.voting.VotingTime;
 final class BlockProduction {
 
   /**
-   * How long a due block waits for its mempool section. After a timeout the next block waits
-   * indefinitely; otherwise a slow client would never include mempool transactions.
+   * How long a block that is due waits to be filled from the mempool. The block after a timeout has
+   * no such limit, so that even a slow execution client includes mempool transactions.
    */
   private static final Duration POOL_TIMEOUT = Duration.ofMillis(500);
 
@@ -123,14 +123,13 @@ final class BlockProduction {
     return stage instanceof Building building && building.build().equals(command);
   }
 
-  /** Stores the built block, or rebuilds without the mempool section if a leg failed. */
   void build(Built built, Instant now) {
     if (!(stage instanceof Building(var build, var since))) {
       return;
     }
     if (rules.buildsAhead()) {
-      // Give the next block a head start of twice this build's duration, capped so that it does not
-      // shorten the voting window.
+      // Start the next build early, by twice the time that this build took. Cap that lead so that
+      // the build never starts while bundles can still be voted on.
       var twice = Duration.between(since, now).multipliedBy(2);
       next.noteHeadStart(Collections.min(List.of(twice, VotingTime.MARGIN)));
     }
@@ -145,8 +144,8 @@ final class BlockProduction {
   }
 
   /**
-   * Restarts the block's build without mempool transactions or the draft. If the draft held
-   * committed xTs, the sequencer then falls back to their candidate block.
+   * Restarts the build as an empty block, with neither mempool transactions nor xTs. Any committed
+   * xTs that this removes enter the chain through their candidate block instead.
    */
   void dropPool() {
     if (!(stage instanceof Building(var build, var since))) {

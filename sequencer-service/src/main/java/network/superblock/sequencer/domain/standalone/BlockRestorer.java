@@ -13,9 +13,9 @@ import network.superblock.sequencer.domain.client.ClientCommand.Adopt;
 import network.superblock.sequencer.domain.client.ClientCommand.ReadBlock;
 
 /**
- * Restores a block that the execution client lacks. It walks back to a block whose parent the
- * client has, then imports the blocks in order. To bound memory, it remembers only the target and
- * the oldest ancestors, and walks back again for the rest.
+ * Imports a block that the execution client lacks. It follows parent hashes back to a block that
+ * the client has, then imports the missing blocks in order. To bound memory, a long gap is imported
+ * in several passes, oldest blocks first.
  */
 final class BlockRestorer {
 

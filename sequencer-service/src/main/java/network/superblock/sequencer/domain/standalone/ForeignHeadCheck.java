@@ -49,8 +49,8 @@ final class ForeignHeadCheck {
   }
 
   /**
-   * Starts verifying a block that the publisher reports as accepted but that the sequencer has no
-   * record of sending. An alert about it is repeated in each slot.
+   * Starts verifying a block that the publisher reports as accepted, but that the sequencer has no
+   * record of sending. Each call allows one new alert if the verification fails.
    */
   void start(BlockRef block) {
     named = Optional.of(block);
@@ -70,12 +70,12 @@ final class ForeignHeadCheck {
   }
 
   /**
-   * Verifies a head that the publisher reported but this sequencer does not know. Returns it once
-   * it is proven to be this rollup's block. Until then, fetches it or raises an alert.
+   * Returns the unknown head that the publisher reported, once it is proven to be this rollup's
+   * block. Otherwise returns empty, and either requests the block or raises an alert.
    *
-   * @param floor the highest block that may have been sent
-   * @param rewinds the rollup's reorg count; a block signed with a lower count may be on an
-   *     abandoned fork
+   * @param floor the highest block that this sequencer may have sent to the block store
+   * @param rewinds the rollup's reorg count; a block signed with a lower count is rejected, because
+   *     it may have been reorged out
    */
   Optional<BlockRef> proven(KnownBlocks known, BlockNumber floor, long rewinds, Instant now) {
     if (named.isEmpty()) {

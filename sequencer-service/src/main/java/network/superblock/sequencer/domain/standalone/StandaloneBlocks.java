@@ -56,28 +56,27 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 public final class StandaloneBlocks implements RollupBlocks {
 
   /**
-   * The most blocks of a previous process that may be reorged out as never sent. It is limited
-   * because, after a disk loss, only the untrusted Kafka brokers show what was sent.
+   * The maximum depth of a reorg that discards blocks built, but apparently never sent, before a
+   * restart. The depth is capped because the evidence may come only from untrusted Kafka brokers.
    */
   private static final int MAX_INHERITED_REPLACED = 256;
 
   private enum Phase {
     /**
-     * The publisher has not yet listed the rollup as a member in any slot. Until {@link #join},
-     * this process sends and restores no block, so any verdict is on an earlier process's block.
+     * The publisher has not yet listed the rollup as a member of the network, so this process sends
+     * and restores no blocks. Any verdict that arrives is for a block sent before it started.
      */
     UNJOINED,
 
     /**
-     * Blocks may be sent to the block store. Sending continues from the last accepted block; if
-     * that turns out not to be in the rollup's chain, the phase becomes {@link #DIVERGED}.
+     * The normal phase: the sequencer sends the block store the blocks after the last accepted one.
      */
     JOINED,
 
     /**
-     * The publisher reports an accepted head that this sequencer does not recognize. It sends no
-     * blocks, refuses xTs and adopts no candidate block until a reported head is found in the
-     * execution client's chain or proven to be this rollup's.
+     * The publisher reports an accepted head that this sequencer does not recognize. Until a
+     * reported head is verified as this rollup's block, the sequencer sends no blocks, refuses xTs
+     * and makes no candidate block canonical.
      */
     DIVERGED
   }
@@ -140,8 +139,8 @@ public final class StandaloneBlocks implements RollupBlocks {
   }
 
   /**
-   * Returns false: a standalone rollup never adds a bundle to the draft if it commits after the
-   * vote was withdrawn. The candidate block that was voted on becomes the next block instead.
+   * Returns false: if a bundle commits after the sequencer withdrew its vote, a standalone rollup
+   * does not add it to the draft. It adopts the bundle's candidate block as its next block instead.
    */
   @Override
   public boolean acceptsLateCommit(Decided commit) {
@@ -229,7 +228,8 @@ public final class StandaloneBlocks implements RollupBlocks {
 
   @Override
   public void advance(SequencerState state, Instant now) {
-    // Q6: do not build ahead while a vote is pending, as its bundle may join the draft.
+    // Q6: do not start the next block early while a vote is pending, because the block must include
+    // the bundle if it commits.
     if (production.mayBuildAhead(now) && !(state instanceof BuildingLocked(Voted _))) {
       production.startBuilding(state.withheld(), now);
     }
@@ -415,8 +415,8 @@ public final class StandaloneBlocks implements RollupBlocks {
       lowerFloorIfLost(block.ref());
     } else if (checked.get().equals(block.ref())) {
       restoration.found();
-      // This may be the rollup's start block in the L1 registry. The block store issues no verdicts
-      // up to that block, so stop waiting for them.
+      // The block that the publisher reported is canonical, so resume sending after it. It may be
+      // the rollup's registered start block, up to which the block store issues no verdicts.
       if (!outbox.holds(block.ref()) || phase == Phase.DIVERGED) {
         continueAfter(block.ref());
       }
@@ -426,8 +426,8 @@ public final class StandaloneBlocks implements RollupBlocks {
   }
 
   /**
-   * Allows the execution client's blocks from {@code own} onwards to be reorged out if the rollup
-   * sent a different block at that height, which proves that they were never sent.
+   * Checks whether the execution client's block differs from the one sent to the block store at
+   * that height. If so, it and its descendants were never sent, and a reorg may now replace them.
    */
   private void lowerFloorIfLost(BlockRef own) {
     var above = floor.value() - own.number().value();

@@ -20,14 +20,14 @@ import network.superblock.sequencer.domain.client.Leg;
 import network.superblock.sequencer.domain.client.TopXt;
 
 /**
- * A rollup's legs of the running bundle. One trial block executes them all, in order. See
- * docs/policy/order.md, "Bundles".
+ * A rollup's legs of the bundle being voted on. One candidate block executes them all, in order.
+ * See docs/policy/order.md, "Bundles".
  *
  * @param top the legs, each with the messages that it is planned to receive
  * @param bindings one for each leg, in the same order
  * @param startedAt when the sequencer read the record that starts the bundle
- * @param deadline if the next block is too full, the bundle waits for another only until this time
- * @param confirmed the legs' results if all matched the plan on this head; otherwise empty
+ * @param deadline until when the bundle may wait for a block that has enough gas left for it
+ * @param confirmed the legs' results if all ran as planned on the current head; otherwise empty
  */
 public record BundleLegs(
     Bundle bundle,

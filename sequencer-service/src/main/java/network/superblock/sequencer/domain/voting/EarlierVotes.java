@@ -34,9 +34,10 @@ public final class EarlierVotes {
   }
 
   /**
-   * Returns the undecided bundle on which the sequencer may have voted before its restart, with a
-   * sequence number high enough to withdraw all such votes. Bundles from before {@code slot}, the
-   * latest slot, are always decided.
+   * Returns the undecided bundle on which the sequencer may have voted before its restart. The
+   * result includes a vote sequence number that is high enough to withdraw all of those votes.
+   *
+   * @param slot the latest slot; bundles of earlier slots are always decided
    */
   public Optional<Inherited> running(Slot slot) {
     return started.entrySet().stream()

@@ -61,7 +61,8 @@ final class StalePlans {
     // Deposits after the first (L1 attributes) come from users. The queue's simulation omits them,
     // so they can invalidate a bundle's plan.
     var hasUsersDeposits = block.depositCount() > 1;
-    // An xT of the draft may execute differently than planned, and so make later xTs fail.
+    // Also distrust the plan if committed xTs precede the bundle in the block, because they may
+    // have executed differently than the queue simulated.
     return !planned.equals(base) || hasUsersDeposits || !draft.isEmpty();
   }
 }

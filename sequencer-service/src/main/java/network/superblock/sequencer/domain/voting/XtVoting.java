@@ -35,10 +35,6 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
 /** Sends a sequencer's votes and vote withdrawals for one bundle. */
 public final class XtVoting {
 
-  /**
-   * The abort reason for an xT whose logs differ from its simulation, and which is therefore blamed
-   * for a later xT's failure. It reveals no details of that failure.
-   */
   private static final VoteRefusal BLAMED =
       new VoteRefusal(
           VoteRefusal.Cause.EXECUTION_FAILED,

@@ -14,6 +14,6 @@ public sealed interface LeadershipEffect {
   /** Takes over as leader, from the slot topic's state at the time this replica was elected. */
   record BecomeLeader() implements LeadershipEffect {}
 
-  /** The replica must stop leading. From then on it trusts only records read back from Kafka. */
+  /** The replica must stop leading, and drop any state that it has not read back from Kafka. */
   record StepDown() implements LeadershipEffect {}
 }

@@ -34,14 +34,13 @@ import network.superblock.protocol.message.vote.Decision;
 import org.pcollections.TreePMap;
 
 /**
- * The publisher's in-memory record of what has settled and what has yet to settle. Uses persistent
- * maps, so that applying a decision or verdict stays cheap with thousands of rollups and unsettled
- * xTs. Accepted blocks and rollbacks come from the input topics; all other state derives from the
- * slot log.
+ * The publisher's in-memory record of what has settled and what has yet to settle. Accepted blocks
+ * and rollbacks come from the input topics; all other state derives from the slot log. The maps are
+ * immutable and share structure, so updates stay cheap with thousands of rollups and xTs.
  *
  * @param commits the signed votes for each committed bundle that some rollup had yet to include
  *     when the slot began
- * @param superblocks whether L1 has rolled back superblocks that the ledger builds on
+ * @param superblocks whether the latest superblocks are still valid, or were rolled back on L1
  */
 public record LedgerState(
     SuperblockNumber number,
@@ -268,9 +267,9 @@ public record LedgerState(
   }
 
   /**
-   * Updates the set of rollups from the L1 registry. A rejoining rollup starts at its newly
-   * registered block if that is ahead of its last accepted block and all its earlier xTs are
-   * settled. A rollup that was permanently excluded cannot rejoin.
+   * Updates the set of active rollups from the L1 registry. A rollup that rejoins continues from
+   * its last accepted block, or skips ahead to its registered start block if that is higher and it
+   * has no unsettled xTs. A permanently excluded rollup cannot rejoin.
    */
   public LedgerState registered(SortedMap<ChainId, BlockRef> anchors) {
     var next = each(rollups, LedgerState::leaving);
@@ -320,9 +319,10 @@ public record LedgerState(
   }
 
   /**
-   * Marks everything after the last valid superblock as unsettled. An affected rollup that has left
-   * the network is retired permanently, because its blocks may have caused the rollback. Its
-   * unsettled xTs are dropped, so that its partners can settle. See docs/spec/publisher.md, P10.
+   * Applies a rollback of superblocks, so that their blocks and xTs must settle again. If an
+   * affected rollup has left the network, it may have caused the rollback, so it is excluded
+   * permanently. Its unsettled xTs are dropped, so that the other rollups in them can settle. See
+   * docs/spec/publisher.md, P10.
    */
   public LedgerState afterRollBack(RollBackFinalized by) {
     var last = by.lastValid();

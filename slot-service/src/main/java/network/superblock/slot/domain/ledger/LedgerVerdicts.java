@@ -21,14 +21,17 @@ import network.superblock.protocol.message.settlement.RollupLedger;
  * new leader replays the open slot's verdicts.
  */
 public final class LedgerVerdicts {
-  /** Caps the reorged-out xTs of all rollups, so the settlement state fits one Kafka record. */
+  /**
+   * The most reorged-out xTs to track across all rollups, so that the publisher's settlement state
+   * fits into one Kafka record.
+   */
   private static final int MAX_LOST_XTS = 2 * Rewinds.MAX_LOST_XTS;
 
   private LedgerVerdicts() {}
 
   /**
-   * Records an accepted block in the settlement state, unless its rollup is deactivated and has no
-   * committed xTs left to include.
+   * Records that the block store has accepted a block. Ignores the block if its rollup has left the
+   * network and has no committed xTs left to include.
    */
   public static LedgerState accepted(LedgerState ledger, BlockVerdict.Accepted block) {
     var chain = block.chain();
@@ -39,8 +42,9 @@ public final class LedgerVerdicts {
       return ledger;
     }
     var next = ledger.with(chain, RollupLedgers.accepting(rollup, block, ledger.closed()));
-    // Do not skip a verdict as a duplicate just because its block has settled. A new leader reads
-    // the settlement records first, and the verdicts only afterwards.
+    // Apply the block's changes to mailbox roots even if the block has already settled. A new
+    // leader learns of settlements before it replays verdicts, so this verdict may still be new to
+    // it.
     var number = block.head().number();
     if (block.pairs().equals(PairChanges.NONE)
         || (!rollup.accepted().isEmpty() && number.compareTo(rollup.head().number()) <= 0)) {
@@ -48,8 +52,9 @@ public final class LedgerVerdicts {
     }
     var suspensions = ledger.suspensions().with(pairsOf(ledger, chain, block.pairs().disturbed()));
     for (var peer : peersOf(ledger, chain, block.pairs().reset())) {
-      // Ignore an admin's reset of mailbox roots that are already zero. Otherwise a repeated reset
-      // would suspend xTs again between two rollups that have just resumed them.
+      // Resetting a mailbox's roots suspends xTs with the peer rollup until the peer resets too.
+      // Skip that if the roots were already zero, so that a repeated reset does not suspend the
+      // pair again.
       if (suspensions.contains(chain, peer)
           || !block.xts().isEmpty()
           || !RollupLedgers.rootsTowards(rollup, peer).equals(PairRoots.NONE)) {
@@ -75,9 +80,8 @@ public final class LedgerVerdicts {
     var lost = verdict.lost();
     var listed =
         ledger.rollups().values().stream().mapToInt(each -> countXts(each.rewinds().lost())).sum();
-    // If reorgs dropped too many xTs to track, record only the last dropped bundle. That suffices,
-    // because the rollup restores bundles in order and cannot settle before it has restored that
-    // one.
+    // If there are too many reorged-out xTs to track, record only this reorg's last bundle. Bundles
+    // are restored in order, so waiting for the last one also waits for all the others.
     if (!lost.isEmpty() && listed + countXts(lost) > MAX_LOST_XTS) {
       lost = lost.tailMap(lost.lastKey());
     }
@@ -87,8 +91,8 @@ public final class LedgerVerdicts {
   }
 
   /**
-   * Handles xTs that committed but never executed on one rollup: excludes them from future
-   * superblocks, and suspends further xTs among their rollups.
+   * Handles committed xTs that one rollup will never execute. Excludes them from future
+   * superblocks, and suspends new xTs between the rollups that took part in them.
    */
   public static LedgerState broken(LedgerState ledger, BlockVerdict.Broken verdict) {
     var rollup = ledger.rollups().get(verdict.chain());
@@ -144,9 +148,9 @@ public final class LedgerVerdicts {
   }
 
   /**
-   * Suspends xTs between a rollup that keeps missing settlement because of reorgs and the rollups
-   * with which it shares unsettled xTs. Otherwise it could block their settlement forever, even if
-   * it includes every xT again.
+   * Finds rollups that have repeatedly failed to settle and have just reorged again, and suspends
+   * xTs between each and the rollups with which it shares unsettled xTs. Otherwise one rollup's
+   * repeated reorgs could keep the others from settling forever.
    */
   private static LedgerState withoutEndlessRewinds(LedgerState ledger, int maxMissedSeals) {
     var pairs = new TreeSet<ChainPair>();

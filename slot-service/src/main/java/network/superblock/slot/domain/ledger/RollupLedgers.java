@@ -26,8 +26,8 @@ import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 public final class RollupLedgers {
 
   /**
-   * A placeholder slot number for accepted blocks that may enter any future superblock, because all
-   * their xTs belong to slots that are already closed.
+   * Accepted blocks are keyed by the earliest slot in which they may settle. This key marks blocks
+   * that may settle in any future slot.
    */
   private static final Slot CLOSED = new Slot(0);
 
@@ -94,8 +94,8 @@ public final class RollupLedgers {
   }
 
   /**
-   * Applies a reorg to the rollup's last accepted block. Its last settled block stays until a later
-   * superblock replaces it, possibly with a lower one.
+   * Moves the rollup's last accepted block back after a reorg. Its last settled block does not
+   * change until the next superblock that includes the rollup.
    *
    * @param open the slot that currently accepts xTs
    */
@@ -110,8 +110,8 @@ public final class RollupLedgers {
     lost.forEach((instance, bundle) -> outstanding.put(instance, bundle.block().hash()));
     var allLost = new TreeMap<>(r.rewinds().lost());
     allLost.putAll(lost);
-    // A reorged rollup may settle no earlier than the open slot, because one new block may include
-    // the reorged-out xTs of several slots.
+    // After a reorg, the rollup's blocks may settle only in the current slot or later, because a
+    // single new block may restore xTs from several earlier slots.
     accepted.put(open, head);
     return new RollupLedger(
         r.anchor(),
@@ -137,8 +137,8 @@ public final class RollupLedgers {
   }
 
   /**
-   * Returns true if the rollup cannot settle in this slot's superblock: it has yet to include xTs
-   * committed up to the slot, or it had a reorg in a later slot.
+   * Returns true if the rollup cannot settle in the given slot's superblock. That is so if it has
+   * yet to include an xT committed in or before that slot, or if it has reorged since that slot.
    */
   public static boolean blocksSettlement(RollupLedger r, Slot slot) {
     return owes(r, slot) || r.rewinds().last().isAfter(slot);
@@ -158,10 +158,6 @@ public final class RollupLedgers {
     return !r.outstanding().isEmpty() && !r.outstanding().firstKey().slot().isAfter(slot);
   }
 
-  /**
-   * Updates the count of consecutive slots in which the rollup could not settle: increments it if
-   * the previous slot, {@code last}, is still blocked, and resets it otherwise.
-   */
   static RollupLedger sealed(RollupLedger r, Slot last) {
     var missed = blocksSettlement(r, last) ? r.missedSeals() + 1 : 0;
     return missed == r.missedSeals()
@@ -177,9 +173,9 @@ public final class RollupLedgers {
   }
 
   /**
-   * Returns the rollup's newest block that may enter the slot's superblock, with all its mailbox
-   * roots. Returns empty if that block lacks the sequencer's signature, as can happen after a
-   * rewind or rollback, because L1 would reject the whole superblock.
+   * Returns the rollup's newest block that may enter the slot's superblock, with its mailbox roots.
+   * Returns empty if the sequencer's signature for that block is missing, e.g. after a reorg,
+   * because an unsigned block would make L1 reject the whole superblock.
    */
   static Optional<ChainHead> settlementPoint(RollupLedger r, Slot slot) {
     return r.accepted().headMap(slot.next()).values().stream()
@@ -209,7 +205,7 @@ public final class RollupLedgers {
         lostAmong(r, owed.keySet()));
   }
 
-  /** Lets the rollup's accepted blocks that missed this slot's superblock enter any later one. */
+  /** Carries over the rollup's accepted blocks that did not settle in this slot to later slots. */
   static RollupLedger closed(RollupLedger r, Slot slot) {
     var old = r.accepted().headMap(slot.next());
     if (old.isEmpty() || old.lastKey().equals(CLOSED)) {

@@ -149,9 +149,9 @@ public final class SettlementCut {
   }
 
   /**
-   * Lists the rollup pairs whose mailbox roots need not match in this superblock: those with
-   * suspended xTs, and those whose roots differ after a reorg or rollback. Such an event can undo
-   * an admin's mailbox reset on one rollup, which must not stop other rollups from settling.
+   * Lists the rollup pairs whose mailbox roots need not match in this superblock: pairs between
+   * which xTs are suspended, and pairs whose roots differ after a reorg or rollback. The latter are
+   * exempt so that their mismatch does not stop all other rollups from settling.
    */
   private static SortedSet<ChainPair> suspended(
       LedgerState ledger, SortedMap<ChainId, ChainHead> moved) {

@@ -13,8 +13,8 @@ import network.superblock.slot.domain.ledger.LedgerState;
 /**
  * The state of a slot that still accepts xTs.
  *
- * @param leftOut the rollups whose xTs from earlier slots could not settle
- * @param next the sequence number of the next instance
+ * @param leftOut the rollups that still have unsettled xTs from earlier slots
+ * @param next the sequence number that the slot's next two-phase commit will get
  */
 public record OpenSlotState(
     Slot slot,

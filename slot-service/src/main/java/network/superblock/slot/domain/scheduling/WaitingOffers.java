@@ -13,12 +13,12 @@ import network.superblock.protocol.message.SlotRecord.StartSc;
 import network.superblock.protocol.message.XtOffer;
 
 /**
- * A slot's offered bundles that have not started. No two share a rollup. See
- * docs/spec/publisher.md, P2.
+ * The bundles that the queue has offered in this slot and that have not started yet. No two share a
+ * rollup. See docs/spec/publisher.md, P2.
  *
  * @param waiting the offers, oldest first
- * @param lastStarts each rollup's last instance in this slot. Derived from the log, so a new leader
- *     that replays the offers can skip those already started
+ * @param lastStarts the last two-phase commit started on each rollup in this slot. A new leader
+ *     uses it to skip replayed offers that have already started
  */
 public record WaitingOffers(List<XtOffer> waiting, Map<ChainId, InstanceId> lastStarts) {
 

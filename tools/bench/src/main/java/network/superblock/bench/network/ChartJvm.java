@@ -3,11 +3,10 @@ package network.superblock.bench.network;
 import java.util.Map;
 
 /**
- * The JVM options that the Helm chart gives a service.
+ * The JVM options that the Helm chart gives a service, for use in benchmarks.
  *
- * <p>A devnet starts its services with fast-startup flags, which an older checkout cannot turn off.
- * Child processes inherit {@code _JAVA_OPTIONS}, which overrides their command line, so both builds
- * of a comparison get the same options.
+ * <p>They are passed in {@code _JAVA_OPTIONS}, which child processes inherit and which overrides
+ * their command line. So they also apply when a benchmark runs an older build for comparison.
  */
 public final class ChartJvm {
 

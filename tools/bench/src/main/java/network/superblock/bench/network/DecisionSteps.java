@@ -29,7 +29,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
  */
 public final class DecisionSteps implements AutoCloseable {
 
-  /** The client-side timestamps of one xT. No other xT may have run concurrently. */
+  /** When a benchmark client sent an xT, saw it admitted to the queue, and read its decision. */
   public record Timeline(Instant sentAt, Instant admittedAt, Instant decisionReadAt) {}
 
   /**

@@ -29,7 +29,7 @@ public final class DevnetMarket implements AutoCloseable {
   public static final Crowd BUSY_POOL = Crowd.NOBODY.with(TraderRole.LOCAL_TRADER, 1);
   public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** The longest that a simulated user is expected to be busy before it can be reused. */
+  /** The longest time that a simulated user is expected to need for one swap. */
   private static final Duration LONGEST_VISIT = Duration.ofSeconds(40);
 
   private static final int SPARE_USERS = 10;
@@ -115,8 +115,8 @@ public final class DevnetMarket implements AutoCloseable {
   }
 
   /**
-   * Detects the network's recovery from load by sending swaps until one commits within three
-   * blocks. Returns when that swap was sent, or the deadline on timeout.
+   * Waits for the network to recover from a load test, by sending swaps until one commits within
+   * three blocks. Returns the time at which that swap was sent, or the deadline if none did.
    */
   private Instant awaitTimelySwap(TraderRole role) throws InterruptedException {
     var end = Instant.now().plus(TIMEOUT);

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Runs a devnet in a JVM of its own. */
 public final class DevnetProcess implements AutoCloseable {
 
-  // The JVM flags of the ./superblock script. ChartJvm overrides the fast-startup flags among them.
+  // The JVM flags with which the ./superblock script starts a devnet.
   private static final List<String> FLAGS =
       List.of(
           "-XX:+UseG1GC",

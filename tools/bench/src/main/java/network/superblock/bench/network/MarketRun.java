@@ -9,11 +9,10 @@ import network.superblock.bench.report.Latencies;
 import network.superblock.market.Trade;
 
 /**
- * The results of the swaps that started between {@code begin} and {@code end}.
+ * The results of a load test: the swaps that started between its begin and its end.
  *
- * @param threeBlocks three block times, the target latency of a swap
- * @param recovery the time from {@code end} until the backlog had cleared and a new swap met the
- *     target latency
+ * @param threeBlocks a swap's target latency, which is three block times
+ * @param recovery how long after the load ended a new swap first met the target latency again
  */
 public record MarketRun(
     List<Trade> trades, Instant begin, Instant end, Duration threeBlocks, Duration recovery) {

@@ -83,7 +83,10 @@ public final class Fixtures {
     return withWords(selector(signature), arguments);
   }
 
-  /** Encodes the bridge call that burns tokens and reads the other chain's acknowledgement. */
+  /**
+   * Encodes the bridge call that burns tokens on the source rollup, and expects the destination
+   * rollup to acknowledge the transfer.
+   */
   static Bytes send(ChainId destination, Address to, long amount, Hash32 session) {
     return call(
         "send(uint256,address,uint256,uint256)",

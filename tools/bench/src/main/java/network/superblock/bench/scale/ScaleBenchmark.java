@@ -99,7 +99,7 @@ public final class ScaleBenchmark implements Benchmark {
           of("lag.p99", "from a block to its verdict, p99", seen.verdicts.percentile(99), "ms")
               .against(Target.atMost(1000)));
       add("seal", "from the cutover to the seal, worst", seen.seals.percentile(100), "ms");
-      // Closing a slot should fit into the 4 s between the cutoff for new xTs and the slot's end.
+      // A slot stops accepting xTs 4 s before its end, so closing it should take at most 4 s.
       results.add(
           of(
                   "close",

@@ -210,10 +210,7 @@ final class ScriptedLoad implements AutoCloseable {
             TopicWriter.toKafka(signed, now), (_, error) -> failure.compareAndSet(null, error));
   }
 
-  /**
-   * Sends an xT to the next pair of rollups. Each xT has a new signer without reputation, so the
-   * queue must simulate it alone before putting it into a bundle.
-   */
+  /** Sends one xT of the benchmark's load from a new account, to each pair of rollups in turn. */
   private void sendXt() {
     var pairs = sequencers.size() / 2;
     if (pairs == 0) {

@@ -34,7 +34,7 @@ final class Audit {
   private static final Duration ROUND = Duration.ofSeconds(10);
   private static final Duration TIME_SLICE = Duration.ofSeconds(1);
 
-  /** The audit stops reading L1 while this many of a rollup's settled blocks await checking. */
+  /** The audit pauses reading L1 once one rollup has this many settled blocks still to check. */
   private static final int BACKLOG = 1_000;
 
   /**
@@ -108,8 +108,8 @@ final class Audit {
    */
   Report round() {
     unread.clear();
-    // Restart the audit when a rollup's node first responds. Without the node, the audit has
-    // skipped that rollup's block hashes on L1.
+    // The audit skips a rollup's settled blocks while that rollup's node has never responded. So
+    // when such a node first responds, restart the audit from the beginning.
     if (unidentified.removeIf(node -> attempt(() -> name(node)))) {
       start();
     }
@@ -167,8 +167,7 @@ final class Audit {
   }
 
   /**
-   * Reads L1 and the rollups at the same pace by block timestamp, so that the audit need not buffer
-   * much of any chain.
+   * Reads the logs of L1 and the rollups in timestamp order, so that few need buffering.
    *
    * @return whether there is more to read
    */
@@ -207,8 +206,7 @@ final class Audit {
   }
 
   /**
-   * Reads from one node until its share of the audit's time is used up or nothing is left to read.
-   * Returns false if a read failed.
+   * Lets the audit read from one node for at most one time slice. Returns false if a read failed.
    */
   private boolean runTimeSlice(Runnable step, BooleanSupplier isDue) {
     var end = ThisMachine.now().plus(TIME_SLICE);

@@ -134,8 +134,8 @@ public final class AuditCommand implements Callable<Integer> {
       while (true) {
         var report = audit.round();
         metrics.show(report);
-        // Do not print xTs that one rollup has executed and the other has not yet, because a busy
-        // network always has some.
+        // Do not report a rollup that is briefly behind its partner in executing xTs, because that
+        // is normal on a busy network.
         var now = report.observations().stream().filter(it -> it.kind() != Kind.BEHIND).toList();
         for (var old : before) {
           if (!now.contains(old) && old.kind().level() != Level.NOTE) {

@@ -23,7 +23,10 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.message.settlement.ChainPair;
 
-/** Compares each bridge's locked tokens with the wrapped supply on its peer. Not thread-safe. */
+/**
+ * Checks that the tokens locked in one rollup's bridge equal the wrapped tokens minted for them on
+ * the other rollup. Not thread-safe.
+ */
 final class BookChecks {
 
   /**
@@ -63,9 +66,10 @@ final class BookChecks {
 
   /**
    * Compares locked tokens with wrapped supply for each rollup pair that is due for this check,
-   * most overdue first. Stops at the time {@code end}.
+   * most overdue first.
    *
    * @param readers the rollups whose mailbox logs were just read completely and verified
+   * @param end the time after which no more pairs are checked
    * @return true if some pair has never been checked
    */
   boolean round(SortedMap<ChainId, RollupReader> readers, Auditor.BlockTimes times, Instant end) {
@@ -149,13 +153,13 @@ final class BookChecks {
 
   /**
    * Reports each token whose locked amount on its home rollup differs from its wrapped supply on
-   * the other rollup. Reports only the difference, which ordinary transfers do not change.
+   * the other rollup.
    */
   private static List<Observation> compare(Side home, Side away) {
     var locked = home.amounts(false);
     var wrapped = away.amounts(true);
-    // Also check tokens that only one of the two bridges knows, since a transfer may have run on
-    // only one rollup. Skip them if the other bridge's token list was truncated.
+    // Compare the tokens of both bridges, since a half-executed transfer leaves a token on only
+    // one. If a bridge's token list was truncated, skip the tokens that are missing from that list.
     var tokens = new LinkedHashSet<>(locked.keySet());
     tokens.addAll(wrapped.keySet());
     tokens.removeIf(token -> !home.read().isComplete() && !locked.containsKey(token));

@@ -22,9 +22,8 @@ import network.superblock.protocol.mailbox.MailboxLayout;
 import network.superblock.protocol.mailbox.PairRoots;
 
 /**
- * Reads one rollup's mailbox logs for the audit, and its block hashes at the heights recorded on
- * L1. An xT that ran on only one rollup may never reach L1, so this class reads up to the latest
- * block and must handle reorgs.
+ * Reads one rollup's mailbox logs and block hashes for the audit. It reads up to the latest block
+ * and handles reorgs, because an xT that ran on only one rollup may never settle on L1.
  */
 final class RollupReader {
 
@@ -35,10 +34,10 @@ final class RollupReader {
   private final Address mailbox;
   private final Auditor auditor;
 
-  /** The last block of each log query so far, used to find the common ancestor after a reorg. */
+  /** The blocks at which earlier log queries ended, kept to find the common ancestor in a reorg. */
   private final Deque<Block> ends = new ArrayDeque<>();
 
-  /** The mailbox contract's stored roots at the block up to which the audit is now reading. */
+  /** The roots read from the mailbox contract's state, to check the mailbox's logs against. */
   private final TreeMap<ChainId, PairRoots> stored = new TreeMap<>();
 
   private long start;
@@ -54,8 +53,7 @@ final class RollupReader {
   }
 
   /**
-   * Picks the rollup's latest block as the end of this audit pass, and reads the mailbox roots at
-   * that block immediately, because nodes prune old state.
+   * Fetches the rollup's latest block, where this audit pass will stop, and its mailbox roots.
    *
    * @param registered the network's rollups
    * @param given the rollups for which the user gave a node URL
@@ -101,8 +99,8 @@ final class RollupReader {
   /** Compares the next block hash recorded on L1 with the rollup's, or reads more mailbox logs. */
   void step() {
     if (start > 1 && auditor.nextHead(chain).filter(number -> number < start).isPresent()) {
-      // L1 records a block older than the rollup's registration, so the rollup must have left the
-      // network and rejoined. Read its mailbox logs again from block 1.
+      // The audit reads mailbox logs only from the rollup's registration on. An older settled block
+      // means that the rollup left the network and rejoined, so read from block 1 instead.
       start = 1;
       startAgain();
     }
@@ -160,8 +158,8 @@ final class RollupReader {
       wasVerified = true;
       return tip.time();
     }
-    // The mailbox's logs do not yield its stored roots, so read them again. If they have never
-    // matched, start at block 1, in case the rollup ran xTs under an earlier registration.
+    // The roots computed from the mailbox's logs differ from those in the contract, so reread the
+    // logs. If they have never matched, reread from block 1: the rollup may have left and rejoined.
     start = wasVerified ? start : 1;
     startAgain();
     throw node.unread(

@@ -28,7 +28,6 @@ final class SettlementReader {
   private final Auditor auditor;
   private final SortedMap<ChainId, RegisteredRollup> rollups = new TreeMap<>();
 
-  /** The settlement contract's logs by L1 block, until that block's timestamp is fetched. */
   private final TreeMap<Long, List<ContractLog>> fetched = new TreeMap<>();
 
   private Optional<Block> target = Optional.empty();
@@ -47,7 +46,10 @@ final class SettlementReader {
     this.lastSuperblock = from == 0 ? Optional.of(0L) : Optional.empty();
   }
 
-  /** Picks L1's finalized block as the end of this audit pass, and reads the registry at it. */
+  /**
+   * Fetches L1's finalized block, where this audit pass will stop, and the rollups registered
+   * there.
+   */
   void selectTarget() {
     target = Optional.empty();
     var finalized = node.block("finalized");
@@ -138,8 +140,8 @@ final class SettlementReader {
   }
 
   /**
-   * Detects an L1 node that omits logs: once all logs are read, they must end with the settlement
-   * contract's latest superblock.
+   * Checks that the L1 node has not omitted logs. The last superblock in the logs must be the one
+   * that the settlement contract's state names as its latest.
    */
   void verify() {
     var isAtTarget =
@@ -159,7 +161,7 @@ final class SettlementReader {
     return fetched.isEmpty() && target.filter(block -> next > block.number()).isPresent();
   }
 
-  /** Returns L1's finalized block's timestamp, once the audit has read all logs up to it. */
+  /** Returns the timestamp of L1's finalized block; empty until the audit has read that far. */
   Optional<Instant> finalizedTime() {
     return target.filter(_ -> isCaughtUp()).map(Block::time);
   }

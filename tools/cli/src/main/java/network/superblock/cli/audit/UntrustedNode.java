@@ -43,7 +43,9 @@ final class UntrustedNode {
   private static final int SUCCESSES_TO_GROW = 8;
   private static final int MAX_BYTES = 16 << 20;
 
-  /** The most JSON values in an RPC response: a 3-byte value can take 100 bytes of heap. */
+  /**
+   * The maximum number of JSON values in one RPC response, which bounds the parser's memory use.
+   */
   private static final int MAX_VALUES = 600_000;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

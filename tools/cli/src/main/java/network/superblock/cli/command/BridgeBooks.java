@@ -12,17 +12,14 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 
 /**
- * A bridge's per-token balances for one peer rollup, oldest first. The number read is capped,
- * because anybody can add tokens.
+ * The amount of each token that a bridge has locked for, or minted from, one other rollup.
  *
- * @param isComplete false if the list may be truncated
+ * @param isComplete false if the list may be truncated; its length is capped, because anybody can
+ *     add tokens to a bridge
  */
 public record BridgeBooks(List<Book> books, boolean isComplete) {
 
-  /**
-   * How many tokens' bridge balances one eth_call reads. That costs under 6 million gas, and
-   * sequencers allow 16 million.
-   */
+  /** The number of tokens whose bridge balances one eth_call reads, well within its gas limit. */
   private static final int PAGE = 250;
 
   private static final int MAX_BOOKS = 5_000;
@@ -34,9 +31,9 @@ public record BridgeBooks(List<Book> books, boolean isComplete) {
   }
 
   /**
-   * Reads a bridge's locked or wrapped amount of each token, for one peer rollup.
+   * Reads how much of each token a bridge has locked for, or minted from, one other rollup.
    *
-   * @param only the wanted tokens' addresses on their home rollups; empty for all
+   * @param only the tokens to read, by their original addresses; empty for all
    */
   public static BridgeBooks read(Bridge bridge, ChainId peer, List<Address> only) {
     var books = new ArrayList<Book>();

@@ -5,7 +5,7 @@ import java.util.List;
 import network.superblock.ethereum.Address;
 import picocli.CommandLine.Option;
 
-/** The option that limits bridge checks to given tokens, so spam tokens cannot crowd them out. */
+/** The --token option, which limits the bridge checks to the named tokens. */
 public final class TokensOption {
 
   @Option(

@@ -22,8 +22,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 
 /**
- * Finds the tokens that a bridge holds without an hourly limit, and the limits that are about to
- * rise. It only warns, because anybody can lock a worthless token.
+ * Warns about bridge tokens that have no hourly withdrawal limit, or whose limit is about to rise.
  */
 final class LimitChecks implements BridgeBooks.Bridge {
 
@@ -45,7 +44,7 @@ final class LimitChecks implements BridgeBooks.Bridge {
   }
 
   /**
-   * Checks the hourly token limits of each active rollup's bridge, through the network's URL.
+   * Checks the limits on how many tokens each active rollup's bridge may release or mint per hour.
    *
    * @param only the tokens to check; empty for all
    */

@@ -21,7 +21,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import tools.jackson.core.JacksonException;
 
-/** Checks a network through its public URL. It only reads, so it needs no API key. */
+/** Checks a network's health through its public URL, with read-only requests and no API key. */
 final class NetworkChecks {
 
   /** The ether balance below which {@code doctor} reports an account as out of funds. */
@@ -98,7 +98,6 @@ final class NetworkChecks {
   private void registration(NamedService service) {
     var subject = "the key of " + service.name();
     try {
-      // This health check is optional: a P2P gateway that runs without Kafka has no registered key.
       findHealth(service, "registration")
           .map(health ->
               health.isUp()
@@ -251,8 +250,8 @@ final class NetworkChecks {
   }
 
   /**
-   * Checks that each rollup's blocks are accepted. Queries the publisher, which also knows the
-   * rollups whose sequencers are not reachable through the network's URL.
+   * Checks that the network accepts each rollup's blocks. It asks the publisher rather than the
+   * sequencers, because some sequencers may not be reachable through the network's URL.
    */
   private void acceptedBlocks(NamedService slots) {
     progress(slots, "rollups:", "blocks are produced and accepted", NO_PROGRESS)
@@ -304,7 +303,6 @@ final class NetworkChecks {
 
   private void settledHeads(String subject, NamedService sequencer) {
     try {
-      // Only standalone sequencers have the health check that compares their blocks with L1.
       findHealth(sequencer, "settlement")
           .ifPresent(_ -> findings.add(Finding.good(subject, "follows its settlement on L1")));
     } catch (RefusedException | UnreachableException e) {

@@ -34,8 +34,8 @@ final class PairChecks {
     var queue = new NamedService("xt-queue-service", url);
     var findings = new ArrayList<Finding>();
     try {
-      // Fetch the current slot before the suspended rollup pairs, so that the pairs include every
-      // suspension from before that slot.
+      // Fetch the current slot first and the suspended rollup pairs second. An xT that broke before
+      // this slot is then sure to have its suspension in the list, unless it was lifted.
       var slot =
           slots
               .call(client -> client.slots().current())
@@ -80,8 +80,8 @@ final class PairChecks {
   }
 
   /**
-   * Reports a committed xT that one of its rollups will never execute. It counts as a failure only
-   * while xTs between those rollups are suspended, or if the xT broke in the current slot.
+   * Reports a broken xT: it committed, but one of its rollups will never execute it. The health
+   * check fails only if the xT broke in the current slot, or its rollups' xTs are still suspended.
    */
   private static Finding broken(XtReport xt, List<SuspendedPair> pairs, Instant slotStart) {
     var subject = "xT " + xt.xtId();

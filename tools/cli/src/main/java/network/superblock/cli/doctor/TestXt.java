@@ -23,7 +23,10 @@ import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
 
-/** The xT of {@code doctor --send-xt}: a zero-value self-call per rollup, without contracts. */
+/**
+ * The test xT that {@code doctor --send-xt} submits. On each rollup, the sender sends zero ether to
+ * itself, so no contract is needed.
+ */
 final class TestXt {
 
   static final String SUBJECT = "the test xT";
@@ -59,8 +62,8 @@ final class TestXt {
           "an xT needs two active rollups on which %s has ether, but it has ether on %s. Fund it"
               .formatted(key.address(), chains.isEmpty() ? "none" : "only " + chains.getFirst()));
     }
-    // The test xT moves no funds, so it needs no protection against partial execution or against a
-    // fake mailbox address from the API.
+    // The test xT moves no funds. So it is safe to trust the mailbox address that the API reports,
+    // and to sign legs that could also execute outside the xT.
     var signer =
         new XtSigner(rollups.getFirst().mailbox(), List.of(key), ThisMachine::now)
             .withMaxFee(maxFee)

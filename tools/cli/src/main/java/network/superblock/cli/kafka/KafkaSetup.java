@@ -86,7 +86,7 @@ final class KafkaSetup implements AutoCloseable {
     await(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(entity, quotas))).all());
   }
 
-  /** Returns the prefixes of the consumer groups that the user's ACLs name. */
+  /** Returns the name prefixes of the Kafka consumer groups that a user's ACLs let it read. */
   List<String> groupsOf(String user) throws IOException {
     var filter =
         new AclBindingFilter(

@@ -62,7 +62,8 @@ public final class Replay {
   }
 
   /**
-   * Replays and describes a slot topic record. Returns empty if a leader only renews its claim.
+   * Applies a record of the slot topic to the replayed publisher state, and describes it for the
+   * user. Returns empty if the record only renews the current leader's lease.
    *
    * @throws IllegalStateException if the record contradicts the earlier log
    */

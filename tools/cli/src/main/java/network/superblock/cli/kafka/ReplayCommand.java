@@ -57,8 +57,8 @@ public final class ReplayCommand implements Callable<Integer> {
       SlotTopic.read(kafka.broker(), reader);
       return;
     }
-    // Download the whole slot topic before replaying it, so an invalid record cannot cut the file
-    // short.
+    // Save the whole slot topic before replaying it, so the file is complete even if the replay
+    // fails.
     if (saved.save != null) {
       LogFile.write(file, writer -> SlotTopic.read(kafka.broker(), writer));
     }

@@ -6,10 +6,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A replayed record of the slot topic, with its description.
+ * A Kafka record of the slot topic, as the CLI shows it when it replays the publisher's log.
  *
- * @param record empty if the record was ignored
- * @param state the publisher's state after the record; empty if the record was ignored
+ * @param record the decoded record; empty if the replay ignored it
+ * @param state the publisher's state after the record; empty if the replay ignored it
  */
 public record ReplayedRecord(
     long offset, String words, Optional<SlotRecord> record, Optional<String> state) {

@@ -23,7 +23,7 @@ final class TopicTail implements AutoCloseable {
   private final KafkaConsumer<byte[], byte[]> consumer;
   private final List<TopicPartition> partitions = new ArrayList<>();
 
-  /** Opens a topic by its name; {@code slot} stands for {@code sbcp.slot}. */
+  /** Opens a Kafka topic for reading. The name may omit the prefix {@code sbcp.}. */
   TopicTail(Broker broker, String topic) {
     var topics = broker.topics();
     var found = topics.getOrDefault(topic, topics.get("sbcp." + topic));

@@ -148,8 +148,8 @@ public final class TopicsCommand implements Callable<Integer> {
   }
 
   /**
-   * Sets a sequencer's Kafka quotas. The read quota covers the combined write quotas of all rollups
-   * and the publisher. Otherwise one rollup's flood would make Kafka throttle its readers.
+   * Sets a sequencer's Kafka quotas. It may read as fast as all rollups and the publisher together
+   * may write, so that one rollup's flood of records cannot get other sequencers throttled.
    */
   private void limit(KafkaSetup setup, String user) throws IOException {
     var writes = (long) rollupQuotaMib << 20;

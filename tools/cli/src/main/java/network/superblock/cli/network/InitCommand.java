@@ -74,8 +74,8 @@ public final class InitCommand implements Callable<Integer> {
   private static void createFiles(NetworkFolder folder, NetworkSettings settings)
       throws IOException {
     folder.writeIfMissing(folder.file(".gitignore"), "*\n");
-    // Generate missing keys only before the contracts are deployed. Afterwards, a missing key may
-    // be registered on L1, and a new one would not match.
+    // Generate keys only until the contracts are deployed. After that, a missing key file means a
+    // lost key, and a newly generated key would not match the one registered on L1.
     if (!settings.has(Setting.REGISTRY)) {
       folder.keyOrNew(folder.ownerKey());
       folder.keyOrNew(folder.secret("publisher.key"));
@@ -101,8 +101,8 @@ public final class InitCommand implements Callable<Integer> {
     var kafka = new KafkaAccess(folder, settings);
     var missing = new ArrayList<>(kafka.createLogins());
     if (!settings.has(Setting.REGISTRY)) {
-      // Require the Postgres credentials only for a new network. Later the operator may supply them
-      // from another Kubernetes Secret, with the Helm value keys.from.
+      // Only the first run of 'network init' requires files with the Postgres credentials, because
+      // the operator may later move them to a separate Kubernetes Secret.
       Stream.of("postgres-username", "postgres-password")
           .filter(entry -> !Files.exists(folder.secret(entry)))
           .forEach(missing::add);
@@ -159,7 +159,8 @@ public final class InitCommand implements Callable<Integer> {
       return Exit.NO;
     }
     Files.deleteIfExists(batch);
-    // Wait for L1 finality: the services read only finalized blocks, so Helm would time out.
+    // Wait until L1 has finalized the setup. The services read only finalized blocks, so a Helm
+    // install before then would time out.
     output.say("waiting", "until L1 has finalized the setup; Ethereum takes about 15 minutes");
     if (!Waiting.until(wait, plan::isFinal)) {
       output.say("next", "all transactions are sent, but --wait has expired. Run this again");

@@ -91,7 +91,7 @@ final class InitOptions {
       description = "the initial funding of the account that publishes on L1 (0.5)")
   private @Nullable String funds;
 
-  /** Merges the CLI options into the network's settings without saving. Returns an L1 client. */
+  /** Applies the options of 'network init' to the in-memory settings, and returns an L1 client. */
   NodeClient applyTo(NetworkFolder folder, NetworkSettings settings) throws IOException {
     if (name != null) {
       try {
@@ -149,10 +149,7 @@ final class InitOptions {
     }
   }
 
-  /**
-   * Decodes the percent escapes in a part of a URL. A plus stays, because it means a space only in
-   * forms.
-   */
+  /** Percent-decodes a part of a URL. Unlike form decoding, it does not turn '+' into a space. */
   private static String decoded(String part) {
     return URLDecoder.decode(part.replace("+", "%2B"), UTF_8);
   }

@@ -89,7 +89,8 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
       while (cause.getCause() != null) {
         cause = cause.getCause();
       }
-      // Show only Kafka's own errors. Others, such as a JAAS parse error, may quote the password.
+      // Show the error's message only if it comes from Kafka itself. Other messages, such as that
+      // of a JAAS parse error, may contain the password.
       var why = cause instanceof KafkaException ? cause.getMessage() : "unusable --kafka-config";
       throw new UnreachableException(
           "cannot count the brokers at %s (%s). Check --kafka and --kafka-config. If only the"
@@ -132,7 +133,8 @@ record KafkaAccess(NetworkFolder folder, NetworkSettings settings) {
     if (usesClientCertificate()) {
       yaml.append("  clientCertificate: true\n");
     }
-    // Keep min ISR below the replica count, so that a broker can restart without an outage.
+    // Keep Kafka's min.insync.replicas below the replication factor, so that one broker can restart
+    // without an outage.
     var copies = Math.min(3, Integer.parseInt(settings.get(Setting.KAFKA_BROKERS)));
     var users = isScram() ? ", acls: true, users: true" : "";
     return yaml

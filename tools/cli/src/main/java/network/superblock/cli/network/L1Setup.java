@@ -33,17 +33,17 @@ import network.superblock.protocol.NetworkId;
 import org.web3j.protocol.core.DefaultBlockParameter;
 
 /**
- * Plans and sends the L1 transactions that a new network still needs.
+ * Plans and sends the L1 transactions that set up a new network, skipping those already done.
  *
- * <p>The L1 state and the first nonce are read at the same block, so two runs cannot both deploy a
- * contract. The contract addresses are saved before anything is sent.
+ * <p>Two runs cannot both deploy a contract, because each reads the L1 state and the deployer's
+ * nonce at one block.
  */
 public final class L1Setup {
 
   /** The Helm chart's default slot duration, which a new network uses. */
   static final Duration SLOT_DURATION = Duration.ofSeconds(12);
 
-  // Fixed gas estimates for the setup on L1, whose contracts may not be deployed yet.
+  // Gas estimates are hard-coded, because a node cannot estimate calls to undeployed contracts.
   private static final long KEY_GAS = 240_000;
   private static final long ADMISSION_GAS = 1_000_000;
   private static final long TRANSFER_GAS = 21_000;
@@ -130,7 +130,8 @@ public final class L1Setup {
     var admissions = owner.equals(key.address()) ? settings.rollups().size() : 0;
     var gas = steps.stream().mapToLong(Step::gas).sum() + admissions * ADMISSION_GAS;
     var largest = steps.stream().mapToLong(Step::gas).max().orElse(0);
-    // The balance must cover twice the gas price, and a gas limit of twice the estimate.
+    // As a safety margin, budget for twice the current gas price, and count the largest transaction
+    // twice, because its gas limit is double its estimate.
     var fees = l1.gasPrice().times(2 * (gas + largest));
     var needed = steps.stream().map(Step::value).reduce(fees, Wei::plus);
     var balance = l1.balance(key.address(), block).amount();

@@ -19,10 +19,7 @@ public record L1Slots(Instant start, Duration length) {
 
   public static final String SUBJECT = "the slots";
 
-  /**
-   * How many recent L1 blocks are read to infer the slot length. Two of them must be in adjacent
-   * slots, even if some slots were missed.
-   */
+  /** How many recent L1 blocks are sampled to infer L1's slot length, allowing for missed slots. */
   private static final int BLOCKS = 16;
 
   /**
@@ -51,7 +48,10 @@ public record L1Slots(Instant start, Duration length) {
             new L1Slots(Instant.ofEpochSecond(time), Duration.ofSeconds(seconds.longValue())));
   }
 
-  /** Checks that a network's slots align with L1's. Passes if L1 has no fixed slots. */
+  /**
+   * Checks that the network's slot boundaries coincide with those of L1's beacon chain. Passes if
+   * L1 has no beacon chain.
+   */
   public static Finding check(NodeClient l1, Instant genesis, Duration duration) {
     return of(l1)
         .map(slots -> slots.check(genesis, duration))

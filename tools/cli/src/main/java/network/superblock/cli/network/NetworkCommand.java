@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The CLI commands that are short enough to be one method each. */
+/** Small CLI commands, such as 'slots', that need no class of their own. */
 public final class NetworkCommand {
 
   private static final String NUMBER_OR_HASH =

@@ -27,10 +27,7 @@ public record NetworkFolder(Path root) {
   /** The maximum size of a Kubernetes Secret. */
   private static final long LARGEST_SECRET = 1 << 20;
 
-  /**
-   * Matches the names of secret files that become environment variables, and whose trailing newline
-   * must therefore be stripped.
-   */
+  /** Matches the names of the secret files that the services receive as environment variables. */
   private static final String VARIABLE = ".*(url|-username|-password|\\.jaas|api-key)";
 
   private static final Pattern KEY_ENTRY = Pattern.compile("(?m)^  \"([^\"]+\\.key)\":");

@@ -44,8 +44,8 @@ public final class NetworkSettings {
     /** Set once the registry and settlement contracts exist on L1, to prevent redeployment. */
     DEPLOYED,
     /**
-     * Marks the network's setup on L1 as finalized, so that rerunning 'network init' does not
-     * register a key again that was removed since.
+     * Set once the network's setup on L1 is finalized. 'network init' then registers no more keys,
+     * so that a rerun cannot restore a revoked key.
      */
     COMPLETE
   }

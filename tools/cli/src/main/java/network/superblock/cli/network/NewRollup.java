@@ -12,7 +12,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
 
-/** Creates and locates the key and genesis files of a rollup that the Helm chart runs. */
+/** Creates the key files and the genesis of a new rollup, for deployment with the Helm chart. */
 public record NewRollup(NetworkFolder folder, ChainId chain) {
 
   private static final Wei ETHER = new Wei(BigInteger.TEN.pow(18));
@@ -45,8 +45,7 @@ public record NewRollup(NetworkFolder folder, ChainId chain) {
   }
 
   /**
-   * Creates the files with a new rollup's keys, JWT secrets and genesis. Does nothing if the
-   * genesis exists, because it depends on the original keys.
+   * Creates the files with a new rollup's keys, JWT secrets and genesis, unless its genesis exists.
    */
   public void create() throws IOException {
     var genesis = folder.secret("rollup-" + chain + ".genesis.json");

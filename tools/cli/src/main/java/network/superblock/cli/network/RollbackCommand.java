@@ -65,9 +65,9 @@ public final class RollbackCommand implements Callable<Integer> {
 
   private void rollBack(Address contract) throws IOException {
     var head = l1.node().read(contract, SettlementContract.head()).number().value();
-    // Rolling back to L1's latest superblock changes nothing on L1, but makes a halted publisher
-    // drop its unpublished superblocks. Allow it only once that superblock is too old to be rolled
-    // back itself.
+    // An operator may roll back "to" the latest superblock on L1, which only makes a halted
+    // publisher drop its unpublished superblocks. Allow this only if no real rollback is possible,
+    // because even the latest superblock is too old to be undone.
     if (lastValid < 0 || lastValid > head || (lastValid == head && isInWindow(contract, head))) {
       throw new RefusedException("the last superblock on L1 is " + head + ". Name an earlier one");
     }

@@ -40,10 +40,10 @@ record Admission(
   record Plan(RegisteredRollup entry, boolean isVerified, List<Registry.Call> calls) {}
 
   /**
-   * Plans the registry changes for this rollup, without sending anything.
+   * Plans the L1 registry transactions that admit a rollup to the network, without sending them.
    *
-   * @param owner the owner address built into the mailbox contract
-   * @param node a node of the rollup that the owner trusts
+   * @param owner the address of the mailbox contract's owner
+   * @param node a node of the joining rollup, which the network's owner must trust
    */
   Plan plan(
       Registry registry,
@@ -77,8 +77,8 @@ record Admission(
     }
     var wasWaived =
         registry.l1().read(registry.address(), RegistryContract.verificationWaived(chain));
-    // If an active rollup is exempt from having a verifying client, keep the exemption. Otherwise
-    // rerunning 'rollup admit' could stall the rollup.
+    // The registry can exempt a rollup from having its blocks re-executed by a second client.
+    // Rerunning 'rollup admit' must not revoke that exemption, or the rollup could stall.
     var isWaived = unverified || (wasWaived && known.isPresent());
     var calls = new ArrayList<Registry.Call>();
     if (isWaived != wasWaived) {
@@ -122,8 +122,8 @@ record Admission(
   }
 
   /**
-   * Chooses the block at which a joining rollup's history in the network starts. On the OP Stack it
-   * must be finalized, because the network cannot recover from a reorg below it.
+   * Chooses a joining rollup's anchor, the block after which the network tracks its chain. An OP
+   * Stack rollup's anchor must be finalized, because the network cannot recover if it is reorged.
    */
   private BlockRef anchorAt(NodeClient node, Optional<Long> wanted) {
     var tag = kind == RollupKind.OP_STACK ? "finalized" : "latest";

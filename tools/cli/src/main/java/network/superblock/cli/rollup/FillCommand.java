@@ -60,8 +60,8 @@ final class FillCommand implements Callable<Integer> {
       requireDeficit(home, partner, bridge);
       approve(home, key, bridge);
     }
-    // Read the nonce before the bridge's deficit, so that rerunning this command cannot pay twice:
-    // an earlier payment either shows in the deficit or competes for the same nonce.
+    // Read the sender's nonce first and the bridge's collateral deficit second, so a rerun cannot
+    // pay twice. An earlier payment has then either reduced the deficit, or has the same nonce.
     var nonce = home.minedNonce(key.address());
     requireDeficit(home, partner, bridge);
     var fill = BridgeContract.fill(partner.chain(), options.token(), amount);
@@ -95,7 +95,7 @@ final class FillCommand implements Callable<Integer> {
       return;
     }
     if (allowance.signum() > 0) {
-      // Some tokens, such as USDT, change an allowance only from zero.
+      // Reset the ERC-20 allowance first: USDT and others reject a change between non-zero values.
       home.transact(key, token, TokenContract.approve(bridge, BigInteger.ZERO));
     }
     output.say(

@@ -137,7 +137,7 @@ final class FolderJoin {
     return List.of(chain);
   }
 
-  /** Returns the configured rollups, except deactivated ones, which rejoin only with --chain. */
+  /** Returns the configured rollups, except those that were deactivated in the L1 registry. */
   private List<ChainId> notDeactivated() {
     var chains = new ArrayList<>(settings.rollups());
     for (var entry : registry.rollups()) {
@@ -154,8 +154,10 @@ final class FolderJoin {
   }
 
   /**
-   * Plans the transactions with which a rollup joins the network. Returns those of the rollup's
-   * admin, and adds those of the registry's owner to {@code calls}.
+   * Plans the transactions with which a rollup joins the network.
+   *
+   * @param calls receives the transactions that the registry's owner must send
+   * @return the transactions that the rollup's admin must send
    */
   private RollupSetup plan(NewRollup rollup, List<Registry.Call> calls) throws IOException {
     var node = node(rollup.chain());
@@ -227,8 +229,8 @@ final class FolderJoin {
   }
 
   /**
-   * Returns why the joining rollups cannot run xTs yet; empty if they can. Each must be part of the
-   * current slot, and the block store must have caught up with it.
+   * Returns why the joining rollups cannot run xTs yet; empty if they can. The publisher must list
+   * each rollup in the current slot, and the block store must have that rollup's recent blocks.
    */
   private Optional<String> obstacle(SortedMap<ChainId, BlockNumber> heads) {
     try {

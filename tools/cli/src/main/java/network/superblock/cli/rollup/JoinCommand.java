@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Adds one rollup to the network as its admin, or all new rollups of a network's folder. */
+/** The CLI command that joins one rollup, or all that 'network init' configured, to a network. */
 @Command(
     name = "join",
     description = {

@@ -38,7 +38,10 @@ final class RollupChecks {
         "Lower it to " + BlockLimits.MAX_GAS_LIMIT + ", or the rollup gets no xTs.");
   }
 
-  /** Checks that gas is paid in ether. The bridge would pass any other token off as ether. */
+  /**
+   * Checks that the rollup pays gas in ether, because the bridge treats every rollup's native
+   * currency as ether.
+   */
   static Finding gasToken(NodeClient client) {
     var isEther = !hasCustomGasToken(client);
     return Finding.of(
@@ -53,7 +56,7 @@ final class RollupChecks {
       return kindOf(client) == RollupKind.OP_STACK
           && client.read(Deposit.L1_BLOCK, OpStackContracts.isCustomGasToken());
     } catch (NodeException.Refused e) {
-      // An L1Block contract that predates custom gas tokens lacks the function and reverts.
+      // A revert means that the chain predates the OP Stack's custom gas tokens, and so uses ether.
       if (String.valueOf(e.getMessage()).contains("revert")) {
         return false;
       }
@@ -117,7 +120,7 @@ final class RollupChecks {
     return findings;
   }
 
-  /** Checks that op-node's L1 origin is at least {@code minSeconds} older than the L1 head. */
+  /** Checks that the L1 origin of the rollup's latest block is far enough behind the L1 head. */
   private static Finding l1Depth(JsonNode status, NodeClient l1, long minSeconds) {
     var origin = status.at("/unsafe_l2/l1origin/number").asLong(0);
     if (origin > l1.height()) {

@@ -93,8 +93,8 @@ public final class RollupCommand {
       var sent = l1.transact(key, registry.address(), RegistryContract.deactivate(chain));
       output.note("Deactivated the rollup in the L1 transaction " + sent);
     }
-    // A deactivated rollup has not left yet while the publisher still lists it in the current slot,
-    // which it does until the rollup's blocks include all its committed xTs.
+    // The publisher keeps a deactivated rollup in the network until the rollup's blocks include all
+    // its committed xTs.
     if (findRollup(chain, network).filter(it -> it.active() || it.inCurrentSlot()).isPresent()) {
       return stays("L1 has finalized the change", output);
     }
@@ -106,8 +106,8 @@ public final class RollupCommand {
   }
 
   /**
-   * Removes the coordinator account from a rollup's mailbox, as the last step of leaving the
-   * network. After that, an xT that a reorg drops cannot be included again.
+   * Unsets the coordinator account in a rollup's mailbox, the last step of leaving the network. The
+   * sequencer can then execute no xT, not even one that a reorg has dropped.
    */
   private static int switchCoordinatorOff(
       RegisteredRollup entry, NodeClient node, SigningKey key, Output output) {
@@ -165,8 +165,8 @@ public final class RollupCommand {
     var key = KeyFiles.read(keyFile);
     var node = new NodeClient("the rollup", "--node", url);
     var chain = node.chain();
-    // Allow a reset of the mailbox roots only while xTs between the two rollups are suspended. On a
-    // healthy pair, it would make the two rollups' roots differ.
+    // Reset this rollup's mailbox roots only if xTs with its partner are suspended. Otherwise the
+    // two rollups' roots still match, and resetting one side would make them differ.
     var pair =
         network.service("slot-service").call(client -> client.slots().suspendedPairs()).stream()
             .filter(it -> it.chainIds().contains(chain) && it.chainIds().contains(partner))

@@ -25,16 +25,15 @@ import network.superblock.protocol.RollupKind;
  */
 final class RollupSetup {
 
-  // Upper bounds on gas, since calls to an undeployed contract cannot be estimated.
+  // Gas estimates are hard-coded, because a node cannot estimate calls to undeployed contracts.
   private static final long DEPLOYMENT_GAS = 3_500_000;
   private static final long CALL_GAS = 150_000;
 
-  /** Gas for changing a rollup's keys on L1, which stores a copy of its whole registry entry. */
   private static final long SET_KEYS_GAS = 550_000;
 
   /**
-   * The gas that the coordinator's balance must cover: more than any call to the mailbox's {@code
-   * begin} needs. See docs/spec/mailbox.md, "The mailbox".
+   * The coordinator account needs enough ether for this much gas, which exceeds the cost of any
+   * call to the mailbox's {@code begin}. See docs/spec/mailbox.md, "The mailbox".
    */
   private static final long COORDINATOR_GAS = 7_000_000;
 
@@ -84,7 +83,9 @@ final class RollupSetup {
     planSharedContracts(entry.mailbox());
   }
 
-  /** Checks, before a rollup is registered, that its admin can deploy the contracts on it. */
+  /**
+   * Checks that the admin of a not yet registered rollup can deploy our contracts on that rollup.
+   */
   void checkBeforeAdmission() {
     checkDeployer();
     checkFunds("admin", admin, client, DEPLOYMENT_GAS + CALL_GAS + SharedContract.TOTAL_GAS);
@@ -180,8 +181,8 @@ final class RollupSetup {
       }
       return;
     }
-    // Activating a rollup's mailbox needs a permit from the mailbox's owner. Verify the signer by
-    // deriving the mailbox's address from it, since that address depends on the owner.
+    // Check that the mailbox's owner signed the permit that lets this rollup activate its mailbox.
+    // A mailbox's address is derived from its owner, so the signer must yield the same address.
     var owner =
         permit
             .flatMap(it -> it.signerOf(MailboxContract.permitHash(chain, admin)))

@@ -56,8 +56,8 @@ final class SubmitCommand implements Callable<Integer> {
       description = "a sender's key; repeat it for each sender")
   private List<Path> keyFiles = new ArrayList<>();
 
-  // The user must name the mailbox contract to trust. The devnet's address is no safe default,
-  // because a hostile network could claim that address for its own contract.
+  // The mailbox address has no default. If it defaulted to the devnet's address, a hostile network
+  // could deploy its own contract there, and the user would sign calls to it.
   @Option(
       names = "--mailbox",
       paramLabel = "<address>",

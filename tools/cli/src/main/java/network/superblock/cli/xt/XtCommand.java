@@ -40,8 +40,8 @@ public final class XtCommand {
       @Mixin NetworkOption network,
       @Mixin Output output) {
     var queue = network.queue();
-    // Print the xT's stored history first, because its event stream omits earlier submissions of
-    // the same xT.
+    // An xT can be resubmitted, and its event stream omits earlier submissions, so print its stored
+    // history first.
     var report = queue.call(client -> client.xts().get(xt));
     var past = requireNonNullElse(report.timeline(), List.<EventReport>of());
     past.forEach(output::item);

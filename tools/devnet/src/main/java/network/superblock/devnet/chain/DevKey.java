@@ -24,8 +24,8 @@ public record DevKey(String name, String privateKey) {
   // Caches parsed keys, so that the address is not derived again for each signature.
   private static final Map<String, SigningKey> KEYS = new ConcurrentHashMap<>();
 
-  // The priority fee of devnet transactions. A leg's tip must cover the coordinator's gas, and this
-  // one does at a base fee of 1 gwei, even for a leg that uses little gas.
+  // The priority fee of devnet transactions. It is high because a leg's priority fee must also pay
+  // for the coordinator's mailbox calls. This value suffices at a base fee of 1 gwei.
   private static final Wei TIP = Wei.of(3_000_000_000L);
   private static final Wei MAX_FEE = Wei.of(20_000_000_000L);
 

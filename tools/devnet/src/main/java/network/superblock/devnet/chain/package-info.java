@@ -1,2 +1,2 @@
-/** The devnet's public test keys, which sign transactions with default fees. */
+/** Signs and sends devnet transactions with publicly known test keys. */
 package network.superblock.devnet.chain;

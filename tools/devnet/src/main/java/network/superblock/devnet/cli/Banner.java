@@ -12,7 +12,7 @@ final class Banner {
 
   private Banner() {}
 
-  /** Prints the devnet's addresses, including L1's and Kafka's if their ports are not fixed. */
+  /** Prints the devnet's addresses. L1's and Kafka's appear only if their ports are random. */
   static void print(Endpoints endpoints, boolean freePorts, Terminal out) {
     var l1 = ChainSetup.ON_L1;
     var l2 = ChainSetup.ON_ROLLUPS;

@@ -20,7 +20,7 @@ final class Converters {
     }
   }
 
-  /** Parses --listen. The host must include loopback, where the devnet calls its own console. */
+  /** Parses --listen. Its host must be 127.0.0.1 or 0.0.0.0, so that loopback connections work. */
   static ListenAddress listening(String text) {
     var match = Pattern.compile("(127\\.0\\.0\\.1|0\\.0\\.0\\.0):(\\d{1,5})").matcher(text);
     if (!match.matches() || Integer.parseInt(match.group(2)) > 65_535) {

@@ -200,7 +200,7 @@ final class DevnetCommand implements Callable<Integer> {
     }
     terminal.say("stopping the services, then Kafka, Postgres and the chains");
     shutdown.close();
-    // Wait for a component that is still starting, so that it is closed before the JVM exits.
+    // Wait for an interrupted startup to end, so that no half-started component outlives the JVM.
     started.completeOnTimeout(false, 30, TimeUnit.SECONDS).join();
     terminal.say("stopped; the next start continues this network");
   }

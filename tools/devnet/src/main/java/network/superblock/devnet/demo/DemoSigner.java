@@ -30,8 +30,8 @@ public final class DemoSigner implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(DemoSigner.class);
   private static final String DEMOS = "/api/v1/demos";
-  // The first of the test accounts that sign demo xTs; the CLI uses the lower ones. They are used
-  // round-robin, because the queue delays an account's next xT after one has failed.
+  // The web console's demo xTs are signed by the test accounts from this index on. The accounts
+  // take turns, because the queue delays an account's next xT after one has failed.
   private static final int FIRST_USER = 8;
 
   private record Response(int status, Object body) {}

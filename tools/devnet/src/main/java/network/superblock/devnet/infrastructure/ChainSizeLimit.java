@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Keeps a forgotten devnet from filling the disk, because its nodes never delete a block. */
+/** Reports when a devnet's chain data exceeds a size limit, before it can fill the disk. */
 public final class ChainSizeLimit implements AutoCloseable {
 
   private static final long GIBIBYTES = 4;
@@ -36,7 +36,7 @@ public final class ChainSizeLimit implements AutoCloseable {
         .forEach(exceeded);
   }
 
-  /** Sums file sizes. {@code Files.walk} would throw when a node deletes a file concurrently. */
+  /** Returns a folder's total size in bytes. Tolerates files that are deleted during the scan. */
   private static long size(File file) {
     return file.length() + children(file).mapToLong(ChainSizeLimit::size).sum();
   }

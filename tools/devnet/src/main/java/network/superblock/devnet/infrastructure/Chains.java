@@ -34,14 +34,13 @@ import network.superblock.protocol.RollupKind;
 public final class Chains {
   public static final long L1_CHAIN = 1337;
 
-  /** The file that tells a restarted OP Stack sequencer whether an xT may be outstanding. */
+  /** The file from which a restarted OP Stack sequencer learns if it stopped during an xT. */
   public static final String NOTE_FILE = "restart-note";
 
   /**
    * A devnet rollup's execution clients.
    *
-   * @param builder the geth that builds the blocks, the same process as {@code node}; empty on
-   *     anvil
+   * @param builder the geth that builds the rollup's blocks; empty if the rollup runs on anvil
    * @param verifier a second client that re-executes the blocks
    */
   public record RollupNode(
@@ -56,7 +55,7 @@ public final class Chains {
   private final EthereumNode l1;
   private final List<RollupNode> rollups;
 
-  /** Starts the chains, and sets up and registers those that are new. */
+  /** Starts L1 and the rollups, deploying contracts and registering rollups where needed. */
   Chains(
       Path data,
       NetworkFacts facts,
@@ -155,15 +154,14 @@ public final class Chains {
     return sequencerData(rollup).resolve("mode");
   }
 
-  /** Returns the sequencer's data directory, which it shares with its chain's data. */
+  /** Returns the directory that holds the data of a rollup's sequencer and execution clients. */
   public Path sequencerData(Rollup rollup) {
     return data.resolve("rollup-" + rollup.chain());
   }
 
   /**
-   * Writes a new OP Stack sequencer's state files, which enable xTs and say that none is in
-   * progress. Without them it would assume that its disk was lost, and delay the next block until
-   * it has read the publisher's decisions. Does nothing if the sequencer has run before.
+   * Creates a new OP Stack sequencer's state files, unless they exist. They enable xTs and say that
+   * none is in progress, so the sequencer can build its first block without waiting.
    */
   static void initSequencerFiles(Path modeFile, BlockRef head) {
     try {

@@ -83,7 +83,7 @@ public final class EmbeddedStores {
     return kafka.failed();
   }
 
-  /** Runs Kafka as a separate process during {@code test}, which can kill or pause it. */
+  /** Moves the Kafka broker to a separate process while the test runs, so it can be killed. */
   public void withKafkaProcess(Consumer<SupervisedProcess> test) {
     withoutKafka(() -> {
       try (var process = KafkaProcess.of(kafkaOptions)) {

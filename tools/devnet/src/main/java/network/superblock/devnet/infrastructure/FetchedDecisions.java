@@ -12,19 +12,15 @@ import network.superblock.messages.envelope.EnvelopeHeader;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.vote.Decision;
 
-/** Scans raw Kafka fetch responses for the publisher's commit and abort decisions. */
+/** Finds the publisher's commit and abort decisions in the raw bytes of Kafka's network traffic. */
 final class FetchedDecisions {
 
   /**
-   * The sender prefix that marks the start of a slot-service record in raw Kafka bytes. Only a
-   * protobuf tag and a length precede it in the record's value.
+   * The start of slot-service's sender id, used to find that service's records in raw Kafka bytes.
    */
   private static final String SENDER = "slot-service/";
 
-  /**
-   * Finds the end of a decision record's value in raw Kafka bytes, by matching the header count and
-   * the message type header that follow it.
-   */
+  /** Matches the Kafka headers that follow a decision record's value in a raw fetch response. */
   private static final Pattern AFTER_VALUE =
       Pattern.compile(
           ".." + EnvelopeHeader.MESSAGE_TYPE.key() + "." + MessageType.DECIDED.wireName(),

@@ -38,8 +38,7 @@ public final class Infrastructure {
       Duration distance,
       Optional<StoreAddresses> given,
       ShutdownSequence shutdown) {
-    // Closing the executor waits for the startup of Kafka, Postgres and the chains, even if one
-    // fails. Virtual threads could deadlock here, because class initialization pins their carrier.
+    // Use platform threads, because virtual threads can deadlock during class initialization.
     try (var threads = Executors.newCachedThreadPool()) {
       var nodes = supplyAsync(() -> new Chains(data, facts, ports, l1, l1Confs, shutdown), threads);
       this.ownStores =

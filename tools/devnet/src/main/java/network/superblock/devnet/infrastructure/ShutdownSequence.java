@@ -44,8 +44,8 @@ public final class ShutdownSequence implements AutoCloseable {
   }
 
   /**
-   * Gives a restarted server its predecessor's position in the shutdown order, so that it still
-   * closes after its clients.
+   * Replaces a server with its restarted instance in the devnet's shutdown order, so that it is
+   * still stopped after its clients.
    */
   synchronized <T extends AutoCloseable> T replace(T old, T restarted) {
     if (closed) {

@@ -66,8 +66,8 @@ public record NetworkFacts(
   }
 
   /**
-   * Returns the slot timing. New xTs start only in a slot's first two thirds. The vote timeout is a
-   * quarter of a slot, but short slots raise it to 3 s or half a slot, whichever is less.
+   * Returns the devnet's slot schedule. xTs may start in the first two thirds of a slot. The vote
+   * timeout is a quarter of a slot, and at least 3 s unless that exceeds half a slot.
    */
   public SlotSchedule schedule() {
     var vote =

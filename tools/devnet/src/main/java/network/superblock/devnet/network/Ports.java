@@ -40,7 +40,7 @@ public final class Ports {
     }
   }
 
-  // The default port of a p2p-gateway that runs outside the devnet. No sequencer gets this port.
+  // The p2p-gateway's default port. The devnet skips it when it assigns ports to sequencers.
   private static final int DEFAULT_GATEWAY = 8090;
 
   private final Map<Integer, Port> given = new ConcurrentHashMap<>();

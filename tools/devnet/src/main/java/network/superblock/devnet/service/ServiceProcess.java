@@ -20,17 +20,17 @@ import tools.jackson.databind.json.JsonMapper;
 public final class ServiceProcess implements ServiceHost.StartedService {
   static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
-  /** JVM flags for fast startup. They pick G1, because serial GC pauses would delay blocks. */
+  /** The JVM flags of a service process, tuned for fast startup and short GC pauses. */
   public static final List<String> FLAGS =
       List.of(
           "-XX:+UseG1GC",
           "-XX:TieredStopAtLevel=1",
           "-Xmx320m",
           "-XX:G1HeapRegionSize=4m",
-          // Keep the heap large: by default G1 shrinks it so far that it marks constantly.
+          // Stop G1 from shrinking the heap so far that concurrent marking runs constantly.
           "-XX:MinHeapFreeRatio=70",
           "-XX:MaxHeapFreeRatio=80",
-          // The next five JVM flags lower an idle service's CPU usage. Huge pages need Linux.
+          // These JIT, GC and huge page settings lower an idle service's CPU usage.
           "-XX:CompileThresholdScaling=0.25",
           "-XX:ReservedCodeCacheSize=240m",
           "-XX:G1ConcRefinementThreads=0",

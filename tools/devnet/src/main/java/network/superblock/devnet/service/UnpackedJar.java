@@ -63,7 +63,7 @@ final class UnpackedJar {
       if (!Files.exists(notes)) {
         continue;
       }
-      // Read the version last built from pom.properties, since target/ may have older jars.
+      // Take the jar of the version that Maven built last, since target/ may also hold older ones.
       var built = new Properties();
       try (var in = Files.newInputStream(notes)) {
         built.load(in);

@@ -21,7 +21,7 @@ public final class Accounts {
 
   private Accounts() {}
 
-  /** Returns the key of the network owner, deployer, settlement authority and rollup admins. */
+  /** Returns the devnet's one admin key, which deploys and owns all contracts and rollups. */
   public static DevKey owner() {
     return DevKey.named("owner");
   }

@@ -25,7 +25,8 @@ public final class EtherReserve {
   private static final DevKey FUNDER = DevKey.named("reserve funder");
 
   /**
-   * The ether liquidity reserve's address on both rollups: the SDK's {@code devnetEtherReserve}.
+   * The address, on both rollups, of the contract that swaps wrapped ether for native ether. The
+   * SDK exports it as {@code devnetEtherReserve}.
    */
   public static final Address ADDRESS =
       Address.fromHex(

@@ -74,7 +74,10 @@ public final class KafkaCluster implements AutoCloseable {
     this.admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers()));
   }
 
-  /** Gives a broker one listener per TCP proxy, since clients use the advertised address. */
+  /**
+   * Configures a Kafka listener for each TCP proxy in front of a broker. The listener advertises
+   * the proxy's address, so that clients keep connecting through that proxy.
+   */
   private Map<String, String> listeners(Port own, Port controller, Map<String, Duration> delays) {
     var bound =
         new StringBuilder("CONTROLLER://" + controller.address() + ",PLAINTEXT://" + own.address());

@@ -30,8 +30,8 @@ public final class KafkaProcess {
 
   private static List<String> command(Path classPath, Path data, KafkaOptions options)
       throws IOException {
-    // Pass the class path in a file: ProcessHandle cannot read a very long command line, so the
-    // process would look like a zombie.
+    // Pass the class path in a file to keep the command line short. ProcessHandle cannot read a
+    // very long one, and we treat a process without a command line as dead.
     Files.writeString(classPath, "-cp '%s'".formatted(System.getProperty("java.class.path")));
     var command =
         new ArrayList<>(

@@ -37,7 +37,7 @@ public final class FaultProof {
             "--l2.blocknumber=" + claimed);
   }
 
-  /** Returns the output root of the last block to prove, according to the sequencer's op-node. */
+  /** Returns the output root that op-node reports for the last block of this fault proof. */
   public Hash32 outputRoot() {
     return outputRoot;
   }

@@ -131,7 +131,7 @@ public final class OpChain implements AutoCloseable {
     return directory.root();
   }
 
-  /** Returns the sequencer's execution client. The chain's processes share its JWT secret. */
+  /** Returns the sequencer's execution client. */
   public Geth client() {
     return client;
   }
@@ -256,8 +256,8 @@ public final class OpChain implements AutoCloseable {
   }
 
   /**
-   * Prepares the fault proof of the blocks after {@code agreed}, up to {@code claimed}, once they
-   * are safe.
+   * Prepares a fault proof from block {@code agreed} to block {@code claimed}. First waits until
+   * op-node has derived these blocks from L1.
    */
   public FaultProof faultProof(long agreed, long claimed) {
     if (!Polling.until(DERIVATION_TIMEOUT, () -> node.safeHead().number().value() >= claimed)) {
@@ -297,7 +297,10 @@ public final class OpChain implements AutoCloseable {
     return own(OpService.process(config, name, "op-batcher", Port.findFree(), all));
   }
 
-  /** Returns flags that make op-batcher throttle the sequencers' Engine API proxies too. */
+  /**
+   * Returns op-batcher flags that send its throttling requests also to each proxy between an
+   * op-node and its execution client.
+   */
   private static Stream<String> throttledProxies(List<Geth> clients, List<OpNode> nodes) {
     return nodes.stream()
         .map(OpNode::engine)

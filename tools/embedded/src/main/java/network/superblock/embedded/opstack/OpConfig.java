@@ -147,7 +147,7 @@ record OpConfig(Path root, OpChainOptions options, EthereumNode l1) {
     return node.call("eth_getBlockByNumber", "latest", false);
   }
 
-  /** Installs a contract's runtime code at an address, with empty storage like a new proxy. */
+  /** Installs a contract's runtime code at an address on anvil, without writing any storage. */
   private static void install(NodeClient node, Address at, String contract, Bytes arguments) {
     var creation = OpPrograms.ofThisProcess().creationOf(contract).concat(arguments);
     var code = node.call("eth_call", Map.of("data", creation.toString()), "latest");

@@ -28,7 +28,7 @@ record OpRethCommand(OpConfig config, LockedDirectory directory, Port port, Port
   /** Flags for running several clients without peers on one small machine. */
   private static final List<String> FOR_ONE_MACHINE =
       List.of(
-          // By default, op-reth's new database file would have an apparent size of 4 GiB.
+          // Grow op-reth's database file in small steps, or it starts with a size of 4 GiB.
           "--db.growth-step=64MB",
           "--engine.cross-block-cache-size=64",
           "--engine.legacy-state-root",

@@ -9,7 +9,7 @@ public enum AdmissionRefusal {
   UNKNOWN_CHAIN,
   /** The rollup is registered but currently inactive. */
   INACTIVE_CHAIN,
-  /** Two of the chains run no xT with each other until their admins resume the pair. */
+  /** xTs between two of the xT's rollups are suspended until their admins resume them. */
   PAIR_SUSPENDED,
   /** A transaction does not decode or its signature is invalid. */
   MALFORMED_TRANSACTION,

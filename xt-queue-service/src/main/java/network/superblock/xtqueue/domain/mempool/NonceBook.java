@@ -113,9 +113,9 @@ public final class NonceBook {
   }
 
   /**
-   * Returns why a new xT may not take a nonce from its holder, or empty if it may. Anyone can
-   * resubmit a failed xT from the log, so a resubmitted xT replaces no other, and any new xT
-   * replaces it.
+   * Returns why an xT may not replace the xT that holds the same nonce, or empty if it may. An xT
+   * resubmitted after a failure always loses such a conflict, because anyone could have resubmitted
+   * it.
    */
   private Optional<Objection> objectionToReplacing(
       HeldNonce holder, NonceUse use, boolean isResent) {
@@ -182,7 +182,10 @@ public final class NonceBook {
     return rank;
   }
 
-  /** Reserves an admitted xT's nonces for it. Call {@link #clear} and {@link #rank} first. */
+  /**
+   * Reserves an admitted xT's nonces. Its eligibility ({@link #clear}) and its queue position
+   * ({@link #rank}) must already have been computed.
+   */
   public void take(XtId xt, List<NonceUse> uses) {
     replaced.addAll(replacedBy(uses));
     var clearance = requireNonNull(cleared.get(xt));
@@ -212,8 +215,8 @@ public final class NonceBook {
   }
 
   /**
-   * Decides whether an xT's nonces let it join a bundle now, and remembers the result for its
-   * signers' later xTs.
+   * Decides whether an xT may join a bundle now, or must wait for an earlier nonce. Remembers the
+   * result, because xTs with the following nonces depend on it.
    *
    * @param hasReputation whether its signers have enough reputation to give it priority
    */
@@ -226,8 +229,8 @@ public final class NonceBook {
       Instant now) {
     var later = now.plus(recheckDelay(Duration.between(queuedAt, now)));
     var firsts = firstOfEachAccount(uses);
-    // If an xT's nonce has already been used on chain, ignore its signers' reputation. The xT is
-    // then first simulated alone, and so is aborted before it can make a bundle fail.
+    // An xT whose nonce is already used on chain would make its bundle fail. Treat it as having no
+    // reputation, because such xTs are first simulated alone, which will abort it.
     var isCovered = hasReputation && firsts.stream().noneMatch(use -> isUsed(use, accounts));
     var clearance =
         firsts.stream()
@@ -252,8 +255,8 @@ public final class NonceBook {
     if (before.isEmpty()) {
       return next.isPresent() ? behindGap : ready;
     }
-    // An xT whose signers lack reputation is first simulated alone on the latest block, so it must
-    // wait until the previous nonce is mined.
+    // An xT whose signers lack reputation must wait until the previous nonce is mined, because it
+    // has to pass a simulation on the latest block before it may join a bundle.
     return switch (stageOf(before.get())) {
       case LEAVING -> behindGap;
       case COMMITTED -> isCovered || next.isEmpty() ? ready : heldBack;
@@ -266,8 +269,8 @@ public final class NonceBook {
                 first.checkAt().isAfter(now)
                     ? first
                     : new Clearance.HeldBack(later, first.behindGap());
-            // The xT waits for the xT with the previous nonce, unless both have enough signer
-            // reputation. Otherwise the queue's ranking could run their nonces out of order.
+            // Two xTs with consecutive nonces may be eligible together only if both are backed by
+            // reputation. Otherwise the queue might start the later nonce first.
             case Clearance.Ready first -> isCovered && first.covered() ? ready : heldBack;
           };
     };

@@ -4,9 +4,9 @@ import java.math.BigInteger;
 import java.time.Instant;
 
 /**
- * Ranks xTs by a virtual arrival time. A higher tip makes it earlier, but only up to a limit, so an
- * xT outranks all that arrive more than that limit later. The rank does not depend on the current
- * time, so a database can index it.
+ * Ranks xTs by their arrival time minus a bonus for their tip. The bonus is capped, so later xTs
+ * cannot overtake an xT forever. The rank does not depend on the current time, so a database can
+ * index it.
  */
 public final class QueueRank {
 

@@ -32,10 +32,10 @@ public record QueueRules(int maxQueued, int maxPerSigner, Duration maxHeadStart)
   }
 
   /**
-   * Checks that the queue has capacity for another xT. Less trusted xTs get a lower limit, so free
-   * spam cannot lock out signers who have paid.
+   * Checks that the queue has capacity for another xT. xTs without reputation may fill only part of
+   * the queue, so that spam cannot lock out signers who have paid for gas.
    *
-   * @param isVerified whether the sequencers have reported all the xT's accounts
+   * @param isVerified whether the nonces and balances of all the xT's senders are known
    * @param waiting the total number of waiting xTs
    * @param waitingOfSigners the number of waiting xTs of each of the xT's signers
    */

@@ -32,8 +32,8 @@ public final class ReputationBook {
   /**
    * The fields of an xT that are needed to update its users' reputation.
    *
-   * @param owners its signers, or the user of a relayed order. Empty if a third party may have
-   *     submitted the xT, which then gets no priority from reputation
+   * @param owners the accounts whose reputation applies: the signers, or the user of a relayed
+   *     order. Empty if a third party may have submitted the xT
    * @param gasUsed the gas used by its latest execution
    * @param stake the reputation, in gas, that each owner has put up as a refundable deposit
    */
@@ -75,7 +75,10 @@ public final class ReputationBook {
         && xt.keys().stream().allMatch(key -> reputationOf(key).covers(missingStake(xt)));
   }
 
-  /** Deducts a refundable deposit for the xT's gas from its users' reputation. Idempotent. */
+  /**
+   * Stakes reputation on an xT: deducts each user's share of the xT's gas limits from that user's
+   * reputation. Idempotent.
+   */
   public void stake(SignedXt xt) {
     var gas = missingStake(xt);
     stakes.put(xt.id(), stakeOf(xt) + gas);
@@ -114,14 +117,14 @@ public final class ReputationBook {
     return changed;
   }
 
-  /** Returns each xT's deposit of signer reputation, for the deposits that have changed. */
+  /** Returns the reputation staked on each xT, for the xTs whose stake has changed. */
   public Map<XtId, Long> stakes() {
     return stakes;
   }
 
   /**
-   * Returns whether the xT has just aborted, expired, been cancelled or replaced, or made a bundle
-   * fail. The queue must then recheck nonces and reputation for it and its signers' later xTs.
+   * Returns whether the xT has just failed (including by cancellation) or caused a bundle to abort.
+   * The queue must then recheck which of its signers' xTs may still join a bundle.
    */
   public static boolean needsNewCheck(XtChange change) {
     return (change.after().isLeaving() && !change.before().isLeaving()) || isBlamed(change);

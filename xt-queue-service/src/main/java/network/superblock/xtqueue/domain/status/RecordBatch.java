@@ -39,10 +39,10 @@ public final class RecordBatch {
 
   public final Set<Hash32> superblocks = new HashSet<>();
 
-  /** The two-phase commit instances that this batch of Kafka records reports as in a block. */
+  /** The two-phase commits whose xTs are in an accepted block, according to this batch. */
   public final Set<InstanceId> inBlocks = new HashSet<>();
 
-  /** The two-phase commit instances for which to load the blocks that include their xTs. */
+  /** The two-phase commits whose stored block inclusions are needed to apply this batch. */
   public final Set<InstanceId> instances = new HashSet<>();
 
   /** The superblocks whose L1 status has changed, which affects all their xTs. */
@@ -121,12 +121,15 @@ public final class RecordBatch {
     return openedSlot;
   }
 
-  /** Returns the pairs of rollups that may not share an xT in this batch's newest slot. */
+  /** Returns the rollup pairs between which xTs are suspended, as of this batch's newest slot. */
   public Set<ChainPair> suspended() {
     return suspended;
   }
 
-  /** Returns the last valid superblock after this batch's rollbacks; MAX_VALUE if it has none. */
+  /**
+   * Returns the highest superblock number that survives the settlement rollbacks in this batch of
+   * records, or MAX_VALUE if there was no rollback.
+   */
   public long lastValid() {
     return lastValid;
   }

@@ -45,7 +45,7 @@ public record XtEntry(
         : Optional.empty();
   }
 
-  /** Returns the xT with a new status. An xT cancelled by a replacement ends as REPLACED. */
+  /** Returns the xT with a new status. If another xT replaced it, CANCELLED becomes REPLACED. */
   public XtEntry with(XtStatus next) {
     var named = isReplaced && next instanceof XtStatus.Cancelled ? new XtStatus.Replaced() : next;
     return new XtEntry(seq, id, constraints, named, offeredIn, isReplaced);

@@ -15,7 +15,7 @@ public sealed interface XtEvent {
 
   record DecidedAs(InstanceId instance, Decision decision) implements XtEvent {}
 
-  /** The xT's bundle was aborted, but the xT stays offered and will be retried. */
+  /** The xT's bundle was aborted, and the queue will retry the xT in another bundle. */
   record Deferred(InstanceId instance, Decision.Abort decision) implements XtEvent {}
 
   /** Returns what a decision means for each xT of its bundle. */
@@ -35,11 +35,11 @@ public sealed interface XtEvent {
   record LostOn(ChainId chain) implements XtEvent {}
 
   /**
-   * An OP rollup reorged the committed xT out and will never execute it. This event may arrive
-   * before the xT's start and commit events.
+   * A reorg of an OP rollup dropped the committed xT, and the rollup cannot include it again. This
+   * event may arrive before the xT's start and commit events.
    *
    * @param ranIn the block that included the xT before the reorg
-   * @param detail how its re-execution differed
+   * @param detail how the xT behaved differently when the rollup tried to execute it again
    */
   record BrokeOn(InstanceId instance, ChainId chain, Hash32 ranIn, String detail)
       implements XtEvent {}
@@ -58,12 +58,18 @@ public sealed interface XtEvent {
   /** The next slot has started, so offers for the previous slot have ended. */
   record SlotStarted() implements XtEvent {}
 
-  /** The user cancels the xT. If already {@code offered}, it may still start in this slot. */
+  /**
+   * The user has cancelled the xT. The publisher may still start it in the current slot if the
+   * queue has already offered it.
+   */
   record CancellationRequested(boolean offered) implements XtEvent {}
 
-  /** The queue's simulation shows that an xT, which is in no offered bundle, would abort. */
+  /** The xT failed the queue's simulation while it was not offered to the publisher. */
   record FailedSimulation(Decision.AbortReason reason) implements XtEvent {}
 
-  /** The xT's deadline has passed. If already offered, it may still start in this slot. */
+  /**
+   * The xT's deadline has passed. The publisher may still start it in the current slot if the queue
+   * has already offered it.
+   */
   record ExpiryPassed(boolean offered) implements XtEvent {}
 }

@@ -75,8 +75,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Sets each OP rollup's finalized block. The caller must already have loaded the superblock and
-   * the rollup blocks of every xT that may become final as a result.
+   * Sets each OP rollup's finalized block, which can make xTs final. The superblocks and blocks of
+   * those xTs must already have been loaded from the database.
    */
   public XtEventApplier with(Collection<RollupFinality> rollups) {
     rollups.forEach(each -> finality.put(each.chain(), each));
@@ -134,7 +134,7 @@ public final class XtEventApplier {
     return this;
   }
 
-  /** Cancels the xTs that this database transaction loaded, on request or on replacement. */
+  /** Cancels every xT that was loaded for this database transaction. */
   public XtEventApplier cancelAll(Instant at) {
     for (var id : loaded.keySet()) {
       apply(id, new XtEvent.CancellationRequested(entry(id).offeredIn().isPresent()), at);
@@ -172,8 +172,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Returns the new head of each rewound rollup. The rows that link xTs to higher blocks must be
-   * deleted before new ones are stored.
+   * Returns the new head of each rewound rollup. The caller must delete the stored xT inclusions
+   * above that head before it stores new ones.
    */
   public SortedMap<ChainId, BlockNumber> rewoundTo() {
     return rewoundTo;
@@ -207,8 +207,8 @@ public final class XtEventApplier {
   }
 
   /**
-   * Applies a commit or abort to a bundle's xTs, and clears their "offered" flag. An xT that will
-   * be retried in another bundle of this slot keeps the flag.
+   * Applies a commit or abort to a bundle's xTs. They stop counting as offered to the publisher,
+   * unless the queue will retry them in another bundle of this slot.
    */
   private void decide(SlotRecord.Decided decided, Instant at) {
     for (var id : decided.xts()) {

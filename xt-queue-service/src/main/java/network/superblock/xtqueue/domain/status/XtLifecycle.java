@@ -59,7 +59,8 @@ public final class XtLifecycle {
     return switch (new When(status, event)) {
       case When(Queued s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
       case When(Cancelling s, StartedAs e) -> new Started(s.attempts() + 1, e.instance());
-      // An aborted xT can start again if it was resubmitted and a Postgres restore lost that.
+      // An xT stored as aborted can still start: the user may have resubmitted it, and a restore of
+      // Postgres may have lost the resubmission.
       case When(Aborted _, StartedAs e) -> new Started(1, e.instance());
       case When(Queued s, CancellationRequested e) ->
           e.offered() ? new Cancelling(s.attempts()) : new Cancelled();

@@ -21,7 +21,10 @@ public sealed interface XtStatus {
    */
   record Queued(int attempts) implements XtStatus {}
 
-  /** The user has cancelled the xT, but it is already offered, so may still run in this slot. */
+  /**
+   * The user has cancelled the xT, but the publisher may still start it in this slot because the
+   * queue had already offered it.
+   */
   record Cancelling(int attempts) implements XtStatus {}
 
   /** The xT's rollups are voting on it. */

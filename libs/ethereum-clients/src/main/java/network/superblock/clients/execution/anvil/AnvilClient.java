@@ -53,9 +53,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
 /**
- * An anvil that mines on demand only ({@code --no-mining}), in the order of arrival ({@code --order
- * fifo}), and takes transactions whose sender cannot pay yet ({@code
- * --disable-pool-balance-checks}).
+ * Drives anvil, the devnet's execution client. Anvil must run with {@code --no-mining}, {@code
+ * --order fifo} and {@code --disable-pool-balance-checks}.
  */
 public final class AnvilClient implements ExecutionClient {
 
@@ -63,8 +62,9 @@ public final class AnvilClient implements ExecutionClient {
       new Invalid("the block's header names other transactions");
 
   /**
-   * How often, in blocks, we revert and re-mine a block to save memory. Each of anvil's state
-   * snapshots holds the hashes of all blocks since the last revert.
+   * The interval, in blocks, at which we roll back a block on anvil and mine it again. This saves
+   * memory, because anvil copies all block hashes since its last rollback into every state
+   * snapshot.
    */
   private static final int ROLLBACK_INTERVAL = 256;
 
@@ -125,8 +125,7 @@ public final class AnvilClient implements ExecutionClient {
     if (isTrialBlock) {
       rpc.callOnce("anvil_rollback", 1);
     }
-    // Clear anvil's mempool. It may still hold legs that anvil left out of the trial block, and
-    // users must not be able to read them.
+    // Clear anvil's mempool, so that users cannot read legs of undecided xTs that remain there.
     rpc.call("anvil_dropAllTransactions");
     trial = Optional.empty();
     refill();
@@ -189,7 +188,10 @@ public final class AnvilClient implements ExecutionClient {
     return build(attributes, top, MempoolSection.of(mempool.transactions(), top, admitted).raw());
   }
 
-  /** Builds a block of the top, followed by the valid ones of the given mempool transactions. */
+  /**
+   * Has anvil mine a block: first the required transactions (the top), then the given mempool
+   * transactions that are valid.
+   */
   private synchronized BuildResult build(
       BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
     var parent = head();
@@ -302,7 +304,10 @@ public final class AnvilClient implements ExecutionClient {
     return rpc.callUntrusted(method, parameters);
   }
 
-  /** Reads from a block on anvil, first mining the block again if it was rolled back. */
+  /**
+   * Runs a query against a block on anvil. If anvil has rolled the block back, mines it again
+   * first.
+   */
   private <T> T at(Payload payload, Function<Hash32, T> read) {
     if (!(execute(payload) instanceof Valid)) {
       throw new IllegalStateException("the anvil cannot execute %s now".formatted(payload.hash()));
@@ -388,7 +393,10 @@ public final class AnvilClient implements ExecutionClient {
     return replaced;
   }
 
-  /** Validates a block by mining it again and comparing the headers. */
+  /**
+   * Validates a block by having anvil mine its transactions, and checking that the resulting header
+   * is the same.
+   */
   private PayloadStatus mine(Payload payload) {
     var environment = Environment.of(payload.header());
     mine(environment, payload.block().transactions(), List.of());

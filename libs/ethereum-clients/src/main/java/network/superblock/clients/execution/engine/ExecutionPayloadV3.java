@@ -75,10 +75,10 @@ public record ExecutionPayloadV3(
   }
 
   /**
-   * Rebuilds a rollup's block, which has no withdrawals.
+   * Converts this Engine API payload to a block without withdrawals.
    *
-   * @param requests the block's requests to the consensus layer (EIP-7685)
-   * @return empty if that block does not hash to {@link #blockHash}
+   * @param requests the block's execution requests (EIP-7685)
+   * @return empty if the resulting block's hash differs from the payload's {@link #blockHash}
    */
   public Optional<Payload> toPayload(Hash32 parentBeaconBlockRoot, List<Bytes> requests) {
     var header =

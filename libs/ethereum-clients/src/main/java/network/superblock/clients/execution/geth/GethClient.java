@@ -71,7 +71,7 @@ public final class GethClient implements ExecutionClient {
   /** The last block that the client validated, which can become the head without re-execution. */
   private volatile Hash32 executed = Hash32.ZERO;
 
-  /** Caches the last candidate block, to reuse it if the real block has the same transactions. */
+  /** The last candidate block, cached to avoid building the same block again after the vote. */
   private volatile @Nullable CachedBuild lastTrial;
 
   private record CachedBuild(BlockAttributes attributes, List<Bytes> transactions, Built built) {}
@@ -121,9 +121,8 @@ public final class GethClient implements ExecutionClient {
   }
 
   /**
-   * Recovers a stored block's EIP-7685 requests, or returns none if that fails. The rollup can
-   * continue without them; the block store then fails to verify the block, which alerts an
-   * operator.
+   * Reconstructs a stored block's EIP-7685 requests, of which geth keeps only the hash. On failure,
+   * logs an error and returns an empty list, so that the rollup keeps running.
    */
   private List<Bytes> requests(BlockHeader header) {
     var why = "they are of an unknown kind";
@@ -149,8 +148,9 @@ public final class GethClient implements ExecutionClient {
   }
 
   /**
-   * Builds a block of the top, then the mempool transactions that pass the filter. Geth cannot
-   * combine a given list with its mempool, so a preliminary build selects from the mempool.
+   * Builds a block of the top, followed by filtered mempool transactions. Geth builds either from a
+   * list or from its mempool, so we first build from the mempool to learn which transactions it
+   * picks.
    */
   @Override
   public BuildResult build(
@@ -176,7 +176,6 @@ public final class GethClient implements ExecutionClient {
         : buildOf(attributes, transactions);
   }
 
-  /** Builds a block of these transactions, or from the mempool if there is no list. */
   private BuildResult buildOf(BlockAttributes attributes, @Nullable List<Bytes> transactions) {
     var wanted = PayloadAttributesV3.of(attributes);
     try {
@@ -240,23 +239,23 @@ public final class GethClient implements ExecutionClient {
   @Override
   public PayloadStatus adopt(Payload payload) {
     var hash = payload.hash();
-    // Do not re-execute a block that is already canonical. If we read it back from geth, it may
-    // lack its EIP-7685 requests, which execution needs.
+    // Do not re-execute a block that is already canonical. Execution needs the block's EIP-7685
+    // requests, and a block that was fetched from geth may lack them.
     if (!hash.equals(executed) && !isAdopted(payload.header())) {
       var status = execute(payload);
       if (!(status instanceof Valid)) {
         return status;
       }
     }
-    // Forget that the client has executed this block. If setting the head fails because the client
-    // has restarted, the retry must execute the block again.
+    // Clear the cached hash of the last executed block, so that a retry executes the block again.
+    // The execution client may have lost it in a restart.
     executed = Hash32.ZERO;
     // Read the head back: some clients return VALID for a fork choice without applying it.
     if (updateForkChoice(hash) && isHead(hash)) {
       return new Valid();
     }
-    // op-geth and op-reth never move the head back to an ancestor. Report success anyway, because
-    // they can still execute a block on top of that ancestor.
+    // op-geth and op-reth refuse to move their head back to an older canonical block. Treat that
+    // block as adopted anyway, because they can still execute new children of it.
     if (payload.block().isOpStack() && isAdopted(payload.header())) {
       return new Valid();
     }
@@ -267,8 +266,9 @@ public final class GethClient implements ExecutionClient {
   }
 
   /**
-   * Prepares a deep reorg by moving geth's head back in steps within its maximum reorg depth. First
-   * sends a fork choice update for the current head, or a restarted geth would ignore the steps.
+   * Moves geth's head back in several steps, because geth limits the depth of a single reorg.
+   * Begins by confirming the current head, since a freshly restarted geth would otherwise ignore
+   * the steps.
    */
   private void prepareRewind(BlockNumber number) {
     var head = engine.head();

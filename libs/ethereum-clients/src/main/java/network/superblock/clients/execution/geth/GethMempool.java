@@ -24,20 +24,24 @@ import network.superblock.jsonrpc.JsonRpcClient.Call;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Selects one block's transactions directly from geth's mempool. With geth's own selection, an
- * attacker could crowd out all others for free, using transactions that our sequencer then
- * excludes. Block building waits for this class, so it limits its time and the bytes that it reads.
+ * Reads geth's mempool over RPC, and selects transactions for one block, within limits on time and
+ * bytes. Relying on geth's selection alone would be unsafe: an attacker could fill it for free with
+ * transactions that our sequencer refuses to include.
  */
 final class GethMempool {
 
   private static final int BATCH = 250;
 
-  /** The byte limit for one RPC batch of mempool reads, and the total at which reading stops. */
+  /**
+   * Limits the bytes read from the mempool for one block. No RPC batch may exceed this size, and no
+   * further batch is sent once the total has reached it.
+   */
   private static final long BYTES = 2 << 20;
 
   /**
-   * The time limits for reading the mempool, measured from the start of transaction selection. The
-   * first RPC batches run regardless, so that a slow client still yields some transactions.
+   * How long we may spend reading the mempool for one block. The first RPC batches are sent even
+   * after this timeout, so that the block still gets some transactions from a slow execution
+   * client.
    */
   private static final Duration READ_BUDGET = Duration.ofMillis(100);
 
@@ -94,10 +98,6 @@ final class GethMempool {
     return System.nanoTime() - start < budget.toNanos();
   }
 
-  /**
-   * Lists the senders whose mempool transactions could be appended to the block. Skips senders
-   * whose transactions may be too large to fetch over RPC.
-   */
   private List<Candidate> candidates(Payload block, long gasLeft, Set<Address> excluded) {
     if (gasLeft < MempoolSender.SMALLEST_GAS) {
       return List.of();
@@ -111,8 +111,9 @@ final class GethMempool {
   }
 
   /**
-   * Reads pending transactions from the mempool, in RPC batches. Batches alternate between the
-   * senders with the least data and random senders, so neither large nor small senders starve.
+   * Fetches senders' pending transactions from the mempool, in RPC batches. There may not be time
+   * for all senders, so batches alternate between those with the fewest bytes pending and a random
+   * sample.
    */
   private List<JsonNode> contents(List<Candidate> candidates) {
     var shuffled = new ArrayList<>(candidates);
@@ -145,7 +146,6 @@ final class GethMempool {
     return calls;
   }
 
-  /** Fetches the raw mempool transactions that fit the gas left, except from skipped senders. */
   private Map<Pending, PoolTransaction> fetch(
       List<Pending> batch, long gasLeft, Set<Address> skipped) {
     var wanted =

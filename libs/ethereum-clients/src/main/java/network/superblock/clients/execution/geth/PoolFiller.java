@@ -27,17 +27,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills a block with mempool transactions after its top. Geth rejects a whole list if one
- * transaction is invalid, whereas op-reth skips that transaction.
+ * Fills the rest of a block with mempool transactions. If the execution client rejects one of them,
+ * rebuilds the block without it.
  */
 public final class PoolFiller {
 
   private static final Logger log = LoggerFactory.getLogger(PoolFiller.class);
 
   /**
-   * Limits how often a block is rebuilt to exclude one sender of invalid mempool transactions.
-   * After this many rebuilds, all senders are checked at once. After twice as many, the next
-   * invalid transaction is dropped together with all that follow it.
+   * Limits the retries when invalid mempool transactions make a block build fail. Each retry
+   * excludes one sender. After this many retries, we check all senders in one pass. After twice as
+   * many, we cut the block off before the next invalid transaction.
    */
   private static final int MAX_SENDER_REBUILDS = 3;
 
@@ -71,11 +71,11 @@ public final class PoolFiller {
   }
 
   /**
-   * Builds a block of the top, followed by the mempool transactions that the execution client
-   * selected and the filter accepts. Gas freed by excluded transactions goes to other senders.
+   * Builds a block of the top, followed by the execution client's choice of mempool transactions.
+   * If some of those must be dropped, fills the space with other senders' transactions.
    *
-   * @param own the block that the client has built from its mempool alone
-   * @param chosen that block's signed transactions
+   * @param own a block that the client has built from its mempool alone
+   * @param chosen the signed transactions of that block
    */
   public BuildResult fromMempool(
       Built own, List<Bytes> chosen, Predicate<PoolTransaction> admitted) {
@@ -89,12 +89,15 @@ public final class PoolFiller {
         : first.result();
   }
 
-  /** Builds a block of the top, then as many of these transactions as the client accepts. */
+  /**
+   * Builds a block that starts with the top, and continues with the given mempool transactions,
+   * except those that the execution client rejects.
+   */
   public BuildResult fromList(List<Bytes> offered) {
     return fill(MempoolSection.of(offered, top, _ -> true), offered.size()).result();
   }
 
-  /** Gives the block gas freed by excluded mempool transactions to other senders' transactions. */
+  /** Tops up a block from the mempool, after some senders' transactions were dropped from it. */
   private Built refill(Built built, MempoolSection pool, Predicate<PoolTransaction> admitted) {
     // Skip senders that have a transaction in the top, which may have used their nonce or funds.
     var leftOut = new HashSet<>(pool.excluded());
@@ -158,8 +161,8 @@ public final class PoolFiller {
 
   /**
    * Removes mempool transactions from a block that exceeds its gas or data availability limit. If
-   * the client names the transaction that did not fit, its sender is excluded too, because one with
-   * a huge gas limit could otherwise displace all others without ever paying.
+   * the execution client reports which transaction did not fit, its sender is barred from this
+   * block. Otherwise a transaction with a huge gas limit could keep all others out at no cost.
    */
   private MempoolSection shortened(MempoolSection pool, Refused refused, int mempool) {
     var raw = pool.raw();
@@ -177,8 +180,8 @@ public final class PoolFiller {
       return pool.withoutLast(mempool / 10 + 1);
     }
     var smaller = pool.keeping(da.capacityFilter(top.stream().mapToLong(da::maxFootprint).sum()));
-    // op-reth does not say which transaction overfilled the block, nor which limit it hit. If all
-    // transactions fit the data availability limit, trim them to the gas left after the top.
+    // op-reth reports only that the block is too full, not which limit was exceeded. If it was not
+    // the data availability limit, drop mempool transactions until the block fits the gas limit.
     if (smaller.transactions().size() == raw.size()
         && !raw.isEmpty()
         && build.apply(top) instanceof Built(var topOnly)) {

@@ -18,14 +18,18 @@ import network.superblock.jsonrpc.JsonRpcClient.Call;
  */
 final class SenderFilter {
 
-  /** Senders per JSON-RPC batch: each needs five calls, and geth allows 1,000 in a batch. */
+  /**
+   * How many senders are checked in one JSON-RPC batch. Checking a sender takes five calls, and
+   * geth allows 1,000 calls per batch.
+   */
   private static final int SENDERS_IN_A_BATCH = 200;
 
   private SenderFilter() {}
 
   /**
-   * Drops a sender's mempool transactions if the block's top changed its nonce or spent its funds.
-   * Moves EIP-7702 senders to the end of the block, since other transactions can spend their funds.
+   * Drops the mempool transactions of every sender whose nonce or funds were used by the xTs at the
+   * top of the block. Transactions from EIP-7702 accounts go last, because other transactions can
+   * spend those accounts' funds.
    *
    * @param topOnly an executed block that has the top and no mempool transactions
    */

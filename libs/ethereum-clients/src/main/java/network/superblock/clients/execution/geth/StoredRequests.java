@@ -52,7 +52,8 @@ final class StoredRequests {
   }
 
   /**
-   * Returns the EIP-7685 requests that match the header's hash; empty for unknown request types.
+   * Reconstructs a block's EIP-7685 requests. Returns empty if no reconstruction matches the
+   * header's {@code requestsHash}, as happens with an unknown request type.
    */
   Optional<List<Bytes>> of(BlockHeader block) {
     if (block.requestsHash().equals(NONE) || block.number().value() == 0) {
@@ -68,9 +69,9 @@ final class StoredRequests {
   }
 
   /**
-   * Lists the EIP-7685 requests that a block may have dequeued from a system contract, one list for
-   * each possible count. Dequeued entries stay in the contract's storage, so an {@code eth_call}
-   * with the queue's old head pointer can still read them.
+   * Lists the possible EIP-7685 requests that a block took from a system contract's queue. We do
+   * not know how many it took, so there is one result for each count. Dequeued entries remain in
+   * storage, and are read by an {@code eth_call} that overrides the queue's pointers.
    */
   private List<Bytes> possible(Queue queue, BlockHeader block) {
     var head =

@@ -58,12 +58,12 @@ final class BlockTracer {
   }
 
   /**
-   * Reconstructs a block's receipts from a trace. The caller must check the receipts root, because
-   * receipts are missing if the block's inner calls pass too much calldata to trace.
+   * Reconstructs a block's receipts by tracing it. They may be incomplete, so the caller must check
+   * them against the receipts root.
    */
   List<Bytes> receipts() {
-    // A trace with logs also returns the input of every call. To bound the response, give up if the
-    // inputs of all the block's transactions together exceed the size limit.
+    // Tracing logs makes the execution client return the calldata of every inner call too. Skip the
+    // trace if that would make the response too large.
     if (selectors.stream().mapToLong(Tracers::inputBytes).sum() > Tracers.MAX_INPUT_BYTES) {
       return List.of();
     }
@@ -127,8 +127,9 @@ final class BlockTracer {
     if (sent.size() > LARGEST_BLOCK_SENT && count == block.transactions().size()) {
       execute.run();
       var hash = block.header().hash().toString();
-      // The block is too large for an op-geth trace request, so try tracing it by hash. op-reth
-      // cannot find a non-canonical block by hash, but accepts larger requests, so it gets the RLP.
+      // This block exceeds op-geth's request size limit, so ask for its trace by hash. If the
+      // client does not know the hash, as with op-reth, send the whole block, which op-reth
+      // accepts.
       if (!rpc.call("eth_getHeaderByHash", hash).isNull()) {
         return rpc.traceBlock("debug_traceBlockByHash", hash, options);
       }

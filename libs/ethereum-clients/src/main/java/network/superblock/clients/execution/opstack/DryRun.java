@@ -22,15 +22,15 @@ import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionSender;
 
 /**
- * Measures a block's execution time with a trace before building it. op-geth cannot cancel a slow
- * build, which blocks op-node's next call, whereas a trace blocks nothing. The trace must run the
- * exact block, because a transaction may be slow only after particular xTs.
+ * Measures how long a block takes to execute, by tracing it before it is built. A slow build cannot
+ * be cancelled on op-geth and would stall op-node, whereas a slow trace is harmless. The trace
+ * includes the block's xTs, because they can change how long later transactions take.
  */
 final class DryRun {
 
   /**
-   * The time limit for the trace that measures a block's execution time. Building and importing the
-   * block each execute it again, and op-node waits only 500 ms.
+   * The longest that a block may take to execute in a trial run. It is half of op-node's 500 ms
+   * timeout, because the block then executes twice more: to be built and to be imported.
    */
   private static final Duration LIMIT = Duration.ofMillis(250);
 
@@ -55,8 +55,8 @@ final class DryRun {
   private DryRun() {}
 
   /**
-   * Builds a block only if a timed trace shows that its mempool transactions execute fast enough.
-   * Omits transactions that would make the trace request too large.
+   * Builds a block, after checking with a trace that its mempool transactions execute fast enough.
+   * Mempool transactions that do not fit into the trace request are left out of the block.
    *
    * @param header the header of any block with the same payload attributes
    * @param before the deposits and the top, which precede the mempool transactions
@@ -87,8 +87,8 @@ final class DryRun {
         BlockTracer.LARGEST_BLOCK_SENT - new EthereumBlock(header, before).encoded().size();
     var sendable = pool.subList(0, countWithin(capacity, pool, Bytes::size));
     for (var timed = 0; timed < sendable.size(); ) {
-      // Time the mempool transactions in steps, each adding at most one block's worth of gas,
-      // because a trace does not enforce the block gas limit.
+      // A trace ignores the block gas limit, so it could run for very long. To bound it, trace
+      // repeatedly, adding at most one block's worth of gas each time.
       var end =
           timed
               + Math.max(
@@ -193,7 +193,10 @@ final class DryRun {
         : Optional.empty();
   }
 
-  /** Starts executing a block with {@code noopTracer}. op-geth's timeout is per transaction. */
+  /**
+   * Executes a block in the background with {@code debug_traceBlock}, so that the caller can time
+   * it. op-geth applies the timeout to each transaction, so the whole block may take longer.
+   */
   private static CompletableFuture<Outcome> trace(EthereumRpc rpc, Bytes block, Duration timeout) {
     var options = Map.of("tracer", "noopTracer", "timeout", timeout.toMillis() + "ms");
     return CompletableFuture.supplyAsync(

@@ -13,8 +13,8 @@ import network.superblock.jsonrpc.JsonRpcClient;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The unsupported forks in op-node's schedule, which stop a rollup from running xTs. See
- * docs/spec/op-stack.md, "Unknown forks".
+ * Tells whether op-node has scheduled a hard fork that we do not support. Such a fork stops the
+ * rollup from running xTs. See docs/spec/op-stack.md, "Unknown forks".
  *
  * @param unsupported the earliest such fork; empty if all are supported
  */
@@ -60,9 +60,9 @@ public record ForkSchedule(Optional<Fork> unsupported) {
   }
 
   /**
-   * Reads the fork schedule from op-node, and propagates RPC failures.
+   * Reads the hard fork schedule from op-node. Throws if the RPC call fails.
    *
-   * @throws WrongClientException if it runs another chain
+   * @throws WrongClientException if op-node runs another chain
    */
   public static ForkSchedule read(JsonRpcClient opNode, ChainId chain) {
     var config = opNode.call("optimism_rollupConfig");

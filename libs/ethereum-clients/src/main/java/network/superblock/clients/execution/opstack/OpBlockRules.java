@@ -45,7 +45,10 @@ final class OpBlockRules {
     return new DaLimit(gasLimit, perByte.longValue());
   }
 
-  /** Returns true if the transactions fit after the deposits even if each uses its gas limit. */
+  /**
+   * Returns true if a block with its deposits has room for these transactions in the worst case,
+   * under both the gas limit and the data availability limit.
+   */
   static boolean surelyFit(OpAttributes attributes, List<Bytes> transactions) {
     var da = daLimitOf(attributes);
     var ofDeposits = attributes.deposits().stream().mapToLong(it -> deposit(it).gasLimit()).sum();

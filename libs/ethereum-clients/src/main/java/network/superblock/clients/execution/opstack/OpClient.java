@@ -50,11 +50,12 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Builds a sequencer's blocks on op-reth or op-geth. Every block begins with the deposits of
- * op-node's attributes, and payloads, receipts and traces include them. Thread-safe.
+ * Builds a sequencer's blocks on op-reth or op-geth. Every block begins with the deposits from
+ * op-node's payload attributes. Payloads, receipts and traces include those deposits. Thread-safe.
  *
- * <p>Each build sends a fork choice update for the block's parent. The caller's Engine API
- * connection must reject it if op-node has since chosen another head, or it would undo that choice.
+ * <p>Starting a build sets the client's head to the block's parent, which could undo a newer fork
+ * choice by op-node. The caller must supply an Engine API connection that rejects such stale
+ * updates.
  */
 public final class OpClient implements ExecutionClient {
 
@@ -64,13 +65,15 @@ public final class OpClient implements ExecutionClient {
   /** The prefix of op-geth's error for an invalid transaction in the payload attributes. */
   private static final String REFUSAL = "failed to force-include tx";
 
-  /** op-reth serves a non-canonical block only under this tag: the newest child of its head. */
+  /**
+   * The block tag under which op-reth serves the newest child of its head. op-reth offers no other
+   * way to query a block that is not canonical yet.
+   */
   private static final String PENDING = "pending";
 
   private final EthereumRpc rpc;
   private final OpEngine engine;
 
-  /** The delegate for operations in which an OP Stack execution client behaves like plain geth. */
   private final GethClient geth;
 
   private volatile @Nullable KnownProof lastProof;
@@ -125,8 +128,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Estimates the next block's fee parameters for a simulation, which has no payload attributes
-   * from op-node and must not build a block. Reuses the parent block's L1 fees.
+   * Estimates the next block's fees without building a block, for use in simulations. Assumes that
+   * the L1 fees are the same as in the parent block.
    */
   private BlockStart estimatedStart(BlockHeader parent) {
     var history = rpc.call("eth_feeHistory", "0x1", Hex.of(parent.number().value()), List.of());
@@ -155,8 +158,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Builds a block that must include the first {@code required} transactions. op-reth skips later
-   * ones that are invalid.
+   * Builds a block of the given transactions, and fails unless the first {@code required} of them
+   * are included. The others are optional: op-reth omits them if they are invalid.
    */
   private BuildResult buildAtLeast(
       int required, BlockAttributes attributes, List<Bytes> transactions) {
@@ -212,9 +215,9 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Builds a block of the top, followed by mempool transactions that the client selected for
-   * op-node. That takes separate builds: since Jovian, a build that mixes forced transactions with
-   * the client's mempool gives an invalid block.
+   * Builds a block of the top, followed by mempool transactions. These are copied from the block
+   * that op-node asked the execution client to build. We cannot let the client append its mempool
+   * to the top itself, because since the Jovian fork that yields an invalid block.
    */
   @Override
   public BuildResult build(
@@ -237,7 +240,8 @@ public final class OpClient implements ExecutionClient {
 
   /**
    * Builds a block of all {@code forced} transactions, followed by the valid {@code optional} ones.
-   * Stops adding optional ones once several senders' transactions have proved invalid.
+   * To limit retries, drops the remaining optional transactions after several have made the build
+   * fail.
    *
    * @param optional signed transactions, in nonce order per sender
    */
@@ -247,16 +251,17 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Adds a total gas cap to a mempool filter, so low that the block always executes in time. The
-   * result is stateful, so use it for one build only.
+   * Extends a mempool filter with a cap on the block's total mempool gas. The cap is low enough
+   * that even the slowest code executes in time. The filter is stateful, so use it for one block
+   * only.
    */
   public static Predicate<PoolTransaction> lowGasOnly(Predicate<PoolTransaction> admitted) {
     return admitted.and(DryRun.lowGasFilter());
   }
 
   /**
-   * Builds a block of the top and the valid transactions of {@code pool}, unless those execute too
-   * slowly. It times them anew, because their speed can depend on the transactions before them.
+   * Builds a block of the top, followed by the valid ones of the given mempool transactions. Fails
+   * if those execute too slowly after this particular top.
    */
   public BuildResult buildInTime(BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
     var header = depositsOnly(attributes).header();
@@ -358,9 +363,8 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Returns a block's receipts. Tries a lookup by hash, the pending block and a trace, until one
-   * matches the receipts root. The trace is needed after a reorg, when op-reth still has its old
-   * head and does not serve the new block in any other way.
+   * Returns an executed block's receipts, checked against its receipts root. If the client does not
+   * serve them, as op-reth does not during a reorg, reconstructs them from a trace.
    */
   @Override
   public List<Bytes> receipts(Payload executed) {
@@ -386,8 +390,9 @@ public final class OpClient implements ExecutionClient {
   }
 
   /**
-   * Fetches an account proof by block hash, or else at the {@code pending} block tag. Caches the
-   * last proof, because op-reth 2 no longer serves it once the same block has been built again.
+   * Fetches an account proof for an executed block. If the lookup by block hash fails, uses the
+   * {@code pending} tag and caches the result, because op-reth 2 stops serving that proof if the
+   * same block is built a second time.
    */
   @Override
   public AccountProof prove(Payload executed, Address account, List<Hash32> slots) {

@@ -18,8 +18,8 @@ import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Runs our own Engine API payload builds, while keeping the execution client from losing the build
- * that op-node requested.
+ * Builds the sequencer's blocks through the Engine API. op-node starts builds on the same execution
+ * client, so this class keeps ours from evicting op-node's from the client's cache.
  */
 final class OpEngine {
 
@@ -27,8 +27,8 @@ final class OpEngine {
   private static final int UNSUPPORTED_FORK = -38005;
 
   /**
-   * After this many of our own payload builds on one parent, we repeat op-node's build request,
-   * because op-geth keeps only the last ten builds.
+   * op-geth remembers only its last ten payload builds. Once we have started this many on one
+   * parent block, we resend op-node's build request so that its build is not lost.
    */
   private static final int JOBS_BEFORE_LOSS = 8;
 
@@ -42,8 +42,8 @@ final class OpEngine {
   private int jobs;
 
   /**
-   * When ({@link System#nanoTime}) we expect the payload that op-node requested to be filled with
-   * mempool transactions.
+   * The {@link System#nanoTime} by which the execution client should have finished adding mempool
+   * transactions to the block that op-node requested.
    */
   private volatile long filledAt = System.nanoTime();
 
@@ -52,16 +52,14 @@ final class OpEngine {
   }
 
   /**
-   * Builds a block of these transactions, deposits included. op-reth skips invalid ones.
+   * Builds a block of these transactions, which include the deposits. op-reth skips invalid ones.
    *
-   * @return empty if the build job is gone. op-reth drops a job without an error if a transaction
-   *     does not fit, and also when another caller fetches the same block
+   * @return empty if the client no longer knows the payload id. With op-reth that happens if a
+   *     transaction does not fit into the block, or if another caller has fetched the same payload
    */
   Optional<Payload> build(Hash32 parent, OpAttributes attributes, List<Bytes> transactions) {
     var id = start(parent, OpJson.withOnly(attributes, transactions));
     if (countJob(parent) >= JOBS_BEFORE_LOSS) {
-      // Our own builds may have evicted the payload build that op-node requested, so request it
-      // again. The client ignores the request if it still has that build.
       var _ = start(parent, OpJson.unchanged(attributes));
       filledAt = System.nanoTime() + MEMPOOL_READ_TIME.toNanos();
     }
@@ -69,8 +67,8 @@ final class OpEngine {
   }
 
   /**
-   * Fetches the block that op-node asked the execution client to build, which ends that build.
-   * Returns empty if op-node is fetching it at the same time.
+   * Fetches the block that op-node asked the execution client to build. The client stops building
+   * it once it is fetched, so this may return empty if op-node fetches it at the same time.
    */
   Optional<Payload> fetchOpNodePayload(Hash32 parent, OpAttributes attributes) {
     var id = start(parent, OpJson.unchanged(attributes));
@@ -82,8 +80,8 @@ final class OpEngine {
   }
 
   /**
-   * Throws if op-node has moved the head away from {@code parent}. It sends a fork choice update
-   * for that block, which the sequencer's Engine API connection rejects in that case.
+   * Throws if op-node has chosen a head other than {@code parent}. The check is a fork choice
+   * update to that block, because the sequencer's Engine API connection rejects stale updates.
    */
   void requireHead(Hash32 parent) {
     JsonNode state = MAPPER.valueToTree(ForkchoiceStateV1.of(parent));

@@ -49,8 +49,8 @@ public final class OpJson {
   }
 
   /**
-   * Creates payload attributes for a child of {@code parent}, reusing the parent's L1 attributes
-   * and fee parameters. An execution client can build that child, but op-node would reject it.
+   * Makes up payload attributes for a test block, by copying its parent's L1 attributes and fee
+   * parameters. op-node would reject such a block.
    */
   public static BlockAttributes attributesAfter(EthereumBlock parent) {
     var header = parent.header();
@@ -115,8 +115,9 @@ public final class OpJson {
   }
 
   /**
-   * Returns payload attributes for a block of exactly these transactions. Always sets {@code
-   * noTxPool}: otherwise one invalid transaction locks op-geth's Engine API until a restart.
+   * Returns payload attributes for a block of exactly these transactions. They set {@code
+   * noTxPool}, because without that flag an invalid transaction makes op-geth's Engine API hang
+   * until a restart.
    */
   static ObjectNode withOnly(OpAttributes attributes, List<Bytes> transactions) {
     return unchanged(attributes)

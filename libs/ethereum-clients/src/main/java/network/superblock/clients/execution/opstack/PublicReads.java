@@ -50,8 +50,9 @@ record PublicReads(EthereumRpc rpc, Function<Address, List<Long>> mempoolNonces)
   }
 
   /**
-   * Returns an account's pending nonce. op-reth's pending state may be that of a candidate block,
-   * so if it changes the account's balance, we compute the nonce from the mempool instead.
+   * Returns an account's pending nonce for a user. op-reth's pending state may come from a
+   * candidate block whose xTs can still abort. So if the account's pending balance differs from its
+   * latest one, we derive the nonce from the mempool instead.
    */
   private JsonNode pendingNonce(JsonNode account) {
     var pending = rpc.forward(NONCE, account, "pending");

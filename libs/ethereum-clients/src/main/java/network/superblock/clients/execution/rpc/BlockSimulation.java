@@ -35,7 +35,6 @@ public final class BlockSimulation {
   private static final String CHANGES = "prestateTracer";
   private static final Map<String, Object> AS_DIFFERENCE = Map.of("diffMode", true);
 
-  /** Matches errors for invalid transactions. Only geth prefixes them with "tracing failed". */
   private static final Pattern INVALID =
       Pattern.compile("(?i)^tracing failed|intrinsic gas|insufficient funds|initcode size");
 
@@ -102,7 +101,8 @@ public final class BlockSimulation {
             "feeRecipient", next.feeRecipient().toString(),
             "prevRandao", next.randomness().toString(),
             "baseFeePerGas", Hex.of(next.baseFee().amount()));
-    // Fund the coordinator: a low balance is the rollup's fault, and must not fail the leg.
+    // Give the coordinator account ample funds in the simulation, so that a user's leg does not
+    // fail just because the rollup's operator has let that balance run low.
     state.withObjectProperty(next.coordinator().toString()).put("balance", Hex.of(AMPLE_FUNDS));
   }
 
@@ -123,11 +123,11 @@ public final class BlockSimulation {
   }
 
   /**
-   * Simulates calls in one {@code eth_simulateV1}, after the transactions simulated so far, and
-   * discards their state changes.
+   * Simulates calls with one {@code eth_simulateV1} request. They see the state left by this
+   * simulation's earlier transactions, but their own changes are not kept.
    *
-   * @return the calls' results, without counts of inner calls; empty if the response is too large
-   *     or the client rejects the request, for example because a transaction is invalid
+   * @return the calls' results, which say nothing about inner calls; empty if the response is too
+   *     large or the client rejects the request, for example because a transaction is invalid
    * @throws JsonRpcException if the client lacks the method, the parent block or its state
    */
   public Optional<List<ExecutedTransaction>> runUntraced(List<Call> calls) {
@@ -146,8 +146,9 @@ public final class BlockSimulation {
       if (e.code() == NO_SUCH_METHOD) {
         throw e;
       }
-      // The simulation may have failed because the client lacks the parent block's state. Error
-      // texts vary by client, so read a balance at that block, which throws in that case.
+      // Find out whether the simulation failed because the client lacks the parent block's state.
+      // Error texts differ between clients, so query a balance there, which throws if the state is
+      // missing.
       rpc.call("eth_getBalance", calls.getFirst().sender().toString(), Map.of("blockHash", parent));
       return Optional.empty();
     }
@@ -181,9 +182,9 @@ public final class BlockSimulation {
       implements ExecutedTransaction {}
 
   /**
-   * Simulates the next transaction with {@code debug_traceCall}, passing the earlier ones' changes
-   * as state overrides. It counts as failed if its inner calls pass over {@link
-   * Tracers#MAX_INPUT_BYTES} of calldata.
+   * Simulates a transaction with {@code debug_traceCall}, on the state left by this simulation's
+   * earlier transactions. The transaction counts as failed if the calldata of its inner calls
+   * exceeds {@link Tracers#MAX_INPUT_BYTES}.
    */
   public Outcome run(Call call) {
     var json = Tracers.call(call.sender(), call.body());

@@ -62,7 +62,8 @@ public final class EthereumRpc {
   }
 
   /**
-   * Forwards a user's call. An unknown method counts as the user's error, not a misconfiguration.
+   * Forwards a user's JSON-RPC request to the execution client. If the client lacks the method, its
+   * error is passed on to the user, and is not treated as a misconfiguration.
    */
   public JsonNode forward(String method, Object... params) {
     return client.forward(method, params);
@@ -117,7 +118,10 @@ public final class EthereumRpc {
     return block.isNull() ? Optional.empty() : Optional.of(BlockJson.header(block));
   }
 
-  /** Reads a block from anvil, which has no EIP-7685 requests and no batch size limit. */
+  /**
+   * Reads a block and all its transactions from anvil. Unsuitable for geth, which limits the size
+   * of RPC batches and whose blocks may have EIP-7685 requests.
+   */
   public Payload payload(BlockHeader adopted) {
     var hash = adopted.hash().toString();
     var size = Hex.quantity(call("eth_getBlockTransactionCountByHash", hash));
@@ -131,9 +135,10 @@ public final class EthereumRpc {
   }
 
   /**
-   * Reads the latest block, and looks up its raw transactions by hash in {@code offered}.
+   * Reads the latest block. The node returns only transaction hashes, so the caller supplies the
+   * raw transactions that it has submitted.
    *
-   * @throws UnavailableException if the block holds a transaction that is not in that list
+   * @throws UnavailableException if the block holds a transaction that the caller did not supply
    */
   public Payload newest(List<Bytes> offered) {
     var block = call("eth_getBlockByNumber", LATEST, false);
@@ -161,7 +166,10 @@ public final class EthereumRpc {
     return translateErrors(() -> client.callUntrusted(method, params));
   }
 
-  /** Traces each transaction of a block, given by hash or as RLP, as the debug method requires. */
+  /**
+   * Calls a {@code debug_traceBlock*} method, and returns one trace per transaction. The block is
+   * given by hash or as RLP, depending on the method.
+   */
   public List<JsonNode> traceBlock(String method, String block, Map<String, ?> options) {
     return callUntrusted(method, block, options)
         .valueStream()

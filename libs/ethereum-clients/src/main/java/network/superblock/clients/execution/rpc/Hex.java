@@ -9,7 +9,10 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.service.lifecycle.UnavailableException;
 import tools.jackson.databind.JsonNode;
 
-/** Reads and writes JSON-RPC's 0x-hex. A malformed value counts as an outage of the client. */
+/**
+ * Converts values to and from JSON-RPC's hex encoding. If an execution client sends a malformed
+ * value, the client is treated as unavailable.
+ */
 public final class Hex {
 
   private Hex() {}

@@ -21,10 +21,10 @@ import tools.jackson.databind.JsonNode;
 /**
  * Configures the tracers of the {@code debug} methods, and reads their results.
  *
- * <p>A call with 500 kB of input costs only 100 gas, so a tracer that keeps a copy of each input
- * can use up the client's memory. Geth's {@code callTracer} does so if we ask for inner calls.
- * op-reth's always does, and so does its {@code prestateTracer}. {@link #SELECTORS} keeps no copy
- * in either client, so it runs first and measures the inputs.
+ * <p>Some tracers copy the calldata of every inner call. An attacker could use that to exhaust the
+ * execution client's memory, because passing 500 kB costs only 100 gas. Affected are geth's {@code
+ * callTracer} with inner calls enabled, and op-reth's {@code callTracer} and {@code
+ * prestateTracer}. So we first measure the calldata with {@link #SELECTORS}, which copies none.
  */
 public final class Tracers {
 
@@ -40,8 +40,8 @@ public final class Tracers {
   public static final Map<String, Object> WITH_LOGS = Map.of("withLog", true);
 
   /**
-   * The most calldata in inner calls that we trace, since tracers copy it all into memory. A valid
-   * leg passes far less.
+   * The limit on the total calldata of a transaction's inner calls. Above it we do not trace the
+   * transaction, because tracers copy all calldata into memory. Valid legs stay far below it.
    */
   public static final long MAX_INPUT_BYTES = 16 << 20;
 
@@ -132,8 +132,9 @@ public final class Tracers {
 
   /** Returns a JavaScript tracer that finds the first failed call of a given contract function. */
   public static String script(CallWatch watch) {
-    // The tracer throws once a transaction exceeds the call or byte limit. Geth copies every call's
-    // input for the tracer, and only an exception stops that.
+    // This JavaScript tracer throws if a transaction makes too many calls or passes too much
+    // calldata. An exception is the only way to stop geth from copying more calldata for the
+    // tracer.
     return """
     {
       calls: 0, bytes: 0, isOver: false, watched: [], failure: null,
@@ -176,8 +177,9 @@ public final class Tracers {
     try {
       result = call.get();
     } catch (JsonRpcException e) {
-      // Our JavaScript tracer throws when a transaction exceeds its limits. Geth returns that as an
-      // RPC error, whereas anvil reverts the inner call and continues.
+      // Our JavaScript tracer throws if a transaction makes too many calls or passes too much
+      // calldata. Geth reports that as an RPC error. Anvil finishes the trace, so the result has a
+      // flag for it too.
       if (e.nodeMessage().contains(OVER_LIMIT)) {
         return new CallWatch.OverLimit();
       }

@@ -12,14 +12,15 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 
 /**
- * The data with which the block store checks a block without executing it.
+ * The receipts and Merkle proofs with which the block store checks a block without executing it.
  *
- * @param receipts the block's first receipts in EIP-2718 encoding: at least those of the top
+ * @param receipts the block's first receipts in EIP-2718 encoding, including those of all xTs
  * @param laterReceipts the trie hashes that stand in for the omitted receipts ({@link
  *     network.superblock.ethereum.trie.OrderedRoot#proveFirst}); empty if all or none are omitted
  * @param mailboxAccount the EIP-1186 account proof of the mailbox under the block's state root
- * @param mailboxSlots EIP-1186 proofs of the mailbox roots that the block used. If omitted receipts
- *     could hide an xT, also a proof of the mailbox's count of xTs in the block
+ * @param mailboxSlots EIP-1186 storage proofs of the mailbox roots that the block used. If some
+ *     receipts are omitted, a proof of the mailbox's xT counter may be needed to show that they
+ *     hide no xT
  */
 public record BlockEvidence(
     List<Bytes> receipts,
@@ -36,15 +37,15 @@ public record BlockEvidence(
     mailboxSlots = List.copyOf(mailboxSlots);
   }
 
-  /** Creates a block's receipts and mailbox proofs, with either all of the receipts or none. */
+  /** Creates a block's evidence for the case that its receipts are either complete or absent. */
   public BlockEvidence(
       List<Bytes> receipts, List<Bytes> mailboxAccount, List<StorageProof> mailboxSlots) {
     this(receipts, List.of(), mailboxAccount, mailboxSlots);
   }
 
   /**
-   * Returns true if the block came with receipts but without the state proof of the mailbox
-   * contract, which is required if the block contains xTs.
+   * Returns true if the block has receipts but no account proof of the mailbox. A block that
+   * contains xTs needs both.
    */
   public boolean lacksProofs() {
     return !receipts.isEmpty() && mailboxAccount.isEmpty();
@@ -57,9 +58,10 @@ public record BlockEvidence(
   }
 
   /**
-   * Reads the mailbox roots from the block's storage proofs, without verifying the proofs.
+   * Returns the mailbox's inbox and outbox roots for the given rollups, as stated in the block's
+   * storage proofs. Does not verify the proofs.
    *
-   * @throws IllegalArgumentException if the proofs lack the roots for one of the peer rollups
+   * @throws IllegalArgumentException if a proof for one of the rollups is missing
    */
   public MailboxRoots rootsTowards(Collection<ChainId> peers) {
     var pairs = new TreeMap<ChainId, PairRoots>();

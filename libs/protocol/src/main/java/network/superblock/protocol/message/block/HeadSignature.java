@@ -4,10 +4,10 @@ import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A sequencer's signature on a block, with the two signed values that are not part of the block.
- * See docs/spec/settlement.md, "Signed heads".
+ * A sequencer's signature on a block. Besides the block, it covers the rollup's rewind count and
+ * its mailbox roots. See docs/spec/settlement.md, "Signed heads".
  *
- * @param rewinds the number of earlier reorgs of blocks that the sequencer had already sent
+ * @param rewinds how often the rollup has reorged blocks that were already sent to the block store
  * @param mailboxRoots the {@link network.superblock.protocol.mailbox.MailboxRoots#hash() hash} of
  *     all of the mailbox's roots after the block, or {@link #UNKNOWN_ROOTS}
  * @param signature 64 bytes as in EIP-2098; empty while the head is not signed
@@ -20,7 +20,7 @@ public record HeadSignature(long rewinds, Hash32 mailboxRoots, Bytes signature) 
    */
   public static final Hash32 UNKNOWN_ROOTS = Hash32.ZERO;
 
-  /** The placeholder for blocks without a sequencer's signature, such as candidate blocks. */
+  /** The empty signature of an unsigned block, such as a candidate block. */
   public static final HeadSignature NONE = new HeadSignature(0, UNKNOWN_ROOTS, Bytes.EMPTY);
 
   public HeadSignature {

@@ -7,8 +7,8 @@ import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.XtId;
 
 /**
- * The receipts of one xT's transactions in an accepted block or candidate block. All of these
- * transactions have succeeded, because the block store accepts no other top.
+ * The receipts of one leg in an accepted block or candidate block. They have no status, because the
+ * block store rejects a block in which a transaction of an xT fails.
  */
 public record LegResult(InstanceId instance, XtId xt, List<TransactionResult> transactions) {
 
@@ -19,8 +19,8 @@ public record LegResult(InstanceId instance, XtId xt, List<TransactionResult> tr
   /**
    * The receipt of one transaction.
    *
-   * @param logs its first logs, or all of them
-   * @param logsCut whether it has more logs than these
+   * @param logs the transaction's event logs, possibly truncated
+   * @param logsCut whether logs were omitted from the end of the list
    */
   public record TransactionResult(
       Hash32 hash, long gasUsed, List<ContractLog> logs, boolean logsCut) {

@@ -6,11 +6,11 @@ import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
 
 /**
- * A rollup's mailbox changes that no committed xT caused. They suspend xTs between this rollup and
- * each listed one.
+ * The changes that a block made to a rollup's mailbox roots outside any committed xT. The network
+ * suspends xTs between this rollup and each rollup listed here.
  *
- * @param reset the rollups for which the admin has reset the mailbox roots
- * @param disturbed the rollups for which the mailbox roots may now be incorrect
+ * @param reset the other rollups for which the mailbox's admin has reset the roots
+ * @param disturbed the other rollups for which the roots may now be wrong
  */
 public record PairChanges(SortedSet<ChainId> reset, SortedSet<ChainId> disturbed) {
   public static final PairChanges NONE =

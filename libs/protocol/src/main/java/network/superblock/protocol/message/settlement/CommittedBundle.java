@@ -13,8 +13,8 @@ import network.superblock.protocol.XtId;
 /**
  * The ordered xTs of a committed bundle, and its participating rollups.
  *
- * @param broken the xTs that one participant will never execute. They are tracked until the other
- *     participants have included them, and never enter a superblock
+ * @param broken the xTs that committed, but that one of the rollups will never execute. They never
+ *     enter a superblock, but are tracked until the other rollups have included them
  */
 public record CommittedBundle(
     List<XtId> ids, SortedSet<ChainId> participants, SortedSet<XtId> broken) {
@@ -30,7 +30,7 @@ public record CommittedBundle(
     this(ids, participants, Collections.emptySortedSet());
   }
 
-  /** Returns the bundle without the xTs that a rollup will never execute, if any remain. */
+  /** Returns the bundle minus the xTs that a rollup will never execute; empty if no xT is left. */
   public Optional<CommittedBundle> unbroken() {
     var rest = ids.stream().filter(id -> !broken.contains(id)).toList();
     return rest.isEmpty() ? Optional.empty() : Optional.of(new CommittedBundle(rest, participants));

@@ -23,7 +23,7 @@ import network.superblock.protocol.message.vote.CommitProof;
  * @param unsettled the committed xTs that are not yet in a superblock
  * @param rollBacks how many settlement rollbacks have been applied
  * @param suspended the rollup pairs that may run no xTs because their mailbox roots may differ,
- *     each with those of its two rollups that have since reset their roots
+ *     each mapped to its members that have reset their roots since the suspension
  * @param commits the signed commit votes of xTs that still await inclusion, for a sequencer that
  *     missed their decisions
  */

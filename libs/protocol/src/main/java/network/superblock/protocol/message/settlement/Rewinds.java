@@ -12,7 +12,7 @@ import network.superblock.protocol.message.block.LostBundle;
  *
  * @param count the number of reorgs that the block store has applied
  * @param last the slot in which the leader learned of the last reorg; 0 before the first
- * @param lost the committed xTs that were reorged out and are still outstanding
+ * @param lost the committed xTs that were reorged out and have not been included again
  */
 public record Rewinds(long count, Slot last, SortedMap<InstanceId, LostBundle> lost) {
   /**

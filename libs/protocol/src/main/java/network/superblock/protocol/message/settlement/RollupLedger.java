@@ -14,10 +14,9 @@ import network.superblock.protocol.message.block.ChainHead;
  *
  * @param anchor the registered block from which the network follows the rollup
  * @param settled the latest block in a superblock, or else the anchor, with all mailbox roots
- * @param accepted the accepted blocks that could become the settled head. Each is keyed by the slot
- *     of the latest xT in it or its ancestors (0 if that slot is closed), and is the newest block
- *     with that key. Each lists only the mailbox roots changed since the previous entry, or since
- *     {@code settled} for the first
+ * @param accepted the accepted blocks that could become the settled head. A slot maps to the newest
+ *     block whose chain has its latest xT in that slot. Key 0 stands for all closed slots. Each
+ *     entry lists only the mailbox roots that changed since the previous entry or the settled block
  * @param outstanding the committed bundles not yet in an accepted block, each with the hash of its
  *     candidate block, or of the dropped block that contained it
  * @param missedSeals for how many slots in a row the rollup was behind at the seal: it had not

@@ -14,11 +14,12 @@ import network.superblock.protocol.message.settlement.Ledger;
 /**
  * The state with which a slot starts.
  *
- * @param version the leader's protocol version; a rollup with an older one keeps producing blocks
- *     but accepts no xTs
+ * @param version the leader's protocol version; a rollup that runs an older version keeps producing
+ *     blocks but accepts no xTs
  * @param heads the last accepted block of every active rollup
  * @param l1Block the finalized L1 block at which the registry is read during this slot
- * @param inputs the Kafka offsets that the settlement state reflects; a new leader resumes there
+ * @param inputs the Kafka offsets up to which records have been applied to the settlement state. A
+ *     new leader resumes reading there
  */
 public record SlotOpening(
     Slot slot,

@@ -13,9 +13,10 @@ public sealed interface Ballot {
   /**
    * A commit vote: the rollup's execution client has built and executed a block with the bundle.
    *
-   * @param digests hashes of each xT's mailbox messages, which show the leader on which xT two
-   *     rollups disagree
-   * @param roots the mailbox roots for each other participant after the candidate block
+   * @param digests hashes of each xT's mailbox messages, which let the leader find the xT on which
+   *     two rollups disagree
+   * @param roots for each other rollup of the bundle, the hashes of all messages exchanged with it,
+   *     up to and including the candidate block
    * @param bundle the hash of the executed bundle
    * @param plan the hash of the planned messages that the sequencer delivered and confirmed
    * @param signature signs the vote's {@link SignedVote#statement statement}, and is copied into

@@ -23,8 +23,9 @@ public record CommitProof(SortedMap<ChainId, SignedVote> votes) {
   }
 
   /**
-   * Finds the first two rollups whose signed mailbox roots for each other differ. The leader and
-   * the sequencers run this same check, so no rollup can make its partners reject a commit.
+   * Finds the first two rollups whose votes disagree on the messages exchanged between them. The
+   * leader runs this check before it commits, so the sequencers, which repeat it, never reject the
+   * commit.
    */
   public Optional<Decision.AbortReason.RootsDiffer> disagreement() {
     for (var each : votes.entrySet()) {

@@ -107,7 +107,8 @@ public sealed interface Decision {
     /**
      * The bundle's voting timeout expired.
      *
-     * @param unresponsive the chains whose votes or verdicts were missing
+     * @param unresponsive the rollups that had not voted, or whose candidate block the block store
+     *     had not yet validated
      */
     record TimedOut(SortedSet<ChainId> unresponsive) implements AbortReason {
 

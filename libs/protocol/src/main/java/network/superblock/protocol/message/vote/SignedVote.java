@@ -17,9 +17,9 @@ import network.superblock.protocol.mailbox.MailboxRoots;
  * A commit vote in the compact form that its sequencer signs. See docs/spec/sequencer.md, "A commit
  * proves itself".
  *
- * @param exchanges for each other rollup of the bundle, a hash of the {@link MailboxRoots#exchanges
- *     mailbox roots shared with it} and the planned messages. Two rollups with equal hashes agree
- *     on the plan, and on all xTs and messages between them up to and including this bundle
+ * @param exchanges one hash for each other rollup of the bundle. It covers the bundle's planned
+ *     messages and the {@link MailboxRoots#exchanges history of xTs and messages} between the two
+ *     rollups, so both sign the same hash only if they agree on these
  * @param signature 64 bytes as in EIP-2098
  */
 public record SignedVote(

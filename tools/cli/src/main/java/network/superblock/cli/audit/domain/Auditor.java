@@ -38,7 +38,7 @@ public final class Auditor {
 
   private static final Duration L1_STALL_THRESHOLD = Duration.ofHours(1);
 
-  /** Bridge balances are read at most this far behind the tip, so no archive node is needed. */
+  /** The maximum age of a block at which bridge balances are read, as nodes prune older state. */
   private static final Duration MAX_BALANCE_AGE = Duration.ofSeconds(10);
 
   /** The approximate number of xTs that the audit keeps in memory across all rollup pairs. */
@@ -58,7 +58,7 @@ public final class Auditor {
     Instant of(ChainId chain, long block);
   }
 
-  /** Thrown if a node does not return data that the audit needs. States cause and remedy. */
+  /** Thrown if a node does not return data that the audit needs. The message suggests a fix. */
   public static final class NodeReadException extends RuntimeException {
 
     public NodeReadException(String message) {
@@ -98,7 +98,7 @@ public final class Auditor {
     rollups.computeIfAbsent(chain, _ -> new Rollup(chain, kind)).isActive = isActive;
   }
 
-  /** Records that the audit can query this rollup, and so can verify its block hashes on L1. */
+  /** Tells the audit that it has a node for this rollup, to check the settled blocks against. */
   public void hasNode(ChainId chain) {
     withNode.add(chain);
   }
@@ -123,9 +123,10 @@ public final class Auditor {
   }
 
   /**
-   * Feeds the audit the mailbox event logs of a rollup's next blocks, keyed by block number.
+   * Passes the mailbox event logs of a rollup's next blocks to the audit, by block number.
    *
-   * @throws MalformedAbiException if they are not valid mailbox logs; call {@link #forget} then
+   * @throws MalformedAbiException if a log is invalid; the caller must then discard the rollup's
+   *     mailbox history with {@link #forget}
    */
   public void logged(ChainId chain, SortedMap<Long, List<ContractLog>> blocks)
       throws MalformedAbiException {
@@ -173,7 +174,7 @@ public final class Auditor {
     rollup.heads.checkAgainAbove(-1);
   }
 
-  /** Returns the lowest block number that L1 records for a rollup and that is not checked yet. */
+  /** Returns the number of the rollup's oldest settled block that the audit has yet to check. */
   public Optional<Long> nextHead(ChainId chain) {
     return rollup(chain).heads.next().map(SettledHead::number);
   }
@@ -183,8 +184,8 @@ public final class Auditor {
   }
 
   /**
-   * Checks the rollup's next block recorded on L1 ({@link #nextHead}) against the hash from the
-   * rollup's node. The caller must apply that block's mailbox logs first.
+   * Takes the rollup's oldest unchecked block that settled on L1, and compares it with the block
+   * hash that the rollup's node reports. The audit must already have that block's mailbox logs.
    */
   public void compareHead(ChainId chain, Hash32 block) {
     var rollup = rollup(chain);
@@ -248,8 +249,8 @@ public final class Auditor {
       ChainPair pair, SortedMap<ChainId, Long> tips, BlockTimes times) {
     if (ofPairs.getOrDefault(pair, List.of()).stream()
         .anyMatch(each -> each.kind().level() == Observation.Level.FINDING)) {
-      // The audit has already found a violation between these rollups, so their xT histories may
-      // never agree. Compare their bridge balances at the latest blocks.
+      // Bridge balances are normally compared at blocks where both rollups have executed the same
+      // xTs. After a violation there may be no such blocks, so use the latest ones.
       return Optional.of(tips);
     }
     var one = rollup(pair.first()).mailbox.with(pair.second());
@@ -273,8 +274,8 @@ public final class Auditor {
   }
 
   private SortedSet<ChainPair> pairsOf(SortedMap<ChainId, Instant> tips) {
-    // Also recheck the rollup pairs that the audit reported on earlier. A reorg may have removed
-    // all their xTs, which would make those findings obsolete.
+    // Include the rollup pairs of earlier audit reports even if they now have no xTs. A reorg may
+    // have removed those xTs, and the old findings must then be cleared.
     var pairs = new TreeSet<>(ofPairs.keySet());
     for (var chain : tips.keySet()) {
       rollup(chain).mailbox.pairs().keySet().stream()

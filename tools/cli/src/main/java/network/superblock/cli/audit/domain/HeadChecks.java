@@ -119,9 +119,8 @@ final class HeadChecks {
   }
 
   /**
-   * Returns true if a rollup block recorded on L1 was reorged out and has since been replaced on
-   * L1. That is the case if a later superblock records a canonical block that the sequencer signed
-   * after more reorgs.
+   * Returns true if a settled rollup block is obsolete, because the rollup has since reorged and a
+   * later superblock has settled a block of the new chain.
    */
   private boolean isReplaced(SettledHead head) {
     return good.stream()
@@ -162,7 +161,7 @@ final class HeadChecks {
     return kind == RollupKind.OP_STACK && !rewoundAt.isBefore(time);
   }
 
-  /** Returns the latest settled head that matches the rollup's chain. */
+  /** Returns the rollup's latest block that has settled on L1 and is on its canonical chain. */
   Optional<SettledHead> newest() {
     return good.stream().max(comparingLong(head -> head.superblock().value()));
   }
@@ -218,7 +217,7 @@ final class HeadChecks {
     return found;
   }
 
-  /** Counts the rollup's blocks on L1 that the audit did not check because of its memory limits. */
+  /** Returns how many of the rollup's settled blocks the audit skipped to bound its memory use. */
   long skipped() {
     return skipped;
   }

@@ -9,17 +9,17 @@ import java.util.Locale;
  */
 public record Observation(Kind kind, String text) {
 
-  /** The severity of an audit observation. */
+  /** The severity of an audit result. */
   public enum Level {
     /** The severity of an audit result that shows a violation of the network's guarantees. */
     FINDING,
     /** The severity of an audit result that says a check could not be performed. */
     UNCHECKED,
-    /** The audit saw a discrepancy that is no violation, as it also occurs in an honest network. */
+    /** The severity of an audit result that is only informational: honest networks cause it too. */
     NOTE
   }
 
-  /** The type of an audit observation. Scripts and alerts rely on these names. */
+  /** The kinds of audit result. Do not rename them: scripts and alerts match on these names. */
   public enum Kind {
     SPLIT_XT(Level.FINDING),
     BROKEN_XT(Level.FINDING),

@@ -10,15 +10,15 @@ import network.superblock.cli.audit.domain.PairHistory.Checkpoint;
 import network.superblock.ethereum.ChainId;
 
 /**
- * Compares the xTs that two rollups have executed with each other. Uses their chains rather than
- * their heads on L1, because the publisher chooses which heads settle.
+ * Checks that two rollups have executed the same xTs with each other. It reads the rollups' own
+ * chains, because the publisher could hide a mismatch by not settling it on L1.
  */
 record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration lagTimeout) {
 
   /**
    * One of the two rollups whose xT histories the audit compares.
    *
-   * @param tip the timestamp of its newest block
+   * @param tip the timestamp of that rollup's latest block
    */
   record Side(ChainId chain, PairHistory history, HeadChecks heads, Instant tip) {}
 
@@ -109,9 +109,8 @@ record PairCheck(Side one, Side other, Auditor.BlockTimes times, Duration lagTim
   }
 
   /**
-   * Returns true if one rollup has skipped an xT that its partner executed, and ran a different xT
-   * in that position. If the missing xT is the newer of the two, it may still be in flight, and
-   * gets a timeout first.
+   * Decides whether a rollup has skipped an xT, given that its partner executed that xT and it
+   * executed a different one. An xT that may still be in flight counts only after a timeout.
    */
   private boolean wasSkipped(Side has, Checkpoint own, Side lacks, Checkpoint instead) {
     var at = times.of(has.chain, own.block());

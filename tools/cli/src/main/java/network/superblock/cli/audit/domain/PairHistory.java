@@ -20,7 +20,7 @@ final class PairHistory {
   /**
    * A rollup's mailbox roots (running hashes of its messages with a partner) after one xT.
    *
-   * @param position counts the xTs since the roots were last reset; 0 has no xT and zero roots
+   * @param position the number of xTs since the roots were last reset; 0 is the initial state
    */
   record Checkpoint(long position, long block, XtId xt, PairRoots roots) {}
 
@@ -30,7 +30,11 @@ final class PairHistory {
   private final long resetBlock;
   private long firstBlock;
 
-  /** Starts a rollup pair's xT history at the block that last reset its mailbox roots, or 0. */
+  /**
+   * Creates an empty history of the xTs between two rollups.
+   *
+   * @param resetBlock the block that last reset the pair's mailbox roots; 0 if none has
+   */
   PairHistory(long resetBlock) {
     this.resetBlock = resetBlock;
     checkpoints.put(0L, new Checkpoint(0, resetBlock, new XtId(Hash32.ZERO), PairRoots.NONE));
@@ -40,10 +44,7 @@ final class PairHistory {
     append(block, xt, last().roots().begun(xt));
   }
 
-  /**
-   * Updates a rollup pair's mailbox roots with a message that an xT sent or received. Adds the xT
-   * to the pair's history if it is missing, which happens only with a dishonest rollup.
-   */
+  /** Updates a rollup pair's mailbox roots with a message that an xT sent or received. */
   void access(long block, XtId xt, MailboxAccess access) {
     var last = last();
     var roots = last.roots().after(access);
@@ -116,8 +117,8 @@ final class PairHistory {
   }
 
   /**
-   * Returns the length of the longest common prefix of two rollups' xT histories that ends at a
-   * block boundary on both rollups.
+   * Returns how many xTs two rollups had executed with each other at the last point where their
+   * histories agreed and both had just completed a block.
    */
   Optional<Long> lastBlockEndWith(PairHistory other) {
     return checkpoints.headMap(agreedWith(other), true).descendingKeySet().stream()
@@ -138,7 +139,10 @@ final class PairHistory {
     return resetBlock;
   }
 
-  /** Returns the block of two rollups' first shared xT since their mailbox roots were reset. */
+  /**
+   * Returns the block in which this rollup first executed an xT with its partner. xTs from before a
+   * reset of their mailbox roots do not count.
+   */
   Optional<Long> firstBlock() {
     return last().position() == 0 ? Optional.empty() : Optional.of(firstBlock);
   }
@@ -148,8 +152,10 @@ final class PairHistory {
   }
 
   /**
-   * Drops a rollup pair's oldest xTs from memory. Keeps a few from position {@code agreed} on,
-   * where the two rollups' histories last matched, to report how they diverged.
+   * Limits memory use by dropping the oldest entries from a rollup pair's xT history.
+   *
+   * @param agreed the last position at which both rollups' histories matched; a few entries from
+   *     there on are kept, so that the audit can report how the histories diverged
    */
   void shrinkTo(int size, long agreed) {
     var positions = checkpoints.headMap(last().position()).keySet().iterator();
