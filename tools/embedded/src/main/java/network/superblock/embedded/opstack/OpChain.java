@@ -219,9 +219,19 @@ public final class OpChain implements AutoCloseable {
   /** Rewinds the execution client to a block, to simulate the data loss that a kill can cause. */
   public void loseBlocksAfter(long number) throws IOException {
     switch (program()) {
-      case OP_GETH ->
+      case OP_GETH -> {
+        // A fork choice during debug_setHead can make a deleted block the head, which no kill can
+        // do. So op-node sends no call meanwhile, and the restart ends those that are in flight.
+        node.process().pause();
+        try {
+          client.node().stop();
+          client.node().start();
           JsonRpcClient.of(client.node().rpc())
               .call("debug_setHead", "0x" + Long.toHexString(number));
+        } finally {
+          node.process().resume();
+        }
+      }
       case OP_RETH -> {
         client.node().stop();
         OpRethCommand.unwind(config, directory.resolve("client"), number);
