@@ -40,7 +40,10 @@ final class InDoubtBundle {
 
   private sealed interface Step {}
 
-  /** The first step: build a block from the mempool, to check it against the bundle in doubt. */
+  /**
+   * A vote is in doubt, and the sequencer first builds a block without its bundle. It then checks
+   * that the bundle could still run after that block.
+   */
   private record Filling() implements Step {}
 
   private record Tracing(L2Block block) implements Step {}

@@ -64,7 +64,10 @@ public record MarketNumbers(String name, MarketRun run, Results results) {
     add("refusal.p99", what + "p99", times.percentile(99), "ms");
   }
 
-  /** Adds the calls and CPU time per committed swap, including the network's idle overhead. */
+  /**
+   * Reports the database calls, JSON-RPC calls and CPU time per committed swap, including the
+   * network's idle work.
+   */
   void addWork(ServiceWork work) {
     work.calls().forEach((kind, counts) -> addForEachSwap(kind, counts, "calls"));
     addForEachSwap("processor", work.processorMillis(), "ms");
