@@ -17,6 +17,7 @@ contract Griefer {
   bool private immutable _isFirst;
   uint256 private immutable _modulusSize;
   uint256 private immutable _exponentSize;
+  uint256 private _lastBlock;
 
   /// @dev The modulus and exponent sizes, in bytes, should maximize the time per gas of `modexp` on this client.
   constructor(IMailbox mailbox, uint256 first, uint256 second, uint256 modulusSize, uint256 exponentSize) {
@@ -67,6 +68,14 @@ contract Griefer {
     uint256 rest = gasleft() - work;
     while (gasleft() > rest) {}
     require(_isPlan());
+  }
+
+  /// @notice Succeeds only once in a block. Except in simulation, the second leg burns `work` gas as slowly as possible.
+  function oncePerBlock(uint256 work) external {
+    _pass(1);
+    require(block.number != _lastBlock);
+    _lastBlock = block.number;
+    if (!_isFirst && !_isPlan()) _burnSlowlyDownTo(gasleft() - work);
   }
 
   /// @notice Sells this contract's tokens in the second leg, except in simulation. The xT itself succeeds.

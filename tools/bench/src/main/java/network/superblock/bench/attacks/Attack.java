@@ -12,7 +12,9 @@ public enum Attack {
   POOL("a paying xT a second moves the pool only in a block", 4, 1_000, 5_000_000),
   MODEXP("five new wallets a second are slow only in the trial", 300, 200, 0),
   UNFUNDED("20 new keys a second without funds offer a tip of 2^50", 1_200, 50, 0),
-  TWO_FACED("1,000 funded keys pass every plan and then fail", 1_000, 30, 0);
+  TWO_FACED("1,000 funded keys pass every plan and then fail", 1_000, 30, 0),
+  FIRST_ONLY("heavy xTs of one caller each commit only as the first of a block", 60, 50, 0),
+  UNFUNDED_SPONSORED("48 wallets with reputation sponsor keys without ether", 48, 50, 1_000_000);
 
   private final String description;
   private final int wallets;
@@ -37,7 +39,7 @@ public enum Attack {
 
   /** Returns the number of API keys across which the wallets are spread. */
   int callers() {
-    return this == SLOW_ORDERS ? 1 : 4;
+    return this == SLOW_ORDERS || this == FIRST_ONLY ? 1 : 4;
   }
 
   /** Returns the interval between the attacker's submissions. */

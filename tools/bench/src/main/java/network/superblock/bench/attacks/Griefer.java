@@ -3,6 +3,7 @@ package network.superblock.bench.attacks;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import network.superblock.api.ApiLimits;
 import network.superblock.api.order.RelayerTerms;
 import network.superblock.api.order.SignedOrder;
@@ -41,6 +42,10 @@ final class Griefer {
 
   private static final long MAX_GAS = 4_500_000;
   private static final long SMALL_LEG = 200_000;
+
+  /** A client needs some hundred milliseconds for this much of the slowest gas. */
+  private static final long SLOW_GAS = 600_000;
+
   private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final Wei TIP = FreshKeys.GWEI.times(10);
 
@@ -83,6 +88,11 @@ final class Griefer {
   /** Signs a malicious xT. Adds {@code sendIndex} to the tip to make each xT unique. */
   XtRequest xt(Attack attack, SigningKey key, long nonce, int sendIndex, Instant end) {
     var until = AbiWord.of(end.getEpochSecond());
+    var tip =
+        Wei.of((attack == Attack.UNFUNDED ? 1L << 50 : TIP.amount().longValueExact()) + sendIndex);
+    if (attack == Attack.UNFUNDED_SPONSORED) {
+      return sponsorUnfunded(key, nonce, tip, end.plus(EXPIRY_MARGIN));
+    }
     var legs =
         switch (attack) {
           case SLOW_TRIAL, MODEXP ->
@@ -93,10 +103,35 @@ final class Griefer {
               new Legs(failing(InboxLimits.MAX_MESSAGES, 1_000_000), 1_500_000, LegBudget.GAS_USED);
           case UNFUNDED, TWO_FACED -> new Legs(failing(1, 0), SMALL_LEG, SMALL_LEG);
           case POOL -> new Legs(selling(), SMALL_LEG, 400_000);
-          case SLOW_ORDERS -> throw new IllegalArgumentException("the relayer signs these xTs");
+          case FIRST_ONLY ->
+              new Legs(
+                  Fixtures.call("oncePerBlock(uint256)", AbiWord.of(SLOW_GAS)),
+                  SMALL_LEG,
+                  3_000_000);
+          case SLOW_ORDERS, UNFUNDED_SPONSORED ->
+              throw new IllegalArgumentException(attack + " does not call the contract directly");
         };
-    var tip = attack == Attack.UNFUNDED ? 1L << 50 : TIP.amount().longValueExact();
-    return sign(key, nonce, legs, Wei.of(tip + sendIndex), end.plus(EXPIRY_MARGIN));
+    return sign(key, nonce, legs, tip, end.plus(EXPIRY_MARGIN));
+  }
+
+  /** Signs an xT that wraps a transaction whose sender cannot pay for its gas. */
+  private XtRequest sponsorUnfunded(SigningKey key, long nonce, Wei tip, Instant deadline) {
+    var cap = tip.times(5);
+    var router = CallRouterContract.address(MAILBOX);
+    var unpaid = Transaction.call(0, SMALL_LEG, cap, tip, contract, Fixtures.call("accept()"));
+    return new XtBuilder(network, MAILBOX, deadline)
+        .add(
+            A,
+            key,
+            Transaction.call(
+                nonce, SMALL_LEG, cap, tip, router, CallRouterContract.serve(List.of())))
+        .addSponsoredTx(A, SignedTransaction.sign(unpaid, FreshKeys.unfunded(), A))
+        .add(
+            B,
+            key,
+            Transaction.call(
+                nonce, SMALL_LEG, cap, tip, router, CallRouterContract.serve(List.of(A))))
+        .sign();
   }
 
   /** Signs an attacker's relayer order that executes slowly. The signer needs no tokens. */
