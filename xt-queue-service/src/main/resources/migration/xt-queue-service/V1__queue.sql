@@ -125,8 +125,12 @@ CREATE TABLE candidate (
   rank bigint NOT NULL,
   xt bigint NOT NULL,
   caller text NOT NULL,
+  -- Whether the caller is an IP address. CallerName.parse reads the text in the same way.
+  anonymous boolean GENERATED ALWAYS AS (caller NOT LIKE 'key %' AND caller NOT LIKE 'service %') STORED,
   PRIMARY KEY (chain, covered, rank, xt)
 );
+
+CREATE INDEX candidate_by_kind ON candidate (chain, covered, anonymous, rank, xt);
 
 -- Counts each signer's xTs in QUEUED or CANCELLING.
 CREATE TABLE signer (signer bytea PRIMARY KEY, waiting integer NOT NULL);

@@ -18,8 +18,8 @@ import org.springframework.validation.annotation.Validated;
  * @param maxHeadStart the most by which a high tip can advance an xT's arrival time for ranking
  * @param retention how long an ended xT is kept; must exceed the depth of any settlement rollback
  * @param maxOffers the maximum number of xTs that the leader loads for planning; it applies
- *     separately to xTs with and without reputation
- * @param maxOffersPerChain that maximum for a single rollup; also limits the size of a bundle
+ *     separately to xTs with and without reputation, and with and without an API key
+ * @param maxOffersPerChain that maximum for a single rollup
  * @param planningNodes the JSON-RPC URL of each rollup's verifying client, by chain id. It needs
  *     the eth and debug APIs. Without one, the rollup's sequencer runs the simulations
  */

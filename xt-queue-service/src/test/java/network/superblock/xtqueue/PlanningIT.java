@@ -149,7 +149,7 @@ class PlanningIT {
   }
 
   @Test
-  void aBatchThatTheNodeRefusesIsHalved() {
+  void aBatchThatTheNodeRefusesIsBisected() {
     var first = scene.trusted(8_011).xt(A, B);
     var second = scene.trusted(8_012).xt(A, B);
     b.plans(round ->

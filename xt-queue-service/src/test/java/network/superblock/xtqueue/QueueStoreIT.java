@@ -105,7 +105,9 @@ class QueueStoreIT {
 
       for (var i = 0; i < BATCHES; i++) {
         store.admit(
-            IntStream.range(i * BATCH, (i + 1) * BATCH).mapToObj(n -> request(n, now)).toList());
+            IntStream.range(i * BATCH, (i + 1) * BATCH)
+                .mapToObj(n -> request(n, CALLER, now))
+                .toList());
         assertThat(offers.candidates(roomsWithout(CALLER.value()), now).toStream())
             .hasSize(BATCH / 2)
             .allMatch(WaitingXt::covered);
@@ -140,6 +142,29 @@ class QueueStoreIT {
         if (!Set.of("queue", "topic_position", "flyway_schema_history").contains(table)) {
           assertThat(query("SELECT 1 FROM " + table)).as(table).isEmpty();
         }
+      }
+    }
+  }
+
+  @Test
+  void findsTheXtsOfApiKeysAndOfAddressesSeparately() throws SQLException {
+    try (var queue = new ManualRegistry().queue(network, "queue").start()) {
+      RunningService.of(queue).awaitReady();
+      queue.getBean(LeaderElection.class).stop();
+      var now = network.clock().instant();
+      query("UPDATE queue SET chains = '{%s,%s}' RETURNING 1".formatted(Wallet.A, Wallet.B));
+      var callers = List.of(CALLER, new CallerName.ApiKey("app"), new CallerName.Service("any"));
+      queue
+          .getBean(QueueStore.class)
+          .admit(IntStream.range(0, 3).mapToObj(n -> request(2 * n, callers.get(n), now)).toList());
+
+      for (var anonymous : List.of(true, false)) {
+        var query = new OfferScheduler.CandidateQuery(Wallet.A, false, anonymous, BATCH, List.of());
+        var found =
+            queue.getBean(OfferRepository.class).candidates(new JsonRows(List.of(query)), now);
+        assertThat(found.map(WaitingXt::caller).toStream())
+            .containsExactlyInAnyOrderElementsOf(
+                callers.stream().filter(it -> it.isAnonymous() == anonymous).toList());
       }
     }
   }
@@ -194,7 +219,7 @@ class QueueStoreIT {
     }
   }
 
-  private static BatchAdmission.Request request(int number, Instant now) {
+  private static BatchAdmission.Request request(int number, CallerName caller, Instant now) {
     var raw = List.of(TestPublisher.hash("" + number).bytes());
     var xt =
         new XtRequest(
@@ -215,7 +240,7 @@ class QueueStoreIT {
     // It has no gas limits, so it is covered if it has an owner.
     var owners = number % 2 == 1 ? List.of(signer) : List.<Address>of();
     return new BatchAdmission.Request(
-        passed, new XtOrigin(CALLER, Optional.of(owners)), AccountStates.UNKNOWN);
+        passed, new XtOrigin(caller, Optional.of(owners)), AccountStates.UNKNOWN);
   }
 
   private List<String> query(String sql) throws SQLException {
@@ -234,7 +259,7 @@ class QueueStoreIT {
   private static JsonRows roomsWithout(String crowding) {
     return new JsonRows(
         List.of(
-            new OfferScheduler.CandidateQuery(Wallet.A, true, BATCH, List.of()),
-            new OfferScheduler.CandidateQuery(Wallet.A, false, BATCH, List.of(crowding))));
+            new OfferScheduler.CandidateQuery(Wallet.A, true, true, BATCH, List.of()),
+            new OfferScheduler.CandidateQuery(Wallet.A, false, true, BATCH, List.of(crowding))));
   }
 }

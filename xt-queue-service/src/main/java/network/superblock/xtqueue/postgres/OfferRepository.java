@@ -50,14 +50,15 @@ public interface OfferRepository extends Repository<XtRow, Long> {
   @Query(
       """
       SELECT DISTINCT best.*
-      FROM jsonb_to_recordset(:queries) AS wanted(chain bigint, covered boolean, capacity int, "without" text[]),
+      FROM jsonb_to_recordset(:queries)
+        AS wanted(chain bigint, covered boolean, anonymous boolean, capacity int, "without" text[]),
       LATERAL (
         SELECT x.* FROM candidate c, LATERAL (
           SELECT id, rank, chains, covered, caller FROM xt x
           WHERE seq = c.xt AND chains <@ (SELECT chains FROM queue) AND expires_at > :now
             AND NOT EXISTS (SELECT FROM suspended_pair p WHERE ARRAY[p.first, p.second] <@ chains)
           LIMIT 1) x
-        WHERE c.chain = wanted.chain AND c.covered = wanted.covered
+        WHERE c.chain = wanted.chain AND c.covered = wanted.covered AND c.anonymous = wanted.anonymous
           AND c.caller <> ALL (wanted."without")
         ORDER BY c.rank, c.xt LIMIT wanted.capacity) AS best
       """)

@@ -141,7 +141,8 @@ public final class PlanningTaskRunner {
       var response = await(round.chain(), nodes.run(round), limit.minus(since(start)));
       meters.roundRan(
           round.chain(), response.isPresent(), Duration.between(askedAt, clock.instant()));
-      response.ifPresentOrElse(legs -> planner.recordResults(round, legs), planner::refused);
+      response.ifPresentOrElse(
+          legs -> planner.recordResults(round, legs), () -> planner.refused(round));
     }
   }
 

@@ -28,6 +28,11 @@ public sealed interface CallerName {
   /** Formats the caller's name for HTTP headers and the database, such as {@code key shop}. */
   String value();
 
+  /** Returns whether the caller has no credentials, so that an attacker can have many like it. */
+  default boolean isAnonymous() {
+    return this instanceof IpAddress;
+  }
+
   /** Parses an HTTP caller's name. Unknown forms yield the least privileged {@link IpAddress}. */
   static CallerName parse(String value) {
     var start = value.indexOf(' ') + 1;

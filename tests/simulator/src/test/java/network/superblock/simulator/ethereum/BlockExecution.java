@@ -58,6 +58,7 @@ final class BlockExecution {
   private final List<ContractLog> logs = new ArrayList<>();
   private State state;
   private long gas;
+  private int legs;
   private boolean hasLied;
 
   BlockExecution(ChainId chain, BlockNumber number, State before, Mode mode) {
@@ -88,7 +89,11 @@ final class BlockExecution {
     if (transaction.nonce() < nonceOf(transaction.sender())) {
       return Optional.of(new VoteRefusal(Cause.INVALID_TRANSACTION, "nonce too low"));
     }
-    if (gas + transaction.gas() > GAS_LIMIT) {
+    if (transaction.overspends()) {
+      return Optional.of(new VoteRefusal(Cause.INVALID_TRANSACTION, "insufficient funds"));
+    }
+    // The limit stands for the share of xTs in a block, which a planning node does not enforce.
+    if (mode != Mode.PLAN && gas + transaction.gas() > GAS_LIMIT) {
       return Optional.of(new VoteRefusal(Cause.BLOCK_FULL, ""));
     }
     return Optional.empty();
@@ -150,6 +155,7 @@ final class BlockExecution {
         if (!begin.number().equals(number)) {
           return new Result.Reverted("WrongBlock");
         }
+        legs++;
         logs.clear();
         mailbox.begin(begin);
       }
@@ -188,12 +194,14 @@ final class BlockExecution {
       }
       case Op.InBlock(var real) ->
           mode == Mode.PLAN ? Optional.empty() : run(real, session, sender);
+      case Op.InPlan(var real) -> mode == Mode.PLAN ? run(real, session, sender) : Optional.empty();
+      case Op.UnlessFirst(var real) -> legs > 1 ? run(real, session, sender) : Optional.empty();
       case Op.As(var contract, var real) -> run(real, session, contract);
       case Op.LimitInflow(var tokens) ->
           state.minted() > tokens
               ? Optional.of(new Result.Reverted("HourlyLimitExceeded"))
               : Optional.empty();
-      case Op.Stall _ -> Optional.empty();
+      case Op.Stall _, Op.Work _, Op.Overspend _ -> Optional.empty();
       case Op.Count _ -> {
         logs.add(new ContractLog(COUNTER, List.of(), AbiWord.of(count()).bytes()));
         yield Optional.empty();

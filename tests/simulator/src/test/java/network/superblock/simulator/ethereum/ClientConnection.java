@@ -115,7 +115,8 @@ public final class ClientConnection {
       var millis = trial.attributes().op().isPresent() ? DRY_RUN : TIMEOUT - 1;
       clock.after(millis, () -> call.respond(new CommandResponse.TooSlow()));
     } else {
-      clock.after(millisFor(trial), () -> respond(call));
+      var work = trial.top().stream().mapToInt(client::millisOfWork).sum();
+      clock.after(millisFor(trial) + work, () -> respond(call));
     }
   }
 

@@ -116,6 +116,10 @@ public final class ExecutionClient {
     return xt.leg().transactions().stream().map(transactions::read).anyMatch(Transaction::stalls);
   }
 
+  int millisOfWork(TopXt xt) {
+    return transactions.millisOfWork(xt.leg().transactions(), /* isPlan= */ false);
+  }
+
   /** A low-gas mempool section has no capacity for a slow transaction's gas limit. */
   boolean isTooSlow(ClientCommand command) {
     return command instanceof ClientCommand.Build(_, _, Pool.Mempool pool)

@@ -41,8 +41,20 @@ public sealed interface Op {
   /** Makes each trial outlast its block, for half a minute from the first one. */
   record Stall() implements Op {}
 
+  /** Computes for so many milliseconds. The transaction uses only the gas that this takes. */
+  record Work(int millis) implements Op {}
+
+  /** Makes the transaction invalid, because its sender cannot pay for it. */
+  record Overspend() implements Op {}
+
   /** Tells a plan from a block, and does {@code op} only in a block. */
   record InBlock(Op op) implements Op {}
+
+  /** Tells a plan from a block, and does {@code op} only in a plan. */
+  record InPlan(Op op) implements Op {}
+
+  /** Does {@code op} unless the leg is the first of its block. */
+  record UnlessFirst(Op op) implements Op {}
 
   /** Takes so many of the sender's tokens away and writes their number to the other chain. */
   record Burn(ChainId to, Bytes label, long tokens) implements Op {}

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
@@ -144,7 +145,9 @@ public final class PlanningNode {
   public void run(
       RunningProcess caller, BundleRound round, Consumer<Optional<RoundResponse>> receiver) {
     var legs = round.draft().size() + round.legs().size();
-    new Reply<>(caller, receiver).after(millisFor(legs), respond(round));
+    var work =
+        Stream.concat(round.draft().stream(), round.legs().stream()).mapToInt(this::workOf).sum();
+    new Reply<>(caller, receiver).after(millisFor(legs) + work, respond(round));
   }
 
   /** Runs one leg on committed state. */
@@ -157,7 +160,11 @@ public final class PlanningNode {
     var leg = new SignedLeg(xt.id(), round.partners(), round.inbox(), xt.transactionsOn(chain));
     var result = claimed(leg, run(begin(block), block, leg));
     var response = new SimulatedLeg(result, callsOf(leg, result), round.traced());
-    new Reply<>(caller, receiver).after(millisFor(round.traced() ? 3 : 1), response);
+    new Reply<>(caller, receiver).after(millisFor(round.traced() ? 3 : 1) + workOf(leg), response);
+  }
+
+  private int workOf(SignedLeg leg) {
+    return transactions.millisOfWork(leg.transactions(), /* isPlan= */ true);
   }
 
   private long millisFor(int legs) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.rlp.RlpList;
@@ -44,7 +45,7 @@ public final class Transactions implements BindingSource {
     return raw.computeIfAbsent(
         transaction,
         _ -> {
-          var bytes = withGasLimit(raw.size(), transaction.gas());
+          var bytes = encode(raw.size(), transaction);
           read.put(bytes, transaction);
           return bytes;
         });
@@ -61,6 +62,11 @@ public final class Transactions implements BindingSource {
       throw new IllegalArgumentException("no transaction " + raw);
     }
     return transaction;
+  }
+
+  /** Returns for how many milliseconds the transactions compute in a plan, or in a block. */
+  int millisOfWork(List<Bytes> leg, boolean isPlan) {
+    return leg.stream().mapToInt(it -> read(it).millisOfWork(isPlan)).sum();
   }
 
   /** Lists the constant messages in an xT's scripts, whether or not its legs get that far. */
@@ -81,10 +87,14 @@ public final class Transactions implements BindingSource {
     return messages;
   }
 
-  /** The sequencer reads the gas limit from the fifth field, as EIP-1559 has it. */
-  private static Bytes withGasLimit(long number, long gas) {
-    var none = RlpString.EMPTY;
-    var fields = RlpList.of(RlpString.of(number), none, none, none, RlpString.of(gas));
+  /**
+   * Encodes the fields that the services read, in the positions of EIP-1559. They read the fees
+   * only to tell an underpriced leg from one without a tip, so other transactions leave them out.
+   */
+  private static Bytes encode(long number, Transaction transaction) {
+    var tip = transaction.tip().equals(Transaction.LOW_TIP) ? 1 : 0;
+    var values = LongStream.of(number, 0, tip, 1_000L * tip, transaction.gas());
+    var fields = RlpList.of(values.mapToObj(RlpString::of).toList());
     return Bytes.of(DYNAMIC_FEE).concat(fields.encoded());
   }
 }

@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +25,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.settlement.ChainPair;
@@ -106,16 +106,26 @@ final class MemoryQueueStore implements OfferScheduler.Store {
   private final Map<XtId, Row> xts = new LinkedHashMap<>();
   private final Map<Hash32, SuperblockEntry> superblocks = new HashMap<>();
   private final List<Inclusion> inclusions = new ArrayList<>();
-  private final ReputationBook reputations = new ReputationBook(Map.of());
+  private final Map<XtId, List<MailboxMessage>> prepared = new HashMap<>();
+  private Map<ReputationBook.Key, Reputation> granted = Map.of();
+  private ReputationBook reputations = new ReputationBook(granted);
   private boolean trustsAll;
-  private final Set<Address> trusted = new HashSet<>();
   private final Map<ChainId, RollupFinality> finality = new TreeMap<>();
   private Set<ChainPair> suspended = Set.of();
   private OpenSlot openSlot = new OpenSlot(new Slot(0), new TreeSet<>());
 
-  /** Makes this signer's xTs enter as if it had just enough reputation. */
-  void trust(Address signer) {
-    trusted.add(signer);
+  void grant(Map<ReputationBook.Key, Reputation> earned) {
+    granted = earned;
+    reputations = new ReputationBook(earned);
+  }
+
+  void prepare(XtId xt, List<MailboxMessage> messages) {
+    prepared.put(xt, messages);
+  }
+
+  @Override
+  public Optional<List<MailboxMessage>> prepared(XtRequest xt) {
+    return Optional.ofNullable(prepared.remove(xt.id()));
   }
 
   /** Makes every xT enter as if its signers had unlimited reputation. */
@@ -147,7 +157,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     var gas = LegBudget.gasLimitOf(xt);
     // The simulated clients count no gas, so each xT uses as much as a prepared one would.
     var signed = new ReputationBook.SignedXt(xt.id(), signers, xt.chains(), gas, gas * 2 / 3, 0);
-    var covered = cover(signed) || trusted.containsAll(signers);
+    var covered = cover(signed);
     var rank = QueueRank.of(now, tip, covered, QueueRules.DEFAULT);
     var constraints = new XtLifecycle.XtConstraints(xt.chains(), expiresAt);
     var entry =
@@ -249,6 +259,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
         .flatMap(capacity ->
             ready.stream()
                 .filter(row -> row.covered == capacity.covered())
+                .filter(row -> row.caller.isAnonymous() == capacity.anonymous())
                 .filter(row -> row.chains().contains(capacity.chain()))
                 .filter(row -> !capacity.without().contains(row.caller.value()))
                 .limit(capacity.capacity()))
@@ -314,7 +325,11 @@ final class MemoryQueueStore implements OfferScheduler.Store {
     var signers = row.signed.keys();
     var least =
         signers.stream()
-            .mapToLong(it -> reputations.changed().getOrDefault(it, Reputation.NONE).gas())
+            .mapToLong(it ->
+                reputations
+                    .changed()
+                    .getOrDefault(it, granted.getOrDefault(it, Reputation.NONE))
+                    .gas())
             .min();
     return new WindowXt(
         row.request,

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -18,6 +19,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.leadership.LeaderFilter.Reading;
+import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord;
@@ -33,6 +35,8 @@ import network.superblock.simulator.ethereum.PlanningNode;
 import network.superblock.simulator.kafka.Partition;
 import network.superblock.simulator.kafka.Published;
 import network.superblock.simulator.kafka.Topics;
+import network.superblock.xtqueue.domain.mempool.Reputation;
+import network.superblock.xtqueue.domain.mempool.ReputationBook;
 import network.superblock.xtqueue.domain.scheduler.Backlog;
 import network.superblock.xtqueue.domain.scheduler.OfferRules;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler;
@@ -78,9 +82,14 @@ public final class XtQueue {
     next.start();
   }
 
-  /** Makes this signer's xTs enter as if it had just enough reputation. */
-  public void trust(Address signer) {
-    store.trust(signer);
+  /** Gives signers the reputation that they earned before this history. Call it before any xT. */
+  public void grant(Map<ReputationBook.Key, Reputation> earned) {
+    store.grant(earned);
+  }
+
+  /** Records that a user has prepared the xT, and that the simulation found these messages. */
+  public void prepare(XtId xt, List<MailboxMessage> messages) {
+    store.prepare(xt, messages);
   }
 
   /** Makes every xT enter as if its signers had unlimited reputation. */
@@ -96,10 +105,10 @@ public final class XtQueue {
     leader().storeChanged();
   }
 
-  /** Returns whether no overloaded group would refuse this work now. */
-  public boolean admits(CallerName caller, Backlog.Work work) {
+  /** Returns whether the queue would accept this work for these rollups now. */
+  public boolean admits(SortedSet<ChainId> chains, CallerName caller, Backlog.Work work) {
     return leader().offers.backlogs(leader().process.now()).stream()
-        .allMatch(it -> it.admits(caller, work));
+        .allMatch(it -> !it.chains().equals(chains) || it.admits(caller, work));
   }
 
   /** A user wants the xT back. */
@@ -227,7 +236,7 @@ public final class XtQueue {
           response -> {
             switch (response) {
               case PlanningNode.RoundResponse.Ran(var legs) -> planner.recordResults(round, legs);
-              case PlanningNode.RoundResponse.Refused _ -> planner.refused();
+              case PlanningNode.RoundResponse.Refused _ -> planner.refused(round);
             }
             run(task);
           };

@@ -1,114 +1,103 @@
 package network.superblock.simulator.world;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.TreeSet;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.SlotRecord;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.simulator.Plan;
 import network.superblock.simulator.ethereum.Op;
 import network.superblock.simulator.ethereum.Transaction;
+import network.superblock.xtqueue.domain.mempool.Reputation;
+import network.superblock.xtqueue.domain.mempool.ReputationBook;
 import network.superblock.xtqueue.domain.scheduler.Backlog;
 
 /**
- * Users who arrive at a fixed mean rate and swap on a busy pool. Nobody waits for another, each is
- * a caller of its own, and each asks again after a refusal. Times are seconds from the start of the
- * minute that is measured.
+ * Honest users who arrive at a fixed mean rate and swap on a busy pool. Nobody waits for another,
+ * and each retries after a refusal. Times are seconds from the start of the minute that is
+ * measured.
  */
 final class Arrivals {
 
   static final int SECONDS = 60;
-  private static final int WARM_UP = 24;
-  private static final int SLOTS = 8;
-  private static final Duration LIFETIME = Duration.ofSeconds(30);
+  static final Duration LIFETIME = Duration.ofSeconds(30);
+  static final long MAX_REPUTATION = 128_000_000;
 
-  /** A wallet has one xT at a time. */
-  final class Wallet {
-    private final Address address = Transaction.account(++wallets);
-    private final String caller;
-    private long nonce;
+  private static final int WARM_UP = 12;
+  private static final int SLOTS = 7;
+  private static final long GAS_OF_A_SWAP = 600_000;
 
-    Wallet(String caller) {
-      this.caller = caller;
-    }
+  /** The kinds of honest user, which are the rows of the table in docs/policy/fairness.md. */
+  enum User {
+    /** The users of an app that sends all xTs with one API key. Half of them have reputation. */
+    APP,
+    /** Wallets with reputation, each with an IP address of its own. */
+    REGULAR,
+    /** Wallets with reputation behind one IP address, such as that of an app without a key. */
+    BEHIND_ONE_ADDRESS,
+    /** Wallets without reputation, each with an IP address of its own. */
+    NEW_WALLET
+  }
 
-    /** Asks for a quote until it gets one, and then sends the xT. */
-    void send(XtKind kind, Runnable afterCommit) {
-      if (world.isCalm()) {
-        return;
-      }
-      if (!world.xts().admits(new CallerName.IpAddress(caller), Backlog.Work.QUOTE)) {
-        refused.add(caller);
-        world.stage().clock().after(random.nextInt(1_000, 8_000), () -> send(kind, afterCommit));
-        return;
-      }
-      var xt = world.users().request(kind, List.of(Scene.A, Scene.B), address, nonce);
-      onCommit.put(
-          xt.id(),
-          () -> {
-            nonce++;
-            afterCommit.run();
-          });
-      world.users().submit(xt, new CallerName.IpAddress(caller), LIFETIME);
+  /** One user's swap. It has infinite times until it commits. */
+  static final class Swap {
+    final User user;
+    final double arrivedAt;
+    double committedAt = Double.POSITIVE_INFINITY;
+    boolean isAccepted;
+
+    Swap(User user, double arrivedAt) {
+      this.user = user;
+      this.arrivedAt = arrivedAt;
     }
   }
 
-  /**
-   * What the honest users have met in the measured minute.
-   *
-   * @param arrivals how many came in a second
-   * @param rate their commits a second
-   * @param median the seconds from an arrival to its commit
-   * @param slowestNewWallet the same for the slowest of eight new wallets
-   * @param expired how many accepted swaps never committed
-   */
-  record Result(
-      double arrivals,
-      double rate,
-      double median,
-      double slowestNewWallet,
-      long expired,
-      boolean wasAnyoneRefused) {}
+  private static final Map<User, CallerName> SHARED =
+      Map.of(
+          User.APP, new CallerName.ApiKey("app"),
+          User.BEHIND_ONE_ADDRESS, new CallerName.IpAddress("shared"));
 
   private final Load load;
   private final World world;
   private final Random random;
-  private final Map<XtId, Runnable> onCommit = new HashMap<>();
-  private final Deque<Wallet> idle = new ArrayDeque<>();
-  private final Set<String> refused = new HashSet<>();
-  private final List<Double> times = new ArrayList<>();
-  private final Map<Integer, Double> ofNewWallets = new HashMap<>();
-  private int wallets;
-  private int arrived;
+  private final List<User> users;
+  private final boolean prepares;
+  private final List<Swap> swaps = new ArrayList<>();
+  private final Map<XtId, Swap> accepted = new HashMap<>();
+  private final Map<ReputationBook.Key, Reputation> reputations = new HashMap<>();
 
-  Arrivals(Machine machine, long seed, double perSecond) {
-    load = machine.load(Plan.quiet(seed, 2, SLOTS));
-    world = load.world();
-    random = new Random(seed);
-    world
-        .stage()
-        .topics()
-        .slot()
-        .watch(entry -> {
-          if (entry.record() instanceof SlotRecord.Decided end && end.decision().isCommit()) {
-            end.xts().stream()
-                .map(onCommit::remove)
-                .filter(Objects::nonNull)
-                .forEach(next -> world.stage().clock().after(50, next));
-          }
-        });
+  /**
+   * Schedules the arrivals, which are spread evenly over the kinds of user and the groups.
+   *
+   * @param groups the sets of rollups on which the users swap
+   * @param prepares whether the users prepare their xTs, and so need no solo simulation
+   */
+  Arrivals(
+      Machine machine,
+      long seed,
+      double perSecond,
+      List<User> users,
+      List<List<ChainId>> groups,
+      boolean prepares) {
+    var rollups = groups.stream().flatMap(List::stream).distinct().count();
+    this.load = machine.load(Plan.quiet(seed, (int) rollups, SLOTS));
+    this.world = load.world();
+    this.random = new Random(seed);
+    this.users = users;
+    this.prepares = prepares;
+    world.onCommit(xts ->
+        xts.stream()
+            .map(accepted::get)
+            .filter(Objects::nonNull)
+            .forEach(it -> it.committedAt = now()));
     world.onAdoption(block ->
         world.rollups().stream()
             .filter(rollup -> rollup.chain().equals(block.chain()) && !world.isCalm())
@@ -116,27 +105,54 @@ final class Arrivals {
     for (double second = -WARM_UP;
         second < SECONDS;
         second += random.nextExponential() / perSecond) {
-      at(second, this::arrive);
+      var user = users.get(swaps.size() % users.size());
+      arrive(new Swap(user, second), groups.get(random.nextInt(groups.size())));
     }
-    IntStream.iterate(3, second -> second + 6)
-        .limit(8)
-        .forEach(second -> {
-          ofNewWallets.put(second, Double.POSITIVE_INFINITY);
-          at(
-              second,
-              () -> newUser().send(XtKind.HOT, () -> ofNewWallets.put(second, now() - second)));
-        });
   }
 
-  Wallet walletOf(int attacker) {
-    return new Wallet("attacker-" + attacker);
+  private void arrive(Swap swap, List<ChainId> chains) {
+    swaps.add(swap);
+    var wallet = Transaction.account(swaps.size());
+    if (swap.user == User.APP ? random.nextBoolean() : swap.user != User.NEW_WALLET) {
+      grant(wallet, chains, GAS_OF_A_SWAP, MAX_REPUTATION);
+    }
+    var caller = SHARED.getOrDefault(swap.user, new CallerName.IpAddress(wallet.toString()));
+    var xt = world.users().request(XtKind.HOT, chains, wallet, 0);
+    at(swap.arrivedAt, () -> send(swap, xt, caller));
   }
 
-  /** Returns an attacker's wallet whose reputation just covers each xT. */
-  Wallet walletWithReputation(int attacker) {
-    var wallet = walletOf(attacker);
-    world.xts().trust(wallet.address);
-    return wallet;
+  /** Asks for a quote until the queue gives one, and then submits the xT. */
+  private void send(Swap swap, XtRequest xt, CallerName caller) {
+    if (world.isCalm()) {
+      world.users().kinds().remove(xt.id());
+    } else if (world.xts().admits(xt.chains(), caller, Backlog.Work.QUOTE)) {
+      if (prepares) {
+        world.xts().prepare(xt.id(), world.stage().transactions().scriptedWrites(xt));
+      }
+      swap.isAccepted = true;
+      accepted.put(xt.id(), swap);
+      world.users().submitOnce(xt, caller, random.nextInt(1, 100), LIFETIME);
+    } else {
+      world.stage().clock().after(random.nextInt(1_000, 8_000), () -> send(swap, xt, caller));
+    }
+  }
+
+  /**
+   * Gives a wallet at least {@code least} reputation. Each order of magnitude is equally likely.
+   */
+  void grant(Address wallet, List<ChainId> chains, long least, long most) {
+    var gas = least * Math.pow(Math.max(1, most / (double) least), random.nextDouble());
+    reputations.put(
+        new ReputationBook.Key(wallet, new TreeSet<>(chains)), new Reputation((long) gas));
+  }
+
+  /** Lists the callers that several honest users share. */
+  List<CallerName> sharedCallers() {
+    return users.stream().map(SHARED::get).filter(Objects::nonNull).toList();
+  }
+
+  World world() {
+    return world;
   }
 
   void at(double second, Runnable action) {
@@ -147,34 +163,46 @@ final class Arrivals {
   }
 
   /** Runs the network with all its invariants. */
-  Result run() {
+  Arrivals run() {
+    world.xts().grant(reputations);
     load.run();
-    var kinds = world.users().kinds();
-    return new Result(
-        arrived / (double) SECONDS,
-        times.size() / (double) SECONDS,
-        times.stream().sorted().skip(times.size() / 2).findFirst().orElse(Double.NaN),
-        Collections.max(ofNewWallets.values()),
-        onCommit.keySet().stream().filter(xt -> kinds.get(xt) == XtKind.HOT).count(),
-        refused.stream().anyMatch(caller -> caller.startsWith("user")));
+    return this;
   }
 
-  private Wallet newUser() {
-    return new Wallet("user-" + wallets);
+  /** Runs the network only until the measured minute ends. */
+  Arrivals runMinute() {
+    world.xts().grant(reputations);
+    world.runUntilCalm();
+    return this;
   }
 
-  private void arrive() {
-    var wallet = idle.isEmpty() ? newUser() : idle.remove();
-    var arrivedAt = now();
-    arrived += arrivedAt >= 0 ? 1 : 0;
-    wallet.send(
-        XtKind.HOT,
-        () -> {
-          if (now() >= 0 && now() < SECONDS) {
-            times.add(now() - arrivedAt);
-          }
-          idle.add(wallet);
-        });
+  /** Returns the honest arrivals a second in the measured minute. */
+  double arrivals() {
+    return swaps.stream().filter(it -> it.arrivedAt >= 0).count() / (double) SECONDS;
+  }
+
+  /** Returns the honest commits a second in the measured minute. */
+  double rate() {
+    return swaps.stream().filter(it -> it.committedAt >= 0 && it.committedAt < SECONDS).count()
+        / (double) SECONDS;
+  }
+
+  /** Counts the swaps that the queue accepted, but that never committed. */
+  long countExpired() {
+    return swaps.stream().filter(it -> it.isAccepted && Double.isInfinite(it.committedAt)).count();
+  }
+
+  /**
+   * Returns the percentage of these users' swaps that committed within so many seconds of their
+   * arrival. Counts only the swaps for which that time lies within the measured minute.
+   */
+  int percentWithin(int seconds, User user) {
+    var measured =
+        swaps.stream()
+            .filter(it -> it.user == user && it.arrivedAt >= 0 && it.arrivedAt < SECONDS - seconds)
+            .toList();
+    var inTime = measured.stream().filter(it -> it.committedAt - it.arrivedAt <= seconds).count();
+    return (int) (100 * inTime / measured.size());
   }
 
   private double now() {

@@ -24,6 +24,7 @@ import network.superblock.simulator.opstack.OpNode;
 record Rollup(
     ChainId chain,
     BlockClock blockClock,
+    long gasLimit,
     ClientConnection connection,
     PlanningNode planningNode,
     List<Service> members,
@@ -44,8 +45,7 @@ record Rollup(
     return new AnnouncedBlock(
         next.parent(),
         next.timestamp().getEpochSecond(),
-        // This is more than its blocks hold, so that some bundles do not fit.
-        /* gasLimit= */ 60_000_000,
+        gasLimit,
         next.feeRecipient(),
         next.randomness(),
         Transaction.BASE_FEE,

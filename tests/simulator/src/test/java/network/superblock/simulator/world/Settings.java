@@ -11,9 +11,15 @@ import network.superblock.xtqueue.domain.scheduler.OfferRules;
  *
  * @param slowBlocks how probably a rollup has a block time of 2 s instead of 1 s
  * @param unverified how probably a rollup has no verifying client
+ * @param gasLimit the block gas limit that the rollups announce, of which xTs may use half
  */
 record Settings(
-    Duration slot, Duration scpTimer, OfferRules offers, double slowBlocks, double unverified) {
+    Duration slot,
+    Duration scpTimer,
+    OfferRules offers,
+    double slowBlocks,
+    double unverified,
+    long gasLimit) {
 
   /** Short slots and low limits, so that a short history reaches them. */
   static final Settings SMALL =
@@ -22,7 +28,9 @@ record Settings(
           Duration.ofMillis(800),
           new OfferRules(48, 24),
           /* slowBlocks= */ 0.2,
-          /* unverified= */ 0.3);
+          /* unverified= */ 0.3,
+          // This is more than the blocks hold, so that some bundles do not fit.
+          /* gasLimit= */ 60_000_000);
 
   /** The slot, the SCP timer and the window that the services have by default. */
   static final Settings SHIPPED =
@@ -31,10 +39,11 @@ record Settings(
           Duration.ofSeconds(SlotSchedule.DEFAULT_SCP_SECONDS),
           new OfferRules(OfferRules.DEFAULT_MAX_OFFERS, OfferRules.DEFAULT_MAX_PER_CHAIN),
           /* slowBlocks= */ 0,
-          /* unverified= */ 0);
+          /* unverified= */ 0,
+          /* gasLimit= */ 14_000_000);
 
   Settings withSlowBlocks(double chance) {
-    return new Settings(slot, scpTimer, offers, chance, unverified);
+    return new Settings(slot, scpTimer, offers, chance, unverified, gasLimit);
   }
 
   /** Returns the publisher's rules. Their limits on settlement are lower than the service's. */

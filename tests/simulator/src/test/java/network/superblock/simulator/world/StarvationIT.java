@@ -1,29 +1,47 @@
 package network.superblock.simulator.world;
 
+import static network.superblock.simulator.world.Scene.A;
+import static network.superblock.simulator.world.Scene.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.LongStream;
+import network.superblock.simulator.world.Arrivals.User;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Neither a rush nor an attack stops the network. See docs/policy. Every run also checks all
- * invariants.
+ * Neither a rush nor an attack stops the network. See docs/policy/fairness.md. Every run also
+ * checks all invariants.
  */
 @Tag("acceptance")
 class StarvationIT {
 
+  @Test
+  void drawnAttacksBreakNoGuarantee() throws IOException {
+    assertThat(violationsOfSeedsUpTo(12)).isEmpty();
+  }
+
+  /** {@code -Dscenes} changes how many scenes are drawn. */
+  @Tag("nightly")
+  @Test
+  void thousandsOfDrawnAttacksBreakNoGuarantee() throws IOException {
+    assertThat(violationsOfSeedsUpTo(Integer.getInteger("scenes", 2_000))).isEmpty();
+  }
+
   @ParameterizedTest
   @EnumSource
-  void anAttackLeavesHonestUsersTheirRate(Attack attack) {
-    assertWithstands(attack, Machine.SLOW_CLIENTS, 1);
+  void aKnownAttackLeavesHonestUsersTheirRate(KnownAttack attack) {
+    assertWithstands(attack.on(Machine.SLOW_CLIENTS, 1));
   }
 
   /** With this seed, the griefers stand ahead of one new wallet after the other. */
   @Test
   void quietGriefersFallBehindTheirVictims() {
-    assertWithstands(Attack.QUIET_GRIEFERS, Machine.SLOW_KAFKA, 4);
+    assertWithstands(KnownAttack.QUIET_GRIEFERS.on(Machine.SLOW_KAFKA, 4));
   }
 
   @Test
@@ -40,31 +58,43 @@ class StarvationIT {
   @Tag("nightly")
   @ParameterizedTest
   @EnumSource
-  void bothHoldOnEveryMachineWithManySeeds(Machine machine) {
-    for (var seed = 1; seed <= Integer.getInteger("scenes", 5); seed++) {
+  void everyMachineWithstandsARushAndTheKnownAttacks(Machine machine) {
+    for (var seed = 1; seed <= 5; seed++) {
       assertWithstandsARush(machine, seed);
-      for (var attack : Attack.values()) {
-        assertWithstands(attack, machine, seed);
+      for (var attack : KnownAttack.values()) {
+        assertWithstands(attack.on(machine, seed));
       }
     }
   }
 
-  private static void assertWithstands(Attack attack, Machine machine, long seed) {
-    var scene = attack.on(new Arrivals(machine, seed, machine.capacity() / 2));
+  private static List<String> violationsOfSeedsUpTo(int last) throws IOException {
+    var table = new FairnessTable();
+    return LongStream.rangeClosed(1, last)
+        .parallel()
+        .mapToObj(seed -> table.violationsIn(AttackScene.draw(seed)))
+        .flatMap(List::stream)
+        .toList();
+  }
 
-    var result = scene.run();
+  private static void assertWithstands(AttackScene scene) {
+    var result = scene.arrange().run();
 
-    assertThat(result.rate())
-        .as("%s, seed %d: %s", attack, seed, result)
-        .isGreaterThan(0.7 * result.arrivals());
+    assertThat(result.rate()).as("%s", scene).isGreaterThan(0.7 * result.arrivals());
   }
 
   private static void assertWithstandsARush(Machine machine, long seed) {
-    var best = new Arrivals(machine, seed, machine.capacity()).run().rate();
+    var best = arrive(machine, seed, machine.capacity()).rate();
 
-    var rush = new Arrivals(machine, seed, 3 * machine.capacity()).run();
+    var rush = arrive(machine, seed, 3 * machine.capacity());
 
-    assertThat(rush.rate()).as("seed %d: %s", seed, rush).isGreaterThan(0.85 * best);
-    assertThat(rush.expired()).as("seed %d: %s", seed, rush).isZero();
+    assertThat(rush.rate()).as("seed %d", seed).isGreaterThan(0.85 * best);
+    assertThat(rush.countExpired()).as("seed %d", seed).isZero();
+  }
+
+  private static Arrivals arrive(Machine machine, long seed, double perSecond) {
+    var users = List.of(User.REGULAR, User.NEW_WALLET);
+    return new Arrivals(
+            machine, seed, perSecond, users, List.of(List.of(A, B)), /* prepares= */ false)
+        .run();
   }
 }

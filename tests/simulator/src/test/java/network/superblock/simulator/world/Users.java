@@ -138,9 +138,9 @@ final class Users {
   }
 
   /** Submits the xT for a caller. Otherwise its first signer is a caller of its own. */
-  void submit(XtRequest xt, CallerName caller, Duration expiresIn) {
+  void submitOnce(XtRequest xt, CallerName caller, int tip, Duration expiresIn) {
     callers.put(xt.id(), caller);
-    submit(xt, expiresIn);
+    submitOnce(xt, tip, expiresIn);
   }
 
   /** Submits the xT with the tip that ranks it. Returns false if the queue is down. */

@@ -154,10 +154,8 @@ public final class World {
     this.opStatuses = new OpStatuses(this);
   }
 
-  /** Lives through all slots; whatever an invariant objects to is thrown. */
-  public Report run() {
+  private void start() {
     var schedule = stage.rules().schedule();
-    var last = new Slot((long) plan.faultySlots() + plan.calmSlots());
     var faulty = (int) Duration.between(START, endOfFaults()).toMillis();
     if (plan.opRollups() > 0 && !plan.isQuiet() && dishonest.isEmpty()) {
       new GreedyUsers(this).beBusyUntil(faulty, dice.split());
@@ -175,6 +173,21 @@ public final class World {
     stage.clock().at(endOfFaults().plus(schedule.duration()), users::submitGoodOnes);
     mineL1();
     awaitBlocks();
+  }
+
+  /** Runs only the slots with faults, and so checks safety, but not that everything recovers. */
+  void runUntilCalm() {
+    start();
+    while (!isCalm) {
+      stage.clock().runNext(endOfFaults());
+    }
+  }
+
+  /** Lives through all slots; whatever an invariant objects to is thrown. */
+  public Report run() {
+    var schedule = stage.rules().schedule();
+    var last = new Slot((long) plan.faultySlots() + plan.calmSlots());
+    start();
     long events = 0;
     // xTs that time out may need more slots. So may lost ones, which return block by block.
     for (var extra = 0; extra == 0 || (extra <= MOST_EXTRA_SLOTS && hasOpenXts()); extra++) {
@@ -364,7 +377,15 @@ public final class World {
             stage.transactions(),
             receiver -> announce(chain, receiver));
     planningNodes.put(chain, planningNode);
-    var rollup = new Rollup(chain, blockClock, connection, planningNode, new ArrayList<>(), node);
+    var rollup =
+        new Rollup(
+            chain,
+            blockClock,
+            settings.gasLimit(),
+            connection,
+            planningNode,
+            new ArrayList<>(),
+            node);
     addMember(rollup, connection);
     return rollup;
   }

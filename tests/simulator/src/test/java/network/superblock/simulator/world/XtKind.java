@@ -282,7 +282,7 @@ public enum XtKind {
     };
   }
 
-  private static List<Op> pingPong(boolean isFirst, ChainId peer, int rounds) {
+  static List<Op> pingPong(boolean isFirst, ChainId peer, int rounds) {
     var ops = new ArrayList<Op>();
     for (var round = 0; round < rounds; round++) {
       if (isFirst) {

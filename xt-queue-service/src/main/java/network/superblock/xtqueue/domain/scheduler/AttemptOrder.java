@@ -44,10 +44,10 @@ final class AttemptOrder {
   private final SequencedMap<SortedSet<ChainId>, RollupGroup> groups = new LinkedHashMap<>();
 
   /**
-   * The sets of rollups that are reserved for an upcoming bundle, and so partly idle. Each set is
-   * charged for the idle time since {@code checkedAt}, which lowers its scheduling priority.
+   * The groups that have reserved their rollups and keep them idle, each with its waiting xTs.
+   * These are charged for the idle time since {@code checkedAt}.
    */
-  private final List<RollupGroup> holding = new ArrayList<>();
+  private final Map<RollupGroup, List<PendingXt>> holding = new LinkedHashMap<>();
 
   private Instant checkedAt = Instant.EPOCH;
 
@@ -70,7 +70,7 @@ final class AttemptOrder {
    * @param busy the sets of rollups whose bundle is still being planned or voted on
    */
   List<RollupGroup.Plan> begin(Set<SortedSet<ChainId>> busy, Slot slot, Instant now) {
-    holding.forEach(it -> it.charge(List.of(), Set.of(), Duration.between(checkedAt, now), now));
+    holding.forEach((it, xts) -> it.charge(xts, Set.of(), Duration.between(checkedAt, now), now));
     holding.clear();
     checkedAt = now;
     var ready = readyByGroup(now);
@@ -78,6 +78,7 @@ final class AttemptOrder {
     for (var group : groups.values()) {
       if (!ready.containsKey(group) || busy.contains(group.chains)) {
         group.waitsSince = Instant.MAX;
+        group.freeSince = Instant.MAX;
       } else if (!work.waitsFor(group.notBefore, now)) {
         group.waitsSince = Collections.min(List.of(group.waitsSince, now));
         waiting.add(group);
@@ -89,6 +90,7 @@ final class AttemptOrder {
     var plans = new ArrayList<RollupGroup.Plan>();
     for (var group : waiting) {
       var isFree = Collections.disjoint(taken, group.chains);
+      group.freeSince = isFree ? Collections.min(List.of(group.freeSince, now)) : Instant.MAX;
       if (isFree) {
         group.plan(requireNonNull(ready.get(group)), slot, now).ifPresent(plans::add);
       }
@@ -100,7 +102,7 @@ final class AttemptOrder {
           && isFree
           && waiting.size() > 1
           && work.waitsFor(now.plus(CHECK_INTERVAL), now)) {
-        holding.add(group);
+        holding.put(group, requireNonNull(ready.get(group)));
       }
     }
     return plans;
@@ -122,17 +124,17 @@ final class AttemptOrder {
     for (var xt : window.byRank()) {
       xt.setPenaltyLevel(group(xt.chains).penalties.levelOf(xt, now));
       if (!work.waitsFor(xt.notBefore, now) && xt.isReady(now) && xt.predecessors.isEmpty()) {
-        group(xt.chains).recordDemand(xt.penaltyLevel, now);
+        group(xt.chains).recordDemand(xt, now);
       }
     }
     var least = new HashMap<ChainId, Integer>();
     groups.forEach((chains, group) ->
         group
-            .lowestPenaltyLevel(now)
+            .lowestLevel(now)
             .ifPresent(it -> chains.forEach(chain -> least.merge(chain, it, Math::min))));
     for (var xt : window.byRank()) {
       xt.isPaused =
-          !group(xt.chains).hasTimeFor(xt.penaltyLevel, least, now)
+          !group(xt.chains).hasTimeFor(xt, least, now)
               && work.waitsFor(now.plus(CHECK_INTERVAL), now);
     }
     var ready = byGroup(xt -> xt.checkReady(now));

@@ -29,11 +29,16 @@ public record Backlog(SortedSet<ChainId> chains, int capacity, Map<CallerName, I
 
   /**
    * Returns whether another xT from this caller fits if capacity is shared round-robin. The
-   * heaviest callers are rejected first, so a few callers cannot starve the others.
+   * heaviest callers are rejected first, so a few callers cannot starve the others. A caller with
+   * an API key competes only with other keys, because its xTs run first.
    */
   public boolean admits(CallerName caller, Work work) {
     var round = waiting.getOrDefault(caller, 0) + 1L;
-    var ahead = waiting.values().stream().mapToLong(count -> Math.min(count, round)).sum();
+    var ahead =
+        waiting.entrySet().stream()
+            .filter(other -> caller.isAnonymous() || !other.getKey().isAnonymous())
+            .mapToLong(other -> Math.min(other.getValue(), round))
+            .sum();
     return ahead < (long) capacity * (work == Work.XT ? 4 : 1);
   }
 }

@@ -1,14 +1,17 @@
 package network.superblock.xtqueue.domain.scheduler;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toSet;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.TreeMap;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 
@@ -19,54 +22,46 @@ import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
  */
 record Batch(List<PendingXt> xts, boolean isFull) {
 
-  /**
-   * A bundle's gas budget divided by this number is the most that is reserved for low-priority xTs.
-   */
-  private static final int LOW_PRIORITY_DIVISOR = 4;
+  /** Each lane leaves one in this many parts of the remaining gas to the lanes after it. */
+  private static final int PARTS = 4;
 
   /**
-   * Selects a bundle's xTs: by rank those whose signers have reputation, then the others
-   * round-robin by submitter. Each class gets at least one xT. Throttled xTs go last, where they
-   * cannot affect the others.
+   * Selects a bundle's xTs lane by lane, and at least one from each lane. An xT cannot affect those
+   * before it, so the bundle has the order of the lanes.
    *
    * @param ready the xTs to choose from, by rank
    * @param allowance the maximum sum of gas limits
    */
   static Batch of(List<PendingXt> ready, Penalties penalties, long allowance, Instant now) {
-    // An xT gets only the bundle's leftover gas if it follows another waiting xT of its signer, or
-    // if its submitter's xTs were often in bundles that ran out of time.
-    Predicate<PendingXt> yields =
-        xt -> !xt.predecessors.isEmpty() || penalties.isOftenLate(xt, now);
+    var lanes = ready.stream().collect(groupingBy(xt -> xt.lane, TreeMap::new, toList()));
     var chosen = new LinkedHashSet<PendingXt>();
     var isFull = false;
-    for (var part : List.of(yields.negate(), yields)) {
-      var covered = ready.stream().filter(part.and(xt -> !xt.isLowPriority())).toList();
-      var lowPriority =
-          PendingXt.byCaller(ready.stream().filter(part.and(PendingXt::isLowPriority)).toList());
-      var least = chosen.isEmpty() ? 1 : 0;
+    while (!lanes.isEmpty()) {
+      var lane = lanes.pollFirstEntry().getValue();
+      var isLowPriority = lane.stream().anyMatch(PendingXt::isLowPriority);
+      var line = new ArrayList<>(isLowPriority ? PendingXt.byCaller(lane) : lane);
+      line.sort(
+          Comparator.comparing(xt -> !xt.predecessors.isEmpty() || penalties.isOftenLate(xt, now)));
+      var later = lanes.values().stream().mapToLong(Batch::gasOf).sum();
       isFull |=
-          take(
-              covered,
-              least,
-              allowance - Math.min(allowance / LOW_PRIORITY_DIVISOR, gasOf(lowPriority)),
-              chosen);
-      isFull |= take(lowPriority, least, allowance, chosen);
+          take(line, allowance - Math.min((allowance - gasOf(chosen)) / PARTS, later), chosen);
     }
     var order =
-        Comparator.<PendingXt>comparingInt(xt -> xt.penaltyLevel)
-            .thenComparing(yields.or(PendingXt::isLowPriority)::test)
-            .thenComparingLong(xt -> yields.test(xt) ? Long.MAX_VALUE : penalties.timesAhead(xt));
+        Comparator.<PendingXt>comparingInt(xt -> xt.lane)
+            .thenComparingInt(xt -> xt.penaltyLevel)
+            .thenComparingLong(
+                xt -> xt.predecessors.isEmpty() ? penalties.timesAhead(xt) : Long.MAX_VALUE);
     return new Batch(chosen.stream().sorted(order).toList(), isFull);
   }
 
-  private static boolean take(
-      List<PendingXt> xts, int least, long allowance, Set<PendingXt> chosen) {
-    var enough = chosen.size() + least;
-    for (var xt : xts) {
+  /** Adds one xT of a lane, and further ones while they fit. Returns whether one did not fit. */
+  private static boolean take(List<PendingXt> lane, long allowance, Set<PendingXt> chosen) {
+    var before = chosen.size();
+    for (var xt : lane) {
       if (!chosen.containsAll(xt.predecessors)) {
         continue;
       }
-      var fits = chosen.size() < enough || gasOf(chosen) + xt.gas <= allowance;
+      var fits = chosen.size() == before || gasOf(chosen) + xt.gas <= allowance;
       if (!fits || chosen.size() == Bundle.MAX_SIZE) {
         return true;
       }
@@ -87,8 +82,7 @@ record Batch(List<PendingXt> xts, boolean isFull) {
                 xt.request(),
                 xt.predecessors.stream().map(before -> before.id).collect(toSet()),
                 xt.seeds,
-                xt.soloState == PendingXt.SoloState.PASSED,
-                xt.isLowPriority()))
+                xt.soloState == PendingXt.SoloState.PASSED))
         .toList();
   }
 }

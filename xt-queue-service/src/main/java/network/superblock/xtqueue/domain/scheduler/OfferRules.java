@@ -2,7 +2,7 @@ package network.superblock.xtqueue.domain.scheduler;
 
 /**
  * The size of the scheduling window: the xTs that the queue keeps in memory for planning. The
- * limits apply separately to xTs with and without sufficient reputation.
+ * limits apply separately to xTs with and without reputation, and with and without an API key.
  *
  * @param maxOffers the total capacity, in xTs
  * @param maxPerChain the capacity per rollup. An xT needs free capacity on any one of its rollups

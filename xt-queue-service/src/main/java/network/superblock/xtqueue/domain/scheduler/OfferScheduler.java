@@ -44,10 +44,10 @@ import network.superblock.xtqueue.domain.status.XtEventApplier;
 public final class OfferScheduler {
 
   /**
-   * An xT that is flagged in the database as one that may be offered in the current slot.
+   * An xT that the scheduler has loaded for planning. The database marks it until the slot ends.
    *
    * @param owners the accounts whose reputation and penalties apply: its signers, or the user of a
-   *     relayed order. Empty if anyone may have resubmitted the xT
+   *     relayed order. Empty for an aborted xT that was submitted again, which a stranger can do
    * @param reputation the owners' reputation that is not reserved for xTs, in gas
    * @param queued false if the xT is running or its user has cancelled it
    */
@@ -67,11 +67,14 @@ public final class OfferScheduler {
       XtId id, long rank, SortedSet<ChainId> chains, boolean covered, CallerName caller) {}
 
   /**
-   * A database query for a rollup's highest-priority waiting xTs, either with or without signer
-   * reputation, excluding the given submitters.
+   * A database query for a rollup's highest-priority waiting xTs.
+   *
+   * @param covered whether to find the xTs that reputation covers, or the others
+   * @param anonymous whether to find the xTs of IP addresses, or those of API keys
+   * @param without the callers whose xTs to skip
    */
   public record CandidateQuery(
-      ChainId chain, boolean covered, int capacity, List<String> without) {}
+      ChainId chain, boolean covered, boolean anonymous, int capacity, List<String> without) {}
 
   /** The queue's persistent xT store. After a failed call, the scheduler must be recreated. */
   public interface Store {

@@ -22,13 +22,10 @@ final class Penalties {
   private static final int MAX_ENTRIES = 64;
 
   /**
-   * Once this many submitters are penalized, the queue assumes a Sybil attack, and treats all
-   * submitters without an API key as one.
+   * Once this many callers are penalized, the queue assumes a Sybil attack, and treats all callers
+   * without an API key as one.
    */
   private static final int SYBIL_THRESHOLD = 8;
-
-  /** The throttling level of an xT whose user has been penalized once. */
-  static final int ONE_PENALTY = 2;
 
   private record Penalty(
       List<Address> owners,
@@ -70,10 +67,7 @@ final class Penalties {
    * have made it fail.
    */
   void add(PendingXt xt, List<PendingXt> ahead, Instant now) {
-    var callers =
-        ahead.stream()
-            .filter(it -> it.isLowPriority() == xt.isLowPriority())
-            .map(it -> it.stored.caller());
+    var callers = ahead.stream().filter(it -> it.lane == xt.lane).map(it -> it.stored.caller());
     xt.penalize(now);
     recent.add(
         new Penalty(
@@ -84,25 +78,23 @@ final class Penalties {
   }
 
   /**
-   * Returns how severely to throttle an xT: 0 not at all, 1 if its submitter is suspected of making
-   * bundles fail, 2 if the xT or its users were penalized once, and 3 if more often.
+   * Returns an xT's penalty level: 2 if the xT or one of its owners has a penalty, 1 if it may come
+   * from the same attacker as an offender, and otherwise 0.
    */
   int levelOf(PendingXt xt, Instant now) {
     recent.removeIf(penalty -> penalty.until().isBefore(now));
-    var ofOwners = 0;
+    var isOffender = xt.penalties > 0;
     var callers = new HashSet<CallerName>();
     for (var penalty : recent) {
-      ofOwners += Collections.disjoint(penalty.owners(), xt.owners) ? 0 : 1;
+      isOffender |= !Collections.disjoint(penalty.owners(), xt.owners);
       if (xt.reputation() / 2 <= penalty.reputation()) {
         callers.add(penalty.caller());
       }
     }
-    var caller = xt.stored.caller();
     var isAlike =
-        callers.contains(caller)
-            || (callers.size() >= SYBIL_THRESHOLD && caller instanceof CallerName.IpAddress);
-    var own = Math.max(ofOwners, xt.penalties);
-    return own > 0 ? Math.min(own + 1, ONE_PENALTY + 1) : isAlike ? 1 : 0;
+        callers.contains(xt.stored.caller())
+            || (callers.size() >= SYBIL_THRESHOLD && xt.isAnonymous());
+    return isOffender ? 2 : isAlike ? 1 : 0;
   }
 
   /**

@@ -24,7 +24,7 @@ final class PendingXt {
   static final Comparator<PendingXt> BY_RANK =
       Comparator.<PendingXt>comparingLong(it -> it.stored.rank()).thenComparing(it -> it.id);
 
-  /** How often a low-gas xT that succeeds on its own may fail in bundles without a penalty. */
+  /** How often an xT that succeeds on its own may fail in bundles without a penalty. */
   private static final int FREE_RETRIES = 2;
 
   /** Above this total gas limit, each execution of an xT can take over a second. */
@@ -75,10 +75,21 @@ final class PendingXt {
   /** How often the xT has been deferred for a retry. */
   int retries;
 
+  /**
+   * Whether a node rejected the xT's last plan at this xT, which may also mean too large a plan.
+   */
+  boolean wasRefused;
+
   int penalties;
 
   /** How severely the xT is throttled because of earlier failed bundles; 0 means not at all. */
   int penaltyLevel;
+
+  /**
+   * The xT's section of a bundle, from 0 to 3. The xTs with an API key come before those without,
+   * and within each half the low-priority xTs come last.
+   */
+  int lane;
 
   boolean isPaused;
 
@@ -163,12 +174,12 @@ final class PendingXt {
     return !stored.covered() || penaltyLevel > 0;
   }
 
-  /**
-   * Returns whether a penalty or an earlier nonce may delay the xT for long. Such an xT does not
-   * count against the per-rollup limit of xTs kept in memory for planning.
-   */
-  boolean mayWaitLong() {
-    return penaltyLevel >= Penalties.ONE_PENALTY || !predecessors.isEmpty();
+  Tier tier() {
+    return !isAnonymous() ? Tier.API_KEY : stored.covered() ? Tier.COVERED : Tier.NEWCOMER;
+  }
+
+  boolean isAnonymous() {
+    return stored.caller().isAnonymous();
   }
 
   boolean isHeavy() {
@@ -184,11 +195,13 @@ final class PendingXt {
   }
 
   /**
-   * Sets how severely the xT is throttled: at least as severely as its signers' xTs with earlier
-   * nonces, which must run first.
+   * Sets the xT's penalty level and lane. Neither is lower than that of its signers' xTs with
+   * earlier nonces, which must run first.
    */
   void setPenaltyLevel(int own) {
     penaltyLevel = predecessors.stream().mapToInt(it -> it.penaltyLevel).reduce(own, Math::max);
+    var ownLane = (isAnonymous() ? 2 : 0) + (isLowPriority() ? 1 : 0);
+    lane = predecessors.stream().mapToInt(it -> it.lane).reduce(ownLane, Math::max);
   }
 
   /** Orders xTs round-robin by caller, preserving the order of each caller's xTs. */
@@ -221,7 +234,7 @@ final class PendingXt {
    * Schedules an xT that failed in a bundle to be simulated alone. Returns true if it succeeds
    * alone but keeps failing in bundles.
    */
-  boolean failedInPlan(Instant nextBlockAt, boolean wasLate, Instant now) {
+  boolean failedInPlan(Instant nextBlockAt, Instant now) {
     var worksAlone = soloState == SoloState.PASSED;
     soloState = SoloState.NEEDED;
     soloSimulationAt = now;
@@ -231,7 +244,7 @@ final class PendingXt {
       notBefore = nextBlockAt;
       retries++;
     }
-    return worksAlone && (wasLate || isHeavy() || retries > FREE_RETRIES);
+    return worksAlone && retries > FREE_RETRIES;
   }
 
   /**

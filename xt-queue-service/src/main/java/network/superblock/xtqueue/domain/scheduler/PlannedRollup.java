@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import network.superblock.ethereum.BlockNumber;
@@ -27,11 +29,11 @@ final class PlannedRollup {
   /** A sequencer's announcement of its next block, with times on the queue's clock. */
   record NextBlock(AnnouncedBlock block, Instant requestedAt, Instant votesUntil, Instant dueAt) {}
 
-  /** Limits the time that this rollup may lose on failed bundles before its xTs are throttled. */
-  final TokenBucket waste = new TokenBucket();
+  /** Limits the time that each tier's xTs may waste on this rollup before they are throttled. */
+  private final Map<Tier, TokenBucket> waste = new EnumMap<>(Tier.class);
 
-  /** Limits how much of this rollup's time all throttled xTs may waste with failed bundles. */
-  final TokenBucket throttledBudget = new TokenBucket();
+  /** Limits the time that each tier's throttled xTs may waste on this rollup. */
+  private final Map<Tier, TokenBucket> throttledWaste = new EnumMap<>(Tier.class);
 
   private final ChainId chain;
   private Optional<NextBlock> next = Optional.empty();
@@ -100,6 +102,14 @@ final class PlannedRollup {
     nextRequestAt = now.plus(AFTER_FAILURE);
     isRequestPending &= !wasAnnouncement;
     hasFailed = true;
+  }
+
+  TokenBucket wasteOf(Tier tier) {
+    return waste.computeIfAbsent(tier, _ -> new TokenBucket());
+  }
+
+  TokenBucket throttledWasteOf(Tier tier) {
+    return throttledWaste.computeIfAbsent(tier, _ -> new TokenBucket());
   }
 
   boolean hasFailed() {

@@ -4,13 +4,14 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import network.superblock.ethereum.ChainId;
@@ -36,17 +37,6 @@ final class RollupGroup {
    */
   private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
 
-  /**
-   * How many bundles in a row may run out of time before an ordinary xT is penalized for it. This
-   * lets the bundle size adapt to a slow machine first.
-   */
-  private static final int TOLERATED_LATE_ATTEMPTS = 3;
-
-  private static final Comparator<PendingXt> BY_LIKELY_FAULT =
-      Comparator.comparing(PendingXt::isHeavy)
-          .thenComparingInt(xt -> xt.penaltyLevel)
-          .thenComparingLong(xt -> xt.gas);
-
   /** A new attempt to commit a bundle, with its xTs and the planner to run. */
   record Plan(
       SortedSet<ChainId> chains, Attempt attempt, List<PendingXt> xts, BundlePlanner planner) {}
@@ -55,20 +45,28 @@ final class RollupGroup {
   final Penalties penalties = new Penalties();
   final OverloadDetector overload = new OverloadDetector();
 
+  /** The xTs that are throttled alike, because they share a tier and a penalty level. */
+  private record Demand(Tier tier, int penaltyLevel) {}
+
   /**
-   * For each penalty severity, until when such xTs count as waiting for these rollups. A penalized
-   * xT is throttled only while less penalized xTs are waiting too.
+   * Until when each kind of xT counts as waiting for these rollups. An xT is throttled only while
+   * less throttled xTs are waiting too.
    */
-  private final SortedMap<Integer, Instant> demandExpiry = new TreeMap<>();
+  private final Map<Demand, Instant> demandExpiry = new HashMap<>();
 
   /** Since when this set of rollups has had xTs ready but no bundle in progress. */
   Instant waitsSince = Instant.MAX;
+
+  /** Since when, in addition, no overlapping group has used or reserved one of the rollups. */
+  Instant freeSince = Instant.MAX;
 
   Instant notBefore = Instant.MIN;
 
   private final PlannedRollups rollups;
   private final GasRate gasRate = new GasRate();
-  private int lateInARow;
+
+  /** Whether a plan that ends too late is abandoned. That holds for every second late attempt. */
+  private boolean abandonsLatePlan = true;
 
   RollupGroup(SortedSet<ChainId> chains, PlannedRollups rollups) {
     this.chains = chains;
@@ -81,38 +79,43 @@ final class RollupGroup {
   }
 
   /**
-   * Counts the rollups of this set that have lost too much time on failed bundles. Each one makes
-   * the throttling of the set's xTs one level stricter.
+   * Counts the group's rollups on which a tier has wasted too much time. Each one raises the level
+   * of the tier's xTs by one.
    */
-  private int countOverBudget(Instant now) {
-    return (int) chains.stream().filter(it -> !rollups.get(it).waste.holds(0, now)).count();
+  private int countOverBudget(Tier tier, Instant now) {
+    return (int) chains.stream().filter(it -> !rollups.get(it).wasteOf(tier).holds(0, now)).count();
   }
 
-  void recordDemand(int penaltyLevel, Instant until) {
-    demandExpiry.merge(penaltyLevel, until, (old, _) -> old.isAfter(until) ? old : until);
+  void recordDemand(PendingXt xt, Instant until) {
+    demandExpiry.merge(
+        new Demand(xt.tier(), xt.penaltyLevel),
+        until,
+        (old, _) -> old.isAfter(until) ? old : until);
   }
 
   /**
    * Returns the lowest throttling level of the xTs that are waiting for this set of rollups or have
    * recently committed on it.
    */
-  Optional<Integer> lowestPenaltyLevel(Instant now) {
+  Optional<Integer> lowestLevel(Instant now) {
     demandExpiry.values().removeIf(now::isAfter);
-    return demandExpiry.keySet().stream().findFirst().map(it -> it + countOverBudget(now));
+    return demandExpiry.keySet().stream()
+        .map(it -> it.penaltyLevel() + countOverBudget(it.tier(), now))
+        .min(Comparator.naturalOrder());
   }
 
   /**
-   * Returns whether xTs that are penalized this severely may run now. The least penalized xTs on a
-   * rollup ({@code least}) always may. The others share a budget of time lost to failed bundles,
-   * and need more of it left the worse their penalty, so the worst xTs cannot starve the rest.
+   * Returns whether an xT may run now. The least throttled xTs of each rollup, whose levels are in
+   * {@code least}, always may. The others share a budget of wasted time, and the most throttled
+   * ones need half of it left, so that they cannot starve the rest.
    */
-  boolean hasTimeFor(int penaltyLevel, Map<ChainId, Integer> least, Instant now) {
-    var own = penaltyLevel + countOverBudget(now);
+  boolean hasTimeFor(PendingXt xt, Map<ChainId, Integer> least, Instant now) {
+    var own = xt.penaltyLevel + countOverBudget(xt.tier(), now);
     return chains.stream()
         .allMatch(chain -> {
           var steps = own - least.getOrDefault(chain, own);
           return steps <= 0
-              || rollups.get(chain).throttledBudget.holds(Math.min(1, (steps - 1) / 2.0), now);
+              || rollups.get(chain).throttledWasteOf(xt.tier()).holds(steps == 1 ? 0 : 0.5, now);
         });
   }
 
@@ -121,7 +124,7 @@ final class RollupGroup {
    * block, or the xTs must wait for a later block.
    */
   Optional<Plan> plan(List<PendingXt> ready, Slot slot, Instant now) {
-    var blocks = rollups.nextBlocks(chains, waitsSince, now);
+    var blocks = rollups.nextBlocks(chains, freeSince, now);
     var bases = new TreeMap<ChainId, BundlePlanner.Base>();
     blocks.forEach((on, it) ->
         bases.put(on, new BundlePlanner.Base(it.block(), rollups.get(on).draftOf(it.block()))));
@@ -150,8 +153,8 @@ final class RollupGroup {
       return plan(ready.stream().filter(xt -> xt.isReady(now)).toList(), slot, now);
     }
     batch.xts().forEach(xt -> xt.sendCallerToTheBack(ready, now));
-
     waitsSince = Instant.MAX;
+    freeSince = Instant.MAX;
     var attempt = new Attempt(now, time, dueAt, draftGas, batch.isFull());
     var planner = new BundlePlanner(batch.candidates(), bases, attempt.votesUntil());
     return Optional.of(new Plan(chains, attempt, batch.xts(), planner));
@@ -167,7 +170,7 @@ final class RollupGroup {
     var least = gasRate.minLeadTime(rollup.blockTime());
     if (rollup.draftOf(next.block()).isEmpty()) {
       return left.compareTo(least) >= 0
-          || waitsSince.isBefore(next.dueAt().minus(rollup.blockTime()));
+          || freeSince.isBefore(next.dueAt().minus(rollup.blockTime()));
     }
     // If the block already has committed xTs, a further bundle needs twice the time, because every
     // simulation re-executes them. They must also be from the current slot (spec row P2).
@@ -200,15 +203,14 @@ final class RollupGroup {
     var isLate =
         now.plus(gasRate.minLeadTime(blockTime()).dividedBy(2))
             .isAfter(plan.attempt().votesUntil());
-    var hasWasted = false;
+    var offenders = new ArrayList<PendingXt>();
     for (var xt : plan.xts()) {
       xt.seeds = requireNonNull(seeds.get(xt.id));
-
-      var keepsFailing =
-          failed.contains(xt.id) && xt.failedInPlan(plan.attempt().dueAt(), isLate, now);
+      xt.wasRefused = planner.wasRefusedAt(xt.id);
+      var keepsFailing = failed.contains(xt.id) && xt.failedInPlan(plan.attempt().dueAt(), now);
       if (keepsFailing || planner.exceededRoundLimit(xt.id)) {
         penalties.add(xt, now);
-        hasWasted = true;
+        offenders.add(xt);
       }
     }
     var bundle = planner.bundle();
@@ -220,9 +222,9 @@ final class RollupGroup {
     }
     // Abandon a bundle planned too late for its block, since offering it would waste the next block
     // too. Offer every second late bundle anyway, or a slow machine would never commit an xT.
-    var isGivenUp = isLate && lateInARow % 2 == 0;
-    if (hasWasted) {
-      chargeThrottled(plan.attempt().costAt(now), now);
+    var isGivenUp = isLate && abandonsLatePlan;
+    if (!offenders.isEmpty()) {
+      charge(offenders, Set.of(), plan.attempt().costAt(now), now);
     } else if (isGivenUp) {
       ended(new AttemptOutcome.Late(Set.of()), plan.attempt(), plan.xts(), now);
     }
@@ -236,8 +238,12 @@ final class RollupGroup {
       case AttemptOutcome.Committed _ -> {
         gasRate.grow(attempt, gas, blockTime(), now);
         overload.served(xts.size(), now);
-        lateInARow = 0;
-        xts.forEach(xt -> recordDemand(xt.penaltyLevel, now.plus(ACTIVE_FOR)));
+        abandonsLatePlan = true;
+        xts.forEach(xt -> recordDemand(xt, now.plus(ACTIVE_FOR)));
+        // A penalized xT has had the rollups to itself, so even its commit costs the others time.
+        xts.stream()
+            .filter(xt -> xt.penalties > 0)
+            .forEach(xt -> chargeThrottled(xt.tier(), attempt.costAt(now), now));
       }
       case AttemptOutcome.Late(var responsible) -> {
         if (xts.size() > 1) {
@@ -245,12 +251,12 @@ final class RollupGroup {
         }
         overload.served(0, now);
         notBefore = attempt.dueAt();
-        lateInARow++;
+        abandonsLatePlan = !abandonsLatePlan;
         penalties.late(xts, now);
         // A slow machine makes any bundle late, so often no xT is at fault.
         xts.reversed().stream()
-            .max(BY_LIKELY_FAULT)
-            .filter(xt -> xt.isHeavy() || xt.penalties > 0 || lateInARow > TOLERATED_LATE_ATTEMPTS)
+            .filter(xt -> xt.isHeavy() || xt.penalties > 0)
+            .findFirst()
             .ifPresent(xt -> penalties.add(xt, now));
         charge(xts, responsible, attempt.costAt(now), now);
       }
@@ -267,26 +273,29 @@ final class RollupGroup {
   }
 
   /**
-   * Deducts the time lost on a failed bundle from token buckets that limit such waste. The bucket
-   * shared by throttled xTs pays if a throttled or newly penalized xT may be the cause. If no
-   * suspected xT was throttled before, the rollups' own buckets pay too, since a malicious rollup
-   * could blame one honest xT after another.
+   * Charges a lost attempt to the cheapest tier among the xTs that may have caused it. If none of
+   * them was throttled, the tier's own bucket pays, since a malicious rollup could blame one honest
+   * xT after another. If one is throttled now, the bucket of the throttled xTs pays.
    *
    * @param responsible the rollups to charge; empty means all of the bundle's rollups
    */
   void charge(List<PendingXt> causes, Set<ChainId> responsible, Duration lost, Instant now) {
-
+    var cheapest =
+        causes.stream().map(PendingXt::tier).max(Comparator.naturalOrder()).orElse(Tier.API_KEY);
     if (causes.stream().allMatch(xt -> xt.penaltyLevel == 0)) {
-      (responsible.isEmpty() ? chains : responsible)
-          .forEach(it -> rollups.get(it).waste.take(lost, now));
+      for (var chain : responsible.isEmpty() ? chains : responsible) {
+        cheapest.andCheaper().forEach(tier -> rollups.get(chain).wasteOf(tier).take(lost, now));
+      }
     }
-    if (countOverBudget(now) > 0
+    if (countOverBudget(cheapest, now) > 0
         || causes.stream().anyMatch(xt -> xt.penaltyLevel + xt.penalties > 0)) {
-      chargeThrottled(lost, now);
+      chargeThrottled(cheapest, lost, now);
     }
   }
 
-  void chargeThrottled(Duration lost, Instant now) {
-    chains.forEach(chain -> rollups.get(chain).throttledBudget.take(lost, now));
+  void chargeThrottled(Tier cause, Duration lost, Instant now) {
+    for (var chain : chains) {
+      cause.andCheaper().forEach(tier -> rollups.get(chain).throttledWasteOf(tier).take(lost, now));
+    }
   }
 }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,15 +41,16 @@ final class SoloSimulations {
     this.work = work;
   }
 
-  /** Starts due simulations of single xTs: by priority, retries last, submitters round-robin. */
+  /** Starts the solo simulations that are due, in the order of the lanes, and retries last. */
   void start(Instant now) {
-    var needing =
+    var line =
         window.byRank().stream()
             .filter(xt -> xt.soloState == SoloState.NEEDED && !xt.isPaused)
             .filter(xt -> xt.isWaiting(now) && xt.predecessors.isEmpty())
+            .sorted(
+                Comparator.<PendingXt>comparingInt(xt -> xt.lane)
+                    .thenComparingInt(xt -> xt.retries))
             .toList();
-    var line = new ArrayList<>(PendingXt.byCaller(needing));
-    line.sort(Comparator.comparing(PendingXt::isLowPriority).thenComparingInt(xt -> xt.retries));
     for (var xt : line) {
       if (!work.waitsFor(xt.soloSimulationAt, now) && hasCapacityFor(xt)) {
         var blocks = rollups.nextBlocks(xt.chains, xt.soloSimulationAt, now);
@@ -88,7 +88,10 @@ final class SoloSimulations {
     work.start(task);
   }
 
-  /** Completes the simulation of a single xT, and penalizes the xT if it was slow and failed. */
+  /**
+   * Completes a solo simulation. An xT that fails it gets a penalty if it was slow, or if a node
+   * has rejected a plan at it.
+   */
   void ended(PlanningTask.SoloSimulation task, boolean hasResponse, Instant now) {
     var xt = requireNonNull(running.remove(task));
     var took = Duration.between(xt.soloSimulationAt, now);
@@ -98,9 +101,10 @@ final class SoloSimulations {
       xt.deferSoloSimulation(now, now);
     }
     var wasSlow = took.compareTo(Attempt.TIMEOUT) > 0 && task.planner().hasRunEverywhere();
-    if (wasSlow && xt.soloState != SoloState.PASSED) {
+    if ((wasSlow || (xt.wasRefused && hasResponse)) && xt.soloState != SoloState.PASSED) {
+      xt.wasRefused = false;
       order.group(xt.chains).penalties.add(xt, now);
-      order.group(xt.chains).chargeThrottled(took, now);
+      order.group(xt.chains).chargeThrottled(xt.tier(), took, now);
     }
   }
 

@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.domain.scheduler;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElseGet;
 
 import java.time.Instant;
@@ -59,11 +60,18 @@ final class XtWindow {
     }
   }
 
-  /**
-   * Limits how many xTs of one priority class the scheduler holds in memory. Signers with
-   * reputation have their own class, so spam from new accounts cannot displace their xTs.
-   */
-  private record Lane(Quota all, Map<ChainId, Quota> byChain) {
+  /** The xTs that share a capacity in the window, so that no other xT can displace them. */
+  private record Kind(boolean covered, boolean anonymous) {
+    static final List<Kind> ALL =
+        List.of(
+            new Kind(true, false),
+            new Kind(false, false),
+            new Kind(true, true),
+            new Kind(false, true));
+  }
+
+  /** The window's capacity for one {@link Kind} of xT, in total and on each rollup. */
+  private record Capacity(Quota all, Map<ChainId, Quota> byChain) {
     boolean admits(ChainId chain, CallerName caller) {
       return all.admits(caller) && byChain.containsKey(chain) && byChain.get(chain).admits(caller);
     }
@@ -163,14 +171,15 @@ final class XtWindow {
     var queries = new ArrayList<CandidateQuery>();
     callersAtQuota.clear();
     orderByNonces();
-    var covered = count(true, slot, queries);
-    var others = count(false, slot, queries);
+    var capacities = new HashMap<Kind, Capacity>();
+    Kind.ALL.forEach(kind -> capacities.put(kind, count(kind, slot, queries)));
     var candidates = queries.isEmpty() ? List.<WaitingXt>of() : store.candidates(queries, now);
     var chosen = new ArrayList<XtId>();
     for (var xt : candidates.stream().sorted(Comparator.comparingLong(WaitingXt::rank)).toList()) {
-      var lane = xt.covered() ? covered : others;
-      if (xt.chains().stream().anyMatch(chain -> lane.admits(chain, xt.caller()))) {
-        lane.take(xt.chains(), xt.caller());
+      var capacity =
+          requireNonNull(capacities.get(new Kind(xt.covered(), xt.caller().isAnonymous())));
+      if (xt.chains().stream().anyMatch(chain -> capacity.admits(chain, xt.caller()))) {
+        capacity.take(xt.chains(), xt.caller());
         chosen.add(xt.id());
       }
     }
@@ -184,27 +193,39 @@ final class XtWindow {
   }
 
   /**
-   * Counts the scheduler's in-memory xTs of one priority class (with or without signer reputation),
-   * and prepares a database query for each rollup that has capacity for more.
+   * Counts the window's xTs of one kind, and prepares a database query for each rollup that has
+   * capacity for more.
    */
-  private Lane count(boolean covered, OpenSlot slot, List<CandidateQuery> queries) {
-    var lane = new Lane(new Quota(rules.maxOffers()), new TreeMap<>());
-    slot.chains().forEach(chain -> lane.byChain().put(chain, new Quota(rules.maxPerChain())));
+  private Capacity count(Kind kind, OpenSlot slot, List<CandidateQuery> queries) {
+    var capacity = new Capacity(new Quota(rules.maxOffers()), new TreeMap<>());
+    slot.chains().forEach(chain -> capacity.byChain().put(chain, new Quota(rules.maxPerChain())));
     byRank.stream()
-        .filter(xt -> xt.stored.covered() == covered && !xt.isCancelled)
-        .forEach(xt -> lane.take(xt.mayWaitLong() ? Set.of() : xt.chains, xt.stored.caller()));
-    lane.byChain()
+        .filter(xt ->
+            xt.stored.covered() == kind.covered()
+                && xt.isAnonymous() == kind.anonymous()
+                && !xt.isCancelled)
+        // An xT behind an earlier nonce may wait for long, so it takes no rollup's capacity.
+        .forEach(xt ->
+            capacity.take(xt.predecessors.isEmpty() ? xt.chains : Set.of(), xt.stored.caller()));
+    capacity
+        .byChain()
         .forEach((chain, quota) -> {
           var full =
-              lane.all().held.keySet().stream().filter(it -> !lane.admits(chain, it)).toList();
+              capacity.all().held.keySet().stream()
+                  .filter(it -> !capacity.admits(chain, it))
+                  .toList();
           callersAtQuota.addAll(full);
-          if (lane.all().free > 0 && quota.free > 0) {
+          if (capacity.all().free > 0 && quota.free > 0) {
             queries.add(
                 new CandidateQuery(
-                    chain, covered, quota.free, full.stream().map(CallerName::value).toList()));
+                    chain,
+                    kind.covered(),
+                    kind.anonymous(),
+                    quota.free,
+                    full.stream().map(CallerName::value).toList()));
           }
         });
-    return lane;
+    return capacity;
   }
 
   private PendingXt add(WindowXt stored, Instant now) {

@@ -6,8 +6,8 @@
  * PlanningTask}: request a rollup's next block, plan a {@link Batch}, or simulate one xT alone.
  * {@link AttemptOrder} picks the next {@link RollupGroup}, which selects its xTs. {@link GasRate}
  * sizes the batch. Each {@link Attempt} has one {@link AttemptOutcome}. {@link Penalties} tracks
- * offenders, and a {@link TokenBucket} bounds the time that they waste. An overloaded group reports
- * its {@link Backlog}, which the queue uses to shed load.
+ * offenders, and token buckets bound the time that each {@link Tier} wastes. An overloaded group
+ * reports its {@link Backlog}, which the queue uses to shed load.
  *
  * <p>The scheduler is not thread-safe. The service confines it to the thread of {@code
  * QueueLeader}.

@@ -50,6 +50,15 @@ class BacklogTest {
   }
 
   @Test
+  void manyAddressesDoNotShutOutAnApiKey() {
+    submit(100);
+
+    var backlog = afterBlocks(4).getFirst();
+
+    assertThat(backlog.admits(new CallerName.ApiKey("app"), Backlog.Work.QUOTE)).isTrue();
+  }
+
+  @Test
   void xtsThatWaitForASickRollupDoNotCount() {
     scene.down.add(B);
     submit(100);

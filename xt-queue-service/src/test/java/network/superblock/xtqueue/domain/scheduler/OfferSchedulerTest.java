@@ -414,26 +414,10 @@ class OfferSchedulerTest {
   }
 
   @Test
-  void theFourthBundleThatIsLostWithoutBlameMakesItsHeaviestXtRunAlone() {
-    scene.submit(GOOD, ASKING);
-    var heaviest = scene.submit(GOOD, ASKING, 200_000, B);
-    scene.submit(GOOD, ASKING);
-
-    for (var i = 0; i < 4; i++) {
-      var offer = scene.offer();
-      assertThat(offer.bundle().size()).isEqualTo(3);
-      scene.refuse(offer, EXECUTION_FAILED);
-      scene.nextBlock();
-    }
-
-    assertThat(scene.offer().bundle().ids()).containsExactly(heaviest);
-  }
-
-  @Test
-  void twoPlansThatMissTheirBlockThrottleNoXt() {
+  void plansThatMissTheirBlockThrottleNoLightXt() {
     scene.submit(GOOD, ASKING);
     scene.submit(GOOD, ASKING);
-    for (var i = 0; i < 2; i++) {
+    for (var i = 0; i < 5; i++) {
       var late = scene.offer();
       scene.pass(1_100);
       scene.refuse(late, STALE_PLAN, late.bundle().firstId());

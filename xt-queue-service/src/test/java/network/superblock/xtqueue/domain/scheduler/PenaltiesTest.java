@@ -9,13 +9,14 @@ import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.GOOD;
 import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.NEWCOMER;
 import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.ASKING;
 import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.FAILING;
+import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.INVALID;
 import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.NEEDING_TO_BE_FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.superblock.protocol.XtId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PenaltiesTest {
 
   private static final Optional<String> ATTACKER = Optional.of("192.0.2.1");
+  private static final Optional<String> APP = Optional.of("key app");
 
   private final SchedulerScene scene = new SchedulerScene();
 
@@ -53,9 +55,67 @@ class PenaltiesTest {
   void manyAddressesCrowdOutOnlyTheNewcomersWithoutAKey() {
     blamedIn(20, NEWCOMER, Optional.empty());
     var stranger = prepared(NEWCOMER, Optional.empty());
-    var ofAnApp = prepared(NEWCOMER, Optional.of("key app"));
+    var ofAnApp = prepared(NEWCOMER, APP);
 
     assertThat(scene.offer().bundle().ids()).contains(ofAnApp).doesNotContain(stranger);
+  }
+
+  /**
+   * Each hostile xT fails in plans until it is penalized. It then runs alone, slowly, and commits.
+   */
+  @Test
+  void penalizedXtsThatCommitAloneShareAnEighthOfTheTimeToo() {
+    scene.caller = ATTACKER;
+    var hostile =
+        Stream.generate(() -> scene.submit(NEWCOMER, NEEDING_TO_BE_FIRST)).limit(30).toList();
+    scene.prepared.addAll(hostile);
+    var blocksAlone = 0;
+
+    for (var block = 0; block < 40; block++) {
+      prepared(GOOD, Optional.empty());
+      var offer = scene.offer();
+      scene.pass(500);
+      scene.commit(offer);
+      blocksAlone += hostile.containsAll(offer.bundle().ids()) ? 1 : 0;
+      scene.nextBlock();
+    }
+
+    assertThat(blocksAlone).isBetween(1, 40 / 8 + 4);
+  }
+
+  @Test
+  void aCoveredXtThatMakesTheNodeRefuseARoundThrottlesItsCaller() {
+    scene.caller = ATTACKER;
+    scene.reputationOfCovered = 0;
+    IntStream.range(0, 48).forEach(_ -> scene.submit(GOOD, INVALID));
+    var honest = Stream.generate(() -> prepared(GOOD, Optional.empty())).limit(4).toList();
+
+    assertThat(scene.offer().bundle().ids()).isEqualTo(honest);
+    assertThat(scene.plans).hasSizeLessThanOrEqualTo(3);
+  }
+
+  @Test
+  void anXtThatWorksAloneGetsNoPenaltyForARoundThatIsTooLarge() {
+    var xts = Stream.generate(() -> prepared(GOOD, APP)).limit(4).toList();
+    scene.rollups.maxLegs = 2;
+    scene.commit(scene.offer());
+    scene.nextBlock();
+
+    assertThat(scene.offer().bundle().ids()).isEqualTo(xts.subList(2, 4));
+  }
+
+  @Test
+  void theXtsOfAnApiKeyStandFirstEvenWhileTheyAreThrottled() {
+    var victim = prepared(GOOD, APP);
+    scene.refuse(scene.offer(), EXECUTION_FAILED, victim);
+    scene.nextBlock();
+    scene.commit(scene.offer());
+    scene.nextBlock();
+
+    var griefer = prepared(GOOD, ATTACKER);
+    var next = prepared(NEWCOMER, APP);
+
+    assertThat(scene.offer().bundle().ids()).containsExactly(next, griefer);
   }
 
   @Test
@@ -106,12 +166,11 @@ class PenaltiesTest {
     assertThat(scene.aborted).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource({"100000, 3", "3000000, 1"})
-  void anXtThatKeepsFailingBehindOthersGetsAnAttemptAlone(long gas, int plans) {
-    var victim = scene.submit(NEWCOMER, NEEDING_TO_BE_FIRST, gas, B);
+  @Test
+  void anXtThatKeepsFailingBehindOthersGetsAnAttemptAlone() {
+    var victim = scene.submit(NEWCOMER, NEEDING_TO_BE_FIRST);
     scene.prepared.add(victim);
-    for (var block = 0; block < plans; block++) {
+    for (var block = 0; block < 3; block++) {
       scene.submit(GOOD, ASKING);
       scene.commit(scene.offer());
       scene.nextBlock();
@@ -148,21 +207,6 @@ class PenaltiesTest {
     var other = scene.submit(GOOD, ASKING, 500_000, B);
 
     assertThat(scene.offer().bundle().ids()).startsWith(other).hasSizeGreaterThan(1);
-  }
-
-  @Test
-  void aPreparedXtThatMakesItsPlanLateAndFailsThereCastsDoubtOnItsCaller() {
-    scene.caller = ATTACKER;
-    scene.prepared.add(scene.submit(NEWCOMER, FAILING));
-    scene.timeOfAPlan = Duration.ofMillis(850);
-    scene.settle();
-    scene.timeOfAPlan = Duration.ZERO;
-    scene.nextBlock();
-
-    var alike = prepared(NEWCOMER, ATTACKER);
-    var other = prepared(NEWCOMER, Optional.empty());
-
-    assertThat(scene.offer().bundle().ids()).containsExactly(other, alike);
   }
 
   @Test

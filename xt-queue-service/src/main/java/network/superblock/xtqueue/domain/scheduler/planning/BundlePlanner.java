@@ -68,15 +68,13 @@ public final class BundlePlanner {
    * @param seeds the mailbox messages from its last simulation, used as an initial guess
    * @param passedSoloSimulation whether a trace has shown that no contract catches a failed mailbox
    *     read
-   * @param isLowPriority whether it is dropped first if a node rejects the simulation request
    */
   public record Candidate(
       XtId id,
       XtRequest xt,
       Set<XtId> after,
       List<MailboxMessage> seeds,
-      boolean passedSoloSimulation,
-      boolean isLowPriority) {}
+      boolean passedSoloSimulation) {}
 
   /** The state on which a bundle is simulated: a rollup's next block, and that block's draft. */
   public record Base(AnnouncedBlock block, List<SignedLeg> draft) {
@@ -93,6 +91,11 @@ public final class BundlePlanner {
 
   private record Member(Candidate candidate, Planner planner) {}
 
+  /**
+   * The lengths of the longest prefix of the bundle that a node ran, and the shortest it rejected.
+   */
+  private record Bisection(ChainId chain, int accepted, int refused) {}
+
   private final SortedMap<ChainId, Base> bases;
   private final Instant stopAt;
   private final List<Member> all;
@@ -106,10 +109,12 @@ public final class BundlePlanner {
 
   private final List<XtId> failed = new ArrayList<>();
 
-  /** Per xT, in how many simulations it was the bundle's first whose messages still changed. */
+  /** The rounds that each xT has cost. A round counts for the first xT that has not converged. */
   private final Map<XtId, Integer> ownRounds = new HashMap<>();
 
   private final Set<XtId> overRoundLimit = new HashSet<>();
+  private final Set<XtId> refusedAt = new HashSet<>();
+  private Optional<Bisection> bisection = Optional.empty();
   private int rounds;
 
   /**
@@ -134,6 +139,9 @@ public final class BundlePlanner {
 
   /** Returns the bundle's next simulation on one rollup, or empty once planning is complete. */
   public Optional<BundleRound> next(Instant now) {
+    if (bisection.orElse(null) instanceof Bisection(var chain, var accepted, var refused)) {
+      return Optional.of(round(chain, (accepted + refused) / 2));
+    }
     removeFailed(_ -> false);
     var converged = countConverged();
     if (converged < batch.size()) {
@@ -151,8 +159,17 @@ public final class BundlePlanner {
    * @throws IllegalArgumentException unless there is one result for each leg
    */
   public void recordResults(BundleRound round, List<SimulatedLeg> responses) {
-    if (responses.size() != batch.size()) {
+    if (responses.size() != round.legs().size()) {
       throw new IllegalArgumentException("the results do not fit the round");
+    }
+    if (bisection.isPresent()) {
+      // A node that rejects a round of a single leg responds with a trace of that leg instead.
+      if (responses.size() == 1 && responses.getFirst().traced()) {
+        refused(round);
+      } else {
+        bisect(round.chain(), responses.size(), bisection.get().refused());
+      }
+      return;
     }
     rounds++;
     ownRounds.merge(batch.get(countConverged()).candidate().id(), 1, Integer::sum);
@@ -164,21 +181,31 @@ public final class BundlePlanner {
   }
 
   /**
-   * Bisects a bundle whose simulation a node rejected without naming an xT. Drops half of its
-   * low-priority xTs (or of all, if there are none) each time, until a single xT is left to blame.
+   * Records that a node rejected a round without naming an xT. The next rounds then bisect the
+   * bundle, to find its shortest prefix that the node rejects.
    */
-  public void refused() {
-    var covered = (int) batch.stream().takeWhile(it -> !it.candidate().isLowPriority()).count();
-    var doubtful = batch.subList(covered < batch.size() ? covered : 0, batch.size());
-    if (doubtful.size() == 1) {
-      failed.add(doubtful.getFirst().candidate().id());
+  public void refused(BundleRound round) {
+    bisect(round.chain(), bisection.map(Bisection::accepted).orElse(0), round.legs().size());
+  }
+
+  /** Narrows the search for a rejected leg. Once it is found, the bundle ends before its xT. */
+  private void bisect(ChainId chain, int accepted, int refused) {
+    bisection =
+        Optional.of(new Bisection(chain, accepted, refused)).filter(_ -> refused > accepted + 1);
+    if (bisection.isEmpty()) {
+      failed.add(batch.get(accepted).candidate().id());
+      refusedAt.add(failed.getLast());
+      batch.subList(accepted, batch.size()).clear();
     }
-    doubtful.subList(doubtful.size() / 2, doubtful.size()).clear();
   }
 
   private BundleRound round(ChainId chain) {
+    return round(chain, batch.size());
+  }
+
+  private BundleRound round(ChainId chain, int length) {
     var legs = new ArrayList<SignedLeg>();
-    for (var member : batch) {
+    for (var member : batch.subList(0, length)) {
       var round = member.planner().repetitionOf(chain);
       var transactions = member.candidate().xt().transactionsOn(chain);
       legs.add(
@@ -341,6 +368,11 @@ public final class BundlePlanner {
    */
   public List<XtId> failed() {
     return List.copyOf(failed);
+  }
+
+  /** Returns whether a node ran the xTs before this one, and rejected the round with it. */
+  public boolean wasRefusedAt(XtId xt) {
+    return refusedAt.contains(xt);
   }
 
   /** Returns whether an xT's messages still changed after the allowed number of simulations. */

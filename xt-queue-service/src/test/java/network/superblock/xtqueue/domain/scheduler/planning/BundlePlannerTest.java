@@ -11,10 +11,13 @@ import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner.Candidate;
 import network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of docs/spec/queue.md, "Plans". */
 class BundlePlannerTest {
@@ -44,8 +47,7 @@ class BundlePlannerTest {
     add(3, Kind.ASKING);
     var seeds = plan().seeds();
     batch.replaceAll(it ->
-        new Candidate(
-            it.id(), it.xt(), it.after(), seeds.getOrDefault(it.id(), List.of()), false, false));
+        new Candidate(it.id(), it.xt(), it.after(), seeds.getOrDefault(it.id(), List.of()), false));
 
     assertThat(plan().rounds()).isEqualTo(2);
   }
@@ -56,8 +58,7 @@ class BundlePlannerTest {
     assertThat(planner().next(NOW).orElseThrow().chain()).isEqualTo(A);
     var seeds = plan().seeds();
     batch.replaceAll(it ->
-        new Candidate(
-            it.id(), it.xt(), it.after(), seeds.getOrDefault(it.id(), List.of()), false, false));
+        new Candidate(it.id(), it.xt(), it.after(), seeds.getOrDefault(it.id(), List.of()), false));
 
     assertThat(planner().next(NOW).orElseThrow().chain()).isEqualTo(B);
   }
@@ -80,7 +81,7 @@ class BundlePlannerTest {
   void anXtLeavesWithItsSignersEarlierNonceButNeedsNoSoloSimulation() {
     var failing = add(1, Kind.FAILING);
     var next = rollups.xt(Kind.ASKING, 100_000, A, B);
-    batch.add(new Candidate(next.id(), next, Set.copyOf(failing), List.of(), false, false));
+    batch.add(new Candidate(next.id(), next, Set.copyOf(failing), List.of(), false));
 
     var planner = plan();
 
@@ -93,7 +94,7 @@ class BundlePlannerTest {
     var noMessages = add(1, Kind.NO_MESSAGES);
     assertThat(plan().failed()).isEqualTo(noMessages);
 
-    batch.replaceAll(it -> new Candidate(it.id(), it.xt(), it.after(), it.seeds(), true, false));
+    batch.replaceAll(it -> new Candidate(it.id(), it.xt(), it.after(), it.seeds(), true));
     assertThat(plan().bundle().orElseThrow().ids()).isEqualTo(noMessages);
   }
 
@@ -141,27 +142,18 @@ class BundlePlannerTest {
     assertThat(plan().rounds()).isEqualTo(2 * BundlePlanner.ROUNDS_PER_XT);
   }
 
-  @Test
-  void aRefusedRoundHalvesTheBatchUntilOneXtIsLeftToSimulateSolo() {
-    var good = add(2, Kind.ASKING);
-    var invalid = add(2, Kind.INVALID);
-    assertThat(plan().bundle().orElseThrow().ids()).isEqualTo(good);
-
-    batch.subList(0, 2).clear();
-    assertThat(plan().failed()).containsExactly(invalid.getFirst());
-  }
-
-  @Test
-  void aRefusedRoundDropsTheLowPriorityLaneButNoCoveredXt() {
-    var covered = add(4, Kind.ASKING);
-    var lowPriority = add(1, Kind.INVALID);
-    var it = batch.removeLast();
-    batch.add(new Candidate(it.id(), it.xt(), it.after(), it.seeds(), true, true));
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 7, 12})
+  void aRefusedRoundEndsTheBundleBeforeTheXtThatCausedIt(int position) {
+    var before = add(position, Kind.ASKING);
+    var invalid = add(1, Kind.INVALID);
+    add(12 - position, Kind.ASKING);
 
     var planner = plan();
 
-    assertThat(planner.bundle().orElseThrow().ids()).isEqualTo(covered);
-    assertThat(planner.failed()).isEqualTo(lowPriority);
+    assertThat(planner.bundle().map(Bundle::ids).orElse(List.of())).isEqualTo(before);
+    assertThat(planner.failed()).isEqualTo(invalid);
+    assertThat(planner.seeds().keySet()).filteredOn(planner::wasRefusedAt).isEqualTo(invalid);
   }
 
   @Test
@@ -174,7 +166,7 @@ class BundlePlannerTest {
 
   private List<XtId> add(int count, Kind kind) {
     var xts = Stream.generate(() -> rollups.xt(kind, 100_000, A, B)).limit(count).toList();
-    xts.forEach(xt -> batch.add(new Candidate(xt.id(), xt, Set.of(), List.of(), false, false)));
+    xts.forEach(xt -> batch.add(new Candidate(xt.id(), xt, Set.of(), List.of(), false)));
     return xts.stream().map(XtRequest::id).toList();
   }
 

@@ -62,13 +62,16 @@ public final class ToyRollups {
     CHEAP,
     /** It fails behind any other xT of its block. */
     NEEDING_TO_BE_FIRST,
-    /** The node refuses any batch that holds it. */
+    /** The node refuses any batch that holds it, unless it is alone and can be traced. */
     INVALID
   }
 
   private record Toy(Kind kind, MailboxHeader request, MailboxHeader response) {}
 
   public Wei baseFee = Wei.ZERO;
+
+  /** The node refuses a round with more legs, including those of the draft. */
+  public int maxLegs = Integer.MAX_VALUE;
 
   private final Map<XtId, Toy> toys = new HashMap<>();
 
@@ -118,8 +121,14 @@ public final class ToyRollups {
   public void run(BundlePlanner planner, Instant now) {
     for (var next = planner.next(now); next.isPresent(); next = planner.next(now)) {
       var round = next.get();
-      if (round.legs().stream().anyMatch(leg -> toy(leg.xt()).kind() == Kind.INVALID)) {
-        planner.refused();
+      if (round.draft().size() + round.legs().size() > maxLegs
+          || round.legs().stream().anyMatch(leg -> toy(leg.xt()).kind() == Kind.INVALID)) {
+        if (round.legs().size() == 1 && round.draft().isEmpty()) {
+          var traced = new Failed(new VoteRefusal(VoteRefusal.Cause.INVALID_TRANSACTION, ""));
+          planner.recordResults(round, List.of(new SimulatedLeg(traced, List.of(), true)));
+        } else {
+          planner.refused(round);
+        }
         continue;
       }
       var state = new State(round.chain());
@@ -187,6 +196,7 @@ public final class ToyRollups {
         return new Failed(new VoteRefusal(VoteRefusal.Cause.TIPS_TOO_LOW, ""));
       }
       if (toy.kind() == Kind.FAILING
+          || toy.kind() == Kind.INVALID
           || toy.kind() == Kind.COUNTING_THEN_FAILING
           || (toy.kind() == Kind.NEEDING_TO_BE_FIRST && legs > 0)) {
         return new Failed(new VoteRefusal(VoteRefusal.Cause.EXECUTION_FAILED, ""));
