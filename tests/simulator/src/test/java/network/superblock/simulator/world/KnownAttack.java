@@ -14,34 +14,20 @@ import network.superblock.simulator.world.Arrivals.User;
 
 /** Attacks that have starved honest users in the past. */
 enum KnownAttack {
-  SLOW_TRIALS(4, 1, 8, 60, new HostileXt(4_500_000, 1_650, SLOW_IN_BLOCK)),
-  RESTLESS_PLANS(4, 1, 8, 60, new HostileXt(RESTLESS)),
-  SPENT_REPUTATION(4, 1, 1, 2, new HostileXt(FAILS_IN_BLOCK)),
-  LONG_CONVERSATIONS(2, 1, 2, 4, new HostileXt(LONG_CONVERSATION)),
-  RARE_FAILURES(4, 0, 1, 4, new HostileXt(FAILS_IN_BLOCK)),
-  FLOOD_OF_FAILURES(4, 0, 1, 0.2, new HostileXt(FAILS_IN_BLOCK)),
-  GRIEFERS(4, 0, 1, 1, new HostileXt(GRIEFS)),
-  QUIET_GRIEFERS(4, 0, 1, 1, new HostileXt(GRIEFS_QUIETLY)),
+  SLOW_TRIALS,
+  RESTLESS_PLANS,
+  SPENT_REPUTATION,
+  LONG_CONVERSATIONS,
+  RARE_FAILURES,
+  FLOOD_OF_FAILURES,
+  GRIEFERS,
+  QUIET_GRIEFERS,
   /** More good xTs than the network can take try to make it refuse the others. */
-  FLOOD_OF_COMMITS(4, 0, 1, 0.05, new HostileXt()),
+  FLOOD_OF_COMMITS,
   /** The griefer gets its victims penalized, and with them the API key that they share. */
-  QUIET_GRIEFER_WITH_REPUTATION(1, 1, 1, 1, new HostileXt(GRIEFS_QUIETLY)),
+  QUIET_GRIEFER_WITH_REPUTATION,
   /** The node refuses each round, without naming an xT. */
-  UNFUNDED_SPONSORED(4, 1, 48, 5, new HostileXt(UNFUNDED));
-
-  private final int addresses;
-  private final long reputation;
-  private final int burst;
-  private final double seconds;
-  private final HostileXt xt;
-
-  KnownAttack(int addresses, long reputation, int burst, double seconds, HostileXt xt) {
-    this.addresses = addresses;
-    this.reputation = reputation;
-    this.burst = burst;
-    this.seconds = seconds;
-    this.xt = xt;
-  }
+  UNFUNDED_SPONSORED;
 
   /** Returns the attack on a machine at half its capacity, against the users that it starved. */
   AttackScene on(Machine machine, long seed) {
@@ -49,8 +35,28 @@ enum KnownAttack {
         this == QUIET_GRIEFER_WITH_REPUTATION
             ? List.of(User.APP)
             : List.of(User.REGULAR, User.REGULAR, User.REGULAR, User.NEW_WALLET);
-    var attacker = new Attacker(ADDRESSES, addresses, reputation, burst, seconds, List.of(xt));
     return new AttackScene(
-        seed, machine, 50, users, /* prepares= */ false, AttackScene.Groups.ONE, attacker);
+        seed, machine, 50, users, /* prepares= */ false, AttackScene.Groups.ONE, attacker());
+  }
+
+  private Attacker attacker() {
+    return switch (this) {
+      case SLOW_TRIALS -> from(4, 1, 8, 60, new HostileXt(4_500_000, 1_650, SLOW_IN_BLOCK));
+      case RESTLESS_PLANS -> from(4, 1, 8, 60, new HostileXt(RESTLESS));
+      case SPENT_REPUTATION -> from(4, 1, 1, 2, new HostileXt(FAILS_IN_BLOCK));
+      case LONG_CONVERSATIONS -> from(2, 1, 2, 4, new HostileXt(LONG_CONVERSATION));
+      case RARE_FAILURES -> from(4, 0, 1, 4, new HostileXt(FAILS_IN_BLOCK));
+      case FLOOD_OF_FAILURES -> from(4, 0, 1, 0.2, new HostileXt(FAILS_IN_BLOCK));
+      case GRIEFERS -> from(4, 0, 1, 1, new HostileXt(GRIEFS));
+      case QUIET_GRIEFERS -> from(4, 0, 1, 1, new HostileXt(GRIEFS_QUIETLY));
+      case FLOOD_OF_COMMITS -> from(4, 0, 1, 0.05, new HostileXt());
+      case QUIET_GRIEFER_WITH_REPUTATION -> from(1, 1, 1, 1, new HostileXt(GRIEFS_QUIETLY));
+      case UNFUNDED_SPONSORED -> from(4, 1, 48, 5, new HostileXt(UNFUNDED));
+    };
+  }
+
+  private static Attacker from(
+      int addresses, long reputation, int burst, double seconds, HostileXt xt) {
+    return new Attacker(ADDRESSES, addresses, reputation, burst, seconds, List.of(xt));
   }
 }
