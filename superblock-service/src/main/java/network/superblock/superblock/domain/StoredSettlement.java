@@ -8,7 +8,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
 
 /**
- * What the database knows about the superblocks and their rollbacks on L1.
+ * The database's record of the superblocks and of their rollbacks on L1.
  *
  * @param base the last final superblock, or genesis
  * @param candidates the consecutive later superblocks, except those that were rolled back

@@ -46,7 +46,7 @@ public sealed interface SettlementEvent extends ProtocolMessage {
   }
 
   /**
-   * What is settled on L1 as of a given superblock.
+   * The state that is settled on L1 as of a given superblock.
    *
    * @param slot the slot that produced the superblock
    * @param heads each rollup's latest settled block, if it has one, with the mailbox roots after

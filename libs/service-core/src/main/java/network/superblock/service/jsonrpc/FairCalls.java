@@ -24,7 +24,7 @@ public final class FairCalls {
 
   private static final int WAITING = 2_048;
 
-  /** Where slow requests are throttled, their share of wall-clock time is 1 divided by this. */
+  /** Throttled slow requests may run for one in this many seconds. */
   private static final int PARTS = 3;
 
   private static final Duration FOREVER = ChronoUnit.FOREVER.getDuration();

@@ -5,7 +5,7 @@ import network.superblock.protocol.message.slot.InputOffsets;
 import org.apache.kafka.clients.admin.OffsetSpec;
 
 /**
- * Where a Kafka reader starts in each partition: at the later of two positions.
+ * A Kafka reader's start position in each partition, which is the later of two positions.
  *
  * @param start a position for all partitions, such as the earliest offset or a timestamp
  * @param next the offsets at which to resume individual partitions

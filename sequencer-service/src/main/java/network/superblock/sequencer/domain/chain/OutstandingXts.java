@@ -66,9 +66,9 @@ public final class OutstandingXts {
   private final TreeMap<InstanceId, Outstanding> xts = new TreeMap<>();
 
   /**
-   * What the block store has reported about recent bundles: a value if a reorg removed the bundle,
-   * or empty if the bundle needs no more inclusion. It overrides the publisher's records, which may
-   * be older.
+   * The block store's reports about recent bundles: a value if a reorg removed the bundle, or empty
+   * if the bundle needs no more inclusion. They override the publisher's records, which may be
+   * older.
    */
   private final SequencedMap<InstanceId, Optional<Outstanding>> verdicts = new LinkedHashMap<>();
 
