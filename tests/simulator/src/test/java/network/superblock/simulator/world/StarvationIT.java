@@ -55,6 +55,12 @@ class StarvationIT {
     assertWithstandsARush(Machine.LONG_BLOCKS, 5);
   }
 
+  /** With this seed, bundles that are merely too large lose more time than a tier may waste. */
+  @Test
+  void theLateBundlesOfARushThrottleNobody() {
+    assertWithstandsARush(Machine.LONG_BLOCKS, 3);
+  }
+
   @Tag("nightly")
   @ParameterizedTest
   @EnumSource

@@ -33,6 +33,9 @@ final class GasRate {
   private long gasPerBlock = Long.MAX_VALUE;
   private Duration lastAttempt = Duration.ZERO;
 
+  /** The gas of the last bundle that committed, unless the rate has been lowered since. */
+  private long provenGas = Long.MAX_VALUE;
+
   /** Returns a bundle's gas budget: what can be voted on in this time and fits in the blocks. */
   long allowance(Duration time) {
     // Leave headroom in the block, as the next xTs may use more gas than the last ones.
@@ -65,6 +68,7 @@ final class GasRate {
     lastAttempt =
         Duration.between(attempt.beganAt(), Collections.min(List.of(now, attempt.dueAt())));
 
+    provenGas = gas;
     var unused = Math.clamp(Duration.between(now, attempt.dueAt()).toMillis(), -1_000, 1_000);
     var needsMore = attempt.isFull() || (unused > 0 && gasPerSecond < INITIAL_RATE);
     var step = needsMore ? STEP + STEP_PER_MILLISECOND * unused : 0;
@@ -73,10 +77,18 @@ final class GasRate {
     gasPerSecond = Math.max(raised, perSecond(gas, Duration.between(attempt.beganAt(), now)));
   }
 
-  /** Lowers the gas-per-second estimate below what this bundle needed, by at most half. */
-  void shrink(Attempt attempt, long gas) {
+  /**
+   * Lowers the gas-per-second estimate below what a late bundle needed, by at most half.
+   *
+   * @return whether the bundle's size explains why it was late. The estimate grows until a bundle
+   *     is too large, so this happens regularly in an honest rush, but never twice in a row
+   */
+  boolean shrink(Attempt attempt, long gas) {
     var tried = Math.min(gasPerSecond, perSecond(gas, attempt.time()));
     gasPerSecond = Math.max(gasPerSecond / 2, tried * 7 / 10);
+    var wasTooLarge = gas >= provenGas;
+    provenGas = Long.MAX_VALUE;
+    return wasTooLarge;
   }
 
   private static long perSecond(long gas, Duration time) {

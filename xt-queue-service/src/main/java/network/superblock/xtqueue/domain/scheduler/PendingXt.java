@@ -174,6 +174,11 @@ final class PendingXt {
     return !stored.covered() || penaltyLevel > 0;
   }
 
+  /** Returns whether the xT has a penalty, or is throttled because of another xT's penalty. */
+  boolean isSuspect() {
+    return penalties > 0 || penaltyLevel > 0;
+  }
+
   Tier tier() {
     return !isAnonymous() ? Tier.API_KEY : stored.covered() ? Tier.COVERED : Tier.NEWCOMER;
   }

@@ -246,9 +246,7 @@ final class RollupGroup {
             .forEach(xt -> chargeThrottled(xt.tier(), attempt.costAt(now), now));
       }
       case AttemptOutcome.Late(var responsible) -> {
-        if (xts.size() > 1) {
-          gasRate.shrink(attempt, gas);
-        }
+        var wasTooLarge = xts.size() > 1 && gasRate.shrink(attempt, gas);
         overload.served(0, now);
         notBefore = attempt.dueAt();
         abandonsLatePlan = !abandonsLatePlan;
@@ -258,7 +256,9 @@ final class RollupGroup {
             .filter(xt -> xt.isHeavy() || xt.penalties > 0)
             .findFirst()
             .ifPresent(xt -> penalties.add(xt, now));
-        charge(xts, responsible, attempt.costAt(now), now);
+        if (!wasTooLarge || xts.stream().anyMatch(PendingXt::isSuspect)) {
+          charge(xts, responsible, attempt.costAt(now), now);
+        }
       }
       case AttemptOutcome.Blamed(var offender, var voters) -> {
         penalties.add(offender, xts.stream().takeWhile(xt -> !xt.equals(offender)).toList(), now);
@@ -287,8 +287,7 @@ final class RollupGroup {
         cheapest.andCheaper().forEach(tier -> rollups.get(chain).wasteOf(tier).take(lost, now));
       }
     }
-    if (countOverBudget(cheapest, now) > 0
-        || causes.stream().anyMatch(xt -> xt.penaltyLevel + xt.penalties > 0)) {
+    if (countOverBudget(cheapest, now) > 0 || causes.stream().anyMatch(PendingXt::isSuspect)) {
       chargeThrottled(cheapest, lost, now);
     }
   }
