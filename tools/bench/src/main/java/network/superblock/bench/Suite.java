@@ -42,10 +42,11 @@ enum Suite {
   Benchmark benchmark(WarmDevnet warm, Optional<Path> baseline, MarketOptions market) {
     var name = toString();
     return switch (this) {
-      case BASELINE -> new BaselineBenchmark(name, RollupClient.GETH, warm, baseline);
+      case BASELINE -> new BaselineBenchmark(name, RollupClient.GETH, warm, baseline, market);
       case MARKET -> new MarketBenchmark(name, RollupClient.GETH, warm, market);
       case STARVATION -> new StarvationBenchmark(name, RollupClient.GETH, warm, market);
-      case BASELINE_OP_STACK -> new BaselineBenchmark(name, RollupClient.OP_STACK, warm, baseline);
+      case BASELINE_OP_STACK ->
+          new BaselineBenchmark(name, RollupClient.OP_STACK, warm, baseline, market);
       case MARKET_OP_STACK -> new MarketBenchmark(name, RollupClient.OP_STACK, warm, market);
       case STARVATION_OP_STACK ->
           new StarvationBenchmark(name, RollupClient.OP_STACK, warm, market);

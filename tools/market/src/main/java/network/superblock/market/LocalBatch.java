@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
@@ -84,7 +85,7 @@ final class LocalBatch {
    * wait times out.
    */
   void awaitLast(Duration timeout) {
-    rollup.best().awaitSuccess(signed.getLast().hash(), timeout, Duration.ofMillis(250));
+    rollup.best().awaitSuccess(lastHash(), timeout, Duration.ofMillis(250));
   }
 
   /** Waits until all transactions of this batch are mined, and checks that they succeeded. */
@@ -95,6 +96,10 @@ final class LocalBatch {
     awaitLast(timeout);
     var node = rollup.best();
     signed.forEach(it -> node.awaitSuccess(it.hash()));
+  }
+
+  Hash32 lastHash() {
+    return signed.getLast().hash();
   }
 
   private long nextNonce() {

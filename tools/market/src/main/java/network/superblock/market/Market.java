@@ -370,6 +370,11 @@ public final class Market implements AutoCloseable {
     return List.copyOf(trades);
   }
 
+  /** Returns the ordinary swaps that the local traders have sent, without any network request. */
+  public List<LocalSwap> localSwaps() {
+    return traders.stream().flatMap(it -> it.localSwaps().stream()).toList();
+  }
+
   /**
    * Reads xT statuses and token balances from the queue and the rollups. The reads are not atomic,
    * so they show transient faults while users trade.

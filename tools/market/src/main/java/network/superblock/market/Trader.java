@@ -8,7 +8,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -71,6 +73,7 @@ final class Trader {
   private final Bookkeeper books;
   private final XtSigner signer;
   private final Address executor;
+  private final Queue<LocalSwap> localSwaps = new ConcurrentLinkedQueue<>();
   private long swaps;
   private volatile Optional<OpenTrade> lastTrade = Optional.empty();
 
@@ -114,6 +117,11 @@ final class Trader {
 
   SigningKey key() {
     return key;
+  }
+
+  /** Lists the ordinary swaps that a mempool has accepted from this user. Thread-safe. */
+  List<LocalSwap> localSwaps() {
+    return List.copyOf(localSwaps);
   }
 
   /** Trades until the {@code stop} latch is released, calling {@code onEnd} after each trade. */
@@ -298,7 +306,10 @@ final class Trader {
       if (nonce - node.minedNonce(key.address()) < MAX_PENDING) {
         var batch = new LocalBatch(nodes, key, nonce);
         exchange.swapLocally(batch, key.address(), sellsGold, amount);
-        batch.offer();
+        var sentAt = Instant.now();
+        if (batch.offer()) {
+          localSwaps.add(new LocalSwap(sentAt, batch.lastHash()));
+        }
       }
     } catch (NodeException _) {
       // Skip this simulated trade, because the execution client is down.

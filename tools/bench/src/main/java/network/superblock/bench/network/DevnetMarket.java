@@ -38,6 +38,8 @@ public final class DevnetMarket implements AutoCloseable {
   private static final long SEED = 1;
 
   private final Market market;
+  private final NodeClient nodeOfB;
+  private final Duration blockTime;
   private final Duration threeBlocks;
   private final Map<TraderRole, Integer> users = new EnumMap<>(TraderRole.class);
   private boolean isWarm;
@@ -50,7 +52,8 @@ public final class DevnetMarket implements AutoCloseable {
             ChainSetup.ON_ROLLUPS.mailbox(),
             richestUser(devnet).signingKey(),
             devnet.nodes());
-    var blockTime =
+    this.nodeOfB = new NodeClient(devnet.nodes().lastEntry().getValue());
+    this.blockTime =
         client == RollupClient.OP_STACK ? OpChainOptions.BLOCK_TIME : DevnetHost.BLOCK_TIME;
     this.threeBlocks = blockTime.multipliedBy(3);
     this.market = Market.open(network, crowd, SEED);
@@ -68,6 +71,19 @@ public final class DevnetMarket implements AutoCloseable {
 
   public Market market() {
     return market;
+  }
+
+  public Duration blockTime() {
+    return blockTime;
+  }
+
+  /** Looks up when the local trader's swaps of a run were mined. */
+  public LocalInclusion localInclusionIn(MarketRun run) {
+    var swaps =
+        market.localSwaps().stream()
+            .filter(it -> it.sentAt().isAfter(run.begin()) && it.sentAt().isBefore(run.end()))
+            .toList();
+    return LocalInclusion.of(swaps, nodeOfB, blockTime);
   }
 
   /** Funds enough simulated users for each arrival rate. The first call also runs warm-up swaps. */

@@ -168,6 +168,7 @@ public final class DevnetProcess implements AutoCloseable {
     for (var name : List.of("slot", "xtQueue", "blockStore", "superblock", "relayer")) {
       services.put(name, URI.create(endpoints.required(name + "Service").asString()));
     }
+    services.put("console", console());
     sequencers().forEach((chain, url) -> services.put("sequencer-" + chain, url));
     return services;
   }

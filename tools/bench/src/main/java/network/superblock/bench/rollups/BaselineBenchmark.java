@@ -1,27 +1,27 @@
 package network.superblock.bench.rollups;
 
-import static java.util.Objects.requireNonNull;
-
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.Locale;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import network.superblock.bench.Benchmark;
+import network.superblock.bench.MarketOptions;
 import network.superblock.bench.RunFraction;
 import network.superblock.bench.network.DecisionSteps;
 import network.superblock.bench.network.DevnetHost;
 import network.superblock.bench.network.DevnetMarket;
 import network.superblock.bench.network.DevnetProcess;
+import network.superblock.bench.network.MarketRun;
 import network.superblock.bench.network.WarmDevnet;
 import network.superblock.bench.report.Measurement;
 import network.superblock.bench.report.Results;
 import network.superblock.bench.report.Target;
 import network.superblock.devnet.network.RollupClient;
 import network.superblock.ethereum.ChainId;
-import network.superblock.market.ArrivalRate;
 
 /**
  * Compares this build with another. They run back to back, because the machine's speed drifts. Each
@@ -31,7 +31,11 @@ import network.superblock.market.ArrivalRate;
  * @param baseline a built checkout of another commit; if empty, the benchmark is skipped
  */
 public record BaselineBenchmark(
-    String name, RollupClient client, WarmDevnet warm, Optional<Path> baseline)
+    String name,
+    RollupClient client,
+    WarmDevnet warm,
+    Optional<Path> baseline,
+    MarketOptions options)
     implements Benchmark {
 
   /** The warm-up transfers that each wallet commits before a build is benchmarked. */
@@ -39,24 +43,9 @@ public record BaselineBenchmark(
 
   private static final Duration LOAD = Duration.ofSeconds(30);
   private static final int LONE_XTS = 20;
-  private static final int ARRIVALS = 13;
 
-  /** A metric compared with a baseline build. Its target is a ratio: this build / baseline. */
-  private enum Compared {
-    TRANSFERS("transfers a second", Target.atLeast(1)),
-    DECISION("ms to a lone PingPong's decision, p50", Target.atMost(1)),
-    SWAPS("swaps a second, of " + ARRIVALS + " that arrive", Target.atLeast(1));
-
-    private final String what;
-
-    @SuppressWarnings("ImmutableEnumChecker") // Target is immutable.
-    private final Target target;
-
-    Compared(String what, Target target) {
-      this.what = what;
-      this.target = target;
-    }
-  }
+  /** A metric to compare with a baseline build. Its target is a ratio: this build / baseline. */
+  private record Compared(String id, String what, Target target) {}
 
   @Override
   public void run(RunFraction fraction, Results results) throws Exception {
@@ -66,33 +55,49 @@ public record BaselineBenchmark(
     }
     warm.close();
     Map<Compared, Double> theirs;
-    var options = DevnetHost.inProcesses(client);
-    try (var devnet = DevnetProcess.startFrom(baseline.get(), options, results::reportProgress)) {
-      theirs = measureBuild(devnet, fraction, results);
+    var flags = DevnetHost.inProcesses(client);
+    try (var devnet = DevnetProcess.startFrom(baseline.get(), flags, results::reportProgress)) {
+      theirs = measureBuild(name + ".other", devnet, fraction, results);
     }
-    measureBuild(warm.on(client, results::reportProgress), fraction, results)
+    measureBuild(name + ".this", warm.on(client, results::reportProgress), fraction, results)
         .forEach((number, ours) -> {
-          var old = requireNonNull(theirs.get(number));
-          var id = name + "." + number.name().toLowerCase(Locale.ROOT);
-          var text = "%s: %s: %.2f, the other build %.2f".formatted(name, number.what, ours, old);
-          results.add(Measurement.of(id, text, ours / old, "x").against(number.target));
+          var old = theirs.getOrDefault(number, Double.NaN);
+          var text = "%s: %s: %.2f, the other build %.2f".formatted(name, number.what(), ours, old);
+          results.add(
+              Measurement.of(name + "." + number.id(), text, ours / old, "x")
+                  .against(number.target()));
         });
   }
 
   private Map<Compared, Double> measureBuild(
-      DevnetProcess devnet, RunFraction fraction, Results results) throws Exception {
-    var values = new EnumMap<Compared, Double>(Compared.class);
+      String build, DevnetProcess devnet, RunFraction fraction, Results results) throws Exception {
+    var values = new LinkedHashMap<Compared, Double>();
     if (client == RollupClient.GETH) {
-      values.put(Compared.TRANSFERS, transfersPerSecond(devnet, fraction, results));
-      values.put(Compared.DECISION, decisionMillis(devnet, fraction, results));
+      values.put(
+          new Compared("transfers", "transfers a second", Target.atLeast(1)),
+          transfersPerSecond(devnet, fraction, results));
+      values.put(
+          new Compared("decision", "ms to a lone PingPong's decision, p50", Target.atMost(1)),
+          decisionMillis(devnet, fraction, results));
     }
-    var rush = ArrivalRate.withKeys(ARRIVALS);
-    var swaps =
-        MarketBenchmark.runOnce(devnet, client, DevnetMarket.BUSY_POOL, rush, fraction)
-            .commitsPerSecond();
-    results.reportProgress("  the market: %.2f swaps/s".formatted(swaps));
-    values.put(Compared.SWAPS, swaps);
+    try (var market = new DevnetMarket(devnet, client, DevnetMarket.BUSY_POOL)) {
+      new MarketBenchmark(build, client, warm, options)
+          .measure(devnet, market, fraction, results)
+          .forEach((rate, runs) -> {
+            var id = MarketBenchmark.idOf(rate);
+            values.put(
+                new Compared(id + ".commits", id + ": commits a second", Target.atLeast(1)),
+                mean(runs, MarketRun::commitsPerSecond));
+            values.put(
+                new Compared(id + ".p50", id + ": ms to COMMITTED, p50", Target.atMost(1)),
+                mean(runs, it -> it.committed().isEmpty() ? Double.NaN : it.times().median()));
+          });
+    }
     return values;
+  }
+
+  private static double mean(List<MarketRun> runs, ToDoubleFunction<MarketRun> number) {
+    return runs.stream().mapToDouble(number).average().orElseThrow();
   }
 
   private static double transfersPerSecond(

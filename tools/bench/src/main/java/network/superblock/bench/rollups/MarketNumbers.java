@@ -2,7 +2,10 @@ package network.superblock.bench.rollups;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import network.superblock.bench.network.LocalInclusion;
 import network.superblock.bench.network.MarketRun;
 import network.superblock.bench.network.ServiceWork;
 import network.superblock.bench.report.Latencies;
@@ -64,24 +67,60 @@ public record MarketNumbers(String name, MarketRun run, Results results) {
     add("refusal.p99", what + "p99", times.percentile(99), "ms");
   }
 
-  /**
-   * Reports the database calls, JSON-RPC calls and CPU time per committed swap, including the
-   * network's idle work.
-   */
-  void addWork(ServiceWork work) {
-    work.calls().forEach((kind, counts) -> addForEachSwap(kind, counts, "calls"));
-    addForEachSwap("processor", work.processorMillis(), "ms");
+  /** Reports what the load of xTs has cost the rollups' own users. */
+  void addLocalUsers(LocalInclusion swaps, ServiceWork work, Duration blockTime) {
+    results.add(
+        measurement(
+                "local.timely", "local swaps mined within two blocks", swaps.percentTimely(), "%")
+            .against(Target.atLeast(99)));
+    results.add(
+        measurement(
+                "local.gap",
+                "most blocks in a row without one",
+                (double) swaps.longestGap(),
+                "blocks")
+            .against(Target.atMost(1)));
+    var fallbacks = work.counts().get(ServiceWork.FALLBACKS);
+    if (fallbacks != null) {
+      var blocks = fallbacks.size() * Duration.between(run.begin(), run.end()).dividedBy(blockTime);
+      results.add(
+          measurement(
+                  "fallbacks",
+                  "fallbacks, of " + blocks + " blocks",
+                  100 * sum(fallbacks) / blocks,
+                  "%")
+              .against(Target.atMost(2)));
+      var lowGas = work.counts().getOrDefault(ServiceWork.LOW_GAS, new TreeMap<>());
+      add("low-gas", "blocks with a mempool section that was cut down", sum(lowGas), "blocks");
+    }
   }
 
-  private void addForEachSwap(String id, Map<String, Long> parts, String unit) {
+  /** Reports the HTTP exchanges, SQL statements and CPU time per committed swap. */
+  void addWork(ServiceWork work) {
     // Add 1 for the probe swap that checked the network's recovery after the load test.
-    var swaps = run.committed().size() + 1.0;
-    add(id, id + " for each swap", parts.values().stream().mapToLong(it -> it).sum() / swaps, unit);
-    results.reportProgress(
-        parts.entrySet().stream()
-            .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-            .map(it -> "%s %.2f".formatted(it.getKey(), it.getValue() / swaps))
-            .collect(Collectors.joining(", ", "    ", "")));
+    addWork(name, "for each swap", work, run.committed().size() + 1.0, results);
+  }
+
+  /** Reports each kind of work, divided by {@code divisor}, and prints its largest parts. */
+  static void addWork(String name, String per, ServiceWork work, double divisor, Results results) {
+    work.counts()
+        .forEach((kind, parts) -> {
+          if (!Set.of(ServiceWork.FALLBACKS, ServiceWork.LOW_GAS).contains(kind)) {
+            var unit = kind.equals(ServiceWork.PROCESSOR) ? "ms" : "calls";
+            var what = "%s: %s %s".formatted(name, kind, per);
+            results.add(Measurement.of(name + "." + kind, what, sum(parts) / divisor, unit));
+            results.reportProgress(
+                parts.entrySet().stream()
+                    .filter(it -> it.getValue() / divisor >= 0.05)
+                    .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                    .map(it -> "%s %.2f".formatted(it.getKey(), it.getValue() / divisor))
+                    .collect(Collectors.joining(", ", "    ", "")));
+          }
+        });
+  }
+
+  private static double sum(Map<String, Double> parts) {
+    return parts.values().stream().mapToDouble(it -> it).sum();
   }
 
   private void add(String id, String what, double value, String unit) {
