@@ -231,6 +231,21 @@ tests:
               summary: A rollup's blocks are late again and again.
               action: Look at the load of its execution client. An OP rollup's block may also wait for a late decision.
               runbook: docs/operators/alerts.md#blockslate
+  - name: one rollup has fallen back long ago, another one now
+    interval: 5s
+    input_series:
+      - { series: 'superblock_sequencer_fallbacks_total{replica="sequencer/1"}', values: '1x72' }
+      - { series: 'superblock_sequencer_fallbacks_total{replica="sequencer/2"}', values: '0x12 1x60' }
+    alert_rule_test:
+      - { eval_time: 1m, alertname: BlocksFallBack, exp_alerts: [] }
+      - eval_time: 3m
+        alertname: BlocksFallBack
+        exp_alerts:
+          - exp_labels: { severity: warn, replica: sequencer/2 }
+            exp_annotations:
+              summary: A rollup has made a block without its users' transactions.
+              action: The sequencer's log names the blocks. Look at the load of its execution client, and at slow transactions.
+              runbook: docs/operators/alerts.md#blocksfallback
   - name: a sequencer withholds blocks for a moment, then for longer
     interval: 5s
     input_series:

@@ -88,6 +88,13 @@ groups:
           summary: A rollup's blocks are late again and again.
           action: Look at the load of its execution client. An OP rollup's block may also wait for a late decision.
           runbook: docs/operators/alerts.md#blockslate
+      - alert: BlocksFallBack
+        expr: sum by (replica) (increase(superblock_sequencer_fallbacks_total[5m])) > 0
+        labels: { severity: warn }
+        annotations:
+          summary: A rollup has made a block without its users' transactions.
+          action: The sequencer's log names the blocks. Look at the load of its execution client, and at slow transactions.
+          runbook: docs/operators/alerts.md#blocksfallback
       - alert: BlocksWithheld
         expr: max by (replica) (superblock_sequencer_withheld) > 0
         for: 30s

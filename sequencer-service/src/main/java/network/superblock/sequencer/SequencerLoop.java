@@ -134,6 +134,14 @@ final class SequencerLoop {
       case SequencerEffect.ReturnPayload(var request, var response) ->
           source.respond(request, response);
       case SequencerEffect.WriteNote(var isOpen) -> source.writeNote(isOpen);
+      case SequencerEffect.CutDown(var block) -> {
+        log.warn("block {} gets only some of the mempool's transactions: all were too slow", block);
+        monitor.cutDown();
+      }
+      case SequencerEffect.FellBack(var block, var reason) -> {
+        log.warn("block {} is a fallback without the mempool's transactions: {}", block, reason);
+        monitor.fellBack();
+      }
       case SequencerEffect.Report(SequencerAlert.Replaced alarm) -> source.replaced(alarm);
       case SequencerEffect.Report(var alarm) -> {
         log.error("alarm: {}", alarm.text());

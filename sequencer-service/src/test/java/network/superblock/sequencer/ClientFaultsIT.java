@@ -81,6 +81,8 @@ class ClientFaultsIT {
                 network, rollup, Map.of("superblock.sequencer.node-timeout", "2s"))) {
       publisher.open(rollup);
       sequencer.awaitInSync();
+      var metrics = new RecordedMetrics(List.of(sequencer.base()), TIMEOUT);
+      metrics.scrape(1);
       rollup.process().pause();
       awaitAlarm(sequencer, "does not respond");
       rollup.process().resume();
@@ -89,6 +91,19 @@ class ClientFaultsIT {
       publisher.assertLogAndChainAgree(rollup);
       // The largest delay stays this high if the client stalls again and again.
       RecordedMetrics.assertRaises("BlocksLate", sequencer.base());
+
+      // A stall causes a fallback only if it hits a block's build, and not its adoption.
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> {
+            rollup.process().pause();
+            Thread.sleep(2_000);
+            rollup.process().resume();
+            return sequencer.hasFallenBack();
+          });
+      metrics.scrapeAndHold();
+      metrics.expectFired("BlocksFallBack");
+      metrics.verify();
     }
   }
 

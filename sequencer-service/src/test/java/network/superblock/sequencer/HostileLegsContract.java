@@ -269,7 +269,9 @@ abstract class HostileLegsContract {
         .noneMatch(CallSummary::failed);
 
     for (var isLowGas : List.of(false, true)) {
-      var pool = new ClientCommand.Pool.Mempool(new TreeSet<>(), isLowGas);
+      var pool =
+          new ClientCommand.Pool.Mempool(
+              new TreeSet<>(), ClientCommand.Pool.LONG_TIMEOUT, isLowGas);
       var built =
           (CommandResponse.Built) legs.builder.run(new ClientCommand.Build(next, List.of(), pool));
 

@@ -100,6 +100,13 @@ record RunningSequencer(RunningService service, Runnable end) implements AutoClo
     eventually().untilAsserted(() -> assertThat(service.prometheus()).containsPattern(pattern));
   }
 
+  boolean hasFallenBack() {
+    return service
+        .prometheus()
+        .lines()
+        .anyMatch(it -> it.matches("superblock_sequencer_fallbacks_total.* [1-9].*"));
+  }
+
   /** The kinds of its alarms, newest first. */
   List<String> alarms() {
     return report().alarms().stream().map(SequencerReport.AlarmReport::kind).toList();

@@ -245,6 +245,18 @@ public final class JsonRpcClient {
         Kind.IDEMPOTENT, "batch", () -> results(requests, post(http, "a batch", requests)));
   }
 
+  /**
+   * Sends a user's small reads in one batch. Like {@link #forward}, it is not retried, and its
+   * failure does not count toward the circuit breaker.
+   *
+   * @return the results in the order of the calls; the first error fails them all
+   */
+  public List<JsonNode> forwardAll(List<Call> calls) {
+    var requests = calls.stream().map(this::request).toList();
+    return guard.call(
+        Kind.FORWARDED, "batch", () -> results(requests, post(forUsers, "a batch", requests)));
+  }
+
   private JsonNode exchange(OkHttpClient client, String method, Object... params)
       throws IOException {
     var request = request(Call.of(method, params));

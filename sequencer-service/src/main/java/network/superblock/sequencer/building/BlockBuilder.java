@@ -148,8 +148,10 @@ public final class BlockBuilder {
     var built =
         switch (command.pool()) {
           case Pool.Empty _ -> client.build(attributes, top);
-          case Pool.Listed(var listed) -> ((OpClient) client).buildInTime(attributes, top, listed);
-          case Pool.Mempool pool -> client.build(attributes, top, admittedTo(pool, attributes));
+          case Pool.Listed(var listed, var timeout) ->
+              ((OpClient) client).buildInTime(attributes, top, listed, timeout);
+          case Pool.Mempool pool ->
+              client.buildInTime(attributes, top, admittedTo(pool, attributes), pool.timeout());
         };
     return switch (built) {
       case BuildResult.StaleParent _ -> head();
@@ -169,7 +171,7 @@ public final class BlockBuilder {
             !pool.withheld().contains(each.raw())
                 && (attributes.op().isPresent() || !isBound(each.raw()))
                 && !coordinator.hasSigned(each.raw());
-    return pool.isLowGas() ? OpClient.lowGasOnly(admitted) : admitted;
+    return pool.isLowGas() ? OpClient.lowGasOnly(admitted, pool.timeout()) : admitted;
   }
 
   List<Bytes> signedTop(BlockAttributes attributes, List<TopXt> top) {

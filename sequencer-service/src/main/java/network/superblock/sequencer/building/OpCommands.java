@@ -1,5 +1,6 @@
 package network.superblock.sequencer.building;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import network.superblock.protocol.block.Footprint;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.sequencer.domain.client.ClientCommand.Around;
+import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import network.superblock.sequencer.domain.client.ClientCommand.Repeat;
 import network.superblock.sequencer.domain.client.CommandResponse;
 import network.superblock.sequencer.domain.client.CommandResponse.Built;
@@ -28,6 +30,9 @@ import network.superblock.sequencer.domain.opstack.ExecutedTop;
 
 /** Executes the commands that are specific to OP rollups. All calls block on the client. */
 final class OpCommands {
+
+  /** A block that restores xTs leaves half of its time for a second build with less gas. */
+  private static final Duration FIRST_TIMEOUT = Pool.LONG_TIMEOUT.dividedBy(2);
 
   private final OpClient client;
   private final BlockBuilder builder;
@@ -81,21 +86,23 @@ final class OpCommands {
     }
     return switch (command.around()) {
       case Around.After(var block) -> speculate(command, first, block);
-      case Around.OldPools(var later) -> restore(command, first, oldPools(command.first(), later));
+      case Around.OldPools(var later) ->
+          restore(command, first, oldPools(command.first(), later), FIRST_TIMEOUT);
     };
   }
 
-  private CommandResponse restore(Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool) {
+  private CommandResponse restore(
+      Repeat command, List<ExecutedTop.Run> first, List<Bytes> pool, Duration timeout) {
     var top = signedAgain(command, first, 0);
     // Use no build timeout when rebuilding a reorged block at its original height. A timeout could
     // drop some of the block's mempool transactions, and later xTs may depend on them.
     var built =
         command.attributes().number().equals(command.first().number())
             ? client.build(command.attributes(), top, pool)
-            : client.buildInTime(command.attributes(), top, pool);
+            : client.buildInTime(command.attributes(), top, pool, timeout);
     if (built instanceof BuildResult.TooSlow) {
-      return restore(
-          command, first, MempoolSection.of(pool, top, OpClient.lowGasOnly(_ -> true)).raw());
+      var lowGas = MempoolSection.of(pool, top, OpClient.lowGasOnly(_ -> true, Pool.LONG_TIMEOUT));
+      return restore(command, first, lowGas.raw(), Pool.LONG_TIMEOUT);
     }
     // L1 deposits have filled this block, so retry the reorged xTs in a later one.
     if (isFull(built) && command.attributes().depositCount() > 1) {
@@ -114,7 +121,7 @@ final class OpCommands {
           }
           return pool.isEmpty()
               ? new Unrepeatable(command.xts().getLast(), "its block is too large now")
-              : restore(command, first, List.of());
+              : restore(command, first, List.of(), timeout);
         });
   }
 

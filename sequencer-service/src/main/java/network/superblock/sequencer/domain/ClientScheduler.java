@@ -1,5 +1,6 @@
 package network.superblock.sequencer.domain;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -77,7 +78,7 @@ final class ClientScheduler {
             command instanceof Build build
                     && !blocks.isBuilding(build)
                     && !(response instanceof HeadIs)
-                ? Optional.of(onTrialResponse(build, response))
+                ? Optional.of(onTrialResponse(build, response, now))
                 : onBlockResponse(command, response, now));
   }
 
@@ -104,7 +105,8 @@ final class ClientScheduler {
         .filter(trial -> current.has(trial) || blocks.next().hasTimeFor(trial, now));
   }
 
-  private SequencerEvent onTrialResponse(Build trial, CommandResponse response) {
+  private SequencerEvent onTrialResponse(Build trial, CommandResponse response, Instant now) {
+    blocks.next().noteTrial(trial, Duration.between(current.issuedAt(), now));
     if (response instanceof Built built && built.mailboxFailure().isPresent()) {
       return mailboxFailed(trial, built.mailboxFailure().get());
     }

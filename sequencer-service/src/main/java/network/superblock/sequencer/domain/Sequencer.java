@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -86,7 +87,7 @@ public final class Sequencer {
       this.opNode = Optional.of(op);
     } else {
       this.blocks =
-          new StandaloneBlocks(rules, head, timestamp, outstanding, this::send, this::report);
+          new StandaloneBlocks(rules, head, timestamp, outstanding, this::send, effects::add);
       this.opNode = Optional.empty();
     }
     blocks.outbox().history().load(sent);
@@ -144,6 +145,7 @@ public final class Sequencer {
         shownState(),
         blocks.head(),
         blocks.next().timestamp(),
+        opNode.map(OpNodeBlocks::closedBlocks).orElse(Set.of()),
         whyHeld.or(() -> outOfSync(now)),
         whyHeld.isPresent(),
         rules.op().flatMap(OpRules::maxBlockDelay),
@@ -205,7 +207,7 @@ public final class Sequencer {
 
       recovery.claim(now);
     }
-    opNode.ifPresent(op -> op.raiseEvents(event -> table.on(event, now), now));
+    opNode.ifPresent(op -> op.raiseEvents(table.state(), event -> table.on(event, now), now));
     if (hasReadHistory && !recovery.awaitsClaim()) {
       opNode.ifPresent(op -> op.finishRecovery(table.state(), now));
     }

@@ -208,14 +208,8 @@ final class RpcMethods {
   }
 
   private Mono<JsonNode> sender(Caller caller, ArrayNode given) {
-    var account = parsed(() -> new Address(bytes(given))).toString();
-    return calls
-        .forward(caller, "eth_getTransactionCount", NODES.arrayNode().add(account).add("pending"))
-        .zipWhen(
-            _ ->
-                calls.forward(
-                    caller, "eth_getBalance", NODES.arrayNode().add(account).add("latest")),
-            (nonce, balance) -> NODES.objectNode().set("nonce", nonce).set("balance", balance));
+    var account = parsed(() -> new Address(bytes(given)));
+    return calls.read(caller, client -> AccountsJson.sender(client.sender(account)));
   }
 
   private JsonNode accounts(ExecutionClient client, JsonNode request) {

@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import network.superblock.clients.execution.BlockStart;
 import network.superblock.clients.execution.ExecutionClient;
 import network.superblock.clients.simulation.BundleSimulator;
 import network.superblock.clients.simulation.LegSimulator;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.protocol.block.BlockAttributes;
@@ -67,9 +70,13 @@ final class SimulateLegRpcMethod {
   private final Supplier<LegPolicy> policy;
   private final BlockClock blockClock;
   private final Supplier<Optional<BlockAttributes>> planned;
+  private final Predicate<BlockNumber> isClosed;
   private final BundleSimulator bundles;
   private final InstantSource clock;
   private final Consumer<Duration> pause;
+
+  /** The last head at which the coordinator had enough ether. */
+  private volatile Hash32 fundedAt = Hash32.ZERO;
 
   @Autowired
   SimulateLegRpcMethod(
@@ -85,6 +92,7 @@ final class SimulateLegRpcMethod {
         policy,
         blockClock,
         () -> lastPlanned(monitor),
+        monitor::isClosed,
         clock,
         time -> LockSupport.parkNanos(time.toNanos()));
   }
@@ -95,6 +103,7 @@ final class SimulateLegRpcMethod {
       Supplier<LegPolicy> policy,
       BlockClock blockClock,
       Supplier<Optional<BlockAttributes>> planned,
+      Predicate<BlockNumber> isClosed,
       InstantSource clock,
       Consumer<Duration> pause) {
     this.clients = clients;
@@ -102,6 +111,7 @@ final class SimulateLegRpcMethod {
     this.policy = policy;
     this.blockClock = blockClock;
     this.planned = planned;
+    this.isClosed = isClosed;
     this.bundles = new BundleSimulator(coordinator.chain(), coordinator.mailbox());
     this.clock = clock;
     this.pause = pause;
@@ -128,9 +138,13 @@ final class SimulateLegRpcMethod {
     }
     var next = plannedAfter(head).orElseGet(() -> client.expectedAttributes(head, after(head)));
     var prices = client.blockStart(head, next);
-    requireFunds(client, prices);
+    if (!head.hash().equals(fundedAt)) {
+      requireFunds(client, prices);
+      fundedAt = head.hash();
+    }
+    var block = coordinator.announce(next, head.gasLimit(), prices, policy.get(), clock.instant());
     return SimulationJson.write(
-        coordinator.announce(next, head.gasLimit(), prices, policy.get(), clock.instant()));
+        isClosed.test(next.number()) ? block.withTimes(block.dueIn(), Duration.ZERO) : block);
   }
 
   /** Throws if the coordinator lacks ether. Simulations would pass, but every vote would fail. */

@@ -1,5 +1,6 @@
 package network.superblock.sequencer.status;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -16,6 +17,7 @@ import java.util.function.ToDoubleFunction;
 import network.superblock.api.sequencer.SequencerReport;
 import network.superblock.api.sequencer.SequencerReport.AlarmReport;
 import network.superblock.api.sequencer.SequencerStreamEvent;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockHeader;
 import network.superblock.protocol.XtId;
@@ -59,6 +61,7 @@ public final class SequencerMonitor {
   private final Deque<AlarmReport> alarms = new ArrayDeque<>();
   private final AtomicLong lastEventId;
   private final Timer delay;
+  private final Counter fallbacks;
   private volatile Optional<SequencerStatus> status = Optional.empty();
   private volatile String waiting = "starting";
   private volatile boolean isDisabled;
@@ -85,6 +88,10 @@ public final class SequencerMonitor {
             .description("How long after it was due the execution client adopted a block")
             .publishPercentileHistogram()
             .serviceLevelObjectives(Duration.ofMillis(250))
+            .register(meters);
+    this.fallbacks =
+        Counter.builder("superblock.sequencer.fallbacks")
+            .description("Blocks that had to leave out the mempool's transactions")
             .register(meters);
     for (var kind : SequencerAlert.class.getPermittedSubclasses()) {
       meters.counter("superblock.sequencer.alarms", "kind", kind.getSimpleName());
@@ -181,6 +188,19 @@ public final class SequencerMonitor {
   public void headMoved(Instant timestamp, Instant now) {
     var late = Duration.between(timestamp, now);
     delay.record(late.isNegative() ? Duration.ZERO : late);
+  }
+
+  public void cutDown() {
+    meters.counter("superblock.sequencer.low.gas.blocks").increment();
+  }
+
+  public void fellBack() {
+    fallbacks.increment();
+  }
+
+  /** Returns whether this block takes no further xT, whatever time is left until it is due. */
+  public boolean isClosed(BlockNumber block) {
+    return status.filter(it -> it.closedBlocks().contains(block)).isPresent();
   }
 
   public void sent(ProtocolMessage message, Instant now) {

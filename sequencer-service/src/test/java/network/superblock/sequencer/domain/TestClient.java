@@ -132,10 +132,10 @@ public final class TestClient {
       parts.add(nameOf(xt.leg().transactions().getFirst()));
       legs.put(parts.getLast(), xt.leg().xt());
     }
-    if (build.pool() instanceof Pool.Listed(var listed)) {
+    if (build.pool() instanceof Pool.Listed(var listed, _)) {
       listed.forEach(transaction -> parts.add(nameOf(transaction)));
     }
-    if (build.pool() instanceof Pool.Mempool(var withheld, _)) {
+    if (build.pool() instanceof Pool.Mempool(var withheld, _, _)) {
       for (var transaction : mempool) {
         if (!withheld.contains(transaction) && !isIncluded(transaction)) {
           parts.add(nameOf(transaction));

@@ -97,6 +97,7 @@ public final class TestRollup {
 
   public final TestClient client = new TestClient(GENESIS);
   public final List<SequencerAlert> alarms = new ArrayList<>();
+  public final List<Long> fallbacks = new ArrayList<>();
 
   /** All that the rollup has sent, in order. */
   public final List<ProtocolMessage> sent = new ArrayList<>();
@@ -662,6 +663,8 @@ public final class TestRollup {
         command = Optional.empty();
         on(new SequencerInput.ClientResponded(number, client.respond(wanted)));
       }
+      case SequencerEffect.FellBack(var block, _) -> fallbacks.add(block.value());
+      case SequencerEffect.CutDown _ -> {}
       case SequencerEffect.WriteNote(var isOpen) -> note = note.withOpen(isOpen);
       case SequencerEffect.Claim _ when losesClaims -> {}
       case SequencerEffect.Claim(var topic, var claim) -> own(new ClaimRead(topic, claim));

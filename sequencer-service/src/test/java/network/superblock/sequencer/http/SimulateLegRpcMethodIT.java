@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import network.superblock.clients.execution.BuildResult;
@@ -49,6 +51,7 @@ class SimulateLegRpcMethodIT {
   @AutoClose private final TestRollup rollup = TestRollup.onAnvil(71_064, clock);
   private final BlockClock blocks = new BlockClock(Duration.ofSeconds(1), rollup.mailbox());
   private final List<Duration> pauses = new ArrayList<>();
+  private final Set<BlockNumber> closed = new HashSet<>();
   private Optional<BlockAttributes> planned = Optional.empty();
 
   @Test
@@ -187,13 +190,30 @@ class SimulateLegRpcMethodIT {
     Consumer<Duration> pause = _ -> planned = Optional.of(job);
     var method =
         new SimulateLegRpcMethod(
-            clients, coordinator, () -> LegPolicy.DEFAULT, blocks, () -> planned, clock, pause);
+            clients,
+            coordinator,
+            () -> LegPolicy.DEFAULT,
+            blocks,
+            () -> planned,
+            _ -> false,
+            clock,
+            pause);
 
     var block = SimulationJson.block(method.nextBlock(rollup.client()));
 
     assertThat(block.randomness()).isEqualTo(job.randomness());
     assertThat(block.dueIn()).hasSeconds(2);
     assertThat(block.votesFor()).hasMillis(1_550);
+  }
+
+  @Test
+  void aBlockThatTakesNoXtHasNoVotingTime() {
+    var open = nextBlock();
+    closed.add(open.number());
+
+    assertThat(open.votesFor()).isPositive();
+    assertThat(nextBlock().votesFor()).isZero();
+    assertThat(nextBlock().dueIn()).isEqualTo(open.dueIn());
   }
 
   @Test
@@ -261,6 +281,7 @@ class SimulateLegRpcMethodIT {
         () -> LegPolicy.DEFAULT,
         blocks,
         () -> planned,
+        closed::contains,
         clock,
         pauses::add);
   }

@@ -59,6 +59,19 @@ public interface ExecutionClient {
   BuildResult build(
       BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted);
 
+  /**
+   * Builds a block as {@link #build(BlockAttributes, List, Predicate)} does, but returns {@link
+   * BuildResult.TooSlow} if building and importing it would exceed the timeout. Execution clients
+   * on which a slow build cannot delay the next block ignore the timeout.
+   */
+  default BuildResult buildInTime(
+      BlockAttributes attributes,
+      List<Bytes> top,
+      Predicate<PoolTransaction> admitted,
+      Duration timeout) {
+    return build(attributes, top, admitted);
+  }
+
   PayloadStatus execute(Payload payload);
 
   /**
@@ -114,6 +127,12 @@ public interface ExecutionClient {
 
   /** Reads the head's base fee and the accounts' nonces and balances, in one batch request. */
   AccountStates accounts(List<Address> accounts);
+
+  /**
+   * Reads an account's balance at the head, and its next nonce after those in the mempool, in one
+   * batch request.
+   */
+  AccountStates.State sender(Address account);
 
   /** Lists the nonces of a sender's mempool transactions, including those after a nonce gap. */
   List<Long> mempoolNonces(Address sender);

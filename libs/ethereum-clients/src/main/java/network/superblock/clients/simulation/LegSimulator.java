@@ -40,10 +40,15 @@ import network.superblock.service.simulation.SimulateLegRequest;
 
 /**
  * Simulates one leg on an execution client, without storing anything. A leg of several transactions
- * is traced one at a time, so that we can stop when it exceeds its resource limits. See
+ * is usually traced one at a time, so that we can stop when it exceeds its resource limits. See
  * docs/spec/queue.md, "Solo simulation".
  */
 public final class LegSimulator {
+
+  /** The gas of a token call in an untraced leg. A call that needs half of it is traced instead. */
+  private static final long TOKEN_CALL_GAS = 250_000;
+
+  private static final int MAX_TOKEN_CALLS = 2;
 
   /** Whether a transaction could be included in a block after those already simulated. */
   private sealed interface Validity {}
@@ -96,18 +101,37 @@ public final class LegSimulator {
         .orElseGet(this::traced);
   }
 
+  /**
+   * Simulates the leg in one request, if it is a single transaction or a single call behind a few
+   * token calls. Returns empty if the leg must be traced.
+   */
   private Optional<SimulatedLeg> untraced() {
-    if (round.traced() || leg.size() > 1 || !(validity(0) instanceof Valid(var call))) {
+    var tokenCalls = SimulateLegRequest.countLeadingTokenCalls(leg.calls());
+    if (round.traced() || leg.size() > tokenCalls + 1 || tokenCalls > MAX_TOKEN_CALLS) {
       return Optional.empty();
     }
+    var calls = new ArrayList<>(List.of(begin()));
+    for (var index = 0; index < leg.size(); index++) {
+      var gas =
+          index < tokenCalls ? TOKEN_CALL_GAS : LegBudget.GAS_LIMITS - tokenCalls * TOKEN_CALL_GAS;
+      if (!(validity(index, gas) instanceof Valid(var call))) {
+        return Optional.empty();
+      }
+      calls.add(call);
+    }
     return block
-        .runUntraced(List.of(begin(), call))
-        .filter(both -> !both.getFirst().summary().failed())
-        .map(both -> List.of(both.getLast()))
+        .runUntraced(calls)
+        .filter(all -> !all.getFirst().summary().failed())
+        .map(all -> all.subList(1, all.size()))
+        .filter(ran -> ran.stream().limit(tokenCalls).allMatch(LegSimulator::hadAmpleGas))
         .map(ran ->
-            LegResultReader.overBudget(List.of(ran.getFirst().summary()))
+            LegResultReader.overBudget(ran.stream().map(ExecutedTransaction::summary).toList())
                 .map(LegSimulator::refused)
                 .orElseGet(() -> toSimulatedLeg(reader.readUntraced(ran), ran, false)));
+  }
+
+  private static boolean hadAmpleGas(ExecutedTransaction tokenCall) {
+    return !tokenCall.summary().failed() && tokenCall.summary().gasUsed() < TOKEN_CALL_GAS / 2;
   }
 
   private SimulatedLeg traced() {
@@ -160,7 +184,7 @@ public final class LegSimulator {
    * Simulates one of the leg's transactions and records its trace, or returns why it is invalid.
    */
   private Optional<VoteRefusal> execute(int index, List<TracedTransaction> executed) {
-    return switch (validity(index)) {
+    return switch (validity(index, LegBudget.GAS_LIMITS)) {
       case Refused(var refusal) -> Optional.of(withTransaction(refusal, index));
       case Valid(var call) ->
           switch (block.run(call)) {
@@ -175,10 +199,13 @@ public final class LegSimulator {
     };
   }
 
-  private Validity validity(int index) {
+  /**
+   * Checks one of the leg's transactions. An unsigned call without a gas limit gets the default.
+   */
+  private Validity validity(int index, long defaultGas) {
     if (!leg.calls().isEmpty()) {
       var call = leg.calls().get(index);
-      var gas = call.gasLimit() == 0 ? LegBudget.GAS_LIMITS : call.gasLimit();
+      var gas = call.gasLimit() == 0 ? defaultGas : call.gasLimit();
       var type = Transaction.Type.DYNAMIC_FEE;
       return funded(
           call.from(),

@@ -48,6 +48,22 @@ public record AnnouncedBlock(
     return parent.number().next();
   }
 
+  /** Returns the same block with other values for {@code dueIn} and {@code votesFor}. */
+  public AnnouncedBlock withTimes(Duration newDueIn, Duration newVotesFor) {
+    return new AnnouncedBlock(
+        parent,
+        timestamp,
+        gasLimit,
+        feeRecipient,
+        randomness,
+        baseFee,
+        l1Fees,
+        coordinator,
+        policy,
+        newDueIn,
+        newVotesFor);
+  }
+
   /** Returns why the operator's policy excludes a signed leg from this block, if it does. */
   public Optional<VoteRefusal> objectionTo(
       int partners, List<MailboxMessage> inbox, List<Bytes> leg) {

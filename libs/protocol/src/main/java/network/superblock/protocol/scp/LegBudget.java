@@ -60,9 +60,14 @@ public final class LegBudget {
     return SLOWEST_GAS.multipliedBy(gas);
   }
 
+  /** Returns how much gas any execution client runs in this time, even with the slowest code. */
+  public static long gasWithin(Duration time) {
+    return time.dividedBy(WORST_GAS);
+  }
+
   /** Returns whether executing {@code gas} could take longer than {@code time} at worst. */
   public static boolean mayOutlast(long gas, Duration time) {
-    return WORST_GAS.multipliedBy(gas).compareTo(time) > 0;
+    return gas > gasWithin(time);
   }
 
   /** Rejects a leg whose total gas limit exceeds the budget, before it is executed. */

@@ -76,11 +76,17 @@ public final class AccountsJson {
     var list = response.putArray("accounts");
     for (var account : accounts) {
       var state = states.stateOf(new Account(chain.getKey(), account)).orElseThrow();
-      list.addObject()
-          .put("nonce", "0x" + Long.toHexString(state.nonce()))
-          .put("balance", hex(state.balance()));
+      list.add(sender(state));
     }
     return response;
+  }
+
+  /** Encodes one account's nonce and balance, which is the result of {@link #SENDER_METHOD}. */
+  public static JsonNode sender(AccountStates.State state) {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("nonce", "0x" + Long.toHexString(state.nonce()))
+        .put("balance", hex(state.balance()));
   }
 
   /**

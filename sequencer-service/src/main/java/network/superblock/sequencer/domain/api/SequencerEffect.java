@@ -1,6 +1,7 @@
 package network.superblock.sequencer.domain.api;
 
 import java.time.Instant;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -43,6 +44,12 @@ public sealed interface SequencerEffect {
    * be durable before the next effect is executed.
    */
   record WriteNote(boolean isOpen) implements SequencerEffect {}
+
+  /** Report that this block is a fallback without mempool transactions, and why. */
+  record FellBack(BlockNumber block, String reason) implements SequencerEffect {}
+
+  /** Report that this block gets only a low-gas mempool section, because the whole was too slow. */
+  record CutDown(BlockNumber block) implements SequencerEffect {}
 
   record Report(SequencerAlert alarm) implements SequencerEffect {}
 }

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.block.WaitingTransaction;
@@ -14,6 +16,7 @@ import network.superblock.protocol.message.BlockVerdict.Rejected;
  *
  * @param head the execution client's head
  * @param timestamp the head's timestamp
+ * @param closedBlocks the coming blocks that take no further xT, even if they are not due yet
  * @param outOfSync why no xT can run now; empty when one can
  * @param holdsBlock whether the next block is delayed; {@code outOfSync} says why
  * @param maxBlockDelay the operator's timeout for a decision, if any
@@ -27,6 +30,7 @@ public record SequencerStatus(
     SequencerState state,
     BlockRef head,
     Instant timestamp,
+    Set<BlockNumber> closedBlocks,
     Optional<String> outOfSync,
     boolean holdsBlock,
     Optional<Duration> maxBlockDelay,
@@ -37,6 +41,7 @@ public record SequencerStatus(
     List<WaitingTransaction> waiting) {
 
   public SequencerStatus {
+    closedBlocks = Set.copyOf(closedBlocks);
     outstanding = List.copyOf(outstanding);
     waiting = List.copyOf(waiting);
   }

@@ -3,7 +3,9 @@ package network.superblock.sequencer.domain.chain;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
@@ -37,6 +39,9 @@ public final class NextBlock {
 
   /** The committed xTs that the next block must include, if this process has their legs. */
   private final List<TopXt> draft = new ArrayList<>();
+
+  /** How long the last trial build of this block took, for each number of xTs in it. */
+  private final Map<Integer, Duration> trialTimes = new HashMap<>();
 
   /** Creates the tracker at {@code head}. Each block is due {@code lead} before its timestamp. */
   public NextBlock(BlockRef head, Instant timestamp, Duration lead) {
@@ -90,6 +95,7 @@ public final class NextBlock {
     hasMoved = true;
     postponed = Optional.empty();
     draft.clear();
+    trialTimes.clear();
   }
 
   /** Returns whether the head has moved since the last call, and resets that flag. */
@@ -132,6 +138,16 @@ public final class NextBlock {
 
   public List<TopXt> draft() {
     return List.copyOf(draft);
+  }
+
+  /** Records how long the execution client took for a trial build of the next block. */
+  public void noteTrial(Build trial, Duration time) {
+    trialTimes.put(trial.top().size(), time);
+  }
+
+  /** Returns how long the trial build with the draft's xTs took; zero without a draft. */
+  public Duration draftTime() {
+    return trialTimes.getOrDefault(draft.size(), Duration.ZERO);
   }
 
   /** Appends a committed bundle to the draft. */

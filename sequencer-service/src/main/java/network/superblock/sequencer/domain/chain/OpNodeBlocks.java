@@ -3,7 +3,9 @@ package network.superblock.sequencer.domain.chain;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.block.WaitingTransaction;
 import network.superblock.sequencer.domain.api.SequencerEffect.WriteNote;
@@ -28,7 +30,10 @@ public interface OpNodeBlocks {
   void request(PayloadRequested call, Instant now);
 
   /** Sends the state machine the events that op-node's calls caused: a new head or a due block. */
-  void raiseEvents(Consumer<SequencerEvent> table, Instant now);
+  void raiseEvents(SequencerState state, Consumer<SequencerEvent> table, Instant now);
+
+  /** Returns the coming blocks that take no further xT, even if they are not due yet. */
+  Set<BlockNumber> closedBlocks();
 
   /** Returns true if this process produces blocks. Under op-conductor only the leader does. */
   boolean isSequencing();

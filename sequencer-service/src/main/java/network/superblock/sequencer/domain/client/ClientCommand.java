@@ -1,5 +1,6 @@
 package network.superblock.sequencer.domain.client;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
@@ -35,14 +36,24 @@ public sealed interface ClientCommand {
 
   sealed interface Pool {
 
+    /** How long a block that is due waits for its mempool transactions. */
+    Duration TIMEOUT = Duration.ofMillis(500);
+
+    /** The timeout of a block that must not go without its mempool transactions. */
+    Duration LONG_TIMEOUT = Duration.ofSeconds(2);
+
     record Empty() implements Pool {}
 
     /**
      * Fill the block with this list's valid transactions instead of the mempool. OP rollups only.
      */
-    record Listed(List<Bytes> transactions) implements Pool {
+    record Listed(List<Bytes> transactions, Duration timeout) implements Pool {
       public Listed {
         transactions = List.copyOf(transactions);
+      }
+
+      public Listed(List<Bytes> transactions) {
+        this(transactions, TIMEOUT);
       }
     }
 
@@ -50,16 +61,17 @@ public sealed interface ClientCommand {
      * The execution client fills the block from its mempool. It skips the coordinator's
      * transactions and {@code withheld}, the legs of undecided xTs.
      *
-     * @param isLowGas whether to allow so little gas that the block cannot be slow to execute. OP
-     *     rollups only
+     * @param timeout how long building and importing the block may take. OP rollups only
+     * @param isLowGas whether to allow so little gas that the mempool section alone cannot exceed
+     *     the timeout. OP rollups only
      */
-    record Mempool(SortedSet<Bytes> withheld, boolean isLowGas) implements Pool {
+    record Mempool(SortedSet<Bytes> withheld, Duration timeout, boolean isLowGas) implements Pool {
       public Mempool {
         withheld = Collections.unmodifiableSortedSet(new TreeSet<>(withheld));
       }
 
       public Mempool(SortedSet<Bytes> withheld) {
-        this(withheld, false);
+        this(withheld, TIMEOUT, false);
       }
     }
   }

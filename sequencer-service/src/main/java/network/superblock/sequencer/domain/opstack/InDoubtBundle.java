@@ -154,7 +154,10 @@ final class InDoubtBundle {
     return switch (step) {
       case Filling _ -> Optional.of(with(block, withoutWaiting(block.pool())));
       case Tracing(var built) -> Optional.of(new Trace(built));
-      case Filtering(var independent) -> Optional.of(with(block, new Pool.Listed(independent)));
+      case Filtering(var independent) -> {
+        var timeout = block.pool() instanceof Pool.Mempool pool ? pool.timeout() : Pool.TIMEOUT;
+        yield Optional.of(with(block, new Pool.Listed(independent, timeout)));
+      }
       case Speculating(var built) -> Optional.of(repeatAfter(block, built));
       case Emptying _ -> Optional.of(with(block, new Pool.Listed(List.of())));
       case Comparing(_, var empty) -> Optional.of(repeatAfter(block, empty));
@@ -167,12 +170,12 @@ final class InDoubtBundle {
    * fee while deferred, so they must not use up block capacity.
    */
   private Pool withoutWaiting(Pool pool) {
-    if (!(pool instanceof Pool.Mempool(var legs, var isLowGas))) {
+    if (!(pool instanceof Pool.Mempool(var legs, var timeout, var isLowGas))) {
       return pool;
     }
     var withheld = new TreeSet<>(legs);
     withheld.addAll(waiting.keySet());
-    return new Pool.Mempool(withheld, isLowGas);
+    return new Pool.Mempool(withheld, timeout, isLowGas);
   }
 
   private static Build with(Build block, Pool pool) {

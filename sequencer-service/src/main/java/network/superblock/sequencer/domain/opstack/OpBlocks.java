@@ -1,5 +1,7 @@
 package network.superblock.sequencer.domain.opstack;
 
+import static java.util.stream.Collectors.toSet;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -7,9 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.XtId;
@@ -60,9 +64,12 @@ import network.superblock.sequencer.domain.voting.BundleParticipation.Withdrawn;
  */
 public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
+  /** How long before a block's timestamp op-node calls getPayload. */
+  private static final Duration REQUEST_LEAD = Duration.ofMillis(50);
+
   /**
-   * How long before its timestamp a block is due. op-node calls getPayload 50 ms before the
-   * timestamp, so this leaves time to withdraw a pending vote and to add mempool transactions.
+   * How long before its timestamp a block is due. This leaves time to withdraw a pending vote and
+   * to add mempool transactions before op-node calls getPayload.
    */
   public static final Duration LEAD = Duration.ofMillis(250);
 
@@ -132,7 +139,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
         new OpNodeChain(
             rules, head, outstanding, topics, alert -> effects.accept(new Report(alert)));
     this.planner = new OpPlanner(rules, next, chain);
-    this.production = new OpProduction(rules, chain.owed());
+    this.production = new OpProduction(rules, next, chain.owed(), effects);
     this.hold = new PayloadHold(limits);
   }
 
@@ -240,15 +247,36 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
   }
 
   @Override
-  public void raiseEvents(Consumer<SequencerEvent> table, Instant now) {
+  public void raiseEvents(SequencerState state, Consumer<SequencerEvent> table, Instant now) {
     if (next.pollHeadMoved()) {
       table.accept(new NewHead());
     }
+    var buildsAhead =
+        !(state instanceof BuildingLocked) && buildAt().filter(at -> !now.isBefore(at)).isPresent();
     // While catching up, op-node requests a block before the block is due.
     next.open()
-        .filter(_ -> request.isPresent() || !next.isDueAfter(now))
+        .filter(_ -> request.isPresent() || buildsAhead || !next.isDueAfter(now))
         .map(BlockDue::new)
         .ifPresent(table);
+  }
+
+  /**
+   * Returns when a block with committed xTs must be built to be ready for op-node's getPayload.
+   * That precedes the block's due time only if the xTs are slow. By then no further bundle can
+   * join, because its trial would execute them again.
+   */
+  private Optional<Instant> buildAt() {
+    return next.open().map(block -> block.timestamp().minus(REQUEST_LEAD).minus(next.draftTime()));
+  }
+
+  @Override
+  public Set<BlockNumber> closedBlocks() {
+    var coming = head().number().next();
+    return Stream.of(coming, coming.next())
+        .filter(it ->
+            production.isReservedForMempool(it)
+                || (it.equals(coming) && next.dueSince().isPresent()))
+        .collect(toSet());
   }
 
   @Override
@@ -443,6 +471,7 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
             chain.wakeTimes(),
             hold.wakeTimes(),
             next.dueAt().stream(),
+            buildAt().stream(),
             deadline.stream(),
             lateAt().stream())
         .flatMap(alarms -> alarms);

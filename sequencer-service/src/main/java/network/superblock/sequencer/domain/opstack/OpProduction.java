@@ -7,13 +7,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.sequencer.domain.api.OpRules;
 import network.superblock.sequencer.domain.api.PayloadResponse;
+import network.superblock.sequencer.domain.api.SequencerEffect;
 import network.superblock.sequencer.domain.api.SequencerRules;
+import network.superblock.sequencer.domain.chain.NextBlock;
 import network.superblock.sequencer.domain.client.ClientCommand;
 import network.superblock.sequencer.domain.client.ClientCommand.Build;
 import network.superblock.sequencer.domain.client.ClientCommand.Pool;
@@ -28,17 +31,10 @@ import network.superblock.sequencer.domain.client.CommandResponse.Unrepeatable;
  */
 final class OpProduction {
 
-  /** How long op-node's getPayload waits for the block to be filled from the mempool. */
-  static final Duration POOL_TIMEOUT = Duration.ofMillis(500);
-
-  /**
-   * The extended getPayload timeout. It applies if the block re-executes committed xTs, or if the
-   * previous block had to omit mempool transactions.
-   */
-  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(2);
-
   private final SequencerRules rules;
+  private final NextBlock next;
   private final OwedXts owed;
+  private final Consumer<SequencerEffect> effects;
 
   private BlockPlan plan = new BlockPlan.ClientsOwn();
   private BlockPlan.Fallback fallback = new BlockPlan.ClientsOwn();
@@ -61,9 +57,15 @@ final class OpProduction {
    */
   private BlockNumber reservedForMempool = new BlockNumber(0);
 
-  OpProduction(SequencerRules rules, OwedXts owed) {
+  /** The latest block whose mempool section was too slow in its dry run, and was made low-gas. */
+  private Optional<BlockNumber> cutDown = Optional.empty();
+
+  OpProduction(
+      SequencerRules rules, NextBlock next, OwedXts owed, Consumer<SequencerEffect> effects) {
     this.rules = rules;
+    this.next = next;
     this.owed = owed;
+    this.effects = effects;
   }
 
   /** Discards the block that was being built on the previous head. */
@@ -131,7 +133,18 @@ final class OpProduction {
   }
 
   private Build build(BlockPlan.WithDraft block) {
-    return new Build(block.attributes(), block.draft(), new Pool.Mempool(withheld, isLastChance()));
+    var timeout = isLastChance() ? Pool.LONG_TIMEOUT : Pool.TIMEOUT.plus(timeOfDraft());
+    var isLowGas = isLastChance() || cutDown.equals(Optional.of(block.attributes().number()));
+    return new Build(
+        block.attributes(), block.draft(), new Pool.Mempool(withheld, timeout, isLowGas));
+  }
+
+  /**
+   * Returns how long the draft's trial took, but so little that no wait exceeds the long timeout.
+   */
+  private Duration timeOfDraft() {
+    var most = Pool.LONG_TIMEOUT.minus(Pool.TIMEOUT).dividedBy(2);
+    return Collections.min(List.of(next.draftTime(), most));
   }
 
   /**
@@ -153,7 +166,7 @@ final class OpProduction {
       return response instanceof Built;
     }
     if (response instanceof CommandResponse.TooSlow) {
-      hasFailed = true;
+      hasFailed = !cutDown();
       return true;
     }
     switch (plan) {
@@ -179,6 +192,22 @@ final class OpProduction {
       case BlockPlan.Restore _, BlockPlan.Unknown _, BlockPlan.Fallback _ -> {}
     }
     return built.isPresent();
+  }
+
+  /**
+   * Gives a block with committed xTs a second build with a low-gas mempool section, because a busy
+   * machine can make any dry run slow. Returns false if this block or its parent has had one: a
+   * transaction that is really slow must lead to a fallback, so that the next block mines it.
+   */
+  private boolean cutDown() {
+    var block = next.head().number().next();
+    if (!(plan instanceof BlockPlan.WithDraft && fallback instanceof BlockPlan.Candidate)
+        || cutDown.filter(last -> last.equals(block) || last.next().equals(block)).isPresent()) {
+      return false;
+    }
+    cutDown = Optional.of(block);
+    effects.accept(new SequencerEffect.CutDown(block));
+    return true;
   }
 
   /**
@@ -210,24 +239,42 @@ final class OpProduction {
   }
 
   private PayloadResponse withoutPool(L2Block block) {
+    if (!isReservedForMempool(block.number().next())) {
+      effects.accept(new SequencerEffect.FellBack(block.number(), whyWithoutPool()));
+    }
     reservedForMempool = block.number().next();
     return new PayloadResponse.Block(block);
   }
 
+  private String whyWithoutPool() {
+    return switch (plan) {
+      case BlockPlan.InDoubt _ -> "a vote is in doubt";
+      case BlockPlan.WithDraft _ ->
+          hasFailed
+              ? "its transactions failed, or were too slow in a dry run"
+              : "its build timed out";
+      case BlockPlan.Restore _, BlockPlan.Unknown _, BlockPlan.Fallback _ ->
+          "the sequencer recovers committed xTs";
+    };
+  }
+
   /** Returns when op-node's getPayload times out and gets the prebuilt fallback block. */
   Instant deadline(Instant requestedAt) {
-    var start = Collections.max(List.of(requestedAt, plannedAt));
     if (plan instanceof BlockPlan.Restore
         || (isLastChance() && !(plan instanceof BlockPlan.Unknown))) {
-      return requestedAt.plus(LONG_TIMEOUT);
+      return requestedAt.plus(Pool.LONG_TIMEOUT);
     }
+    // The timeout is for the mempool section, so the time that committed xTs take does not count.
+    // On a busy machine that time can be twice as long as in their trial.
+    var start =
+        Collections.max(List.of(requestedAt, plannedAt)).plus(timeOfDraft().multipliedBy(2));
     // Shorten the wait for the block's build if op-node's getPayload would otherwise be delayed by
     // more than the operator's max-block-delay setting.
-    var end = start.plus(POOL_TIMEOUT);
+    var end = start.plus(Pool.TIMEOUT);
     return rules
         .op()
         .flatMap(OpRules::maxBlockDelay)
-        .map(delay -> requestedAt.plus(Collections.max(List.of(delay, POOL_TIMEOUT))))
+        .map(delay -> requestedAt.plus(Collections.max(List.of(delay, Pool.TIMEOUT))))
         .filter(end::isAfter)
         .orElse(end);
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.sequencer.domain.api.OpRules;
+import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 
 /**
  * Delays the response to op-node's getPayload until the publisher decides the bundle that the
@@ -97,7 +98,7 @@ final class PayloadHold {
    */
   boolean isInDoubt(Instant now) {
     return endsAt()
-        .filter(end -> !now.isBefore(end.minus(OpProduction.POOL_TIMEOUT)))
+        .filter(end -> !now.isBefore(end.minus(Pool.TIMEOUT)))
         .filter(end -> now.isBefore(end.plus(rules.maxDoubt())))
         .isPresent();
   }
@@ -109,7 +110,7 @@ final class PayloadHold {
   Stream<Instant> wakeTimes() {
     return Stream.concat(
         Stream.of(pausedUntil, holds(lastSeen) ? lastSeen.plus(LONG_HOLD) : Instant.MIN),
-        endsAt().stream().flatMap(end -> Stream.of(end.minus(OpProduction.POOL_TIMEOUT), end)));
+        endsAt().stream().flatMap(end -> Stream.of(end.minus(Pool.TIMEOUT), end)));
   }
 
   private Optional<Instant> endsAt() {

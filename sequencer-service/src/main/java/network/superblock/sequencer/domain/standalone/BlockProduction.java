@@ -6,12 +6,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.superblock.ethereum.BlockNumber;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.block.BlockRef;
 import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.scp.SimulationResult;
+import network.superblock.sequencer.domain.api.SequencerEffect;
 import network.superblock.sequencer.domain.api.SequencerRules;
 import network.superblock.sequencer.domain.chain.NextBlock;
 import network.superblock.sequencer.domain.client.ClientCommand;
@@ -27,12 +29,6 @@ import network.superblock.sequencer.domain.voting.VotingTime;
  */
 final class BlockProduction {
 
-  /**
-   * How long a block that is due waits to be filled from the mempool. The block after a timeout has
-   * no such limit, so that even a slow execution client includes mempool transactions.
-   */
-  private static final Duration POOL_TIMEOUT = Duration.ofMillis(500);
-
   private sealed interface Stage {}
 
   /** The block is not being built yet, so bundles may still be added to the draft. */
@@ -46,12 +42,17 @@ final class BlockProduction {
 
   private final SequencerRules rules;
   private final NextBlock next;
+  private final Consumer<SequencerEffect> effects;
   private Stage stage = new NotStarted();
 
-  /** Whether the last block was built without mempool transactions because of a timeout. */
+  /**
+   * Whether the last block was built without mempool transactions because of a timeout. The next
+   * block then has no timeout, so that even a slow execution client includes them.
+   */
   private boolean hadMempoolTimeout;
 
-  BlockProduction(SequencerRules rules, NextBlock next) {
+  BlockProduction(SequencerRules rules, NextBlock next, Consumer<SequencerEffect> effects) {
+    this.effects = effects;
     this.rules = rules;
     this.next = next;
   }
@@ -105,7 +106,7 @@ final class BlockProduction {
     return stage instanceof Building(var build, _)
             && build.pool() instanceof Pool.Mempool
             && !hadMempoolTimeout
-        ? next.dueSince().map(since -> since.plus(POOL_TIMEOUT))
+        ? next.dueSince().map(since -> since.plus(Pool.TIMEOUT))
         : Optional.empty();
   }
 
@@ -114,7 +115,7 @@ final class BlockProduction {
     if (poolDeadline().filter(limit -> !now.isBefore(limit)).isEmpty()) {
       return;
     }
-    dropPool();
+    fallBack("its build timed out");
     hadMempoolTimeout = true;
   }
 
@@ -139,7 +140,7 @@ final class BlockProduction {
     if (built.results().stream().allMatch(SimulationResult.Succeeded.class::isInstance)) {
       stage = new Executed(rules.block(built.block(), build.top()));
     } else {
-      dropPool();
+      fallBack("a committed xT failed in it");
     }
   }
 
@@ -147,9 +148,12 @@ final class BlockProduction {
    * Restarts the build as an empty block, with neither mempool transactions nor xTs. Any committed
    * xTs that this removes enter the chain through their candidate block instead.
    */
-  void dropPool() {
+  void fallBack(String reason) {
     if (!(stage instanceof Building(var build, var since))) {
       return;
+    }
+    if (build.pool() instanceof Pool.Mempool) {
+      effects.accept(new SequencerEffect.FellBack(build.attributes().number(), reason));
     }
     next.clearDraft();
     stage = new Building(new Build(build.attributes(), List.of(), new Pool.Empty()), since);

@@ -19,6 +19,7 @@ import network.superblock.protocol.message.L2Block;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.api.SequencerEffect;
 import network.superblock.sequencer.domain.api.SequencerRules;
 import network.superblock.sequencer.domain.api.SequencerState;
 import network.superblock.sequencer.domain.api.SequencerState.BuildingLocked;
@@ -102,12 +103,13 @@ public final class StandaloneBlocks implements RollupBlocks {
       Instant timestamp,
       OutstandingXts outstanding,
       Consumer<ProtocolMessage> topics,
-      Consumer<SequencerAlert> alerts) {
+      Consumer<SequencerEffect> effects) {
+    Consumer<SequencerAlert> alerts = alert -> effects.accept(new SequencerEffect.Report(alert));
     this.rules = rules;
     this.outstanding = outstanding;
     this.topics = topics;
     this.next = new NextBlock(head, timestamp, Duration.ZERO);
-    this.production = new BlockProduction(rules, next);
+    this.production = new BlockProduction(rules, next, effects);
     this.outbox = new BlockOutbox(head);
     this.foreign = new ForeignHeadCheck(rules, topics, alerts);
     this.floor = head.number();
@@ -343,7 +345,7 @@ public final class StandaloneBlocks implements RollupBlocks {
         yield Optional.empty();
       }
       case TopRefused a -> {
-        production.dropPool();
+        production.fallBack(a.refusal().detail());
         yield Optional.of(a.refusal().detail());
       }
       case HeadIs a when command instanceof Adopt(var block) -> adopted(block, a);
@@ -362,7 +364,7 @@ public final class StandaloneBlocks implements RollupBlocks {
       }
       case Failed a -> {
         if (command instanceof Build) {
-          production.dropPool();
+          production.fallBack(a.detail());
         }
         yield Optional.of(a.detail());
       }

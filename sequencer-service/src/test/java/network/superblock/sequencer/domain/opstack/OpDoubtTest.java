@@ -15,6 +15,7 @@ import network.superblock.sequencer.domain.TestClient;
 import network.superblock.sequencer.domain.TestRollup;
 import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerInput;
+import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import org.junit.jupiter.api.Test;
 
 /** An OP rollup with a max-block-delay goes on while its vote on the xT "a" has no response. */
@@ -57,7 +58,7 @@ class OpDoubtTest {
     rollup.advance(Duration.ofMillis(2_500));
     assertThat(node.runUntilTheMempoolSection().isLowGas()).isFalse();
 
-    rollup.advance(OpProduction.POOL_TIMEOUT);
+    rollup.advance(Pool.TIMEOUT);
     assertThat(node.adopt()).isEmpty();
 
     node.ask();

@@ -3,9 +3,11 @@ package network.superblock.sequencer.domain.opstack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import network.superblock.ethereum.BlockNumber;
 import network.superblock.sequencer.domain.TestRollup;
 import network.superblock.sequencer.domain.api.PayloadResponse;
 import network.superblock.sequencer.domain.api.SequencerAlert;
+import network.superblock.sequencer.domain.client.ClientCommand.Pool;
 import network.superblock.sequencer.domain.client.CommandResponse;
 import org.junit.jupiter.api.Test;
 
@@ -36,11 +38,82 @@ class OpFallbackTest {
     node.ask();
     assertThat(node.runUntilTheMempoolSection().isLowGas()).isFalse();
 
-    rollup.advance(OpProduction.POOL_TIMEOUT);
+    rollup.advance(Pool.TIMEOUT);
     assertThat(node.adopt()).isEmpty();
 
     node.ask();
     assertThat(node.runUntilTheMempoolSection().isLowGas()).isTrue();
+  }
+
+  @Test
+  void aFallbackIsReportedOnceAndClosesTheNextBlockToXts() {
+    node.commit("a");
+    rollup.holdClient();
+    node.ask();
+
+    rollup.advance(Pool.TIMEOUT);
+    node.ask();
+
+    assertThat(rollup.fallbacks).containsExactly(1L);
+    assertThat(rollup.status().closedBlocks()).contains(new BlockNumber(2));
+    rollup.releaseClient();
+    assertThat(node.adopt()).isEqualTo("a");
+    assertThat(rollup.status().closedBlocks()).containsExactly(new BlockNumber(2));
+    node.makeBlock();
+    assertThat(rollup.status().closedBlocks()).isEmpty();
+  }
+
+  @Test
+  void aBlockWithQuickXtsReadsTheMempoolOnlyWhenItIsDue() {
+    commitAfterATrialOf(Duration.ofMillis(150));
+
+    node.waitUntilBefore(251);
+    node.client.offer("local");
+
+    assertThat(node.makeBlock()).isEqualTo("a local");
+  }
+
+  @Test
+  void aBlockWithSlowXtsIsBuiltAheadSoThatItIsReadyInTime() {
+    commitAfterATrialOf(Duration.ofMillis(600));
+    node.client.offer("local");
+    rollup.holdClient();
+
+    node.waitUntilBefore(651);
+    assertThat(rollup.hasHeldCommand()).isFalse();
+    node.waitUntilBefore(650);
+    assertThat(rollup.status().closedBlocks()).containsExactly(new BlockNumber(1));
+    node.waitUntilBefore(50);
+    rollup.releaseClient();
+
+    assertThat(node.makeBlock()).isEqualTo("a local");
+  }
+
+  @Test
+  void theTimeOfXtsThatCommitLateDoesNotCostTheUsersTheirBlock() {
+    rollup.holdClient();
+    rollup.start("a");
+    rollup.advance(Duration.ofMillis(600));
+    rollup.releaseClient();
+    node.waitUntilBefore(260);
+    node.client.offer("local");
+    rollup.holdClient();
+    rollup.commit("a");
+    node.ask();
+
+    rollup.advance(Duration.ofMillis(800));
+    rollup.releaseClient();
+
+    assertThat(node.adopt()).isEqualTo("a local");
+    assertThat(rollup.fallbacks).isEmpty();
+  }
+
+  private void commitAfterATrialOf(Duration time) {
+    rollup.holdClient();
+    rollup.start("a");
+    rollup.advance(time);
+    rollup.releaseClient();
+    rollup.commit("a");
   }
 
   @Test
@@ -70,7 +143,7 @@ class OpFallbackTest {
     rollup.holdClient();
     node.ask();
     node.runUntilTheMempoolSection();
-    rollup.advance(OpProduction.POOL_TIMEOUT);
+    rollup.advance(Pool.TIMEOUT);
 
     rollup.respondToHeld(new CommandResponse.Failed("op-node has another head"));
 

@@ -162,11 +162,20 @@ class OpSequencerTest {
   }
 
   @Test
-  void respondsAtOnceAndRaisesNoAlarmIfTheClientFindsTheMempoolSectionTooSlow() {
+  void cutsASlowMempoolSectionDownOnceAndThenFallsBackAtOnceWithoutAnAlarm() {
+    node.commit("first");
+    node.client.offer("quick");
+    rollup.holdClient();
+    node.ask();
+    rollup.respondToHeld(new CommandResponse.TooSlow());
+    assertThat(node.runUntilTheMempoolSection().isLowGas()).isTrue();
+    rollup.releaseClient();
+    assertThat(node.adopt()).isEqualTo("first quick");
+    assertThat(rollup.fallbacks).isEmpty();
+
     node.commit("a");
     node.client.offer("local");
     rollup.holdClient();
-
     assertThat(node.ask()).isEmpty();
     rollup.respondToHeld(new CommandResponse.TooSlow());
     assertThat(node.adopt()).isEqualTo("a");

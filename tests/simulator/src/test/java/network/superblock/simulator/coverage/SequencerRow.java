@@ -114,6 +114,8 @@ public enum SequencerRow {
           SequencerEffect.Claim _,
           SequencerEffect.ReturnPayload _,
           SequencerEffect.WriteNote _,
+          SequencerEffect.FellBack _,
+          SequencerEffect.CutDown _,
           SequencerEffect.HeadMoved _ ->
           List.of();
     };

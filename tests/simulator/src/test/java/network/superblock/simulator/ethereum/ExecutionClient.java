@@ -310,10 +310,10 @@ public final class ExecutionClient {
     if (!top.isEmpty()) {
       call(execution, new Call.End());
     }
-    if (pool instanceof Pool.Mempool(var withheld, _)) {
+    if (pool instanceof Pool.Mempool(var withheld, _, _)) {
       fill(execution, withheld);
     }
-    if (pool instanceof Pool.Listed(var listed)) {
+    if (pool instanceof Pool.Listed(var listed, _)) {
       listed.forEach(raw -> takes(execution, raw));
     }
     var xts = new ArrayList<ExecutedXt>();

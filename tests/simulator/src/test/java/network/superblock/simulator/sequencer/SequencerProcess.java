@@ -240,6 +240,7 @@ public final class SequencerProcess {
       case SequencerEffect.HeadMoved(var head, var timestamp) ->
           plan(blockClock.after(head, timestamp, process.now()));
       case SequencerEffect.Report(SequencerAlert.Replaced _) -> replaced.run();
+      case SequencerEffect.FellBack _, SequencerEffect.CutDown _ -> {}
       case SequencerEffect.WriteNote(var isOpen) -> proxy.orElseThrow().writeNote(isOpen);
       case SequencerEffect.ReturnPayload response -> proxy.orElseThrow().respond(response);
       case SequencerEffect.Report _ -> {}

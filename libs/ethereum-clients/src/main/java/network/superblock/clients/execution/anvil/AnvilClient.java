@@ -168,6 +168,13 @@ public final class AnvilClient implements ExecutionClient {
   }
 
   @Override
+  public synchronized AccountStates.State sender(Address account) {
+    var nonce = read("eth_getTransactionCount", account.toString(), "pending");
+    var balance = read("eth_getBalance", account.toString(), "latest");
+    return new AccountStates.State(Hex.quantity(nonce), new Wei(Hex.integer(balance)));
+  }
+
+  @Override
   public synchronized List<Long> mempoolNonces(Address sender) {
     return mempool.noncesOf(sender);
   }

@@ -327,6 +327,11 @@ public final class GethClient implements ExecutionClient {
   }
 
   @Override
+  public AccountStates.State sender(Address account) {
+    return rpc.sender(account);
+  }
+
+  @Override
   public List<Long> mempoolNonces(Address sender) {
     return MempoolSender.noncesIn(rpc.forward(MempoolSender.LISTING), sender);
   }

@@ -20,6 +20,7 @@ import network.superblock.ethereum.block.EthereumBlock;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionSender;
+import network.superblock.protocol.scp.LegBudget;
 
 /**
  * Measures how long a block takes to execute, by tracing it before it is built. A slow build cannot
@@ -28,17 +29,8 @@ import network.superblock.ethereum.transaction.TransactionSender;
  */
 final class DryRun {
 
-  /**
-   * The longest that a block may take to execute in a trial run. It is half of op-node's 500 ms
-   * timeout, because the block then executes twice more: to be built and to be imported.
-   */
-  private static final Duration LIMIT = Duration.ofMillis(250);
-
-  /**
-   * If a block's mempool transactions have at most this much gas, we do not time their execution
-   * before building the block: even the slowest code would be fast enough.
-   */
-  private static final long MAX_UNTIMED_GAS = 3_000_000;
+  /** How long building and importing a block may take, unless the caller says otherwise. */
+  static final Duration DEFAULT_TIMEOUT = Duration.ofMillis(500);
 
   private static final long INTRINSIC_GAS = 21_000;
 
@@ -60,6 +52,7 @@ final class DryRun {
    *
    * @param header the header of any block with the same payload attributes
    * @param before the deposits and the top, which precede the mempool transactions
+   * @param timeout how long building and importing the block may take
    * @param build builds the block with the given number of leading mempool transactions
    * @return the result of {@code build}, or a failure if the transactions are too slow or one is
    *     invalid
@@ -69,12 +62,13 @@ final class DryRun {
       BlockHeader header,
       List<Bytes> before,
       List<Bytes> pool,
+      Duration timeout,
       IntFunction<BuildResult> build) {
     if (pool.stream().mapToLong(it -> TransactionDecoder.gasLimitOf(it) - INTRINSIC_GAS).sum()
-        <= MAX_UNTIMED_GAS) {
+        <= untimedGas(timeout)) {
       return build.apply(pool.size());
     }
-    var deadline = System.nanoTime() + LIMIT.toNanos();
+    var deadline = System.nanoTime() + oneExecution(timeout).toNanos();
     IntFunction<Outcome> traceFirst =
         count ->
             run(
@@ -108,6 +102,16 @@ final class DryRun {
       }
     }
     return build.apply(sendable.size());
+  }
+
+  /** Returns the time for one execution. A block executes twice: to be built and imported. */
+  private static Duration oneExecution(Duration timeout) {
+    return timeout.dividedBy(2);
+  }
+
+  /** Returns how much gas needs no trace, because even the slowest code would be fast enough. */
+  private static long untimedGas(Duration timeout) {
+    return LegBudget.gasWithin(oneExecution(timeout));
   }
 
   /**
@@ -156,8 +160,8 @@ final class DryRun {
    * Returns a stateful filter that caps the total gas of a block's mempool transactions, so that
    * the block executes quickly. Each transaction may take at most half of the remaining gas.
    */
-  static Predicate<PoolTransaction> lowGasFilter() {
-    var left = new AtomicLong(MAX_UNTIMED_GAS);
+  static Predicate<PoolTransaction> lowGasFilter(Duration timeout) {
+    var left = new AtomicLong(untimedGas(timeout));
     return transaction -> {
       var gas = TransactionDecoder.gasLimitOf(transaction.raw()) - INTRINSIC_GAS;
       if (gas > left.get() / 2) {
@@ -188,7 +192,8 @@ final class DryRun {
 
   /** Returns the client's reason why the block's last transaction is invalid. */
   static Optional<String> rejectionReason(EthereumRpc rpc, EthereumBlock block) {
-    return trace(rpc, block.encoded(), LIMIT).join() instanceof Invalid(var reason)
+    return trace(rpc, block.encoded(), oneExecution(DEFAULT_TIMEOUT)).join()
+            instanceof Invalid(var reason)
         ? Optional.of(reason)
         : Optional.empty();
   }

@@ -40,6 +40,7 @@ import network.superblock.ethereum.transaction.TransactionSender;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.ethereum.trie.OrderedRoot;
 import network.superblock.jsonrpc.JsonRpcClient;
+import network.superblock.jsonrpc.JsonRpcClient.Call;
 import network.superblock.protocol.block.BlockAttributes;
 import network.superblock.protocol.block.Footprint;
 import network.superblock.protocol.block.OpAttributes;
@@ -48,6 +49,7 @@ import network.superblock.protocol.queue.AccountStates;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Builds a sequencer's blocks on op-reth or op-geth. Every block begins with the deposits from
@@ -132,11 +134,14 @@ public final class OpClient implements ExecutionClient {
    * the L1 fees are the same as in the parent block.
    */
   private BlockStart estimatedStart(BlockHeader parent) {
-    var history = rpc.call("eth_feeHistory", "0x1", Hex.of(parent.number().value()), List.of());
-    var first =
-        rpc.call("eth_getRawTransactionByBlockHashAndIndex", parent.hash().toString(), "0x0");
-
-    return new BlockStart(new Wei(Hex.integer(history.at("/baseFeePerGas/1"))), 0, feesOf(first));
+    var responses =
+        rpc.callAll(
+            List.of(
+                Call.of("eth_feeHistory", "0x1", Hex.of(parent.number().value()), List.of()),
+                Call.of(
+                    "eth_getRawTransactionByBlockHashAndIndex", parent.hash().toString(), "0x0")));
+    var baseFee = new Wei(Hex.integer(responses.getFirst().at("/baseFeePerGas/1")));
+    return new BlockStart(baseFee, 0, feesOf(responses.getLast()));
   }
 
   /** Reads the L1 fee parameters from a block's first deposit; zero for a genesis block. */
@@ -214,14 +219,23 @@ public final class OpClient implements ExecutionClient {
     return Optional.empty();
   }
 
+  @Override
+  public BuildResult build(
+      BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {
+    return buildInTime(attributes, top, admitted, DryRun.DEFAULT_TIMEOUT);
+  }
+
   /**
    * Builds a block of the top, followed by mempool transactions. These are copied from the block
    * that op-node asked the execution client to build. We cannot let the client append its mempool
    * to the top itself, because since the Jovian fork that yields an invalid block.
    */
   @Override
-  public BuildResult build(
-      BlockAttributes attributes, List<Bytes> top, Predicate<PoolTransaction> admitted) {
+  public BuildResult buildInTime(
+      BlockAttributes attributes,
+      List<Bytes> top,
+      Predicate<PoolTransaction> admitted,
+      Duration timeout) {
     var op = opOf(attributes);
     Supplier<Optional<Payload>> job =
         () -> engine.fetchOpNodePayload(attributes.parent().hash(), op);
@@ -230,7 +244,7 @@ public final class OpClient implements ExecutionClient {
     var all = own.block().transactions();
     var chosen = all.subList(Math.min(op.deposits().size(), all.size()), all.size());
     var built =
-        filler(op, top, inTime(attributes, own.header(), top))
+        filler(op, top, inTime(attributes, own.header(), top, timeout))
             .fromMempool(new Built(own), chosen, admitted);
     // Fail if op-node has chosen a new head while this block was being built. Importing the stale
     // block would only delay op-node's next one.
@@ -252,20 +266,22 @@ public final class OpClient implements ExecutionClient {
 
   /**
    * Extends a mempool filter with a cap on the block's total mempool gas. The cap is low enough
-   * that even the slowest code executes in time. The filter is stateful, so use it for one block
-   * only.
+   * that even the slowest code keeps to the timeout. The filter is stateful, so use it for one
+   * block only.
    */
-  public static Predicate<PoolTransaction> lowGasOnly(Predicate<PoolTransaction> admitted) {
-    return admitted.and(DryRun.lowGasFilter());
+  public static Predicate<PoolTransaction> lowGasOnly(
+      Predicate<PoolTransaction> admitted, Duration timeout) {
+    return admitted.and(DryRun.lowGasFilter(timeout));
   }
 
   /**
    * Builds a block of the top, followed by the valid ones of the given mempool transactions. Fails
    * if those execute too slowly after this particular top.
    */
-  public BuildResult buildInTime(BlockAttributes attributes, List<Bytes> top, List<Bytes> pool) {
+  public BuildResult buildInTime(
+      BlockAttributes attributes, List<Bytes> top, List<Bytes> pool, Duration timeout) {
     var header = depositsOnly(attributes).header();
-    return filler(opOf(attributes), top, inTime(attributes, header, top)).fromList(pool);
+    return filler(opOf(attributes), top, inTime(attributes, header, top, timeout)).fromList(pool);
   }
 
   @Override
@@ -280,7 +296,7 @@ public final class OpClient implements ExecutionClient {
   }
 
   private Function<List<Bytes>, BuildResult> inTime(
-      BlockAttributes attributes, BlockHeader header, List<Bytes> top) {
+      BlockAttributes attributes, BlockHeader header, List<Bytes> top, Duration timeout) {
     var before = Stream.concat(opOf(attributes).deposits().stream(), top.stream()).toList();
     return list ->
         DryRun.guard(
@@ -288,6 +304,7 @@ public final class OpClient implements ExecutionClient {
             header,
             before,
             list.subList(top.size(), list.size()),
+            timeout,
             count -> buildAtLeast(top.size(), attributes, list.subList(0, top.size() + count)));
   }
 
@@ -446,9 +463,17 @@ public final class OpClient implements ExecutionClient {
 
   @Override
   public AccountStates accounts(List<Address> accounts) {
-    var l1Fees = feesOf(rpc.call("eth_getRawTransactionByBlockNumberAndIndex", "latest", "0x0"));
-    return geth.accounts(accounts)
+    var calls = new ArrayList<>(EthereumRpc.accountCalls(accounts));
+    calls.add(Call.of("eth_getRawTransactionByBlockNumberAndIndex", "latest", "0x0"));
+    var responses = rpc.callAll(calls);
+    var l1Fees = feesOf(responses.getLast());
+    return rpc.accountsIn(responses, accounts)
         .withPrices(it -> new AccountStates.Prices(it.baseFee(), it.minTip(), l1Fees));
+  }
+
+  @Override
+  public AccountStates.State sender(Address account) {
+    return new PublicReads(rpc, geth::mempoolNonces).sender(StringNode.valueOf(account.toString()));
   }
 
   @Override

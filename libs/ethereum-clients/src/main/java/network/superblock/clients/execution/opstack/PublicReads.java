@@ -9,6 +9,9 @@ import network.superblock.clients.execution.rpc.EthereumRpc;
 import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.jsonrpc.JsonRpcClient.Call;
+import network.superblock.protocol.queue.AccountStates;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.StringNode;
 
@@ -36,7 +39,7 @@ record PublicReads(EthereumRpc rpc, Function<Address, List<Long>> mempoolNonces)
       requireRecent(adopted.get(2));
     }
     return method.equals(NONCE) && isPending(given.path(1))
-        ? pendingNonce(given.path(0))
+        ? StringNode.valueOf(Hex.of(sender(given.path(0)).nonce()))
         : rpc.forward(method, adopted.toArray());
   }
 
@@ -50,21 +53,27 @@ record PublicReads(EthereumRpc rpc, Function<Address, List<Long>> mempoolNonces)
   }
 
   /**
-   * Returns an account's pending nonce for a user. op-reth's pending state may come from a
-   * candidate block whose xTs can still abort. So if the account's pending balance differs from its
-   * latest one, we derive the nonce from the mempool instead.
+   * Returns an account's pending nonce and latest balance for a user. op-reth's pending state may
+   * come from a candidate block whose xTs can still abort. So if the account's pending balance
+   * differs from its latest one, we derive the nonce from the mempool instead.
    */
-  private JsonNode pendingNonce(JsonNode account) {
-    var pending = rpc.forward(NONCE, account, "pending");
-    if (rpc.forward(BALANCE, account, "pending").equals(rpc.forward(BALANCE, account, LATEST))) {
-      return pending;
+  AccountStates.State sender(JsonNode account) {
+    var responses =
+        rpc.forwardAll(
+            List.of(
+                Call.of(NONCE, account, "pending"),
+                Call.of(BALANCE, account, "pending"),
+                Call.of(BALANCE, account, LATEST)));
+    var balance = new Wei(Hex.integer(responses.get(2)));
+    if (responses.get(1).equals(responses.get(2))) {
+      return new AccountStates.State(Hex.quantity(responses.get(0)), balance);
     }
     var waiting = Set.copyOf(mempoolNonces.apply(Hex.address(account)));
     var next = Hex.quantity(rpc.forward(NONCE, account, LATEST));
     while (waiting.contains(next)) {
       next++;
     }
-    return StringNode.valueOf(Hex.of(next));
+    return new AccountStates.State(next, balance);
   }
 
   private void requireRecent(JsonNode block) {

@@ -69,6 +69,11 @@ public final class EthereumRpc {
     return client.forward(method, params);
   }
 
+  /** Forwards a user's small reads in one batch, as {@link #forward} does for one. */
+  public List<JsonNode> forwardAll(List<Call> calls) {
+    return client.forwardAll(calls);
+  }
+
   /** Sends several calls in one batch, which the client may run concurrently. */
   public List<JsonNode> callAll(List<Call> calls) {
     return translateErrors(() -> client.callAll(calls));
@@ -84,21 +89,42 @@ public final class EthereumRpc {
 
   /** Reads the nonces and balances of accounts at the head, and its base fee. */
   public AccountStates accounts(List<Address> accounts) {
+    return accountsIn(callAll(accountCalls(accounts)), accounts);
+  }
+
+  /** Returns the calls that read the accounts, for a batch that ends with further calls. */
+  public static List<Call> accountCalls(List<Address> accounts) {
     var calls = new ArrayList<Call>();
     for (var account : accounts) {
       calls.add(Call.of("eth_getTransactionCount", account.toString(), LATEST));
       calls.add(Call.of("eth_getBalance", account.toString(), LATEST));
     }
     calls.add(Call.of("eth_getBlockByNumber", LATEST, false));
-    var responses = callAll(calls);
+    return calls;
+  }
+
+  /** Decodes the responses to a batch that starts with the {@link #accountCalls}. */
+  public AccountStates accountsIn(List<JsonNode> responses, List<Address> accounts) {
     var states = new HashMap<Account, AccountStates.State>();
     for (var i = 0; i < accounts.size(); i++) {
       var nonce = Hex.quantity(responses.get(2 * i));
       var balance = new Wei(Hex.integer(responses.get(2 * i + 1)));
       states.put(new Account(chain, accounts.get(i)), new AccountStates.State(nonce, balance));
     }
-    var baseFee = new Wei(Hex.integer(Hex.required(responses.getLast(), "baseFeePerGas")));
+    var head = responses.get(2 * accounts.size());
+    var baseFee = new Wei(Hex.integer(Hex.required(head, "baseFeePerGas")));
     return new AccountStates(Map.of(chain, new AccountStates.Prices(baseFee)), states);
+  }
+
+  /** Reads an account's pending nonce and its balance at the head. */
+  public AccountStates.State sender(Address account) {
+    var responses =
+        forwardAll(
+            List.of(
+                Call.of("eth_getTransactionCount", account.toString(), "pending"),
+                Call.of("eth_getBalance", account.toString(), LATEST)));
+    return new AccountStates.State(
+        Hex.quantity(responses.getFirst()), new Wei(Hex.integer(responses.getLast())));
   }
 
   public void requireChain() {

@@ -102,13 +102,18 @@ class OpMempoolSectionIT {
 
     assertThat(signedIn(built(behindHarmless))).containsExactlyElementsOf(behind(harmless, slow));
     assertThat(behindWaking).isEqualTo(new BuildResult.TooSlow());
-    assertThat(client.buildInTime(planWith(slow.size()), List.of(), behind(waking, slow)))
+    assertThat(
+            client.buildInTime(
+                planWith(slow.size()), List.of(), behind(waking, slow), DryRun.DEFAULT_TIMEOUT))
         .isEqualTo(new BuildResult.TooSlow());
 
     var honest = users.pay(CAROL, ALICE.address()).raw();
     client.submit(honest);
     var lowGas =
-        client.build(planWith(slow.size() + 1), List.of(waking), OpClient.lowGasOnly(_ -> true));
+        client.build(
+            planWith(slow.size() + 1),
+            List.of(waking),
+            OpClient.lowGasOnly(_ -> true, DryRun.DEFAULT_TIMEOUT));
     assertThat(signedIn(built(lowGas))).containsExactly(waking, honest);
   }
 

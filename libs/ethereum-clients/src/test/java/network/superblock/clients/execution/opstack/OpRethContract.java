@@ -184,7 +184,10 @@ abstract class OpRethContract {
     for (var cover : List.of(bulk, List.of(pay(PAUPER)))) {
       var result =
           client.buildInTime(
-              node.plan(), List.of(top), Stream.concat(cover.stream(), Stream.of(slow)).toList());
+              node.plan(),
+              List.of(top),
+              Stream.concat(cover.stream(), Stream.of(slow)).toList(),
+              DryRun.DEFAULT_TIMEOUT);
 
       assertThat(result instanceof BuildResult.TooSlow || !signedIn(built(result)).contains(slow))
           .as("it stays out behind %d transactions", cover.size())
@@ -198,7 +201,12 @@ abstract class OpRethContract {
     var after = pay(CAROL);
 
     var block =
-        built(client.buildInTime(node.plan(), List.of(), List.of(before, pay(PAUPER), after)));
+        built(
+            client.buildInTime(
+                node.plan(),
+                List.of(),
+                List.of(before, pay(PAUPER), after),
+                DryRun.DEFAULT_TIMEOUT));
 
     assertThat(signedIn(block)).containsExactly(before, after);
   }

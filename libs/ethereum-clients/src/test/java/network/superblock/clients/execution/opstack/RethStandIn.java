@@ -118,7 +118,8 @@ final class RethStandIn implements Interceptor {
     var body = new Buffer();
     requireNonNull(chain.request().body()).writeTo(body);
     var request = MAPPER.readTree(body.readByteArray());
-    var response = request instanceof ObjectNode call ? respond(chain, call) : ask(chain, request);
+    var response =
+        request instanceof ObjectNode call ? respond(chain, call) : respondToAll(chain, request);
     return new Response.Builder()
         .request(chain.request())
         .protocol(Protocol.HTTP_1_1)
@@ -126,6 +127,14 @@ final class RethStandIn implements Interceptor {
         .message("OK")
         .body(ResponseBody.create(response.toString(), JSON))
         .build();
+  }
+
+  private JsonNode respondToAll(Chain chain, JsonNode batch) throws IOException {
+    var responses = MAPPER.createArrayNode();
+    for (var call : batch) {
+      responses.add(respond(chain, (ObjectNode) call));
+    }
+    return responses;
   }
 
   private static JsonNode skippingInvalid(Chain chain, JsonNode call) throws IOException {
