@@ -21,7 +21,6 @@ import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.admission.XtValidation.Passed;
 import network.superblock.xtqueue.admission.XtValidator;
 import network.superblock.xtqueue.domain.mempool.AdmissionRefusal;
-import network.superblock.xtqueue.domain.scheduler.Backlog;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.simulation.AccountReader;
 import org.springframework.stereotype.Component;
@@ -100,7 +99,7 @@ public final class AdmissionBatcher implements AutoCloseable {
   private Mono<XtValidation> unlessOverloaded(XtValidation validation, XtOrigin origin) {
     if (validation instanceof Passed xt
         && xt.objection().isEmpty()
-        && overload.current().refuses(xt.xt().chains(), origin.caller(), Backlog.Work.XT)) {
+        && !overload.admitsXt(xt.xt().chains(), origin.caller())) {
       var refusal = new AdmissionResult.Refused(AdmissionRefusal.OVERLOADED, Overload.DETAIL);
       return store.holds(xt.binding().hash()).map(isHeld -> isHeld ? xt : refusal);
     }

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.Slot;
@@ -108,14 +107,6 @@ final class OfferWriter {
    */
   List<PlanningTask> takeTasks() {
     return scheduler.takeTasks();
-  }
-
-  /**
-   * Returns the rollups whose execution clients are needed for a bundle right now, so that users'
-   * simulations on them must wait.
-   */
-  Set<ChainId> neededNodes() {
-    return scheduler.neededNodes();
   }
 
   /** Returns the overloaded sets of rollups, as of the bundle scheduler's last run. */

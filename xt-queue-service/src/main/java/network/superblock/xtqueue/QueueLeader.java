@@ -29,7 +29,6 @@ import network.superblock.xtqueue.domain.status.XtTransition;
 import network.superblock.xtqueue.postgres.OfferRepository;
 import network.superblock.xtqueue.postgres.QueueStore;
 import network.superblock.xtqueue.postgres.StoredWork;
-import network.superblock.xtqueue.simulation.PlanningPriority;
 import network.superblock.xtqueue.simulation.PlanningTaskRunner;
 import network.superblock.xtqueue.simulation.PreparedPlans;
 import network.superblock.xtqueue.xt.XtReasons;
@@ -81,7 +80,6 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   private final TopicClients topics;
   private final OfferWriter offers;
   private final PlanningTaskRunner tasks;
-  private final PlanningPriority planningPriority;
   private final SharedOverload overload;
   private final HeldBackChecks heldBack;
   private final InstantSource clock;
@@ -114,7 +112,6 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
       OfferRepository offerRows,
       TopicWriter offerTopic,
       PlanningTaskRunner tasks,
-      PlanningPriority planningPriority,
       SharedOverload overload,
       PreparedPlans prepared,
       HeldBackChecks heldBack,
@@ -127,7 +124,6 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     this.rebuilder = rebuilder;
     this.topics = topics;
     this.tasks = tasks;
-    this.planningPriority = planningPriority;
     this.overload = overload;
     this.heldBack = heldBack;
     this.clock = clock;
@@ -180,7 +176,6 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     onClose(slotReader::close);
     slotReader.caughtUp().thenRun(() -> inbox().at(clock.instant(), new BacklogRead()));
     onClose(checking::dispose);
-    onClose(() -> planningPriority.need(Set.of()));
   }
 
   @Override
@@ -270,7 +265,6 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     }
     offers.writeDue(clock.instant());
     overload.publish(offers.overload(clock.instant()));
-    planningPriority.need(offers.neededNodes());
     startTasks();
   }
 

@@ -65,6 +65,11 @@ public final class QueueMeters {
     meters.counter("superblock.queue.simulations", "result", tag(result)).increment();
   }
 
+  /** Counts one execution of one leg for a user's simulation or quote. */
+  public void userRoundRan() {
+    meters.counter("superblock.queue.quote.rounds").increment();
+  }
+
   void recordTransition(XtTransition transition) {
     meters.counter("superblock.queue.events", "event", tag(transition.name())).increment();
   }

@@ -7,13 +7,16 @@ import com.fasterxml.jackson.annotation.JsonKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import network.superblock.api.ProtocolJson;
+import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.postgres.LeaderElection;
 import network.superblock.xtqueue.admission.Overload;
+import network.superblock.xtqueue.domain.scheduler.QuoteLimiter;
 import network.superblock.xtqueue.postgres.OverloadRepository;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +61,7 @@ public final class SharedOverload {
   private final LeaderElection election;
   private final InstantSource clock;
   private final AtomicReference<Instant> exchangedAt = new AtomicReference<>(Instant.EPOCH);
+  private final QuoteLimiter quotes = new QuoteLimiter();
   private volatile Overload newest = Overload.NONE;
 
   SharedOverload(OverloadRepository rows, LeaderElection election, InstantSource clock) {
@@ -66,8 +70,25 @@ public final class SharedOverload {
     this.clock = clock;
   }
 
+  /** Returns whether the queue has capacity for the caller's signed xT on these rollups. */
+  boolean admitsXt(Set<ChainId> chains, CallerName caller) {
+    return current().backlogOf(chains).map(it -> it.admitsXt(caller)).orElse(true);
+  }
+
+  /**
+   * Returns whether a quote for these rollups may run now, and counts it if so. A quote that names
+   * only one rollup so far is refused if no partner could make it admissible.
+   */
+  public boolean admitsQuote(Set<ChainId> chains, CallerName caller) {
+    var overload = current();
+    var now = clock.instant();
+    return chains.size() == 1
+        ? !overload.isEveryPairFull(chains.iterator().next(), it -> !quotes.allows(it, caller, now))
+        : overload.backlogOf(chains).map(it -> quotes.tryAcquire(it, caller, now)).orElse(true);
+  }
+
   /** Returns which rollups are overloaded, or none if the queue leader's report is stale. */
-  public Overload current() {
+  private Overload current() {
     if (!election.isLeader()) {
       exchangeIfDue(
           () -> rows.shared().doOnNext(it -> newest = JSON.readValue(it, Overload.class)));

@@ -48,8 +48,7 @@
  * to run next and with which messages. {@code PlanningNodes} runs that round on the rollup's
  * verifying client, or on its sequencer if it has none. {@code XtPreparer} does the same with
  * unsigned calls, and returns transactions that are ready to sign. {@code PreparedPlans} caches the
- * messages found, and {@code PlanningPriority} makes users' simulations wait for a block's first
- * bundle.
+ * messages found.
  *
  * <h2>Threads</h2>
  *

@@ -21,16 +21,15 @@ class OverloadTest {
   private static final CallerName HEAVY = new CallerName.IpAddress("192.0.2.1");
 
   @Test
-  void aQuoteThatMayGrowIsRefusedOnlyIfAllItsGroupsRefuse() {
+  void aQuoteOnOneRollupIsRefusedOnlyIfAllItsPairsRefuse() {
     var some = overload(full(A, C), full(A, B, C));
-    var all = overload(full(A, B), full(A, C), full(A, B, C));
+    var all = overload(full(A, B), full(A, C));
+    var light = new CallerName.IpAddress("192.0.2.2");
 
-    assertThat(some.refusesEveryQuoteWith(Set.of(A), HEAVY)).isFalse();
-    assertThat(some.refusesEveryQuoteWith(Set.of(A, C), HEAVY)).isTrue();
-    assertThat(all.refusesEveryQuoteWith(Set.of(A), HEAVY)).isTrue();
-    assertThat(all.refusesEveryQuoteWith(Set.of(A), new CallerName.IpAddress("192.0.2.2")))
-        .isFalse();
-    assertThat(Overload.NONE.refusesEveryQuoteWith(Set.of(A), HEAVY)).isFalse();
+    assertThat(some.isEveryPairFull(A, it -> !it.admitsXt(HEAVY))).isFalse();
+    assertThat(all.isEveryPairFull(A, it -> !it.admitsXt(HEAVY))).isTrue();
+    assertThat(all.isEveryPairFull(A, it -> !it.admitsXt(light))).isFalse();
+    assertThat(Overload.NONE.isEveryPairFull(A, _ -> true)).isFalse();
   }
 
   private static Overload overload(Backlog... backlogs) {

@@ -11,6 +11,7 @@ import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.B;
 import static network.superblock.xtqueue.Wallet.C;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -107,7 +108,15 @@ class ReplicasIT {
     });
 
     assertThat(isOverloaded(() -> other.xts().prepare(calls))).isTrue();
-    assertThat(isOverloaded(() -> other.xts().submit(late))).isTrue();
+    for (var refusals = 0; refusals < 30; refusals++) {
+      assertThatThrownBy(() -> other.xts().submit(late))
+          .isInstanceOfSatisfying(
+              ApiException.Refused.class,
+              refusal -> {
+                assertThat(refusal.is("overloaded")).isTrue();
+                assertThat(refusal.retryAfter()).hasSeconds(1);
+              });
+    }
     assertKnown(other, held);
     assertThat(other.xts().simulate(XtSubmission.of(new Wallet(36).xt(A, B))).wouldCommit())
         .isTrue();

@@ -2,9 +2,10 @@ package network.superblock.xtqueue.admission;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import network.superblock.ethereum.ChainId;
-import network.superblock.protocol.queue.CallerName;
 import network.superblock.xtqueue.domain.scheduler.Backlog;
 
 /**
@@ -20,24 +21,16 @@ public record Overload(Instant at, Set<ChainId> rollups, List<Backlog> backlogs)
   public static final String DETAIL =
       "Too many xTs wait for these rollups, so this request was not taken. Ask again after a pause";
 
-  /** Returns whether to reject a request because exactly this set of rollups is overloaded. */
-  public boolean refuses(Set<ChainId> chains, CallerName caller, Backlog.Work work) {
-    return backlogs.stream().anyMatch(it -> it.chains().equals(chains) && !it.admits(caller, work));
+  /** Returns the backlog of exactly this set of rollups, if it is overloaded. */
+  public Optional<Backlog> backlogOf(Set<ChainId> chains) {
+    return backlogs.stream().filter(it -> it.chains().equals(chains)).findFirst();
   }
 
-  /**
-   * Returns whether overload rules out preparing the caller's xT on these rollups, whichever other
-   * rollups its simulation might add.
-   */
-  public boolean refusesEveryQuoteWith(Set<ChainId> chains, CallerName caller) {
-    var refusing =
-        backlogs.stream()
-            .filter(it -> it.chains().containsAll(chains) && rollups.containsAll(it.chains()))
-            .filter(it -> !it.admits(caller, Backlog.Work.QUOTE))
-            .count();
-    // Count the sets of rollups that the xT could end up using. Each set contains the rollups known
-    // so far, and has at least two members.
-    var groups = Math.pow(2, rollups.size() - chains.size()) - (chains.size() == 1 ? 1 : 0);
-    return refusing > 0 && refusing >= groups;
+  /** Returns whether every pair that this rollup can form has a backlog that is full. */
+  public boolean isEveryPairFull(ChainId chain, Predicate<Backlog> isFull) {
+    var partners = rollups.stream().filter(it -> !it.equals(chain)).toList();
+    return !partners.isEmpty()
+        && partners.stream()
+            .allMatch(partner -> backlogOf(Set.of(chain, partner)).filter(isFull).isPresent());
   }
 }

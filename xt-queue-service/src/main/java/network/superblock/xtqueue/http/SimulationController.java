@@ -20,7 +20,6 @@ import network.superblock.xtqueue.SharedOverload;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtValidation;
 import network.superblock.xtqueue.admission.XtValidator;
-import network.superblock.xtqueue.domain.scheduler.Backlog;
 import network.superblock.xtqueue.simulation.SimulationException;
 import network.superblock.xtqueue.simulation.XtPreparer;
 import network.superblock.xtqueue.simulation.XtSimulator;
@@ -73,7 +72,7 @@ class SimulationController implements DeclaresProblems {
     var caller = Caller.of(exchange).name();
     var chains =
         body.transactions().stream().map(XtSubmission.SubmittedLeg::chainId).collect(toSet());
-    if (overload.current().refuses(chains, caller, Backlog.Work.QUOTE)) {
+    if (!overload.admitsQuote(chains, caller)) {
       return explained(Mono.error(SimulationException.overloaded()));
     }
     return simulator

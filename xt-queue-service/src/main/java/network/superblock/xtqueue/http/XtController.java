@@ -30,10 +30,12 @@ import network.superblock.service.security.Caller;
 import network.superblock.xtqueue.AdmissionBatcher;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtOrigin;
+import network.superblock.xtqueue.domain.mempool.AdmissionRefusal;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.XtCalls;
 import network.superblock.xtqueue.postgres.XtReports;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -84,7 +86,16 @@ class XtController implements DeclaresProblems {
         new XtOrigin(
             caller.name(),
             caller.isRelayed() ? Optional.of(namedUser(exchange)) : Optional.empty());
-    return admissions.submit(origin, body).map(XtController::toResponse);
+    return admissions
+        .submit(origin, body)
+        .doOnNext(result -> {
+          // A signed xT's deadline is running, so its user must not wait behind the refused quotes.
+          if (result instanceof AdmissionResult.Refused(var reason, _)
+              && reason == AdmissionRefusal.OVERLOADED) {
+            exchange.getResponse().getHeaders().set(HttpHeaders.RETRY_AFTER, "1");
+          }
+        })
+        .map(XtController::toResponse);
   }
 
   @PostMapping(consumes = "application/x-protobuf")

@@ -2,7 +2,6 @@ package network.superblock.xtqueue.simulation;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +81,6 @@ final class PlanningNodes {
   private final SequencerClients sequencers;
   private final RollupMailboxes mailboxes;
   private final BareReverts bareReverts;
-  private final PlanningPriority planningPriority;
   private final QueueMeters meters;
   private final XtSimulator.Timeouts timeouts;
 
@@ -91,14 +89,12 @@ final class PlanningNodes {
       SequencerClients sequencers,
       RollupMailboxes mailboxes,
       BareReverts bareReverts,
-      PlanningPriority planningPriority,
       CallGuardFactory guards,
       QueueMeters meters,
       Optional<XtSimulator.Timeouts> timeouts) {
     this.sequencers = sequencers;
     this.mailboxes = mailboxes;
     this.bareReverts = bareReverts;
-    this.planningPriority = planningPriority;
     this.meters = meters;
     this.timeouts = timeouts.orElse(XtSimulator.Timeouts.DEFAULT);
     settings
@@ -142,8 +138,7 @@ final class PlanningNodes {
         rpc -> {
           var askedAt = System.nanoTime();
           var block = SimulationJson.block(rpc.forward(AnnouncedBlock.METHOD));
-          var lasts = Collections.min(List.of(block.dueIn(), block.votesFor()));
-          announced.put(chain, new SharedBlock(block, askedAt + lasts.toNanos()));
+          announced.put(chain, new SharedBlock(block, askedAt + block.dueIn().toNanos()));
           return block;
         });
   }
@@ -194,6 +189,9 @@ final class PlanningNodes {
 
   /** Simulates one leg in its rollup's next block. */
   Mono<SimulatedLeg> run(SimulateLegRequest request, Requester requester) {
+    if (requester.purpose() == SimulationPurpose.USER) {
+      meters.userRoundRan();
+    }
     return ask(request, requester).map(response -> bareReverts.explain(request.round(), response));
   }
 
@@ -209,18 +207,12 @@ final class PlanningNodes {
         new BlockSimulation(
             node.rpc()::callUntrusted, BlockSimulation.Dialect.GETH, request.block());
     var leg = new LegSimulator(block, mailbox, request);
-    var response =
-        requester.purpose() == SimulationPurpose.USER
-            ? node.forUsers().run(requester.name(), () -> runAfterPlans(chain, leg))
-            : node.forSoloSimulation().run(requester.name(), leg::run);
-    return response
+    var calls =
+        requester.purpose() == SimulationPurpose.USER ? node.forUsers() : node.forSoloSimulation();
+    return calls
+        .run(requester.name(), leg::run)
         .doOnNext(it -> recordResponse(chain, List.of(it)))
         .transform(call -> explained(chain, call));
-  }
-
-  private SimulatedLeg runAfterPlans(ChainId chain, LegSimulator leg) throws InterruptedException {
-    planningPriority.await(chain);
-    return leg.run();
   }
 
   /** Simulates a bundle on one rollup. Returns empty if the node rejects the whole request. */

@@ -47,10 +47,15 @@ final class Simulation {
     this.requester = requester;
   }
 
-  /** Simulates an xT's legs until the planner knows whether it would commit. */
-  Mono<Planner> plan(Planner planner, Legs legs) {
+  /**
+   * Simulates an xT's legs until the planner knows whether it would commit.
+   *
+   * @param afterRound runs after each leg's simulation, and may throw to end the whole simulation
+   */
+  Mono<Planner> plan(Planner planner, Legs legs, Runnable afterRound) {
     return Mono.defer(() -> Mono.justOrEmpty(planner.next()))
         .flatMap(round -> run(round, legs).doOnNext(it -> legs.recordResult(planner, round, it)))
+        .doOnNext(_ -> afterRound.run())
         .hasElement()
         .repeat()
         .takeWhile(hasRun -> hasRun)

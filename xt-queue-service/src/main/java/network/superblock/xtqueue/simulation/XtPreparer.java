@@ -9,7 +9,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.Format;
@@ -27,13 +28,13 @@ import network.superblock.protocol.message.vote.Decision.AbortReason;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.postgres.JsonRows;
+import network.superblock.service.simulation.SimulateLegRequest;
 import network.superblock.xtqueue.RollupDirectory;
 import network.superblock.xtqueue.RollupDirectory.Registration;
 import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.SharedOverload;
 import network.superblock.xtqueue.admission.AdmissionResult;
 import network.superblock.xtqueue.admission.XtValidator;
-import network.superblock.xtqueue.domain.scheduler.Backlog;
 import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.NonceRow;
@@ -115,18 +116,17 @@ public final class XtPreparer {
       CallerName caller, UnsignedXt xt, Format format, boolean checksFunds) {
     return Mono.defer(() -> {
       requireAdmissible(xt.legs(), deadlineOf(xt), /* mayGrow= */ xt.serveFrom() != null);
-      // Check for overload against a snapshot taken when the request arrives, so that a simulation
-      // already in progress is not rejected by a later overload.
-      var atArrival = overload.current();
-      Predicate<List<UnsignedLeg>> isRefused =
-          legs -> atArrival.refuses(chainsOf(legs), caller, Backlog.Work.QUOTE);
-      if (xt.serveFrom() == null
-          ? isRefused.test(xt.legs())
-          : atArrival.refusesEveryQuoteWith(chainsOf(xt.legs()), caller)) {
-        throw SimulationException.overloaded();
-      }
+      var admitted = ConcurrentHashMap.<Set<ChainId>>newKeySet();
+      // The simulation may add rollups to the xT, and each new set of rollups must admit it.
+      Consumer<List<UnsignedLeg>> admission =
+          legs -> {
+            if (admitted.add(chainsOf(legs)) && !overload.admitsQuote(chainsOf(legs), caller)) {
+              throw SimulationException.overloaded();
+            }
+          };
+      admission.accept(xt.legs());
       return simulator.forUser(
-          caller.value(), simulation -> simulate(simulation, xt, isRefused, format, checksFunds));
+          caller.value(), simulation -> simulate(simulation, xt, admission, format, checksFunds));
     });
   }
 
@@ -144,17 +144,21 @@ public final class XtPreparer {
   private Mono<PreparedXt> simulate(
       Simulation simulation,
       UnsignedXt xt,
-      Predicate<List<UnsignedLeg>> isRefused,
+      Consumer<List<UnsignedLeg>> admission,
       Format format,
       boolean checksFunds) {
     var chains = xt.legs().stream().map(UnsignedLeg::chainId).toList();
     var mailbox = mailboxes.mailboxOf(chains.getFirst()).orElseThrow();
     var legs =
         new ServeLegs(xt, mailbox, chain -> rollups.registrationOf(chain) == Registration.ACTIVE);
+    var fresh = new Planner(chains);
+    if (!checksFunds) {
+      chains.forEach(chain ->
+          fresh.assumeNoReads(
+              chain, SimulateLegRequest.countLeadingTokenCalls(legs.callsOn(chain))));
+    }
     return simulation
-        .plan(new Planner(chains), legs)
-        .filter(_ -> !isRefused.test(legs.all()))
-        .switchIfEmpty(Mono.error(SimulationException::overloaded))
+        .plan(fresh, legs, () -> admission.accept(legs.all()))
         .flatMap(planner ->
             legs.objection(planner)
                 .map(reason -> Mono.just(PreparedXt.refused(XtReasons.of(reason))))

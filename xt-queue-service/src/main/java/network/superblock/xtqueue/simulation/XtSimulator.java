@@ -116,7 +116,8 @@ public final class XtSimulator {
         .plan(
             new Planner(chains),
             (round, block) ->
-                SimulateLegRequest.signed(round, block, xt.transactionsOn(round.chain())))
+                SimulateLegRequest.signed(round, block, xt.transactionsOn(round.chain())),
+            () -> {})
         .map(planner -> report(xt, chains, planner));
   }
 

@@ -14,6 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
@@ -41,6 +42,7 @@ import network.superblock.xtqueue.domain.scheduler.Backlog;
 import network.superblock.xtqueue.domain.scheduler.OfferRules;
 import network.superblock.xtqueue.domain.scheduler.OfferScheduler;
 import network.superblock.xtqueue.domain.scheduler.PlanningTask;
+import network.superblock.xtqueue.domain.scheduler.QuoteLimiter;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 import network.superblock.xtqueue.domain.status.RecordBatch;
 import network.superblock.xtqueue.domain.status.XtStatus;
@@ -60,6 +62,7 @@ public final class XtQueue {
   private final UnaryOperator<Bundle> forgery;
   private final MemoryQueueStore store = new MemoryQueueStore();
   private final Map<Partition<?>, Long> positions = new HashMap<>();
+  private final QuoteLimiter quotes = new QuoteLimiter();
   private LeaderFilter filter = LeaderFilter.atStart();
   private Optional<Leader> leader = Optional.empty();
 
@@ -105,10 +108,19 @@ public final class XtQueue {
     leader().storeChanged();
   }
 
-  /** Returns whether the queue would accept this work for these rollups now. */
-  public boolean admits(SortedSet<ChainId> chains, CallerName caller, Backlog.Work work) {
+  /** Returns whether the queue would accept a signed xT for these rollups now. */
+  public boolean admitsXt(SortedSet<ChainId> chains, CallerName caller) {
+    return backlogOf(chains).allMatch(it -> it.admitsXt(caller));
+  }
+
+  /** Returns whether the queue starts a quote for these rollups now. */
+  public boolean admitsQuote(SortedSet<ChainId> chains, CallerName caller) {
+    return backlogOf(chains).allMatch(it -> quotes.tryAcquire(it, caller, leader().process.now()));
+  }
+
+  private Stream<Backlog> backlogOf(SortedSet<ChainId> chains) {
     return leader().offers.backlogs(leader().process.now()).stream()
-        .allMatch(it -> !it.chains().equals(chains) || it.admits(caller, work));
+        .filter(it -> it.chains().equals(chains));
   }
 
   /** A user wants the xT back. */

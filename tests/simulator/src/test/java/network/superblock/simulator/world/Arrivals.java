@@ -18,7 +18,6 @@ import network.superblock.simulator.ethereum.Op;
 import network.superblock.simulator.ethereum.Transaction;
 import network.superblock.xtqueue.domain.mempool.Reputation;
 import network.superblock.xtqueue.domain.mempool.ReputationBook;
-import network.superblock.xtqueue.domain.scheduler.Backlog;
 
 /**
  * Honest users who arrive at a fixed mean rate and swap on a busy pool. Nobody waits for another,
@@ -125,7 +124,7 @@ final class Arrivals {
   private void send(Swap swap, XtRequest xt, CallerName caller) {
     if (world.isCalm()) {
       world.users().kinds().remove(xt.id());
-    } else if (world.xts().admits(xt.chains(), caller, Backlog.Work.QUOTE)) {
+    } else if (world.xts().admitsQuote(xt.chains(), caller)) {
       if (prepares) {
         world.xts().prepare(xt.id(), world.stage().transactions().scriptedWrites(xt));
       }

@@ -12,7 +12,6 @@ import network.superblock.protocol.scp.LegBudget;
 import network.superblock.simulator.Dice;
 import network.superblock.simulator.ethereum.Transaction;
 import network.superblock.simulator.world.HostileXt.Trait;
-import network.superblock.xtqueue.domain.scheduler.Backlog;
 
 /**
  * An attacker who sends each xT from a new wallet, during the measured minute of {@link Arrivals}.
@@ -88,11 +87,11 @@ record Attacker(
   private static void send(
       HostileXt kind, XtRequest xt, CallerName caller, World world, Dice dice) {
     var queue = world.xts();
-    if (world.isCalm() || !queue.admits(xt.chains(), caller, Backlog.Work.XT)) {
+    if (world.isCalm() || !queue.admitsXt(xt.chains(), caller)) {
       return;
     }
     // If the queue refuses the quote, the attacker submits the xT without one.
-    if (kind.is(Trait.PREPARED) && queue.admits(xt.chains(), caller, Backlog.Work.QUOTE)) {
+    if (kind.is(Trait.PREPARED) && queue.admitsQuote(xt.chains(), caller)) {
       queue.prepare(xt.id(), world.stage().transactions().scriptedWrites(xt));
     }
     var lifetime =

@@ -89,12 +89,12 @@ class StarvationIT {
   }
 
   private static void assertWithstandsARush(Machine machine, long seed) {
-    var best = arrive(machine, seed, machine.capacity()).rate();
+    var best = arrive(machine, seed, machine.capacity());
 
     var rush = arrive(machine, seed, 3 * machine.capacity());
 
-    assertThat(rush.rate()).as("seed %d", seed).isGreaterThan(0.85 * best);
-    assertThat(rush.countExpired()).as("seed %d", seed).isZero();
+    assertThat(rush.rate()).as("seed %d", seed).isGreaterThan(0.85 * best.rate());
+    assertThat(best.countExpired() + rush.countExpired()).as("seed %d", seed).isZero();
   }
 
   private static Arrivals arrive(Machine machine, long seed, double perSecond) {

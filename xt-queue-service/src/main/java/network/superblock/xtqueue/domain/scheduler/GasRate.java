@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Estimates how much gas per second a group of rollups can plan and decide, using additive increase
@@ -25,16 +26,25 @@ final class GasRate {
    * The base amount by which a bundle's gas budget per block grows after a commit. An early commit
    * adds more, and a very late commit shrinks the budget instead.
    */
-  private static final long STEP = 500_000;
+  private static final long STEP = 250_000;
 
   private static final long STEP_PER_MILLISECOND = 2_000;
+
+  /** A block that is made within this time after its timestamp does not count as late. */
+  private static final Duration USUAL_DELAY = Duration.ofMillis(100);
 
   private long gasPerSecond = INITIAL_RATE;
   private long gasPerBlock = Long.MAX_VALUE;
   private Duration lastAttempt = Duration.ZERO;
 
-  /** The gas of the last bundle that committed, unless the rate has been lowered since. */
-  private long provenGas = Long.MAX_VALUE;
+  /** Whether a bundle has committed since the rate was last lowered. */
+  private boolean hasGrown;
+
+  /** The last committed attempt, until its block has been made. */
+  private Optional<Attempt> awaitingBlock = Optional.empty();
+
+  /** How late the last block with committed xTs was made. */
+  private Duration blockDelay = Duration.ZERO;
 
   /** Returns a bundle's gas budget: what can be voted on in this time and fits in the blocks. */
   long allowance(Duration time) {
@@ -68,26 +78,44 @@ final class GasRate {
     lastAttempt =
         Duration.between(attempt.beganAt(), Collections.min(List.of(now, attempt.dueAt())));
 
-    provenGas = gas;
+    hasGrown = true;
+    awaitingBlock = Optional.of(attempt);
     var unused = Math.clamp(Duration.between(now, attempt.dueAt()).toMillis(), -1_000, 1_000);
     var needsMore = attempt.isFull() || (unused > 0 && gasPerSecond < INITIAL_RATE);
     var step = needsMore ? STEP + STEP_PER_MILLISECOND * unused : 0;
+    // A decision after the block's due time shows that the bundle was not too small.
+    var recovered = unused > 0 ? RECOVERY_RATE : RECOVERY_RATE * 3 / 4;
     var raised =
-        Math.max(gasPerSecond + perSecond(step, blockTime), (gasPerSecond + RECOVERY_RATE) / 2);
-    gasPerSecond = Math.max(raised, perSecond(gas, Duration.between(attempt.beganAt(), now)));
+        Math.max(gasPerSecond + perSecond(step, blockTime), (gasPerSecond + recovered) / 2);
+    var cycle = Duration.between(attempt.beganAt(), now).plus(blockDelay);
+    gasPerSecond = Math.max(raised, perSecond(gas, cycle));
+  }
+
+  /**
+   * Learns from the block of the last commit, which executes the bundle again. If that block was
+   * late, lowers the estimate in proportion, by at most half.
+   */
+  void blockMade(Duration delay) {
+    awaitingBlock.ifPresent(attempt -> {
+      var time = attempt.time().toMillis();
+      blockDelay = Duration.ofMillis(Math.clamp(delay.minus(USUAL_DELAY).toMillis(), 0, time));
+      gasPerSecond = gasPerSecond * time / (time + blockDelay.toMillis());
+    });
+    awaitingBlock = Optional.empty();
   }
 
   /**
    * Lowers the gas-per-second estimate below what a late bundle needed, by at most half.
    *
-   * @return whether the bundle's size explains why it was late. The estimate grows until a bundle
-   *     is too large, so this happens regularly in an honest rush, but never twice in a row
+   * @return whether the estimate itself is to blame: the bundle kept to its budget, and followed a
+   *     commit. The estimate grows until a bundle is too large, so this happens regularly in an
+   *     honest rush, but never twice in a row
    */
   boolean shrink(Attempt attempt, long gas) {
+    var wasTooLarge = hasGrown && gas <= allowance(attempt.time());
     var tried = Math.min(gasPerSecond, perSecond(gas, attempt.time()));
     gasPerSecond = Math.max(gasPerSecond / 2, tried * 7 / 10);
-    var wasTooLarge = gas >= provenGas;
-    provenGas = Long.MAX_VALUE;
+    hasGrown = false;
     return wasTooLarge;
   }
 

@@ -127,7 +127,6 @@ public final class OfferScheduler {
   private final AttemptOrder order;
   private final Map<SortedSet<ChainId>, Stage> attempts = new LinkedHashMap<>();
 
-  private Set<ChainId> neededNodes = Set.of();
   private OpenSlot slot;
   private XtTraffic traffic = XtTraffic.NOT_READ_YET;
 
@@ -297,21 +296,7 @@ public final class OfferScheduler {
       }
       soloSimulations.start(now);
     }
-    neededNodes = new TreeSet<>(rollups.withPendingRequest());
-    attempts.forEach((chains, stage) -> {
-      if (stage.attempt().draftGas() == 0 && work.waitsFor(stage.attempt().votesUntil(), now)) {
-        neededNodes.addAll(chains);
-      }
-    });
     return messages;
-  }
-
-  /**
-   * Returns the rollups whose execution clients were, in the scheduler's last run, busy with a
-   * block's first bundle: importing the parent, simulating, or validating the candidate block.
-   */
-  public Set<ChainId> neededNodes() {
-    return Set.copyOf(neededNodes);
   }
 
   /** Lists the backlogs of the overloaded sets of rollups, as of the scheduler's last run. */

@@ -16,7 +16,7 @@ import network.superblock.protocol.queue.CallerName;
  */
 final class OverloadDetector {
 
-  private static final Duration INTERVAL = Duration.ofSeconds(6);
+  private static final Duration INTERVAL = Backlog.PERIOD.multipliedBy(2);
   private static final int MIN_CAPACITY = 12;
 
   private record Served(Instant at, int xts) {}

@@ -3,7 +3,6 @@ package network.superblock.xtqueue.domain.scheduler;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -23,11 +22,6 @@ final class PlannedRollups {
 
   PlannedRollup get(ChainId chain) {
     return byChain.computeIfAbsent(chain, PlannedRollup::new);
-  }
-
-  /** Returns the rollups for which a request for the next block's attributes is in flight. */
-  List<ChainId> withPendingRequest() {
-    return byChain.keySet().stream().filter(chain -> get(chain).isRequestPending()).toList();
   }
 
   /**

@@ -37,6 +37,12 @@ final class RollupGroup {
    */
   private static final Duration ACTIVE_FOR = Duration.ofSeconds(5);
 
+  /**
+   * For how many bundles the cheapest tier of a late bundle loses its share, so that the other
+   * tiers can work off the backlog that it may have caused.
+   */
+  private static final int CATCH_UP_BUNDLES = 3;
+
   /** A new attempt to commit a bundle, with its xTs and the planner to run. */
   record Plan(
       SortedSet<ChainId> chains, Attempt attempt, List<PendingXt> xts, BundlePlanner planner) {}
@@ -65,8 +71,15 @@ final class RollupGroup {
   private final PlannedRollups rollups;
   private final GasRate gasRate = new GasRate();
 
+  /** Pays for late bundles that a too high gas rate explains. An attacker can imitate those. */
+  private final TokenBucket probing = new TokenBucket();
+
   /** Whether a plan that ends too late is abandoned. That holds for every second late attempt. */
   private boolean abandonsLatePlan = true;
+
+  // The cheapest tier of the last late bundle, and for how many more bundles it yields.
+  private Tier lateTier = Tier.API_KEY;
+  private int catchUpBundles;
 
   RollupGroup(SortedSet<ChainId> chains, PlannedRollups rollups) {
     this.chains = chains;
@@ -140,6 +153,10 @@ final class RollupGroup {
     var draft = bases.values().stream().flatMap(base -> base.draft().stream()).toList();
     var draftGas = draft.stream().mapToLong(it -> LegBudget.gasLimitOf(it.transactions())).sum();
     var alive = ready.stream().filter(xt -> xt.stored.expiresAt().getEpochSecond() >= timestamp);
+    if (draft.isEmpty()) {
+      gasRate.blockMade(
+          Collections.max(chains.stream().map(it -> rollups.get(it).draftDelay()).toList()));
+    }
     var batch = choose(alive.toList(), gasRate.allowance(time) - draftGas, !draft.isEmpty(), now);
     if (batch.xts().isEmpty()) {
       return Optional.empty();
@@ -162,7 +179,8 @@ final class RollupGroup {
 
   /**
    * Returns whether to plan a bundle for the rollup's next block: either enough time remains to
-   * vote, or the xTs have waited a whole block time, so waiting longer would not help.
+   * vote, or the xTs have waited a whole block time, so waiting longer would not help. A block that
+   * was announced without any voting time never gets a bundle.
    */
   private boolean comesInTime(ChainId chain, NextBlock next, Slot slot, Instant now) {
     var rollup = rollups.get(chain);
@@ -170,7 +188,8 @@ final class RollupGroup {
     var least = gasRate.minLeadTime(rollup.blockTime());
     if (rollup.draftOf(next.block()).isEmpty()) {
       return left.compareTo(least) >= 0
-          || freeSince.isBefore(next.dueAt().minus(rollup.blockTime()));
+          || (next.block().votesFor().isPositive()
+              && freeSince.isBefore(next.dueAt().minus(rollup.blockTime())));
     }
     // If the block already has committed xTs, a further bundle needs twice the time, because every
     // simulation re-executes them. They must also be from the current slot (spec row P2).
@@ -190,7 +209,12 @@ final class RollupGroup {
       return new Batch(List.of(penalized.get()), false);
     }
     var others = ready.stream().filter(xt -> xt.penalties == 0).toList();
-    var batch = Batch.of(others, penalties, allowance, now);
+    var costlier = others.stream().filter(xt -> xt.tier().compareTo(lateTier) < 0).toList();
+    var catchesUp =
+        catchUpBundles > 0
+            && Batch.gasOf(costlier) >= allowance
+            && costlier.stream().anyMatch(xt -> xt.predecessors.isEmpty());
+    var batch = Batch.of(catchesUp ? costlier : others, penalties, allowance, now);
     var fits = !hasDraft || batch.xts().stream().limit(1).allMatch(xt -> xt.gas <= allowance);
     return fits ? batch : new Batch(List.of(), false);
   }
@@ -239,6 +263,7 @@ final class RollupGroup {
         gasRate.grow(attempt, gas, blockTime(), now);
         overload.served(xts.size(), now);
         abandonsLatePlan = true;
+        catchUpBundles = attempt.isFull() ? Math.max(0, catchUpBundles - 1) : 0;
         xts.forEach(xt -> recordDemand(xt, now.plus(ACTIVE_FOR)));
         // A penalized xT has had the rollups to itself, so even its commit costs the others time.
         xts.stream()
@@ -250,13 +275,17 @@ final class RollupGroup {
         overload.served(0, now);
         notBefore = attempt.dueAt();
         abandonsLatePlan = !abandonsLatePlan;
+        lateTier = cheapestOf(xts);
+        catchUpBundles = CATCH_UP_BUNDLES;
         penalties.late(xts, now);
         // A slow machine makes any bundle late, so often no xT is at fault.
         xts.reversed().stream()
             .filter(xt -> xt.isHeavy() || xt.penalties > 0)
             .findFirst()
             .ifPresent(xt -> penalties.add(xt, now));
-        if (!wasTooLarge || xts.stream().anyMatch(PendingXt::isSuspect)) {
+        if (wasTooLarge && xts.stream().noneMatch(PendingXt::isSuspect) && probing.holds(0, now)) {
+          probing.take(attempt.costAt(now), now);
+        } else {
           charge(xts, responsible, attempt.costAt(now), now);
         }
       }
@@ -275,21 +304,29 @@ final class RollupGroup {
   /**
    * Charges a lost attempt to the cheapest tier among the xTs that may have caused it. If none of
    * them was throttled, the tier's own bucket pays, since a malicious rollup could blame one honest
-   * xT after another. If one is throttled now, the bucket of the throttled xTs pays.
+   * xT after another. Each xT that is throttled now makes the bucket of its own tier's throttled
+   * xTs pay, so that it cannot hide behind a cheaper xT.
    *
    * @param responsible the rollups to charge; empty means all of the bundle's rollups
    */
   void charge(List<PendingXt> causes, Set<ChainId> responsible, Duration lost, Instant now) {
-    var cheapest =
-        causes.stream().map(PendingXt::tier).max(Comparator.naturalOrder()).orElse(Tier.API_KEY);
     if (causes.stream().allMatch(xt -> xt.penaltyLevel == 0)) {
       for (var chain : responsible.isEmpty() ? chains : responsible) {
-        cheapest.andCheaper().forEach(tier -> rollups.get(chain).wasteOf(tier).take(lost, now));
+        cheapestOf(causes)
+            .andCheaper()
+            .forEach(tier -> rollups.get(chain).wasteOf(tier).take(lost, now));
       }
     }
-    if (countOverBudget(cheapest, now) > 0 || causes.stream().anyMatch(PendingXt::isSuspect)) {
-      chargeThrottled(cheapest, lost, now);
-    }
+    causes.stream()
+        .filter(xt -> xt.isSuspect() || countOverBudget(xt.tier(), now) > 0)
+        .map(PendingXt::tier)
+        .min(Comparator.naturalOrder())
+        .or(() -> Optional.of(cheapestOf(causes)).filter(tier -> countOverBudget(tier, now) > 0))
+        .ifPresent(tier -> chargeThrottled(tier, lost, now));
+  }
+
+  private static Tier cheapestOf(List<PendingXt> xts) {
+    return xts.stream().map(PendingXt::tier).max(Comparator.naturalOrder()).orElse(Tier.API_KEY);
   }
 
   void chargeThrottled(Tier cause, Duration lost, Instant now) {

@@ -1,15 +1,21 @@
 package network.superblock.xtqueue.domain.scheduler;
 
+import static java.util.stream.Collectors.toMap;
+import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.A;
 import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.B;
 import static network.superblock.xtqueue.domain.scheduler.SchedulerScene.GOOD;
 import static network.superblock.xtqueue.domain.scheduler.planning.ToyRollups.Kind.ASKING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import network.superblock.protocol.queue.CallerName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of docs/policy/order.md, "Overload". */
 class BacklogTest {
@@ -30,12 +36,12 @@ class BacklogTest {
 
   @Test
   void quotesAreRefusedBeforeSignedXts() {
-    submit(100);
+    var callers = IntStream.range(0, 24).boxed().collect(toMap(BacklogTest::caller, _ -> 1));
 
-    var backlog = afterBlocks(4).getFirst();
+    var backlog = new Backlog(new TreeSet<>(List.of(A, B)), 12, callers);
 
-    assertThat(backlog.admits(NEW, Backlog.Work.QUOTE)).isFalse();
-    assertThat(backlog.admits(NEW, Backlog.Work.XT)).isTrue();
+    assertThat(new QuoteLimiter().allows(backlog, NEW, scene.now)).isFalse();
+    assertThat(backlog.admitsXt(NEW)).isTrue();
   }
 
   @Test
@@ -45,8 +51,8 @@ class BacklogTest {
 
     var backlog = afterBlocks(4).getFirst();
 
-    assertThat(backlog.admits(HEAVY, Backlog.Work.XT)).isFalse();
-    assertThat(backlog.admits(NEW, Backlog.Work.QUOTE)).isTrue();
+    assertThat(backlog.admitsXt(HEAVY)).isFalse();
+    assertThat(new QuoteLimiter().allows(backlog, NEW, scene.now)).isTrue();
   }
 
   @Test
@@ -55,7 +61,45 @@ class BacklogTest {
 
     var backlog = afterBlocks(4).getFirst();
 
-    assertThat(backlog.admits(new CallerName.ApiKey("app"), Backlog.Work.QUOTE)).isTrue();
+    assertThat(new QuoteLimiter().allows(backlog, new CallerName.ApiKey("app"), scene.now))
+        .isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 8", "18, 6", "27, 0"})
+  void quotesStartAtTheRateOfCommitsAndFasterOnlyIfTheBacklogIsShort(int waiting, int perSecond) {
+    var callers = IntStream.range(0, waiting).boxed().collect(toMap(BacklogTest::caller, _ -> 1));
+    var sixCommitsASecond = new Backlog(new TreeSet<>(List.of(A, B)), 18, callers);
+    var limiter = new QuoteLimiter();
+
+    var started =
+        IntStream.range(0, 100)
+            .filter(i ->
+                limiter.tryAcquire(
+                    sixCommitsASecond, caller(100 + i), scene.now.plusMillis(20L * i)));
+
+    assertThat(started.count()).as("in two seconds").isEqualTo(2L * perSecond);
+  }
+
+  @Test
+  void aFewCallersWhoOnlyAskForQuotesShutOutOnlyThemselves() {
+    var backlog = new Backlog(new TreeSet<>(List.of(A, B)), 12, Map.of());
+    var limiter = new QuoteLimiter();
+    var started = 0;
+
+    for (var millis = 0; millis < 6_000; millis += 10) {
+      var now = scene.now.plusMillis(millis);
+      started += limiter.tryAcquire(backlog, caller(millis / 10 % 4), now) ? 1 : 0;
+      if (millis >= 2_000) {
+        assertThat(limiter.allows(backlog, NEW, now)).as("after %d ms", millis).isTrue();
+      }
+    }
+
+    assertThat(started).as("of 600").isLessThan(72);
+  }
+
+  private static CallerName caller(int number) {
+    return new CallerName.IpAddress("198.51.100." + number);
   }
 
   @Test

@@ -38,6 +38,8 @@ import network.superblock.protocol.queue.XtTraffic;
 import network.superblock.xtqueue.domain.scheduler.planning.BundlePlanner;
 import network.superblock.xtqueue.domain.scheduler.planning.ToyRollups;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of docs/spec/queue.md, "Plans", and docs/policy/order.md, "Bundles". */
 class OfferSchedulerTest {
@@ -248,11 +250,11 @@ class OfferSchedulerTest {
 
   @Test
   void aGroupThatComesTooLateWaitsForOneBlockAtMost() {
-    scene.pass(850);
+    scene.pass(750);
     scene.submit(GOOD, ASKING);
 
     assertThat(scene.settle()).isEmpty();
-    assertThat(scene.scheduler.wakeAt()).contains(scene.now.plusMillis(150));
+    assertThat(scene.scheduler.wakeAt()).contains(scene.now.plusMillis(250));
 
     scene.pass(1_000);
     assertThat(scene.settle()).hasSize(1);
@@ -346,13 +348,16 @@ class OfferSchedulerTest {
   @Test
   void lateCommitsShrinkABundleButDoNotMakeXtsRunAlone() {
     IntStream.range(0, 200).forEach(_ -> scene.submit(GOOD, ASKING, 500_000, B));
-    for (var size : List.of(12, 11, 10, 9, 8, 6, 5, 4, 3, 3, 3, 3)) {
+    var sizes = new ArrayList<Integer>();
+    for (var i = 0; i < 12; i++) {
       var offer = scene.offer();
-      assertThat(offer.bundle().size()).isEqualTo(size);
+      sizes.add(offer.bundle().size());
       scene.pass(2_500);
       scene.commit(offer);
       scene.nextBlock();
     }
+
+    assertThat(sizes).containsExactly(12, 11, 10, 8, 7, 5, 4, 3, 2, 2, 2, 2);
   }
 
   @Test
@@ -368,7 +373,7 @@ class OfferSchedulerTest {
       scene.commit(offer);
     }
 
-    assertThat(sizes).isSorted().startsWith(8).endsWith(13);
+    assertThat(sizes).isSorted().startsWith(8).endsWith(11);
   }
 
   @Test
@@ -440,27 +445,44 @@ class OfferSchedulerTest {
     assertThat(scene.settle()).hasSize(1);
   }
 
-  @Test
-  void onlyTheFirstBundleOfABlockNeedsThePlanningNodesAndOnlyWhileItsRollupsVote() {
-    scene.submit(GOOD, ASKING);
-    scene.scheduler.refill(scene.traffic, scene.now);
-    scene.scheduler.advance(scene.now);
-    assertThat(scene.scheduler.neededNodes()).as("the announcements").hasSize(2);
+  @ParameterizedTest
+  @CsvSource({"0, 32, 40", "500, 16, 28"})
+  void aBundleThatMakesItsBlockLateIsFollowedByASmallerOne(int delay, int least, int most) {
+    IntStream.range(0, 100).forEach(_ -> scene.submit(GOOD, ASKING, 200_000, B));
+    var block = ToyRollups.blockAt(scene.now);
     var first = scene.offer();
-    assertThat(scene.scheduler.neededNodes()).isEqualTo(first.bundle().chains());
-
-    scene.commit(first);
-    scene.submit(GOOD, ASKING);
-    var behindTheDraft = scene.offer();
-    assertThat(scene.scheduler.neededNodes()).isEmpty();
-
-    scene.commit(behindTheDraft);
-    scene.nextBlock();
-    scene.submit(GOOD, ASKING);
-    scene.offer();
     scene.pass(800);
+    scene.commit(first);
+    scene.nextBlock();
+    scene.pass(delay);
+    var late = block.withTimes(Duration.ZERO, Duration.ZERO);
+    List.of(SchedulerScene.A, B)
+        .forEach(chain -> scene.scheduler.announced(chain, late, scene.now, scene.now));
+    scene.nextBlock();
+
+    assertThat(scene.offer().bundle().size()).isBetween(least, most);
+  }
+
+  @Test
+  void aBlockWithoutVotingTimeGetsNoPlanHoweverLongTheXtHasWaited() {
+    scene.submit(GOOD, ASKING);
+    scene.pass(900);
     scene.settle();
-    assertThat(scene.scheduler.neededNodes()).isEmpty();
+    scene.nextBlock();
+
+    scene.nextTasks().stream()
+        .map(PlanningTask.Announce.class::cast)
+        .forEach(task ->
+            scene.scheduler.announced(
+                task.chain(),
+                ToyRollups.blockAt(scene.now).withTimes(Duration.ofSeconds(1), Duration.ZERO),
+                scene.now,
+                scene.now));
+
+    assertThat(scene.settle()).isEmpty();
+    assertThat(scene.plans).isEmpty();
+    scene.nextBlock();
+    assertThat(scene.settle()).hasSize(1);
   }
 
   @Test

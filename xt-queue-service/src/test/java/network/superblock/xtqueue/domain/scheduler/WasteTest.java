@@ -1,5 +1,6 @@
 package network.superblock.xtqueue.domain.scheduler;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.RECOVERING;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.STALE_PLAN;
@@ -57,8 +58,9 @@ class WasteTest {
     assertThat(timeouts).isBetween(10, 16);
   }
 
+  /** Two buckets pay: that of the newcomers, and that of the gas rate. */
   @Test
-  void lowGasXtsThatMakeTheirBundlesLateGetLessThanAFifthOfTheTime() {
+  void lowGasXtsThatMakeTheirBundlesLateGetAQuarterOfTheTime() {
     scene.caller = Optional.of("192.0.2.1");
     var slow = new HashSet<XtId>();
     scene.submit(GOOD, ASKING);
@@ -68,7 +70,32 @@ class WasteTest {
             offer -> !Collections.disjoint(slow, offer.bundle().ids()),
             () -> slow.add(scene.submit(NEWCOMER, ASKING, 200_000, B)));
 
-    assertThat(timeouts).isBetween(10, 16);
+    assertThat(timeouts).isBetween(20, 24);
+  }
+
+  /** A late bundle after a commit may be the gas rate's mistake, which an attacker can imitate. */
+  @Test
+  void anAttackerThatWaitsForACommitBeforeEachLateBundleGetsNoMore() {
+    scene.caller = Optional.of("192.0.2.1");
+    var slow = new HashSet<XtId>();
+    var followsCommit = new AtomicBoolean();
+    scene.submit(GOOD, ASKING);
+
+    var timeouts =
+        timeoutsInFourMinutes(
+            offer -> {
+              followsCommit.set(Collections.disjoint(slow, offer.bundle().ids()));
+              return !followsCommit.get();
+            },
+            () -> {
+              scene.cancelled.addAll(slow);
+              if (followsCommit.get()) {
+                slow.add(scene.submit(NEWCOMER, ASKING, 200_000, B));
+                scene.prepared.addAll(slow);
+              }
+            });
+
+    assertThat(timeouts).isBetween(20, 24);
   }
 
   @Test

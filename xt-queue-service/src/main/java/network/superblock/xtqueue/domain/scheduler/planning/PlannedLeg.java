@@ -32,6 +32,9 @@ final class PlannedLeg {
   /** The leg's latest outgoing messages. A failed simulation leaves them unchanged. */
   private List<MailboxMessage> written;
 
+  /** How many transactions at the leg's start are assumed to read no message. */
+  int callsWithoutReads;
+
   private int rounds;
   private boolean isTraced;
 
@@ -125,6 +128,7 @@ final class PlannedLeg {
   boolean hasTransactionWithoutMessage() {
     return last.stream()
         .flatMap(run -> run.response().transactions().stream())
+        .skip(callsWithoutReads)
         .anyMatch(transaction -> !transaction.usedMailbox());
   }
 

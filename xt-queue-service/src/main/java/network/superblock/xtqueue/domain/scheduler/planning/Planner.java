@@ -80,6 +80,11 @@ public final class Planner {
     simulationOrder.add(chain);
   }
 
+  /** Assumes that this many calls at the start of a leg hide no read, so they need no trace. */
+  public void assumeNoReads(ChainId chain, int calls) {
+    leg(chain).callsWithoutReads = calls;
+  }
+
   /** Returns the next leg to simulate, with its incoming messages; empty once planning is done. */
   public Optional<Round> next() {
     if (isOverBudget()) {

@@ -1,0 +1,128 @@
+package network.superblock.acceptance;
+
+import static network.superblock.acceptance.TestDevnet.A;
+import static network.superblock.acceptance.TestDevnet.B;
+import static network.superblock.acceptance.TestDevnet.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.stream.Stream;
+import network.superblock.api.order.UnsignedOrder;
+import network.superblock.api.xt.UnsignedXt;
+import network.superblock.api.xt.UnsignedXt.UnsignedCall;
+import network.superblock.client.SuperblockClient;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.TokenContract;
+import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.setup.Accounts;
+import network.superblock.devnet.setup.ChainSetup;
+import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.Wei;
+import network.superblock.testkit.RunningService;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Fails if a user's request causes more JSON-RPC calls than it does today. See docs/performance.md,
+ * "Where a swap's time goes".
+ */
+@Timeout(300)
+@WholeNetwork
+class RoundTripsIT {
+
+  private static final Address USER = Accounts.user(4).address();
+  private static final Address TOKEN = RollupView.CONTRACTS.token();
+
+  private final TestDevnet network;
+  private final SuperblockClient client;
+
+  /**
+   * The work for one request.
+   *
+   * @param simulations the executions of a leg
+   * @param exchanges the queue's calls to sequencers, and the calls that those forward to their
+   *     execution clients
+   */
+  private record Work(long simulations, long exchanges) {}
+
+  RoundTripsIT(TestDevnet network) {
+    this.network = network;
+    this.client = network.console();
+  }
+
+  @Test
+  void aQuoteWithKeys() {
+    var transfer = TokenContract.crosschainTransfer(B, USER, BigInteger.ONE);
+    var calls = UnsignedXt.of(A, UnsignedCall.of(USER, TOKEN, transfer));
+
+    assertAtMost(
+        new Work(5, 16), () -> assertThat(client.xts().prepare(calls).wouldCommit()).isTrue());
+  }
+
+  @Test
+  void theQuoteOfAnOrder() {
+    var bridge = BridgeContract.address(ChainSetup.ON_ROLLUPS.mailbox());
+    var move = BridgeContract.send(B, TOKEN, BigInteger.ONE, USER);
+    var order = new UnsignedOrder(A, USER, TOKEN, BigInteger.ONE, bridge, move, null);
+
+    assertAtMost(new Work(6, 22), () -> client.relayer().quote(order));
+  }
+
+  /** The xT is refused for its funds, so that no planning mixes with the calls of its admission. */
+  @Test
+  void theAdmissionOfASignedXt() {
+    var key = DevKey.named("a signer without ether").signingKey();
+    var fee = Wei.of(1_000_000_000_000L);
+    var call = Transaction.call(0, 100_000, fee, fee, USER, Bytes.EMPTY);
+    var xt = network.demos().newXt().add(A, key, call).add(B, key, call).sign();
+
+    assertAtMost(
+        new Work(0, 2),
+        () ->
+            assertThat(Refusals.of(() -> client.submit(xt)).orElseThrow().detail())
+                .contains("has 0 wei"));
+  }
+
+  /**
+   * Repeats the request until one run stays within the bound. Polls and each block's announcement
+   * only add calls, so no run passes if the request itself needs more.
+   */
+  private void assertAtMost(Work bound, Runnable request) {
+    Await.within(LIMIT)
+        .untilAsserted(() -> {
+          var before = workSoFar();
+          request.run();
+          var after = workSoFar();
+          assertThat(after.simulations() - before.simulations())
+              .as("simulations")
+              .isEqualTo(bound.simulations());
+          assertThat(after.exchanges() - before.exchanges())
+              .as("exchanges")
+              .isBetween(1L, bound.exchanges());
+        });
+  }
+
+  private Work workSoFar() {
+    var endpoints = network.devnet().endpoints();
+    var metrics =
+        Stream.concat(
+                Stream.of(endpoints.xtQueueService()), endpoints.sequencers().values().stream())
+            .flatMap(service -> new RunningService(service).prometheus().lines())
+            .toList();
+    return new Work(
+        sum(metrics, "superblock_queue_quote_rounds_total.*"),
+        sum(
+            metrics,
+            "superblock_rpc_calls_seconds_count.*(node=\"sequencer-|forwarded\",node=\"l2).*"));
+  }
+
+  private static long sum(List<String> metrics, String pattern) {
+    return metrics.stream()
+        .filter(line -> line.matches(pattern))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
+  }
+}
