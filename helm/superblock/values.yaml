@@ -83,9 +83,8 @@ defaults:
     pullPolicy: IfNotPresent # -- Always, IfNotPresent or Never
   config: {} # -- Merged into the service's Spring configuration
   # In a small pod the JVM would choose the serial collector, whose pauses delay blocks.
-  # The optimizing compiler and its profiling would take more time from the votes than they save: see
-  # docs/performance.md, "The options of the JVM".
-  jvmOptions: -XX:+UseG1GC -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.25 -XX:ReservedCodeCacheSize=240m -XX:+UseTransparentHugePages # -- Options of the JVM
+  jvmOptions: -XX:+UseG1GC -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError -XX:+UseTransparentHugePages # -- Options of the JVM
+  optimizingCompiler: true # -- Set to false to run only the JVM's C1 compiler, which warms up sooner
   resources: { requests: { cpu: 500m, memory: 768Mi }, limits: { memory: 1536Mi } } # -- Resources of each pod
   extraEnv: [] # -- More environment variables; a service's list adds to this one
   extraVolumes: [] # -- More volumes; a service's list adds to this one
@@ -98,14 +97,15 @@ defaults:
   affinity: {} # -- As in a pod's spec
   topologySpreadConstraints: [] # -- Empty: over hosts. The chart adds a missing labelSelector
 
-# Each takes the values of `defaults`.
+# Each takes the values of `defaults`. With the optimizing compiler, four of them warm up so slowly after a restart that
+# xTs expire: see docs/performance.md, "The options of the JVM".
 services:
-  slot-service: {} # -- The publisher: decides xTs
-  xt-queue-service: {} # -- Admits and ranks xTs
-  block-store-service: {} # -- Checks and stores blocks
+  slot-service: { optimizingCompiler: false } # -- The publisher: decides xTs
+  xt-queue-service: { optimizingCompiler: false } # -- Admits and ranks xTs
+  block-store-service: { optimizingCompiler: false } # -- Checks and stores blocks
   superblock-service: {} # -- Publishes superblocks on L1
   console: {} # -- The web page and the one address of all APIs
-  sequencer: { hold: false } # -- All sequencers; `sequencer-<chainId>` sets one. `hold` keeps their pods in an upgrade
+  sequencer: { hold: false, optimizingCompiler: false } # -- All sequencers; `sequencer-<chainId>` sets one. `hold` keeps their pods in an upgrade
   p2p-gateway: { enabled: false, replicas: 1 } # -- A node of the preconfirmation network
   relayer-service: { enabled: false } # -- Pays for users' orders; see docs/operators/relayer.md
 

@@ -14,7 +14,7 @@ The services of this release by name, in JSON. Each has its values merged over `
   {{- if or $values.network.id $values.rollups $values.kafka.bootstrapServers $values.postgres.url }}
     {{- fail "The devnet takes no network, rollups, kafka or postgres. Remove them, or set devnet.enabled=false." }}
   {{- end }}
-  {{- $_ := set $layers "devnet" (list $values.devnet (dict "enabled" true "single" true)) }}
+  {{- $_ := set $layers "devnet" (list $values.devnet (dict "enabled" true "single" true "optimizingCompiler" false)) }}
 {{- else }}
   {{- range $name, $own := omit $values.services "sequencer" }}
     {{- if not (hasPrefix "sequencer-" $name) }}

@@ -70,7 +70,8 @@ spec:
       containers:
         - name: {{ .module }} {{- include "superblock.container" (list $image .) | nindent 10 }}
           env:
-            - { name: JAVA_TOOL_OPTIONS, value: {{ quote .jvmOptions }} }
+            {{- $c1 := "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=0.25 -XX:ReservedCodeCacheSize=240m " }}
+            - { name: JAVA_TOOL_OPTIONS, value: {{ print (ternary "" $c1 .optimizingCompiler) .jvmOptions | quote }} }
             {{- if or $gateway .opStack }}
             - name: POD_INDEX
               valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } }

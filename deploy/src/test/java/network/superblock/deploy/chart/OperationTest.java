@@ -38,6 +38,22 @@ class OperationTest {
         .containsExactly("one-superblock-" + service);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "console, true",
+    "superblock-service, true",
+    "slot-service, false",
+    "xt-queue-service, false",
+    "block-store-service, false",
+    "sequencer-901, false"
+  })
+  void onlyTheServicesThatAnXtWaitsForRunWithoutTheOptimizingCompiler(
+      String service, boolean optimizing) {
+    var options = Chart.production().pod(service).at("/spec/containers/0/env/0/value").asString();
+    assertThat(options).contains("-XX:+UseG1GC");
+    assertThat(options.contains("-XX:TieredStopAtLevel=1")).as(options).isNotEqualTo(optimizing);
+  }
+
   @Test
   void longNamesStayValidAndDistinct() {
     var values = new ArrayList<String>();

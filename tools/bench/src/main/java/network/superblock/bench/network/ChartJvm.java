@@ -3,7 +3,8 @@ package network.superblock.bench.network;
 import java.util.Map;
 
 /**
- * The JVM options that the Helm chart gives a service, for use in benchmarks.
+ * The JVM options that the Helm chart gives a service with {@code optimizingCompiler: false}. A
+ * benchmark gives them to all services, because they start together and share a few cores.
  *
  * <p>They are passed in {@code _JAVA_OPTIONS}, which child processes inherit and which overrides
  * their command line. So they also apply when a benchmark runs an older build for comparison.

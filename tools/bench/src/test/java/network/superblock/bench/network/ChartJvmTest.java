@@ -17,6 +17,8 @@ class ChartJvmTest {
       Pattern.compile(
           "(?s)\ndefaults:.*?jvmOptions: ([^#\n]*) #.*?limits: \\{ memory: (\\d+)Mi \\}");
 
+  private static final Pattern WITHOUT_C2 = Pattern.compile("\\$c1 := \"([^\"]*)\"");
+
   // These flags are rounded, depend on the machine or on chance, or have no effect.
   private static final Pattern IGNORED =
       Pattern.compile("Code(Heap|Cache)Size|RefinementThreads|SharedBase|IgnoreUnrecognized");
@@ -24,14 +26,16 @@ class ChartJvmTest {
   @Test
   void givesAServiceOfTheDevnetTheFlagsOfAPod() throws IOException {
     var chart = DEFAULTS.matcher(Files.readString(Path.of("../../helm/superblock/values.yaml")));
-    assertThat(chart.find()).isTrue();
+    var template = Files.readString(Path.of("../../helm/superblock/templates/services.yaml"));
+    var compiler = WITHOUT_C2.matcher(template);
+    assertThat(chart.find() && compiler.find()).isTrue();
     var pod =
         flagsOf(
             List.of(
                 "-XX:MaxRAM=" + chart.group(2) + "m",
                 "-XX:MinHeapFreeRatio=70",
                 "-XX:MaxHeapFreeRatio=80"),
-            Map.of("JAVA_TOOL_OPTIONS", chart.group(1)));
+            Map.of("JAVA_TOOL_OPTIONS", compiler.group(1) + chart.group(1)));
 
     assertThat(flagsOf(ServiceProcess.FLAGS, ChartJvm.ENVIRONMENT))
         .contains("UseG1GC = true")
