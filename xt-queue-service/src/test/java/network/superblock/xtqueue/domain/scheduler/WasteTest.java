@@ -1,6 +1,5 @@
 package network.superblock.xtqueue.domain.scheduler;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.EXECUTION_FAILED;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.RECOVERING;
 import static network.superblock.protocol.message.vote.VoteRefusal.Cause.STALE_PLAN;
@@ -20,6 +19,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import network.superblock.ethereum.ChainId;
