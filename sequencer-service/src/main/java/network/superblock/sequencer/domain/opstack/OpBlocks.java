@@ -262,8 +262,8 @@ public final class OpBlocks implements RollupBlocks, OpNodeBlocks {
 
   /**
    * Returns when a block with committed xTs must be built to be ready for op-node's getPayload.
-   * That precedes the block's due time only if the xTs are slow. By then no further bundle can
-   * join, because its trial would execute them again.
+   * This build time precedes the block's due time only if the xTs are slow. No further bundle can
+   * join the block after it, because a new trial would have to execute the committed xTs again.
    */
   private Optional<Instant> buildAt() {
     return next.open().map(block -> block.timestamp().minus(REQUEST_LEAD).minus(next.draftTime()));
