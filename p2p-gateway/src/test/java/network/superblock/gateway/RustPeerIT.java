@@ -97,8 +97,7 @@ class RustPeerIT {
     for (var i = 0; i <= REQUEST_LIMIT; i++) {
       rust.run("ask Head");
     }
-    rust.awaitEvent("failed Head");
-    rust.awaitEvents(REQUEST_LIMIT, "response head 4 until " + Promises.WINDOW);
+    rust.awaitEvents(REQUEST_LIMIT + 1, "response head 4 until " + Promises.WINDOW);
     gossipsBothWays(100);
   }
 

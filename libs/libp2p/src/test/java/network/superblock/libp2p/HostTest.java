@@ -64,18 +64,33 @@ class HostTest {
   }
 
   @Test
-  void dropsRequestsOverTheRateWithoutAWord() {
+  void delaysResponsesOnlyWhenTheirBytesExceedTheRate() {
     var server = start();
     var client = connected(server);
-    var limited = TestHosts.protocol("/echo/1", 1024, 3 << 20, 8);
-    server.serve(limited, (_, request) -> Optional.of(request));
-    var reasons = new ArrayList<RequestResult>();
-    for (var i = 0; i < 10; i++) {
-      reasons.add(ask(client, server, limited, ByteString.copyFromUtf8("x")));
+    var limited =
+        new RequestProtocol("/echo/1", 1024, 1 << 20, Duration.ofMinutes(1), 8, Duration.ofDays(1));
+    server.serve(
+        limited,
+        (_, request) ->
+            Optional.of(request.isEmpty() ? ByteString.copyFrom(new byte[1 << 20]) : request));
+    for (var i = 0; i < 100; i++) {
+      assertThat(ask(client, server, limited, ByteString.copyFromUtf8("x")))
+          .isInstanceOf(RequestResult.Received.class);
     }
-    assertThat(reasons.subList(0, 8)).allMatch(RequestResult.Received.class::isInstance);
-    assertThat(reasons.subList(8, 10))
-        .allMatch(a -> isFailure(a, RequestResult.RequestFailure.DROPPED));
+    for (var i = 0; i < 8; i++) {
+      assertThat(ask(client, server, limited, ByteString.EMPTY))
+          .isInstanceOf(RequestResult.Received.class);
+    }
+
+    var impatient =
+        new RequestProtocol("/echo/1", 1024, 1 << 20, Duration.ofMillis(50), 8, limited.window());
+    for (var i = 0; i < 16; i++) {
+      assertThat(ask(client, server, impatient, ByteString.EMPTY))
+          .matches(it -> isFailure(it, RequestResult.RequestFailure.TIMEOUT));
+    }
+    assertThat(ask(client, server, limited, ByteString.EMPTY))
+        .as("requests that the peer has given up still count as open")
+        .matches(it -> isFailure(it, RequestResult.RequestFailure.DROPPED));
   }
 
   @Test

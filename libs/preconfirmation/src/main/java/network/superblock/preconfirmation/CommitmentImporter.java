@@ -127,7 +127,7 @@ final class CommitmentImporter {
 
   boolean isSlotOver(Preconfirmation promised) {
     var now = UInt256.of(Math.max(clock.instant().getEpochSecond(), 0));
-    return !promised.submissionWindowEnd().isAfter(now);
+    return now.isAfter(promised.submissionWindowEnd());
   }
 
   private ValidationOutcome validate(KnownCommitment known) {

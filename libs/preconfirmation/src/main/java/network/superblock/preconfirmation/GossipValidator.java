@@ -31,6 +31,7 @@ import network.superblock.preconfirmation.ssz.CommitmentsPage;
 import network.superblock.preconfirmation.ssz.MalformedSszException;
 import network.superblock.preconfirmation.ssz.RawTxList;
 import network.superblock.preconfirmation.ssz.SignedCommitment;
+import network.superblock.preconfirmation.storage.KnownCommitment;
 import network.superblock.preconfirmation.storage.PreconfirmationStorage;
 import network.superblock.preconfirmation.validation.CommitmentRules;
 import network.superblock.preconfirmation.validation.TxListRules;
@@ -92,8 +93,8 @@ final class GossipValidator {
   }
 
   /**
-   * Checks a preconfirmation's format and signature on the calling thread. The returned supplier
-   * submits the remaining validation to the writer thread.
+   * Checks a preconfirmation's format, signature and signer on the calling thread. The returned
+   * supplier submits the remaining validation to the writer thread.
    */
   Supplier<CompletableFuture<ValidationOutcome>> prepare(
       SignedCommitment signed, Function<SignerRecovery.Signed, ValidationOutcome> rest) {
@@ -104,7 +105,14 @@ final class GossipValidator {
     return switch (new CommitmentSignatures(config.domain()).recover(signed)) {
       case SignerRecovery.Unrecoverable _ ->
           () -> completedFuture(invalid(ValidationReason.BAD_SIGNATURE));
-      case SignerRecovery.Signed recovered -> () -> writer.submit(() -> rest.apply(recovered));
+      case SignerRecovery.Signed recovered -> {
+        // Anybody can sign a commitment, so those of strangers must not reach the writer's queue.
+        var slot =
+            rules.validateSchedule(KnownCommitment.of(recovered.signer(), recovered.canonical()));
+        yield slot.status() == ValidationOutcome.Status.IGNORED
+            ? () -> completedFuture(slot)
+            : () -> writer.submit(() -> rest.apply(recovered));
+      }
     };
   }
 

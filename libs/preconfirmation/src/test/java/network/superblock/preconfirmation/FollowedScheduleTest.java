@@ -58,12 +58,12 @@ class FollowedScheduleTest {
     var server = new ScheduleServer(0, schedule("7", window(10, 20, FIRST), vacant(20, 30)));
     try (var lookahead = follow(server)) {
       eventually("the schedule", () -> lookahead.end() == 30);
-      assertThat(at(lookahead, 10)).isEqualTo(known(FIRST, 20));
+      assertThat(at(lookahead, 11)).isEqualTo(known(FIRST, 20));
       assertThat(at(lookahead, 25)).isEqualTo(new SlotAssignment.Impossible());
-      assertThat(at(lookahead, 30)).isEqualTo(new SlotAssignment.Unknown());
+      assertThat(at(lookahead, 31)).isEqualTo(new SlotAssignment.Unknown());
       eventually("its events", () -> server.followedFrom().contains("7"));
       server.send(event(window(10, 20, SECOND)));
-      eventually("a later word", () -> at(lookahead, 10).equals(known(SECOND, 20)));
+      eventually("a later word", () -> at(lookahead, 11).equals(known(SECOND, 20)));
       server.close();
 
       try (var again = new ScheduleServer(server.port(), schedule("9", window(40, 50, FIRST)))) {
@@ -142,12 +142,12 @@ class FollowedScheduleTest {
         eventually("a second stream", () -> server.followedFrom().size() == 2);
         server.send("data: " + " ".repeat(2 << 20));
         eventually("a third stream", () -> server.followedFrom().size() == 3);
-        assertThat(at(lookahead, 10)).isEqualTo(known(FIRST, 20));
+        assertThat(at(lookahead, 11)).isEqualTo(known(FIRST, 20));
       }
       // Nothing is sent on them, not even a comment.
       try (var lookahead = follow(server, Duration.ofMillis(100))) {
         eventually("two more", () -> server.followedFrom().size() > 5);
-        assertThat(at(lookahead, 10)).isEqualTo(known(FIRST, 20));
+        assertThat(at(lookahead, 11)).isEqualTo(known(FIRST, 20));
       }
     }
   }

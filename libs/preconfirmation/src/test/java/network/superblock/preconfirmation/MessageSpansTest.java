@@ -84,7 +84,7 @@ class MessageSpansTest {
         COMMITMENTS,
         idOf(topic, forged),
         "new",
-        ValidationOutcome.invalid(ValidationReason.WRONG_SLOT_SIGNER));
+        ValidationOutcome.ignored(ValidationReason.WRONG_SLOT_SIGNER));
     assertThat(b.metrics().spans("p2p.message")).as("one for each message").hasSize(5);
     assertThat(b.metrics().ended.getFirst().getHighCardinalityKeyValues())
         .as("these make no meters")

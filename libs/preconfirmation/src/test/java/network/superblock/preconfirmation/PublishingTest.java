@@ -135,7 +135,7 @@ class PublishingTest {
         .isInstanceOf(SdkException.Timeout.class);
   }
 
-  private static final Instant END = Instant.ofEpochSecond(Samples.WINDOW_END);
+  private static final Instant END = Instant.ofEpochSecond(Samples.WINDOW_END + 1);
 
   private PreconfirmationSdk start(PreconfirmationStorage on) {
     Lookahead asked = (time, end) -> lookahead.assignmentOf(time, end);

@@ -164,7 +164,7 @@ class TwoNodesTest {
 
   @Test
   void aPromiseThatWasLateDoesNotKeepTheNextOnesBack() {
-    var now = new AtomicReference<>(Instant.ofEpochSecond(Samples.WINDOW_END));
+    var now = new AtomicReference<>(Instant.ofEpochSecond(Samples.WINDOW_END + 1));
     var config = TestNode.config();
     var lookahead = new NoopLookahead(Samples.KEY.address());
     var a = TestNode.start(config, new MemoryStorage(config.caches()), lookahead, now::get);
@@ -174,7 +174,7 @@ class TwoNodesTest {
     eventually("live", () -> b.sdk().status() instanceof HeadSyncStatus.Live);
     var blocks = chain(2);
     refuses(() -> a.sdk().publish(blocks.get(0), txList(1)), ValidationReason.TOO_LATE);
-    now.set(Instant.ofEpochSecond(Samples.WINDOW_END - 1));
+    now.set(Instant.ofEpochSecond(Samples.WINDOW_END));
     a.sdk().publish(blocks.get(1), txList(2)).join();
     eventually("the next, and what it stands on", () -> b.headNumber() == 2);
     eventually("both lists", () -> b.sdk().storage().missingTxLists(10).isEmpty());
@@ -251,7 +251,8 @@ class TwoNodesTest {
     var forger = start(TestNode.config());
     var b = start(TestNode.config()).connect(a).connect(forger);
     var topic = b.sdk().config().protocols().commitmentTopic();
-    var forged = signed(preconfirmation(1, Samples.GENESIS), Samples.OTHER_KEY);
+    var commitment = chain(1).getFirst().commitment();
+    var forged = new SignedCommitment(commitment, ByteString.copyFrom(new byte[65]));
     forger.node().host().gossip().publish(topic, forged.encode()).toCompletableFuture().join();
     eventually("the refusal", () -> !b.events(SdkEvent.Refused.class).isEmpty());
     eventually(
@@ -261,7 +262,7 @@ class TwoNodesTest {
                 .anyMatch(peer -> peer.id().equals(forger.id()) && peer.score() < -1));
     a.sdk().publish(chain(1).getFirst(), txList(1)).join();
     eventually("the genuine one", () -> b.headNumber() == 1);
-    assertThat(b.metrics().value(SdkMetrics.VALIDATION_FAILURES, "reason", "wrong_slot_signer"))
+    assertThat(b.metrics().value(SdkMetrics.VALIDATION_FAILURES, "reason", "bad_signature"))
         .isEqualTo(1);
   }
 

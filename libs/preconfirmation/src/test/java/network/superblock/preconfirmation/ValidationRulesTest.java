@@ -59,8 +59,8 @@ class ValidationRulesTest {
     is(
         rules.validateFormat(Samples.SIGNATURES.sign(other, KEY)),
         ValidationReason.SLASHER_MISMATCH,
-        Verdict.REJECT,
-        true);
+        Verdict.IGNORE,
+        false);
     assertThat(rules.validateFormat(signed(preconfirmation(1, GENESIS), KEY)).isValid()).isTrue();
   }
 
@@ -70,12 +70,12 @@ class ValidationRulesTest {
     var time = child.preconfirmation().timestamp();
     var end = child.preconfirmation().submissionWindowEnd();
     var wrong = new NoopLookahead(OTHER_KEY.address());
-    is(validate(wrong, child), ValidationReason.WRONG_SLOT_SIGNER, Verdict.REJECT, true);
+    is(validate(wrong, child), ValidationReason.WRONG_SLOT_SIGNER, Verdict.IGNORE, false);
     is(
         validate((_, _) -> new SlotAssignment.Impossible(), child),
         ValidationReason.WRONG_SLOT_SIGNER,
-        Verdict.REJECT,
-        true);
+        Verdict.IGNORE,
+        false);
     is(
         validate((_, _) -> new SlotAssignment.Unknown(), child),
         ValidationReason.MISSING_SCHEDULE,
@@ -86,8 +86,8 @@ class ValidationRulesTest {
     is(
         validate(ending(end.next().next()), child),
         ValidationReason.SLOT_DRIFT,
-        Verdict.REJECT,
-        true);
+        Verdict.IGNORE,
+        false);
     is(validate(ending(end), child), ValidationReason.NONE, Verdict.ACCEPT, false);
     assertThat(time).isNotNull();
     var soft =
@@ -106,7 +106,7 @@ class ValidationRulesTest {
     is(validate(ANYTIME, early), ValidationReason.MISSING_SCHEDULE, Verdict.IGNORE, false);
     assertThat(validate(ANYTIME, early).status()).isEqualTo(ValidationOutcome.Status.PENDING);
     var others = new NoopLookahead(OTHER_KEY.address());
-    is(validate(others, early), ValidationReason.WRONG_SLOT_SIGNER, Verdict.REJECT, true);
+    is(validate(others, early), ValidationReason.WRONG_SLOT_SIGNER, Verdict.IGNORE, false);
   }
 
   @Test
@@ -115,7 +115,9 @@ class ValidationRulesTest {
     is(link(child, Optional.of(PARENT)), ValidationReason.NONE, Verdict.ACCEPT, false);
     is(link(child, Optional.empty()), ValidationReason.MISSING_PARENT, Verdict.IGNORE, false);
     var zero = changed(child, 2, 1_000_002, 100, hash(1), Hash32.ZERO);
-    is(link(zero, Optional.empty()), ValidationReason.ZERO_PARENT, Verdict.IGNORE, false);
+    is(link(zero, Optional.empty()), ValidationReason.MISSING_PARENT, Verdict.IGNORE, false);
+    var first = changed(child, 1, 1_000_001, 100, hash(1), Hash32.ZERO);
+    is(link(first, Optional.empty()), ValidationReason.NONE, Verdict.ACCEPT, false);
     var genesis = changed(child, 0, 1_000_000, 100, hash(1), Hash32.ZERO);
     assertThat(rules(CONFIG, ANYTIME).validate(known(genesis), Optional.empty(), Optional.empty()))
         .isEqualTo(ValidationOutcome.valid());
@@ -128,11 +130,11 @@ class ValidationRulesTest {
     var skipping = changed(child, 3, 1_000_003, 100, hash(1), PARENT.hash());
     is(link(skipping, Optional.of(PARENT)), ValidationReason.BLOCK_NUMBER, Verdict.IGNORE, false);
     var again = changed(child, 1, 1_000_002, 100, hash(1), PARENT.hash());
-    is(link(again, Optional.of(PARENT)), ValidationReason.BLOCK_NUMBER, Verdict.REJECT, true);
+    is(link(again, Optional.of(PARENT)), ValidationReason.BLOCK_NUMBER, Verdict.IGNORE, false);
     var late = changed(child, 2, 1_000_001, 100, hash(1), PARENT.hash());
-    is(link(late, Optional.of(PARENT)), ValidationReason.BLOCK_PARAMS, Verdict.REJECT, true);
+    is(link(late, Optional.of(PARENT)), ValidationReason.BLOCK_PARAMS, Verdict.IGNORE, false);
     var anchor = changed(child, 2, 1_000_002, 99, hash(1), PARENT.hash());
-    is(link(anchor, Optional.of(PARENT)), ValidationReason.BLOCK_PARAMS, Verdict.REJECT, true);
+    is(link(anchor, Optional.of(PARENT)), ValidationReason.BLOCK_PARAMS, Verdict.IGNORE, false);
   }
 
   @Test
@@ -157,8 +159,8 @@ class ValidationRulesTest {
     is(
         rules.validate(child, Optional.empty(), other),
         ValidationReason.PARENT_HASH_MISMATCH,
-        Verdict.REJECT,
-        true);
+        Verdict.IGNORE,
+        false);
   }
 
   @Test
@@ -196,7 +198,7 @@ class ValidationRulesTest {
                 p.proposalId()));
     var child = known(changed(p, 1, 1_000_005, 100, hash(1), end.hash()));
     var off = rules(CONFIG, ANYTIME).validate(child, Optional.of(end), TIP);
-    is(off, ValidationReason.BLOCK_NUMBER, Verdict.REJECT, true);
+    is(off, ValidationReason.BLOCK_NUMBER, Verdict.IGNORE, false);
     var on =
         TestNode.config(it -> it.rules = new SdkConfig.Rules(false, Duration.ofSeconds(1), true));
     is(
@@ -234,9 +236,11 @@ class ValidationRulesTest {
     var fixed = new FixedLookahead(1000, 12, List.of(address(1), address(2)));
     var end = UInt256.of(1012);
     assertThat(fixed.assignmentOf(UInt256.of(999), end)).isEqualTo(new SlotAssignment.Impossible());
-    assertThat(fixed.assignmentOf(UInt256.of(1000), end))
-        .isEqualTo(new SlotAssignment.Known(address(1), end));
-    assertThat(fixed.assignmentOf(UInt256.of(1012), end))
+    for (var time : List.of(1001L, 1012L)) {
+      assertThat(fixed.assignmentOf(UInt256.of(time), end))
+          .isEqualTo(new SlotAssignment.Known(address(1), end));
+    }
+    assertThat(fixed.assignmentOf(UInt256.of(1013), end))
         .isEqualTo(new SlotAssignment.Known(address(2), UInt256.of(1024)));
     for (var time : List.of(Long.MAX_VALUE - 1, Long.MAX_VALUE)) {
       assertThat(fixed.assignmentOf(UInt256.of(time), end))
@@ -247,7 +251,8 @@ class ValidationRulesTest {
     assertThat(told.assignmentOf(UInt256.of(5), end)).isEqualTo(new SlotAssignment.Unknown());
     told.learn(10, 20, address(1));
     told.learn(30, 40, address(2));
-    assertThat(told.assignmentOf(UInt256.of(15), end))
+    assertThat(told.assignmentOf(UInt256.of(10), end)).isEqualTo(new SlotAssignment.Unknown());
+    assertThat(told.assignmentOf(UInt256.of(20), end))
         .isEqualTo(new SlotAssignment.Known(address(1), UInt256.of(20)));
     assertThat(told.assignmentOf(UInt256.of(25), end))
         .as("its turn may still be told")

@@ -130,7 +130,7 @@ final class KafkaToGossip {
             - clock.instant().getEpochSecond();
     return failure instanceof SdkException.Validation e
         && TEMPORARY.contains(e.reason())
-        && left > 0
+        && left >= 0
         && left <= LONGEST_WAIT.toSeconds();
   }
 

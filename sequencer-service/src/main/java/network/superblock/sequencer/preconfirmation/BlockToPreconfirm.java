@@ -37,7 +37,7 @@ record BlockToPreconfirm(L2Block block, BlockHeader header, RawTxList txList) {
   /**
    * Builds the block's unsigned preconfirmation from its header and transaction list hash.
    *
-   * @param windowEnd the end of the block's slot
+   * @param windowEnd the end of the block's submission window
    */
   Preconfirmation preconfirmation(Hash32 parent, Instant windowEnd) {
     var nobody = Address.of(new byte[20]);

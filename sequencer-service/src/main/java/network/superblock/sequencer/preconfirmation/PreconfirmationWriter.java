@@ -158,7 +158,9 @@ final class PreconfirmationWriter implements BlockPreconfirmer {
       return;
     }
     var parent = made.getOrDefault(UInt256.of(block.number().value() - 1), block.parentHash());
-    var windowEnd = schedule.endOf(block.slot());
+    // A submission window contains its end, whereas one of our slots contains its start.
+    var windowEnd =
+        schedule.endOf(schedule.slotAt(preconfirmed.header().timestamp().minusNanos(1)));
     var commitment =
         new PreconfCommitment(preconfirmed.preconfirmation(parent, windowEnd), slasher);
     var signed = signatures.sign(commitment, signer);

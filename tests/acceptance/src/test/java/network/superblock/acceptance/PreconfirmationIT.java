@@ -80,8 +80,8 @@ class PreconfirmationIT {
     var end = promise.submissionWindowEnd().longValueExact();
     var start = end - schedule.duration().toSeconds();
     return promise.timestamp().equals(RollupView.quantity(block.get("timestamp")))
-        && promise.timestamp().longValueExact() >= start
-        && promise.timestamp().longValueExact() < end
+        && promise.timestamp().longValueExact() > start
+        && promise.timestamp().longValueExact() <= end
         && promise.signer().equals(DevKey.named("sequencer " + chain).address());
   }
 

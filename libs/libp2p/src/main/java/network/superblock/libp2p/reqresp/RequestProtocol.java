@@ -7,7 +7,9 @@ import java.time.Duration;
  *
  * @param maxRequest the maximum request size in bytes
  * @param timeout the timeout for one request, from opening the stream to the response's last byte
- * @param rate the maximum requests per peer in any {@code window}; further ones are dropped
+ * @param rate how many responses of the maximum size a peer gets per {@code window}. Smaller ones
+ *     count by their bytes, and further ones wait. A peer may have twice this many requests open;
+ *     further ones are dropped
  */
 public record RequestProtocol(
     String name, int maxRequest, int maxResponse, Duration timeout, int rate, Duration window) {}

@@ -2,11 +2,11 @@ package network.superblock.libp2p.reqresp;
 
 import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import network.superblock.libp2p.peer.PeerId;
 import network.superblock.libp2p.swarm.Connection;
 import network.superblock.libp2p.swarm.StreamHandler;
@@ -25,11 +25,14 @@ public final class RequestServer implements StreamHandler {
   private static final int MAX_CONCURRENT = 100;
   private static final int MAX_PEERS = 4096;
 
+  /** A smaller response counts as this many bytes, which bounds the number of requests. */
+  private static final int MIN_CHARGE = 4096;
+
   private final RequestProtocol protocol;
   private final Responder responder;
   private final Executor executor;
   private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
-  private final Map<PeerId, Deque<Long>> requestTimes = new LruMap<>(MAX_PEERS);
+  private final Map<PeerId, PeerLimit> limits = new LruMap<>(MAX_PEERS);
 
   public RequestServer(RequestProtocol protocol, Responder responder, Executor executor) {
     this.protocol = protocol;
@@ -43,31 +46,24 @@ public final class RequestServer implements StreamHandler {
     return new InboundExchange(connection.peer());
   }
 
-  /**
-   * Returns true if a libp2p request is within its peer's rate limit and gets a concurrency permit.
-   * The rate limit is checked first, so that one peer cannot take all permits.
-   */
-  private synchronized boolean admit(PeerId peer) {
-    var now = System.nanoTime();
-    var times = requestTimes.computeIfAbsent(peer, _ -> new ArrayDeque<>());
-    times.removeIf(time -> now - time >= protocol.window().toNanos());
-    if (times.size() >= protocol.rate()) {
-      return false;
-    }
-    times.add(now);
-    return permits.tryAcquire();
+  private synchronized PeerLimit limitOf(PeerId peer) {
+    return limits.computeIfAbsent(peer, _ -> new PeerLimit());
   }
 
-  private void respond(PeerId peer, ByteString request, YamuxStream stream) {
+  /** Responds to a request, and returns the response's size in bytes. */
+  private int respond(PeerId peer, ByteString request, YamuxStream stream) {
     try {
       var response = responder.respond(peer, request);
-      if (response.map(ByteString::size).orElse(0) > protocol.maxResponse()) {
+      var size = response.map(ByteString::size).orElse(0);
+      if (size > protocol.maxResponse()) {
         throw new IllegalStateException("the response is too large");
       }
       stream.execute(() -> response.ifPresentOrElse(body -> send(body, stream), stream::reset));
+      return size;
     } catch (RuntimeException e) {
       log.warn("failed to respond to a {} request", protocol.name(), e);
       stream.execute(stream::reset);
+      return 0;
     }
   }
 
@@ -76,16 +72,53 @@ public final class RequestServer implements StreamHandler {
     stream.closeWrite();
   }
 
+  /**
+   * One peer's open requests, and a token bucket of the bytes that it has received. A request that
+   * finds the bucket empty waits, because Taiko's client bans a peer that drops its requests.
+   */
+  private final class PeerLimit {
+
+    private int open;
+    private long fullAt = System.nanoTime();
+
+    /** Takes a permit, unless this peer or all peers together have too many open requests. */
+    synchronized boolean tryOpen() {
+      var isAdmitted = open < 2 * protocol.rate() && permits.tryAcquire();
+      open += isAdmitted ? 1 : 0;
+      return isAdmitted;
+    }
+
+    synchronized void close() {
+      open--;
+      permits.release();
+    }
+
+    synchronized long nanosToWait() {
+      return Math.max(0, fullAt - System.nanoTime() - protocol.window().toNanos());
+    }
+
+    synchronized void charge(int bytes) {
+      var share = Math.min(1.0, (double) Math.max(bytes, MIN_CHARGE) / protocol.maxResponse());
+      var now = System.nanoTime();
+      fullAt =
+          now
+              + Math.max(0, fullAt - now)
+              + (long) (share * protocol.window().toNanos() / protocol.rate());
+    }
+  }
+
   /** Handles one inbound request, and responds even if the peer has half-closed the stream. */
   private final class InboundExchange implements StreamListener {
 
     private final PeerId peer;
     private final FrameAssembler frames = new FrameAssembler(protocol.maxRequest());
     private boolean hasRequest;
-    private boolean hasPermit;
+    private final PeerLimit limit;
+    private final CompletableFuture<Void> streamEnded = new CompletableFuture<>();
 
     InboundExchange(PeerId peer) {
       this.peer = peer;
+      this.limit = limitOf(peer);
     }
 
     @Override
@@ -100,11 +133,21 @@ public final class RequestServer implements StreamHandler {
           return;
         }
         hasRequest = true;
-        hasPermit = admit(peer);
-        if (!hasPermit) {
+        if (!limit.tryOpen()) {
           throw new ProtocolViolation("too many requests");
         }
-        executor.execute(() -> respond(peer, request.get(), stream));
+        var wait = limit.nanosToWait();
+        var later =
+            wait == 0
+                ? executor
+                : CompletableFuture.delayedExecutor(wait, TimeUnit.NANOSECONDS, executor);
+        // Keep the permit until the work is done too, or a peer could free it by resetting the
+        // stream.
+        var _ =
+            CompletableFuture.runAsync(
+                    () -> limit.charge(respond(peer, request.get(), stream)), later)
+                .runAfterBoth(streamEnded, () -> {})
+                .whenComplete((_, _) -> limit.close());
       } catch (ProtocolViolation e) {
         log.debug("dropped {} of {}: {}", protocol.name(), peer, e.getMessage());
         stream.reset();
@@ -125,10 +168,7 @@ public final class RequestServer implements StreamHandler {
 
     @Override
     public void finished(YamuxStream stream) {
-      if (hasPermit) {
-        permits.release();
-      }
-      hasPermit = false;
+      streamEnded.complete(null);
     }
   }
 }

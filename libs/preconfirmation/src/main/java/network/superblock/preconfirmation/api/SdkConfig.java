@@ -115,7 +115,7 @@ public record SdkConfig(
    * The options for validating preconfirmation commitments.
    *
    * @param gossipsubValidationSoftFail whether a commitment that contradicts the signer schedule is
-   *     buffered instead of rejected
+   *     buffered instead of ignored
    * @param executorSlotGrace how far the slot end time in a commitment may differ from that in the
    *     signer schedule. A commitment that uses this tolerance is stored, but not forwarded
    * @param sameNumberAfterEop whether a commitment may have the same block number as its parent, if
@@ -133,7 +133,7 @@ public record SdkConfig(
    *
    * @param asked the limit on requests that this node sends. Keep it below the peers' inbound
    *     limit, because they drop excess requests
-   * @param served the limit on requests that this node serves
+   * @param served the limit on responses of the maximum size. Smaller ones count by their bytes
    */
   public record RequestRate(int asked, int served, Duration window) {
     public RequestRate {

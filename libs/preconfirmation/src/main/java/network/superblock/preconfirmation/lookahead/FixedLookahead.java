@@ -6,7 +6,7 @@ import network.superblock.preconfirmation.ssz.UInt256;
 
 /**
  * A preconfirmation signer schedule with fixed-length slots, assigned round-robin from genesis. A
- * preconfirmation belongs to the slot that contains its timestamp.
+ * slot contains the timestamps after its start, up to and including its end.
  *
  * @param genesis when the first slot begins, seconds since 1970
  * @param slotSeconds a slot's length
@@ -34,13 +34,13 @@ public record FixedLookahead(long genesis, long slotSeconds, List<Address> signe
     if (time < genesis) {
       return new SlotAssignment.Impossible();
     }
-    var slot = (time - genesis) / slotSeconds;
+    var slot = Math.floorDiv(time - genesis - 1, slotSeconds);
     var begin = genesis + slot * slotSeconds;
     // A peer may send a block timestamp so large that its slot's end time would overflow.
     if (begin > Long.MAX_VALUE - slotSeconds) {
       return new SlotAssignment.Impossible();
     }
-    var signer = signers.get((int) (slot % signers.size()));
+    var signer = signers.get(Math.floorMod(slot, signers.size()));
     return new SlotAssignment.Known(signer, UInt256.of(begin + slotSeconds));
   }
 }

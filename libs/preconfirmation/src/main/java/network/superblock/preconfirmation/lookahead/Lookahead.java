@@ -7,7 +7,8 @@ import network.superblock.preconfirmation.ssz.UInt256;
 public interface Lookahead {
 
   /**
-   * Returns who may preconfirm blocks in the slot that contains a block's timestamp.
+   * Returns who may preconfirm blocks in the slot that contains a block's timestamp. As in Taiko's
+   * lookahead, a slot contains its end but not its start.
    *
    * @param timestamp the block's timestamp, in Unix seconds
    * @param submissionWindowEnd the end time of that slot, as claimed by the block's preconfirmation

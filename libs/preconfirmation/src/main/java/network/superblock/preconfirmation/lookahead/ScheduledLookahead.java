@@ -41,8 +41,8 @@ public final class ScheduledLookahead implements Lookahead {
   @Override
   public SlotAssignment assignmentOf(UInt256 timestamp, UInt256 submissionWindowEnd) {
     var time = timestamp.saturated();
-    var slot = slots.floorEntry(time);
-    return slot != null && time < slot.getValue().end()
+    var slot = slots.lowerEntry(time);
+    return slot != null && time <= slot.getValue().end()
         ? slot.getValue().assignment()
         : new SlotAssignment.Unknown();
   }

@@ -20,7 +20,11 @@ import network.superblock.preconfirmation.ssz.UInt256;
 import network.superblock.preconfirmation.storage.ConfirmedTip;
 import network.superblock.preconfirmation.storage.KnownCommitment;
 
-/** Validates preconfirmation commitments: their format, signer, timing and parent block. */
+/**
+ * Validates preconfirmation commitments: their format, signer, timing and parent block. Only a
+ * malformed one counts against the peer that sent it. Taiko's client forwards every commitment with
+ * a valid signature, and checks the rest afterwards.
+ */
 public record CommitmentRules(
     SdkConfig config, Lookahead lookahead, LinkRule links, InstantSource clock) {
 
@@ -35,7 +39,7 @@ public record CommitmentRules(
     }
     return signed.commitment().slasherAddress().equals(config.slasher())
         ? valid()
-        : invalid(ValidationReason.SLASHER_MISMATCH);
+        : ignored(ValidationReason.SLASHER_MISMATCH);
   }
 
   /**
@@ -64,20 +68,22 @@ public record CommitmentRules(
     var outcome =
         switch (slot) {
           case SlotAssignment.Unknown _ -> pending(ValidationReason.MISSING_SCHEDULE);
-          case SlotAssignment.Impossible _ -> invalid(ValidationReason.WRONG_SLOT_SIGNER);
+          case SlotAssignment.Impossible _ -> ignored(ValidationReason.WRONG_SLOT_SIGNER);
           case SlotAssignment.Known(var signer, var _) when !signer.equals(commitment.signer()) ->
-              invalid(ValidationReason.WRONG_SLOT_SIGNER);
+              ignored(ValidationReason.WRONG_SLOT_SIGNER);
           case SlotAssignment.Known known -> validateTime(known, promised);
         };
     var soft = config.rules().gossipsubValidationSoftFail();
-    return soft && outcome.penalize() ? pending(outcome.reason()) : outcome;
+    return soft && outcome.status() == ValidationOutcome.Status.IGNORED
+        ? pending(outcome.reason())
+        : outcome;
   }
 
   private ValidationOutcome validateTime(SlotAssignment.Known slot, Preconfirmation promised) {
     var drift = slot.windowEnd().value().subtract(promised.submissionWindowEnd().value()).abs();
     var grace = BigInteger.valueOf(config.rules().executorSlotGrace().toSeconds());
     if (drift.compareTo(grace) > 0) {
-      return invalid(ValidationReason.SLOT_DRIFT);
+      return ignored(ValidationReason.SLOT_DRIFT);
     }
     // Defer a preconfirmation with a future timestamp. If accepted, it would become the node's head
     // and outrank all blocks of the current slot.
@@ -94,8 +100,9 @@ public record CommitmentRules(
 
   private ValidationOutcome validateLink(
       Preconfirmation child, Optional<KnownCommitment> parent, Optional<ConfirmedTip> tip) {
-    if (child.parentPreconfirmationHash().equals(Hash32.ZERO)) {
-      return child.blockNumber().isZero() ? valid() : ignored(ValidationReason.ZERO_PARENT);
+    var namesNoParent = child.parentPreconfirmationHash().equals(Hash32.ZERO);
+    if (namesNoParent && child.blockNumber().isZero()) {
+      return valid();
     }
     if (parent.isPresent()) {
       return validateAgainstParent(parent.get().preconfirmation(), child);
@@ -107,9 +114,9 @@ public record CommitmentRules(
       return pending(ValidationReason.MISSING_PARENT);
     }
     var named = followsTip.get().preconfirmation();
-    return named.isEmpty() || named.get().equals(child.parentPreconfirmationHash())
+    return namesNoParent || named.isEmpty() || named.get().equals(child.parentPreconfirmationHash())
         ? valid()
-        : invalid(ValidationReason.PARENT_HASH_MISMATCH);
+        : ignored(ValidationReason.PARENT_HASH_MISMATCH);
   }
 
   private ValidationOutcome validateAgainstParent(Preconfirmation parent, Preconfirmation child) {
@@ -120,18 +127,8 @@ public record CommitmentRules(
             && !parent.namesTxList()
             && parent.blockNumber().equals(child.blockNumber());
     if (!isNext && !afterEop) {
-      return validateNumber(parent, child);
+      return ignored(ValidationReason.BLOCK_NUMBER);
     }
-    return links.allows(parent, child) ? valid() : invalid(ValidationReason.BLOCK_PARAMS);
-  }
-
-  /**
-   * Rejects a preconfirmation whose block number is not its parent's plus one. The sending peer is
-   * penalized only if the number is too low, because honest peers may forward one that is too high.
-   */
-  private static ValidationOutcome validateNumber(Preconfirmation parent, Preconfirmation child) {
-    return child.blockNumber().isAfter(parent.blockNumber())
-        ? ignored(ValidationReason.BLOCK_NUMBER)
-        : invalid(ValidationReason.BLOCK_NUMBER);
+    return links.allows(parent, child) ? valid() : ignored(ValidationReason.BLOCK_PARAMS);
   }
 }
