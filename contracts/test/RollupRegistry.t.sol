@@ -101,11 +101,11 @@ contract RollupRegistryTest is InvariantTest {
         }
     }
 
-    function testFuzz_TakesExactlyTheChainIdsOfEip2294(uint256 chainId, uint8 shift) external {
+    function testFuzz_TakesExactlyTheChainIdsThatJavaScriptCanHold(uint256 chainId, uint8 shift) external {
         chainId >>= shift;
         vm.prank(address(owner));
         (bool succeeded,) = address(registry).call(registration(chainId, address(3)));
-        vm.assertEq(succeeded, chainId != 0 && chainId < 2 ** 63);
+        vm.assertEq(succeeded, chainId != 0 && chainId < 2 ** 53);
     }
 
     function testFuzz_AStrangerNeitherChangesKeysNorTakesARollupOut(address stranger) external {

@@ -122,8 +122,8 @@ contract RollupRegistry is Ownable2Step {
     /// @param entry its `active` is ignored
     function register(Rollup calldata entry) external onlyOwner {
         uint256 chainId = entry.chainId;
-        // EIP-2294 bounds chain ids below 2^63.
-        require(chainId != 0 && chainId < 1 << 63, InvalidChainId(chainId));
+        // The APIs give chain ids as JSON numbers, which JavaScript rounds from 2^53 on.
+        require(chainId != 0 && chainId < 1 << 53, InvalidChainId(chainId));
         require(entry.anchorHash != bytes32(0), MissingField("anchorHash"));
         require(entry.mailbox != address(0), MissingField("mailbox"));
         require(bytes(entry.endpoint).length != 0, MissingField("endpoint"));

@@ -2,6 +2,7 @@
 pragma solidity ^0.8.37;
 
 import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
+import {MessageHashUtils} from "@openzeppelin/contracts/utils/cryptography/MessageHashUtils.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {IMailbox, MAILBOX_CLOSED} from "./IMailbox.sol";
 import {Inbox} from "./Inbox.sol";
@@ -41,6 +42,9 @@ contract Mailbox is IMailbox {
 
     /// @notice Activating the mailbox needs the network owner's signature over this chain's id and the caller.
     error NotPermitted(address caller);
+
+    /// @notice The network's owner has not permitted this coordinator.
+    error CoordinatorNotPermitted(address coordinator);
 
     /// @notice Only the rollup's admin may change the mailbox's keys or reset its inbox and outbox roots.
     error NotAdmin(address caller);
@@ -106,6 +110,13 @@ contract Mailbox is IMailbox {
     /// @notice The nominated next admin, who has yet to accept, or zero. Storage slot 38.
     address public pendingAdmin;
 
+    /// @notice The only account that the admin may make the coordinator. Storage slot 39, bytes 0 to 19.
+    address public permitted;
+
+    /// @notice How often `permitted` was replaced. A permit covers this count, so it works once. Storage slot 39, bytes
+    /// 20 to 27.
+    uint64 public replacements;
+
     /// @notice The network's owner. It is the only constructor argument, so the mailbox has the same CREATE2 address on
     /// all rollups of a network.
     address public immutable owner;
@@ -149,8 +160,10 @@ contract Mailbox is IMailbox {
     /// @param permit the owner's signature (EIP-2098) of `permitHash(caller)`. The owner itself needs none.
     function activate(address firstCoordinator, bytes calldata permit) external {
         require(admin == address(0), AlreadyActive(admin));
-        require(msg.sender == owner || _permits(permit, msg.sender), NotPermitted(msg.sender));
+        require(msg.sender == owner || _isByOwner(permit, permitHash(msg.sender)), NotPermitted(msg.sender));
         _setAdmin(msg.sender);
+        // slither-disable-next-line missing-zero-check: with zero the mailbox stays closed until a replacement.
+        permitted = firstCoordinator;
         _setCoordinator(firstCoordinator);
     }
 
@@ -226,10 +239,20 @@ contract Mailbox is IMailbox {
         }
     }
 
-    /// @notice Replaces the coordinator. The contract's address is shared by all rollups, so a leaked key must be
-    /// replaceable without a new deployment.
-    /// @param next zero disables the coordinator. No xT runs then, not even a committed one.
+    /// @notice Switches the coordinator off or on again. The admin needs nobody's help for that.
+    /// @param next `permitted`, or zero to switch it off. No xT runs then, not even a committed one.
     function setCoordinator(address next) external onlyAdmin {
+        require(next == address(0) || next == permitted, CoordinatorNotPermitted(next));
+        _setCoordinator(next);
+    }
+
+    /// @notice Replaces the coordinator's key. The mailbox believes its coordinator, so the admin cannot do that alone.
+    /// @dev The owner needs a permit even as the caller, because an invented deposit can name any sender.
+    /// @param permit the owner's signature (EIP-2098) of `replacementHash(next)`
+    function replaceCoordinator(address next, bytes calldata permit) external onlyAdmin {
+        require(next != address(0) && _isByOwner(permit, replacementHash(next)), CoordinatorNotPermitted(next));
+        permitted = next;
+        replacements++;
         _setCoordinator(next);
     }
 
@@ -260,8 +283,17 @@ contract Mailbox is IMailbox {
     /// @notice The digest that the owner signs to let an admin activate this chain's mailbox. It is an EIP-191
     /// message of 32 bytes, so a wallet can sign it.
     function permitHash(address firstAdmin) public view returns (bytes32) {
-        bytes32 content = keccak256(abi.encode(keccak256("Superblock mailbox permit v1"), block.chainid, firstAdmin));
-        return keccak256(abi.encodePacked("\x19Ethereum Signed Message:\n32", content));
+        bytes32 tag = keccak256("Superblock mailbox permit v1");
+        return MessageHashUtils.toEthSignedMessageHash(keccak256(abi.encode(tag, block.chainid, firstAdmin)));
+    }
+
+    /// @notice The digest that the owner signs to let the admin replace the permitted coordinator with `next`. It is an
+    /// EIP-191 message too.
+    function replacementHash(address next) public view returns (bytes32) {
+        bytes32 tag = keccak256("Superblock coordinator permit v1");
+        return MessageHashUtils.toEthSignedMessageHash(
+            keccak256(abi.encode(tag, block.chainid, address(this), replacements, permitted, next))
+        );
     }
 
     /// @notice Returns the hash that identifies a mailbox message, computed from its six header fields.
@@ -389,11 +421,11 @@ contract Mailbox is IMailbox {
         }
     }
 
-    function _permits(bytes calldata permit, address firstAdmin) private view returns (bool) {
+    function _isByOwner(bytes calldata permit, bytes32 digest) private view returns (bool) {
         if (permit.length != 64) return false;
         // slither-disable-next-line unused-return: the third result of `tryRecover` only describes the error.
         (address signer, ECDSA.RecoverError failure,) =
-            ECDSA.tryRecover(permitHash(firstAdmin), bytes32(permit[:32]), bytes32(permit[32:]));
+            ECDSA.tryRecover(digest, bytes32(permit[:32]), bytes32(permit[32:]));
         return failure == ECDSA.RecoverError.NoError && signer == owner;
     }
 

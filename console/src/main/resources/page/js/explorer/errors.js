@@ -92,6 +92,7 @@ export const WORDS = {
   NotPendingAdmin: 'The admin has not named this account as its successor.',
   AlreadyActive: 'The mailbox already has the admin {admin}.',
   NotPermitted: 'The network’s owner has not permitted {caller} to activate the mailbox.',
+  CoordinatorNotPermitted: 'The network’s owner has not permitted {coordinator} as the coordinator.',
   XtRunning: 'The mailbox’s roots cannot be reset while an xT runs.',
   WrongBlock: 'The delivery was made for block {named}, but ran in block {current}.',
   DeliveryTooLarge: 'The messages have {size} bytes, which is more than the mailbox holds.',

@@ -58,7 +58,22 @@ public final class MailboxContract {
 
   /** Returns the digest (EIP-191) that the owner signs to let an admin activate a mailbox. */
   public static Hash32 permitHash(ChainId chain, Address admin) {
-    var content = Abi.encode(Abi.hash("Superblock mailbox permit v1"), chain, admin);
+    return messageHash(Abi.encode(Abi.hash("Superblock mailbox permit v1"), chain, admin));
+  }
+
+  /**
+   * Returns the digest (EIP-191) that the owner signs to let an admin replace the coordinator.
+   *
+   * @param replacements the mailbox's {@link #replacements}
+   * @param current the mailbox's {@link #permitted} coordinator
+   */
+  public static Hash32 replacementHash(
+      ChainId chain, Address mailbox, long replacements, Address current, Address next) {
+    var tag = Abi.hash("Superblock coordinator permit v1");
+    return messageHash(Abi.encode(tag, chain, mailbox, replacements, current, next));
+  }
+
+  private static Hash32 messageHash(Bytes content) {
     var prefix = Bytes.of("\u0019Ethereum Signed Message:\n32".getBytes(StandardCharsets.US_ASCII));
     return Keccak256.hash(prefix.concat(Keccak256.hash(content).bytes()));
   }
@@ -73,9 +88,28 @@ public final class MailboxContract {
     return MAILBOX.call("activate", coordinator, permit);
   }
 
-  /** Replaces the coordinator, or disables it with the zero address. Admin only. */
+  /** Switches the {@link #permitted} coordinator on, or off with the zero address. Admin only. */
   public static Bytes setCoordinator(Address next) {
     return MAILBOX.call("setCoordinator", next);
+  }
+
+  /**
+   * Replaces the permitted coordinator, and switches the new one on. Admin only.
+   *
+   * @param permit the network owner's signature (EIP-2098) of {@link #replacementHash}
+   */
+  public static Bytes replaceCoordinator(Address next, Bytes permit) {
+    return MAILBOX.call("replaceCoordinator", next, permit);
+  }
+
+  /** Reads the only account that the admin may make the coordinator without a new permit. */
+  public static ContractCall<Address> permitted() {
+    return MAILBOX.query(AbiValues::address, "permitted");
+  }
+
+  /** Reads how often the permitted coordinator was replaced. */
+  public static ContractCall<Long> replacements() {
+    return MAILBOX.query(AbiValues::number, "replacements");
   }
 
   /** Zeroes the inbox and outbox roots for a partner rollup. Admin only, and not inside an xT. */

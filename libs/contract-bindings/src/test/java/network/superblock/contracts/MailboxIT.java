@@ -180,9 +180,9 @@ class MailboxIT {
           .isEqualTo("NotCoordinator(caller: " + APP + ")");
     }
 
-    chain.send(coordinator, mailbox, MailboxContract.setCoordinator(APP));
+    chain.send(coordinator, mailbox, MailboxContract.setCoordinator(Address.ZERO));
 
-    assertThat(chain.read(mailbox, MailboxContract.coordinator())).isEqualTo(APP);
+    assertThat(chain.read(mailbox, MailboxContract.coordinator())).isEqualTo(Address.ZERO);
     assertThat(refusals(mined(begin(XT))))
         .containsExactly("NotCoordinator(caller: " + coordinator + ")");
   }

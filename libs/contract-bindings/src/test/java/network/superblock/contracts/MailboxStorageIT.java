@@ -94,7 +94,9 @@ class MailboxStorageIT {
             tuple("_inbox", 4, 0),
             tuple("admin", 36, 0),
             tuple("resets", 37, 0),
-            tuple("pendingAdmin", 38, 0));
+            tuple("pendingAdmin", 38, 0),
+            tuple("permitted", 39, 0),
+            tuple("replacements", 39, 20));
   }
 
   private static List<Tuple> layoutOf(ContractArtifact mailbox) {

@@ -151,11 +151,11 @@ class RegistryIT {
     var huge =
         register
             .slice(0, 36)
-            .concat(Bytes.fromHex("0".repeat(48) + "8000000000000000"))
+            .concat(Bytes.fromHex("0".repeat(48) + "0020000000000000"))
             .concat(rest(register));
 
     assertThat(refusal(zero)).isEqualTo("InvalidChainId(chainId: 0)");
-    assertThat(refusal(huge)).isEqualTo("InvalidChainId(chainId: 9223372036854775808)");
+    assertThat(refusal(huge)).isEqualTo("InvalidChainId(chainId: 9007199254740992)");
   }
 
   @Test

@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Sets up the contracts through which users make their calls, as their makers compiled them. */
 @SuppressWarnings({"rawtypes", "unchecked"}) // The signatures of web3j have raw types.
-final class SmartAccounts {
+public final class SmartAccounts {
 
   private static final Path PACKAGES = Path.of("src/test/wallets/node_modules");
   private static final String SAFE = "@safe-global/safe-contracts/build/artifacts/contracts/";
@@ -70,13 +70,8 @@ final class SmartAccounts {
    *     catches the failure, and succeeds
    */
   static Account safe(NodeClient rollup, DevKey owner, long safeTxGas) {
-    var singleton = create(rollup, owner, SAFE + "Safe.sol/Safe");
-    var safe = create(rollup, owner, SAFE + "proxies/SafeProxy.sol/SafeProxy", singleton);
+    var safe = createSafe(rollup, owner);
     var none = Address.ZERO;
-    var setup = "setup(address[],uint256,address,bytes,address,address,uint256,address)";
-    var owners = List.of(owner.address());
-    var settings = call(setup, owners, 1L, none, Bytes.EMPTY, none, none, 0L, none);
-    owner.transact(rollup, Optional.of(safe), settings, CREATION_GAS);
 
     // A signature with v = 1 says that the owner sends the transaction.
     var approval = encode(owner.address(), 0L).concat(Bytes.fromHex("01"));
@@ -85,6 +80,18 @@ final class SmartAccounts {
             + "uint256,uint256,uint256,address,address,bytes)";
     return (to, input, _) ->
         new Call(safe, call(execute, to, 0L, input, 0L, safeTxGas, 0L, 0L, none, none, approval));
+  }
+
+  /** Deploys a Safe 1.4.1 with one owner, and returns its address. */
+  public static Address createSafe(NodeClient rollup, DevKey owner) {
+    var singleton = create(rollup, owner, SAFE + "Safe.sol/Safe");
+    var safe = create(rollup, owner, SAFE + "proxies/SafeProxy.sol/SafeProxy", singleton);
+    var none = Address.ZERO;
+    var setup = "setup(address[],uint256,address,bytes,address,address,uint256,address)";
+    var settings =
+        call(setup, List.of(owner.address()), 1L, none, Bytes.EMPTY, none, none, 0L, none);
+    owner.transact(rollup, Optional.of(safe), settings, CREATION_GAS);
+    return safe;
   }
 
   /** Creates an EntryPoint 0.7 and a SimpleAccount. The EntryPoint catches each failed call. */

@@ -1,5 +1,6 @@
 package network.superblock.acceptance.opstack;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static network.superblock.acceptance.TestDevnet.A;
 import static network.superblock.acceptance.TestDevnet.LIMIT;
@@ -21,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.superblock.acceptance.Await;
 import network.superblock.acceptance.Handbook;
+import network.superblock.acceptance.SmartAccounts;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.contracts.SharedContract;
 import network.superblock.contracts.node.NodeClient;
@@ -45,15 +47,19 @@ import network.superblock.protocol.message.XtRequest;
 /** Runs an OP rollup that starts without us, and runs the commands of its guide. */
 final class LiveChain {
   private static final String GUIDE = "docs/rollups/op-stack.md";
+  private static final String RUNBOOK = "docs/operators/keys.md";
+  private static final Address MAILBOX = ChainSetup.ON_ROLLUPS.mailbox();
   private static final Rollup ROLLUP = Rollup.number(3);
   private static final DevKey ADMIN = DevKey.named("admin of a live chain");
+  private static final long GAS = 200_000;
   private static final BigInteger FUNDS = BigInteger.TEN.pow(20);
 
   private final OpDevnet network;
   private final OpChain chain;
   private final Geth verifier;
   private final NodeClient client;
-  private final ServiceSpec sequencer;
+  private ServiceSpec sequencer;
+  private DevKey coordinator = ROLLUP.coordinator();
   private final List<BlockRef> seen = new ArrayList<>();
 
   /** Starts the chain with the demo contracts, but without those that {@code join} deploys. */
@@ -98,7 +104,7 @@ final class LiveChain {
             Map.entry("$OP_NODE_URL", chain.node().rpc()),
             Map.entry("$SEQUENCER_URL", sequencer.http()),
             Map.entry("$SEQUENCER_ADDRESS", ROLLUP.sequencer().address()),
-            Map.entry("$COORDINATOR_ADDRESS", ROLLUP.coordinator().address()),
+            Map.entry("$COORDINATOR_ADDRESS", coordinator.address()),
             Map.entry("$CHAIN_ID", ROLLUP.chain()),
             Map.entry("$REGISTRY", ON_L1.registry()),
             Map.entry("$L1_URL", at.l1()),
@@ -146,21 +152,134 @@ final class LiveChain {
     Await.within(LIMIT).until(() -> chain.node().finalizedHead().number().value() > 0);
     var anchor = chain.node().finalizedHead().number();
     addTheVerifyingClient();
-    var admitted =
-        rollupCommand(
-            0,
-            asked
-                    .substring(asked.indexOf("admit --chain"))
-                    .strip()
-                    .replace("<your sequencer's URL>", sequencer.http().toString())
-                    .replace("<the owner's node>", node().toString())
-                    .replace("<owner.key>", network.keyFile(Accounts.owner()).toString())
-                    .replace("<the owner's L1 node>", network.devnet().endpoints().l1().toString())
-                + " --anchor "
-                + anchor);
-    var permit = Pattern.compile("0x\\p{XDigit}{128}").matcher(admitted).results().findFirst();
-    rollupCommand(0, join + " --permit " + permit.orElseThrow().group());
+    rollupCommand(0, join + " --permit " + permitFor(asked, " --anchor " + anchor));
     Await.within(LIMIT).until(() -> network.takesPart(ROLLUP.chain()));
+  }
+
+  /** Runs the command that {@code join} has printed as the owner, and returns the permit. */
+  private String permitFor(String asked, String more) {
+    var admit =
+        asked
+            .substring(asked.indexOf("admit --chain"))
+            .strip()
+            .replace("<your sequencer's URL>", sequencer.http().toString())
+            .replace("<the owner's node>", node().toString())
+            .replace("<owner.key>", network.keyFile(Accounts.owner()).toString())
+            .replace("<the owner's L1 node>", network.devnet().endpoints().l1().toString());
+    var admitted = rollupCommand(0, admit + more);
+    return Pattern.compile("0x\\p{XDigit}{128}")
+        .matcher(admitted)
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group();
+  }
+
+  /** Follows docs/operators/keys.md, "A coordinator's key". */
+  void rotateTheCoordinator() throws IOException {
+    Await.within(LIMIT)
+        .untilAsserted(() -> rollupCommand(0, "mode observe --sequencer " + sequencer.http()));
+    coordinator = DevKey.named("next coordinator of a live chain");
+    chain.deposit(coordinator.address(), new Wei(FUNDS), 100_000, Bytes.EMPTY);
+    network.devnet().services().stop(sequencer);
+    sequencer = sequencer.with("superblock.sequencer.coordinator-key", coordinator.privateKey());
+    network.devnet().services().launch(List.of(sequencer));
+    pay();
+    Await.within(LIMIT).until(() -> client.balance(coordinator.address()).amount().signum() > 0);
+
+    var join = fromTheGuide("join");
+    rollupCommand(0, join + " --permit " + permitFor(rollupCommand(1, join), ""));
+
+    awaitCoordinator(coordinator.address());
+    Await.within(LIMIT)
+        .until(() ->
+            network.slots().registry().rollups().stream()
+                .anyMatch(it -> it.coordinator().equals(coordinator.address())));
+  }
+
+  /** Runs the runbook's commands for an admin that is a plain key, and then for a Safe. */
+  void stopByDeposit() throws IOException {
+    shell(runbook("depositTransaction", "$MAILBOX 0 200000"), Address.ZERO);
+    awaitCoordinator(Address.ZERO);
+
+    var safe = SmartAccounts.createSafe(client, ADMIN);
+    ADMIN.transact(
+        client, Optional.of(MAILBOX), MailboxContract.setCoordinator(coordinator.address()), GAS);
+    // The Safe takes the admin's role as the runbook stops the coordinator, but with another call.
+    var asSafe = runbook("getTransactionHash", "") + runbook("execTransaction", "");
+    shell(
+        "cast send $MAILBOX 'transferAdmin(address)' $SAFE --rpc-url $CLIENT_URL --interactive\n"
+            + asSafe.replace("'setCoordinator(address)' $(cast address-zero)", "'acceptAdmin()'"),
+        safe);
+    Await.within(LIMIT).until(() -> client.read(MAILBOX, MailboxContract.admin()), safe::equals);
+    awaitCoordinator(coordinator.address());
+
+    shell(asSafe, safe);
+    awaitCoordinator(Address.ZERO);
+  }
+
+  /** Sends a thief's calls with the admin's key, in the mode in which no sequencer checks them. */
+  void assertTheAdminAloneNamesNoCoordinator() throws IOException {
+    Await.within(LIMIT)
+        .untilAsserted(() -> rollupCommand(0, "mode off --sequencer " + sequencer.http()));
+    var thief = ADMIN.address();
+    var digest =
+        MailboxContract.replacementHash(ROLLUP.chain(), MAILBOX, 1, coordinator.address(), thief);
+    var ownPermit = ADMIN.signingKey().sign(digest).bytes();
+    var before =
+        client.call("eth_getProof", MAILBOX.toString(), List.of(), "latest").get("storageHash");
+
+    for (var input :
+        List.of(
+            MailboxContract.setCoordinator(thief),
+            MailboxContract.replaceCoordinator(thief, ownPermit))) {
+      var nonce = client.nextNonce(thief);
+      client.send(ADMIN.sign(ROLLUP.chain(), nonce, Optional.of(MAILBOX), input, GAS));
+      Await.within(LIMIT).until(() -> minedNonce() == nonce + 1);
+      shell(
+          runbook("depositTransaction", "$MAILBOX 0 200000").replace("$STOP", "0x" + input.toHex()),
+          Address.ZERO);
+      Await.within(LIMIT).until(() -> minedNonce() == nonce + 2);
+    }
+
+    assertThat(
+            client.call("eth_getProof", MAILBOX.toString(), List.of(), "latest").get("storageHash"))
+        .isEqualTo(before);
+  }
+
+  private long minedNonce() {
+    return Long.decode(
+        client.call("eth_getTransactionCount", ADMIN.address().toString(), "latest").asString());
+  }
+
+  private void awaitCoordinator(Address expected) {
+    Await.within(LIMIT)
+        .until(() -> client.read(MAILBOX, MailboxContract.coordinator()), expected::equals);
+  }
+
+  private static String runbook(String function, String words) throws IOException {
+    var found =
+        Handbook.blocks(RUNBOOK, "sh").stream()
+            .filter(it -> it.contains(function) && it.contains(words))
+            .toList();
+    assertThat(found).hasSize(1);
+    return found.getFirst();
+  }
+
+  /**
+   * Runs commands of the runbook with Foundry's cast, which gets the admin's key without a prompt.
+   */
+  private void shell(String commands, Address safe) throws IOException {
+    var script =
+        """
+        PATH=$(echo "$PWD"/src/test/wallets/node_modules/@foundry-rs/cast-*/bin):$PATH
+        MAILBOX=%s PORTAL=%s SAFE=%s CLIENT_URL=%s L1_URL=%s
+        """
+                .formatted(MAILBOX, chain.portal(), safe, node(), network.devnet().endpoints().l1())
+            + commands.replace("--interactive", "--private-key " + ADMIN.privateKey());
+    var shell = new ProcessBuilder("sh", "-ec", script).redirectErrorStream(true).start();
+    var printed = new String(shell.getInputStream().readAllBytes(), UTF_8);
+    assertThat(shell.onExit().join().exitValue()).as(printed).isZero();
   }
 
   /** Does the operator's part, as in docs/operators/rollup.md. */

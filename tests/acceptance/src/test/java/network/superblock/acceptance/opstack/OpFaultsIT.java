@@ -152,7 +152,8 @@ class OpFaultsIT extends OnOpDevnet {
     var limit = "limit --per-hour 10 --partner " + B + onA;
     assertThat(rollupCommand(1, limit + payer)).contains("only the admin");
     rollupCommand(0, limit + network.keyFile(Accounts.owner()));
-    assertThat(OpDevnet.command(0, doctor + " --wait 1m")).doesNotContain("WARN the bridge");
+    assertThat(OpDevnet.command(0, doctor + " --wait 1m"))
+        .doesNotContain("WARN the bridge of rollup " + A);
     assertThat(bringHome(user)).isEqualTo(10);
     assertThat(OpDevnet.command(0, audit)).doesNotContain("deficit", "surplus");
   }

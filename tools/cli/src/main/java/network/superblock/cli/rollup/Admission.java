@@ -13,8 +13,6 @@ import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.BlockRef;
-import network.superblock.ethereum.signature.Signature;
-import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.protocol.RollupKind;
 import network.superblock.protocol.Slot;
 import org.web3j.protocol.core.DefaultBlockParameter;
@@ -36,8 +34,13 @@ record Admission(
    * The planned registry entry of a rollup.
    *
    * @param calls the transactions that the registry's owner must still send
+   * @param permit what the mailbox's owner must sign; empty if the mailbox needs no permit
    */
-  record Plan(RegisteredRollup entry, boolean isVerified, List<Registry.Call> calls) {}
+  record Plan(
+      RegisteredRollup entry,
+      boolean isVerified,
+      List<Registry.Call> calls,
+      Optional<PermitRequest> permit) {}
 
   /**
    * Plans the L1 registry transactions that admit a rollup to the network, without sending them.
@@ -51,6 +54,9 @@ record Admission(
       NodeClient node,
       Optional<Long> anchor,
       boolean unverified) {
+    if (!node.chain().equals(chain)) {
+      throw new RefusedException(node.source() + " belongs to the chain " + node.chain().value());
+    }
     var mailbox = MailboxContract.address(owner);
     var named = registry.l1().read(registry.address(), RegistryContract.mailboxOwner());
     var code = registry.l1().read(registry.address(), RegistryContract.mailboxCodeHash());
@@ -91,17 +97,10 @@ record Admission(
               .formatted(chain, entry.anchor().number().value());
       calls.add(new Registry.Call(what, RegistryContract.register(entry)));
     }
-    return new Plan(entry, !isWaived, calls);
-  }
-
-  Signature permit(SigningKey owner) {
-    return owner.sign(MailboxContract.permitHash(chain, admin));
+    return new Plan(entry, !isWaived, calls, PermitRequest.of(node, mailbox, admin, coordinator));
   }
 
   private RegisteredRollup entry(Address owner, NodeClient node, Optional<Long> anchor) {
-    if (!node.chain().equals(chain)) {
-      throw new RefusedException(node.source() + " belongs to the chain " + node.chain().value());
-    }
     // Verify the mailbox's code, because a genesis can put any code at any address.
     var mailbox = MailboxContract.address(owner);
     var code = node.codeAt(mailbox);

@@ -25,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
     name = "admit",
     description = {
       "Registers a rollup as the network's owner, and prints the permit for its mailbox.",
+      "For a registered rollup, it prints the permit for a new coordinator.",
       "'rollup join' prints the options. You can run it again after any failure."
     })
 final class AdmitCommand implements Callable<Integer> {
@@ -108,8 +109,21 @@ final class AdmitCommand implements Callable<Integer> {
         plan.isVerified()
             ? "required: block-store-service accepts no block without one. --unverified waives it"
             : "waived: the partners must trust the state that the rollup reports");
-    facts.put("permit", admission.permit(key).bytes().toString());
-    output.print(facts.put("next", "the admin runs 'rollup join' again, with --permit"));
+    var permit = plan.permit();
+    permit
+        .flatMap(PermitRequest::replaces)
+        .ifPresent(old ->
+            facts
+                .put("oldCoordinator", old.toString())
+                .put("newCoordinator", coordinator.toString())
+                .put(
+                    "warning",
+                    "the new key can empty the rollup's bridge, and a thief of the admin's key can ask for it. Confirm it with the rollup's team by another channel before you send the permit"));
+    permit.ifPresent(request -> facts.put("permit", key.sign(request.digest()).bytes().toString()));
+    output.print(
+        facts.put(
+            "next",
+            "the admin runs 'rollup join' again" + (permit.isPresent() ? ", with --permit" : "")));
     return Exit.OK;
   }
 }

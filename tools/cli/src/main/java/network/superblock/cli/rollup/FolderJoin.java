@@ -178,7 +178,7 @@ final class FolderJoin {
     var admitted = admission.plan(registry, owner.address(), node, Optional.of(0L), false);
     calls.addAll(admitted.calls());
     var setup = new RollupSetup(node, registry, admin, sequencer, coordinator);
-    setup.plan(admitted.entry(), Optional.of(admission.permit(owner)));
+    setup.plan(admitted.entry(), admitted.permit().map(request -> owner.sign(request.digest())));
     return setup;
   }
 

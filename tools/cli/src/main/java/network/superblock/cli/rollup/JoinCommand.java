@@ -41,6 +41,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Checks a rollup, and sets up its contracts and its keys, as the rollup's admin.",
       "The first run prints the command with which the network's owner admits the rollup.",
+      "So does a run with a new coordinator, which needs the owner's permit too.",
       "It sends nothing unless every check passes. You can run it again after any failure.",
       "With --network it admits and joins the rollups of a folder that 'network init' has made."
     })
@@ -149,7 +150,7 @@ final class JoinCommand implements Callable<Integer> {
     if (!findings.stream().allMatch(Finding::good)) {
       return end(Exit.NO, "nothing was sent. Fix what is BAD, and run this again");
     }
-    if (entry.isEmpty()) {
+    if (entry.isEmpty() || setup.lacksPermit()) {
       return end(Exit.NO, admission(setup.chain(), kind, key.address()));
     }
     var steps = setup.steps();

@@ -48,6 +48,7 @@ final class RollupSetup {
   private final List<Finding> findings = new ArrayList<>();
   private final List<Step> steps = new ArrayList<>();
   private boolean changesKeys;
+  private boolean lacksPermit;
 
   /** A transaction that the rollup's admin must send for the rollup to join the network. */
   private record Step(String what, NodeClient at, Address to, Bytes input, long gas) {}
@@ -94,6 +95,11 @@ final class RollupSetup {
   /** Returns true if the planned transactions replace the rollup's keys in the L1 registry. */
   boolean changesKeys() {
     return changesKeys;
+  }
+
+  /** Returns true if the mailbox needs a permit from the network's owner, and none was given. */
+  boolean lacksPermit() {
+    return lacksPermit;
   }
 
   /**
@@ -170,29 +176,39 @@ final class RollupSetup {
               "mailbox",
               "has the admin " + itsAdmin,
               "Use that admin's key, or take the role over as docs/operators/keys.md says."));
+    }
+    var request = PermitRequest.of(client, mailbox, admin, coordinator);
+    if (request.isEmpty()) {
       if (!client.read(mailbox, MailboxContract.coordinator()).equals(coordinator)) {
+        var input = MailboxContract.setCoordinator(coordinator);
         steps.add(
-            new Step(
-                "give the mailbox the coordinator " + coordinator,
-                client,
-                mailbox,
-                MailboxContract.setCoordinator(coordinator),
-                CALL_GAS));
+            new Step("switch on the coordinator " + coordinator, client, mailbox, input, CALL_GAS));
       }
       return;
     }
-    // Check that the mailbox's owner signed the permit that lets this rollup activate its mailbox.
+    if (permit.isEmpty()) {
+      lacksPermit = true;
+      return;
+    }
     // A mailbox's address is derived from its owner, so the signer must yield the same address.
     var owner =
         permit
-            .flatMap(it -> it.signerOf(MailboxContract.permitHash(chain, admin)))
+            .get()
+            .signerOf(request.get().digest())
             .filter(it -> MailboxContract.address(it).equals(mailbox));
     if (owner.isEmpty()) {
       findings.add(
           Finding.bad(
               "mailbox",
-              "needs the owner's permit for this chain and this admin",
+              "needs the owner's permit for this chain, admin and coordinator",
               "Give the --permit that 'rollup admit' printed, and use the same version as the owner."));
+      return;
+    }
+    if (request.get().replaces().isPresent()) {
+      var input = MailboxContract.replaceCoordinator(coordinator, permit.get().bytes());
+      steps.add(
+          new Step(
+              "give the mailbox the coordinator " + coordinator, client, mailbox, input, CALL_GAS));
       return;
     }
     if (!exists) {

@@ -107,7 +107,7 @@ class RollupCommandsIT {
         .singleElement()
         .returns(MAILBOX, RegisteredRollup::mailbox);
 
-    assertThat(join(ADMIN, "").out()).contains("BAD  mailbox needs the owner's permit");
+    assertThat(join(ADMIN, "").out()).contains("rollup admit").doesNotContain("sent");
     assertThat(join(STRANGER, permit).out())
         .contains("BAD  registry names the admin", "BAD  mailbox");
     assertThat(join(ADMIN, permit + " --dry-run").out()).contains("will deploy", "will activate");
@@ -162,14 +162,26 @@ class RollupCommandsIT {
     l2.transact(STRANGER, Create2Deployer.ADDRESS, MailboxContract.deployment(OWNER.address()));
     var _ = l2.call("anvil_setCode", Permit2.ADDRESS.toString(), "0x00");
 
-    assertThat(join(ADMIN, permit("standalone")).out())
+    var activation = permit("standalone");
+    assertThat(join(ADMIN, activation).out())
         .contains("to activate", "to deploy the call router")
         .doesNotContain("deploy the mailbox", "Permit2");
 
     var next = Address.fromHex("c1".repeat(20));
     fund(l2, next);
     var keys = KEYS.replace(COORDINATOR.toString(), next.toString());
-    assertThat(run("join --node " + l2Node.rpc() + keys + onL1(), ADMIN).code()).isZero();
+    var rotate = "join --node " + l2Node.rpc() + keys + onL1();
+    var asked = run(rotate, ADMIN);
+    assertThat(asked.code()).isEqualTo(Exit.NO);
+    assertThat(asked.out()).contains("rollup admit", "--coordinator-address " + next);
+    assertThat(run(rotate + activation, ADMIN).out())
+        .contains("BAD  mailbox needs the owner's permit");
+    assertThat(l1.read(registry, RegistryContract.rollups()).getFirst().coordinator())
+        .isEqualTo(COORDINATOR);
+
+    var admitted = admit("standalone", keys, OWNER);
+    assertThat(admitted.out()).contains(COORDINATOR.toString(), next.toString(), "another channel");
+    assertThat(run(rotate + permitIn(admitted), ADMIN).code()).isZero();
     assertThat(l2.read(MAILBOX, MailboxContract.coordinator())).isEqualTo(next);
     assertThat(l1.read(registry, RegistryContract.rollups()).getFirst().coordinator())
         .isEqualTo(next);
@@ -228,6 +240,14 @@ class RollupCommandsIT {
     return ("{'unsafe_l2':{'timestamp':90,'l1origin':{'number':%d}},'safe_l2':{'timestamp':10},"
             + "'head_l1':{'timestamp':%d}}")
         .formatted(origin, l1.timestampOf(0).getEpochSecond() + secondsAfterL1Genesis);
+  }
+
+  @Test
+  void aChainIdThatJavaScriptWouldRoundIsRefusedBeforeItHasAGenesis() {
+    var accounts = " --admin " + ADMIN.address() + " --coordinator-address " + COORDINATOR;
+    assertThat(
+            Terminal.run(("rollup genesis --chain 9007199254740992" + accounts).split(" ")).err())
+        .contains("below 2^53");
   }
 
   @Test
@@ -303,15 +323,23 @@ class RollupCommandsIT {
   }
 
   private Terminal.Said admit(String kind, SigningKey key) throws IOException {
+    return admit(kind, KEYS, key);
+  }
+
+  private Terminal.Said admit(String kind, String keys, SigningKey key) throws IOException {
     var rollup =
         " --chain 7 --endpoint http://a --admin " + ADMIN.address() + " --node " + l2Node.rpc();
-    return run("admit --json --kind " + kind + rollup + KEYS + onL1(), key);
+    return run("admit --json --kind " + kind + rollup + keys + onL1(), key);
   }
 
   private String permit(String kind) throws IOException {
-    var said = admit(kind, OWNER);
+    return permitIn(admit(kind, OWNER));
+  }
+
+  private static String permitIn(Terminal.Said said) {
     assertThat(said.code()).as(said.err()).isZero();
-    return " --permit " + JsonMapper.shared().readTree(said.out()).required("permit").asString();
+    var permit = JsonMapper.shared().readTree(said.out()).path("permit");
+    return permit.isMissingNode() ? "" : " --permit " + permit.asString();
   }
 
   private Terminal.Said run(String command, SigningKey key) throws IOException {

@@ -240,6 +240,11 @@ public final class OpChain implements AutoCloseable {
     }
   }
 
+  /** Returns the address of the rollup's OptimismPortal on L1. */
+  public Address portal() {
+    return config.portal();
+  }
+
   /** Sends a user's deposit to L1. The rollup mints {@code value} and calls {@code to} with it. */
   public void deposit(Address to, Wei value, long gasLimit, Bytes input) {
     var _ =
