@@ -318,7 +318,7 @@ tests:
           - exp_labels: { severity: page, chain: "1", peer: "2" }
             exp_annotations:
               summary: Two rollups run no xT with each other.
-              action: Find the cause, make good any loss, and have both admins run superblock rollup reset-roots.
+              action: Find the cause, make good any loss, and only then have both admins run superblock rollup reset-roots.
               runbook: docs/operators/alerts.md#pairsuspended
   - name: a sequencer has reported a rewind that the network cannot follow
     interval: 5s
@@ -427,6 +427,21 @@ tests:
               action: It is sent again by itself; look whether it gets included.
               runbook: docs/operators/alerts.md#l1reorged
       - { eval_time: 15m, alertname: L1Reorged, exp_alerts: [] }
+  - name: one superblock is rebuilt
+    interval: 5s
+    input_series:
+      - { series: 'superblock_assembly_rebuilds_total', values: '0x12 1x300' }
+    alert_rule_test:
+      - { eval_time: 30s, alertname: SuperblockRebuilt, exp_alerts: [] }
+      - eval_time: 2m
+        alertname: SuperblockRebuilt
+        exp_alerts:
+          - exp_labels: { severity: warn }
+            exp_annotations:
+              summary: The leader built a wrong superblock, which was refused and is built again.
+              action: Find the cause in superblock-service's log. A second one within a day stops publishing.
+              runbook: docs/operators/alerts.md#superblockrebuilt
+      - { eval_time: 15m, alertname: SuperblockRebuilt, exp_alerts: [] }
   - name: L1 is away for a moment, then for good
     interval: 5s
     input_series:

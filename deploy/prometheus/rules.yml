@@ -132,7 +132,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: Two rollups run no xT with each other.
-          action: Find the cause, make good any loss, and have both admins run superblock rollup reset-roots.
+          action: Find the cause, make good any loss, and only then have both admins run superblock rollup reset-roots.
           runbook: docs/operators/alerts.md#pairsuspended
       - alert: RewindRefused
         expr: sum(superblock_blocks_verdicts_total{reason=~"below_finalized|invalid_rewind"}) - (sum(superblock_blocks_verdicts_total{reason=~"below_finalized|invalid_rewind"} offset 5m) or vector(0)) > 0
@@ -260,6 +260,16 @@ groups:
           summary: superblock-service found a mismatch and has stopped publishing.
           action: 'Superblock {{ with query "max(superblock_publishing_last_valid_number)" }}{{ . | first | value }}{{ end }} is the last valid one. When the cause is known, settlement rolls back to it.'
           runbook: docs/operators/alerts.md#publishinghalted
+      - alert: SuperblockRebuilt
+        expr: >-
+          sum(
+            (superblock_assembly_rebuilds_total unless last_over_time(superblock_assembly_rebuilds_total[1h] offset 10m))
+            or increase(superblock_assembly_rebuilds_total[10m])) > 0
+        labels: { severity: warn }
+        annotations:
+          summary: The leader built a wrong superblock, which was refused and is built again.
+          action: Find the cause in superblock-service's log. A second one within a day stops publishing.
+          runbook: docs/operators/alerts.md#superblockrebuilt
       - alert: PublishingStuck
         expr: max(superblock_publishing_stuck) > 0
         for: 2m

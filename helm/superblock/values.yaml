@@ -13,6 +13,7 @@ network:
   id: "" # -- The network's name, which every signature covers
   genesis: "" # -- When slot 1 starts, aligned with an L1 slot: 2026-01-01T00:00:11Z
   genesisHash: "" # -- The hash that SuperblockSettlement was deployed with
+  partitions: 8 # -- Partitions of each Kafka topic that is keyed by chain; choose about one for each rollup
   slotDuration: 12s # -- The length of a slot
   sealCutover: 8s # -- When in a slot the publisher seals it
   scpTimer: 3s # -- How long the publisher waits for votes
@@ -67,7 +68,6 @@ kafka:
     # The slot topic grows by about 100 MB a day, or by 1.5 GB and more with 1,000 rollups.
     slotRetentionGiB: 16 # -- Size of the slot topic; it must cover a service's longest outage
     deadLetterRetentionDays: 30 # -- How long Kafka keeps refused records
-    partitions: {} # -- By topic, if eight are too few: `{sbcp.vote: 32}`
 postgres:
   url: "" # -- postgresql://host:port/database
   migrator: false # -- Whether a separate user migrates the schemas

@@ -4,6 +4,7 @@ network:
   id: example-mainnet
   genesis: "2026-06-01T00:00:11Z"
   genesisHash: "0x3333333333333333333333333333333333333333333333333333333333333333"
+  partitions: 16
 l1:
   chainId: 1
   registry: "0x1000000000000000000000000000000000000001"
@@ -29,7 +30,7 @@ kafka:
   bootstrapServers: kafka-0.example.org:9093,kafka-1.example.org:9093,kafka-2.example.org:9093
   protocol: SASL_SSL
   clientCertificate: true
-  topics: { acls: true, users: true, retentionDays: 14, partitions: { sbcp.vote: 16, sbcp.block: 16 } }
+  topics: { acls: true, users: true, retentionDays: 14 }
 postgres: { url: "postgresql://postgres.example.org:5432/superblock", migrator: true }
 imagePullSecrets: [{ name: registry }]
 defaults:

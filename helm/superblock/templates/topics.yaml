@@ -110,9 +110,7 @@ spec:
             - --retention-days={{ int $topics.retentionDays }}
             - --slot-retention-gib={{ int $topics.slotRetentionGiB }}
             - --dead-letter-retention-days={{ int $topics.deadLetterRetentionDays }}
-            {{- range $topic, $count := $topics.partitions }}
-            - --partitions={{ $topic }}={{ int $count }}
-            {{- end }}
+            - --partitions={{ int .Values.network.partitions }}
             {{- if $topics.acls }}
             - --acls={{ .Values.network.id }}
             - --rollup-quota-mib={{ int $topics.rollupQuotaMiB }}

@@ -15,6 +15,12 @@ CREATE TABLE superblock (
   status text NOT NULL CHECK (
     status IN ('QUEUED', 'SENT', 'INCLUDED', 'FINALIZED', 'ROLLED_BACK', 'REFUSED')),
   refusal text,
+  -- Whether the leader was asked to rebuild this refused superblock.
+  rebuild boolean NOT NULL,
+  -- How many bundles the superblock settles.
+  bundles integer NOT NULL,
+  -- Once the log has voided the superblock: the position after its last bundle, among those of all void superblocks.
+  void_end bigint,
   -- The SlotClosed record as it is on the wire; kept as long as settlement may roll back to it.
   slot_closed bytea,
   -- The settlement state after this superblock; pruned together with slot_closed.
@@ -41,6 +47,8 @@ CREATE INDEX superblock_hash ON superblock (hash);
 CREATE INDEX superblock_open ON superblock (number)
   WHERE status IN ('QUEUED', 'SENT', 'INCLUDED', 'REFUSED');
 
+CREATE INDEX superblock_refusal ON superblock (queued_at) WHERE refusal IS NOT NULL;
+CREATE INDEX superblock_void ON superblock (void_end) WHERE void_end IS NOT NULL;
 CREATE INDEX superblock_fault ON superblock (number) WHERE fault IS NOT NULL;
 CREATE INDEX superblock_unverified ON superblock (number) WHERE unverified;
 CREATE INDEX superblock_whole ON superblock (slot) WHERE slot_closed IS NOT NULL;
@@ -86,6 +94,8 @@ CREATE TABLE settlement (
   -- The highest L1 block that was seen. A node whose head is lower is behind, also after a restart.
   seen bigint NOT NULL DEFAULT 0,
   announced bigint NOT NULL,
+  -- How many bundles of void superblocks the leader has taken back into its ledger.
+  returned_bundles bigint NOT NULL DEFAULT 0,
   -- The id of the last pruned event.
   events_gone bigint NOT NULL DEFAULT 0
 );

@@ -127,7 +127,7 @@ final class TestPublisher {
     next = new SequenceNumber(0);
     var last = superblock;
     superblock = lastValid;
-    log.accept(new RollBackAndStartSlot(opening(), last, Collections.emptySortedSet()));
+    log.accept(new RollBackAndStartSlot(opening(), last));
   }
 
   private SlotOpening opening() {
@@ -147,7 +147,7 @@ final class TestPublisher {
     }
     var none = new Slot(0);
     var ledger =
-        new Ledger(superblock, GENESIS, none, none, none, ledgers, Collections.emptySortedMap(), 0);
+        new Ledger(superblock, GENESIS, none, none, none, ledgers, Collections.emptySortedMap());
     return new SlotOpening(slot, SlotOpening.VERSION, heads, L1_BLOCK, InputOffsets.NONE, ledger);
   }
 }

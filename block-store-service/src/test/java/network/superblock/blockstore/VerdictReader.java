@@ -46,7 +46,7 @@ final class VerdictReader implements AutoCloseable {
             new ByteArrayDeserializer(),
             new ByteArrayDeserializer());
     var partitions = new ArrayList<TopicPartition>();
-    for (var p = 0; p < Topic.BLOCK_VERDICT.defaultPartitions(); p++) {
+    for (var p = 0; p < Topic.DEFAULT_PARTITIONS; p++) {
       partitions.add(new TopicPartition(Topic.BLOCK_VERDICT.topicName(), p));
     }
     consumer.assign(partitions);

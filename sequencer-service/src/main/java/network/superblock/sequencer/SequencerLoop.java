@@ -90,7 +90,7 @@ final class SequencerLoop {
     }
     var now = clock.instant();
     source.needsClientsBlock(sequencer.needsClientsBlock());
-    monitor.setStatus(sequencer.status(now));
+    monitor.setStatus(sequencer.status(now), now);
     if (isLeaving && sequencer.mayLeave()) {
       source.mayLeave();
     }

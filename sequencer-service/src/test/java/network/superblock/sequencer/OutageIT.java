@@ -128,6 +128,8 @@ class OutageIT {
     try {
       clock.set(clock.instant().truncatedTo(SECONDS).plusSeconds(1));
       sequencer.awaitMetric("superblock_sequencer_votes_withdrawn_total.* 1");
+      sequencer.awaitMetric(
+          "superblock_sequencer_state_seconds_count.*state=\"BuildingFree\".* [1-9][0-9]*");
       clock.advance(RESPONSE_TIMEOUT);
       var local = makeTwoLocalBlocks(rollup, sequencer);
       assertThat(sequencer.report().blocksWithheld()).isEqualTo(3);

@@ -173,8 +173,7 @@ final class ScriptedPublisher implements AutoCloseable {
             new Slot(slot - 1),
             new Slot(slot - 1),
             new TreeMap<>(Map.of(rollup.chain(), validated.ledger())),
-            Collections.emptySortedMap(),
-            0);
+            Collections.emptySortedMap());
     say(
         new SlotRecord.StartSlot(
             new SlotOpening(

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.RollBackSeen;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
@@ -46,8 +47,8 @@ class RollBackIT {
       participants.tell(
           leader,
           new RollBackSeen(1),
-          finalized(1, settledBy(participants.built().getFirst()), built.subList(1, built.size())),
-          finalized(2, GENESIS, built));
+          new RollBackFinalized(1, settledBy(participants.built().getFirst())),
+          new RollBackFinalized(2, GENESIS));
       assertThat(participants.endSlot().outcome()).isEqualTo(new Outcome.NothingToSettle());
 
       var start = rolledBack(participants).getFirst();
@@ -55,8 +56,7 @@ class RollBackIT {
       assertThat(start.lastVoid()).isEqualTo(built.getLast().number());
       assertThat(ledger.number()).isEqualTo(GENESIS.number());
       assertThat(ledger.hash()).isEqualTo(GENESIS.hash());
-      assertThat(ledger.rollBacks()).isEqualTo(2);
-      assertThat(ledger.unsettled()).isEqualTo(xtsOf(built));
+      assertThat(ledger.rollBacks().onL1()).isEqualTo(2);
       before
           .heads()
           .forEach((chain, head) ->
@@ -64,32 +64,17 @@ class RollBackIT {
                   .as("no chain goes back")
                   .isGreaterThanOrEqualTo(head.number()));
 
+      participants.tell(leader, new SettlementEvent.VoidXts(0, 3, xtsOf(built)));
       var again = outcome(participants.endSlot());
       assertThat(again.number()).isEqualTo(GENESIS.number().next());
       assertThat(again.parentHash()).isEqualTo(GENESIS.hash());
-      assertThat(again.xts()).isEqualTo(xtsOf(built));
+      var withXts = participants.buildSuperblock(leader);
+      assertThat(withXts.xts()).containsAllEntriesOf(xtsOf(built));
 
       // Read once more, as after a failover, it changes nothing.
-      participants.tell(leader, finalized(2, GENESIS, built));
+      participants.tell(leader, new RollBackFinalized(2, GENESIS));
       var next = buildSuperblocks(2, participants, leader);
-      assertThat(next.getFirst().parentHash()).isEqualTo(again.hash());
-      assertThat(rolledBack(participants)).hasSize(1);
-    }
-  }
-
-  /** Told before the last superblock was built, it says too little. */
-  @Test
-  void waitsForTheWordOnEverySuperblockThatIsVoid() {
-    try (var network = TestNetwork.start()) {
-      var participants = new Participants(network);
-      var leader = new Replica(network, "one").elect();
-      var built = buildSuperblocks(2, participants, leader);
-      participants.tell(leader, finalized(1, GENESIS, built.subList(0, built.size() - 1)));
-      participants.endSlot();
-      participants.endSlot();
-      assertThat(rolledBack(participants)).isEmpty();
-      participants.tell(leader, finalized(1, GENESIS, built));
-      participants.endSlot();
+      assertThat(next.getFirst().parentHash()).isEqualTo(withXts.hash());
       assertThat(rolledBack(participants)).hasSize(1);
     }
   }
@@ -97,11 +82,6 @@ class RollBackIT {
   private static List<Outcome.Built> buildSuperblocks(
       int count, Participants participants, Replica leader) {
     return Stream.generate(() -> participants.buildSuperblock(leader)).limit(count).toList();
-  }
-
-  private static RollBackFinalized finalized(
-      long ordinal, SettledState lastValid, List<Outcome.Built> isVoid) {
-    return new RollBackFinalized(ordinal, lastValid, isVoid.getLast().number(), xtsOf(isVoid));
   }
 
   private static SettledState settledBy(SlotClosed closed) {

@@ -5,11 +5,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import network.superblock.messages.Topic;
+import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.service.kafka.OutgoingMessage;
 import network.superblock.service.kafka.TopicWriter;
 import network.superblock.service.lifecycle.DependencyMonitor;
 import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.postgres.TopicPositions.Lease;
+import network.superblock.superblock.metrics.SuperblockMetrics;
 import network.superblock.superblock.postgres.AnnouncementOutbox;
 import network.superblock.superblock.postgres.AnnouncementOutbox.Announcement;
 import org.springframework.context.annotation.Scope;
@@ -29,10 +32,19 @@ final class Announcer {
   private final AnnouncementOutbox announcements;
   private final TopicWriter topic;
   private final OutageRetry retry;
+  private final SuperblockMetrics metrics;
+  private final int maxVoidXts;
 
-  Announcer(AnnouncementOutbox announcements, TopicWriter topic, List<DependencyMonitor> monitors) {
+  Announcer(
+      AnnouncementOutbox announcements,
+      TopicWriter topic,
+      SuperblockMetrics metrics,
+      PublishingProperties settings,
+      List<DependencyMonitor> monitors) {
     this.announcements = announcements;
     this.topic = topic;
+    this.metrics = metrics;
+    this.maxVoidXts = settings.maxVoidXts();
     this.retry = new OutageRetry("announcer", monitors);
   }
 
@@ -41,18 +53,31 @@ final class Announcer {
     retry.run(() -> drainOutbox(lease));
   }
 
+  /**
+   * Sends the leader the next xTs of void superblocks, if any. The batch is not stored, because
+   * each slot's ledger says which one the leader needs.
+   */
+  void returnVoidXts(Lease lease, Ledger ledger) throws InterruptedException {
+    retry.run(() -> {
+      metrics.voidBundles(announcements.countVoidBundles(ledger).blockOptional().orElseThrow());
+      var batch = announcements.voidXts(lease, ledger, maxVoidXts).blockOptional();
+      if (batch.isPresent()) {
+        append(List.of(batch.get()));
+      }
+    });
+  }
+
   private void drainOutbox(Lease lease) throws InterruptedException {
     var batch = announcements.unannounced(BATCH_SIZE).collectList().blockOptional().orElseThrow();
     while (!batch.isEmpty()) {
-      append(batch);
+      append(batch.stream().map(Announcement::message).toList());
       announcements.announced(lease, batch.getLast().id()).block();
       batch = announcements.unannounced(BATCH_SIZE).collectList().blockOptional().orElseThrow();
     }
   }
 
-  private void append(List<Announcement> batch) throws InterruptedException {
-    var messages =
-        batch.stream().map(each -> OutgoingMessage.of(Topic.SUPERBLOCK, each.message())).toList();
+  private void append(List<ProtocolMessage> batch) throws InterruptedException {
+    var messages = batch.stream().map(each -> OutgoingMessage.of(Topic.SUPERBLOCK, each)).toList();
     try {
       var _ = topic.append(messages).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {

@@ -14,7 +14,8 @@ public enum EventType {
   ROLLED_BACK("superblock-rolled-back"),
   ROLL_BACK_SEEN("rollback-seen"),
   ROLL_BACK_REORGED_OUT("rollback-reorged-out"),
-  ROLL_BACK_FINALIZED("rollback-finalized");
+  ROLL_BACK_FINALIZED("rollback-finalized"),
+  REBUILD_REQUESTED("rebuild-requested");
 
   private final String typeName;
 

@@ -1,6 +1,8 @@
 package network.superblock.superblock;
 
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Positive;
 import java.nio.file.Path;
 import java.time.Duration;
 import network.superblock.ethereum.signature.Signer;
@@ -33,6 +35,8 @@ import org.springframework.validation.annotation.Validated;
  * @param gasBufferPercent the margin added to the gas estimate, in percent
  * @param retention how long a final superblock's rollback data is kept; must cover the settlement
  *     contract's rollback window
+ * @param maxVoidXts how many xTs of void superblocks settle again in one slot. They travel in one
+ *     Kafka record, which takes 34 to 100 bytes for each
  */
 @Validated
 @ConfigurationProperties("superblock.publishing")
@@ -48,7 +52,8 @@ public record PublishingProperties(
     @DefaultValue("10") long maxPriorityFeeGwei,
     @DefaultValue("10000000") long maxGas,
     @DefaultValue("25") int gasBufferPercent,
-    @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention) {
+    @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention,
+    @DefaultValue("5000") @Positive @Max(20_000) int maxVoidXts) {
 
   private static final long GWEI = 1_000_000_000;
 

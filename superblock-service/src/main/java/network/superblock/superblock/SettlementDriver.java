@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.SuperblockNumber;
+import network.superblock.service.kafka.RefusedWrites;
 import network.superblock.service.lifecycle.DependencyMonitor;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.OutageLog;
@@ -57,6 +58,7 @@ final class SettlementDriver {
   private final SuperblockAuditor auditor;
   private final SuperblockMetrics metrics;
   private final PublishingHealth health;
+  private final RefusedWrites writes;
   private final OutageRetry retry;
   private int pollsToSkip;
   private boolean isAllFinal;
@@ -71,6 +73,7 @@ final class SettlementDriver {
       SuperblockAuditor auditor,
       SuperblockMetrics metrics,
       PublishingHealth health,
+      RefusedWrites writes,
       PublishingProperties settings,
       List<DependencyMonitor> monitors) {
     this.store = store;
@@ -79,6 +82,7 @@ final class SettlementDriver {
     this.auditor = auditor;
     this.metrics = metrics;
     this.health = health;
+    this.writes = writes;
     this.retry = new OutageRetry("settlement", monitors);
     this.planner = new PublishingPlanner(settings.rules());
   }
@@ -190,7 +194,7 @@ final class SettlementDriver {
     var fault = auditor.audit(lease, view);
     // Do not publish on top of a faulty superblock: the new one would need a rollback too.
     if (fault.isPresent()) {
-      report(refused(fault.get()));
+      report(faulty(fault.get()));
     } else {
       publish(lease, changes.isEmpty() ? settlement : await(store.load()), view);
     }
@@ -227,8 +231,9 @@ final class SettlementDriver {
     } else {
       report(
           await(store.refusal())
-              .<PublishingStatus>map(this::refused)
-              .orElseGet(() -> outcome.orElseGet(() -> working(settlement, view))));
+              .map(SettlementDriver::refused)
+              .or(() -> outcome)
+              .orElseGet(() -> working(settlement, view)));
     }
   }
 
@@ -252,14 +257,27 @@ final class SettlementDriver {
     }
   }
 
-  private static Working working(StoredSettlement settlement, L1View view) {
-    var missing = settlement.candidates().tailMap(view.head().number().next()).size();
-    return new Working(view.head().number(), missing);
+  private PublishingStatus working(StoredSettlement settlement, L1View view) {
+    var head = view.head().number();
+    var missing = settlement.candidates().tailMap(head.next()).size();
+    // The other services learn of superblocks and rollbacks only through Kafka.
+    return writes
+        .reason()
+        .<PublishingStatus>map(reason -> new PublishingStatus.Stuck(head.next(), reason))
+        .orElse(new Working(head, missing));
   }
 
-  private Halted refused(SuperblockFault refusal) {
-    var lastValid = new SuperblockNumber(refusal.number().value() - 1);
-    return new Halted(refusal.number(), lastValid, refusal.reason());
+  private static PublishingStatus refused(Refusal refusal) {
+    return refusal.isRebuilding()
+        ? new PublishingStatus.Stuck(
+            refusal.lastValid().next(),
+            "it was refused, and waits to be rebuilt: " + refusal.reason())
+        : new Halted(refusal.number(), refusal.lastValid(), refusal.reason());
+  }
+
+  private static Halted faulty(SuperblockFault fault) {
+    return new Halted(
+        fault.number(), new SuperblockNumber(fault.number().value() - 1), fault.reason());
   }
 
   private Halted halted(

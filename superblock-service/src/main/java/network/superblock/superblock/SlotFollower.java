@@ -1,9 +1,12 @@
 package network.superblock.superblock;
 
+import java.util.Optional;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
+import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.superblock.ClosedSlotChecker;
 import network.superblock.protocol.superblock.SlotCheckResult;
 import network.superblock.service.postgres.TopicPositions.Lease;
@@ -27,6 +30,7 @@ final class SlotFollower {
   private final ClosedSlotChecker checker;
   private SlotLogPosition lastStart;
   private SlotLogPosition position;
+  private volatile Optional<Ledger> ledger = Optional.empty();
 
   SlotFollower(
       ClosedSlotStore store, SuperblockMetrics metrics, Lease lease, SettledState genesis) {
@@ -48,14 +52,23 @@ final class SlotFollower {
       return false;
     }
 
-    if (entry.record() instanceof Opens) {
+    if (entry.record() instanceof Opens opens) {
       lastStart = position;
+      ledger = Optional.of(opens.opening().ledger());
+    }
+    if (entry.record() instanceof RollBackAndStartSlot start) {
+      store.rollBack(lease, start.opening().ledger()).block();
     }
     position = entry.after();
 
     var slot = checker.read(entry.record(), entry.timestamp());
     slot.ifPresent(this::save);
     return slot.filter(SlotCheckResult.Built.class::isInstance).isPresent();
+  }
+
+  /** Returns the ledger with which the newest slot opened. Any thread may call this. */
+  Optional<Ledger> ledger() {
+    return ledger;
   }
 
   private void save(SlotCheckResult slot) {
@@ -71,13 +84,14 @@ final class SlotFollower {
           log.info("slot {}: superblock {} is valid", number, superblock);
       case SlotResult.Outdated(var superblock) ->
           log.info("slot {}: superblock {} was rolled back before it was read", number, superblock);
-      case SlotResult.Refused(var superblock, var reason, var lastValid) ->
+      case SlotResult.Refused(var refusal) ->
           log.error(
-              "slot {}: superblock {} is refused: {}. Nothing after superblock {} is published",
+              "slot {}: superblock {} is refused: {}. The last valid one is {}{}",
               number,
-              superblock,
-              reason,
-              lastValid);
+              refusal.number(),
+              refusal.reason(),
+              refusal.lastValid(),
+              refusal.isRebuilding() ? ", and the leader is asked to rebuild from there" : "");
       case SlotResult.Skipped _ -> log.debug("slot {}: nothing to publish", number);
     }
   }

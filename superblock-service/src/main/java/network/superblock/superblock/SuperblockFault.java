@@ -2,5 +2,5 @@ package network.superblock.superblock;
 
 import network.superblock.protocol.SuperblockNumber;
 
-/** A superblock failed a check, before or after it was published. */
+/** A published superblock failed a check. */
 public record SuperblockFault(SuperblockNumber number, String reason) {}

@@ -7,6 +7,7 @@ import java.util.List;
 import network.superblock.clients.l1.L1Properties;
 import network.superblock.messages.log.SlotEntry;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.service.inbox.Inbox;
 import network.superblock.service.inbox.InboxOptions;
 import network.superblock.service.kafka.SlotReceiver;
@@ -48,7 +49,8 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
   private enum WorkerInput {
     POLL_DUE,
     SUPERBLOCK_STORED,
-    EVENT_STORED
+    EVENT_STORED,
+    SLOT_OPENED
   }
 
   private final SettlementStore store;
@@ -83,7 +85,7 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
     store.open(lease, l1.deployedAt()).block();
     this.follower = new SlotFollower(slots, metrics, lease, genesis);
     this.settlementInbox = startWorker("settlement", this::settle);
-    this.announcerInbox = startWorker("announcer", _ -> announcer.announce(lease));
+    this.announcerInbox = startWorker("announcer", inputs -> announce(announcer, inputs));
     onClose(driver::leadershipEnded);
   }
 
@@ -134,6 +136,9 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
           if (follower.read(entry) && isCaughtUp) {
             settlementInbox.at(Instant.EPOCH, WorkerInput.SUPERBLOCK_STORED);
           }
+          if (entry.record() instanceof SlotRecord.Opens && isCaughtUp) {
+            announcerInbox.at(Instant.EPOCH, WorkerInput.SLOT_OPENED);
+          }
         }
         // Poll L1 only once caught up with the slot topic, or L1 would show unknown superblocks.
         case CaughtUp _ -> {
@@ -146,6 +151,13 @@ final class SuperblockLeader extends LeaderLoop<SuperblockLeader.Input> {
         }
         case WorkerFailed(var failure) -> throw Exceptions.propagate(failure);
       }
+    }
+  }
+
+  private void announce(Announcer announcer, List<WorkerInput> inputs) throws InterruptedException {
+    announcer.announce(lease);
+    if (inputs.contains(WorkerInput.SLOT_OPENED)) {
+      announcer.returnVoidXts(lease, follower.ledger().orElseThrow());
     }
   }
 

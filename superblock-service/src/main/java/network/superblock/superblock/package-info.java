@@ -11,7 +11,8 @@
  *
  * <p>The service recomputes each superblock before and after publishing, and checks that the
  * rollups' mailbox roots match. After a mismatch it stops publishing until the superblock passes
- * the check or the authority rolls it back.
+ * the check or the authority rolls it back. One superblock a day that is refused only for its
+ * number, parent or hash is rebuilt instead, by the steps below but without L1.
  *
  * <h2>A settlement rollback</h2>
  *
@@ -22,6 +23,7 @@
  *   <li>This service marks the superblocks {@code ROLLED_BACK} and sends {@code RollBackFinalized}.
  *   <li>slot-service sends {@code RollBackAndStartSlot} with the heads of the last valid
  *       superblock.
+ *   <li>This service returns the void xTs to slot-service, one {@code VoidXts} batch in each slot.
  *   <li>xt-queue-service shows the affected xTs as {@code INCLUDED} again, until a later superblock
  *       settles them.
  * </ol>

@@ -21,11 +21,12 @@ import network.superblock.messages.Sender;
 import network.superblock.messages.Topic;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
+import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.slot.domain.ManualPublisher;
 import network.superblock.superblock.check.SlotScript;
 import network.superblock.superblock.check.SlotScript.WrittenSlot;
 import network.superblock.superblock.l1.TestL1;
+import network.superblock.testkit.RawTopics;
 import network.superblock.testkit.RunningService;
 import network.superblock.testkit.ServiceBuilder;
 import network.superblock.testkit.TestNetwork;
@@ -127,9 +128,16 @@ final class PublishingFixture implements AutoCloseable {
   }
 
   /** The publisher hears of a final rollback, and applies it at the start of its next slot. */
-  void rollBack(RollBackFinalized event) {
+  void rollBack(SettlementEvent.Voids event) {
     script.read(event);
     write(script.pass());
+  }
+
+  /** Changes the size of the largest record that Kafka takes on the superblock topic. */
+  void limitRecordsTo(int bytes) {
+    try (var raw = new RawTopics(network.bootstrapServers())) {
+      raw.limitRecords(Topic.SUPERBLOCK, bytes);
+    }
   }
 
   /** Returns everything that the service has announced. */

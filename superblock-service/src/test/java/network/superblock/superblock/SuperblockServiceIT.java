@@ -197,7 +197,7 @@ class SuperblockServiceIT {
     assertThat(fixture.l1.failed(sent.toString())).isTrue();
     fixture.l1.mine(3);
 
-    var rollBack = awaitRollBack(third);
+    var rollBack = awaitRollBack();
     fixture.awaitStatus(number(third), ROLLED_BACK);
     fixture.rollBack(rollBack);
     var next = fixture.build();
@@ -209,7 +209,7 @@ class SuperblockServiceIT {
    * The publisher goes on meanwhile: what it builds before it has heard of the rollback is void.
    */
   @Test
-  void announcesARollBackUntilThePublisherKnowsOfEverySuperblockThatIsVoid() {
+  void returnsTheXtsOfEverySuperblockThatIsVoid() {
     var lastValid = fixture.build();
     var state = fixture.script.settled();
     var second = fixture.build();
@@ -221,19 +221,23 @@ class SuperblockServiceIT {
     fixture.awaitStatus(number(held), QUEUED);
     fixture.awaitPublishing(PublishingState.HELD);
     fixture.l1.mine(3);
-    var first = awaitRollBack(held);
+    var first = awaitRollBack();
     assertThat(first.lastValid()).isEqualTo(state);
     var late = fixture.build();
-    var again = awaitRollBack(late);
+    fixture.awaitStatus(number(late), ROLLED_BACK);
     for (var isVoid : List.of(second, held, late)) {
       assertThat(fixture.superblock(isVoid.built().hash()).status()).isEqualTo(ROLLED_BACK);
     }
 
     fixture.rollBack(first);
-    assertThat(fixture.script.rollBacks()).as("it says too little").isLessThan(first.ordinal());
-    fixture.rollBack(again);
+    var from = fixture.script.ledger().rollBacks().returnedBundles();
+    fixture.script.read(
+        awaitAnnounced(
+            SettlementEvent.VoidXts.class,
+            batch ->
+                batch.from() == from && batch.xts().containsKey(late.built().xts().lastKey())));
+    assertThat(number(fixture.build())).isEqualTo(number(lastValid) + 1);
     var next = fixture.build();
-    assertThat(number(next)).isEqualTo(number(lastValid) + 1);
     for (var isVoid : List.of(second, held, late)) {
       assertThat(next.built().xts()).containsAllEntriesOf(isVoid.built().xts());
     }
@@ -278,7 +282,8 @@ class SuperblockServiceIT {
     fixture.awaitStatus(number(slot), REFUSED);
 
     awaitHalt(number(lastValid), "mailboxes");
-    heal(lastValid, slot);
+    assertThat(fixture.announced()).noneMatch(SettlementEvent.RebuildRequested.class::isInstance);
+    heal(lastValid);
   }
 
   @Test
@@ -297,7 +302,7 @@ class SuperblockServiceIT {
         .until(() -> fixture.metric("superblock_l1_verifications_total", "mismatch") > looks + 1);
     fixture.awaitStatus(number(next), QUEUED);
     assertThat(fixture.superblock(number(forged)).fault()).contains("L1 holds");
-    heal(lastValid, next);
+    heal(lastValid);
     assertThat(fixture.superblock(forged.built().hash()).status()).isEqualTo(ROLLED_BACK);
   }
 
@@ -320,7 +325,7 @@ class SuperblockServiceIT {
     fixture.l1.call("evm_increaseTime", Duration.ofDays(4).toSeconds());
     fixture.l1.rollBack(new SuperblockNumber(number(lastValid)));
     fixture.l1.mine(4);
-    fixture.rollBack(awaitRollBack(slot));
+    fixture.rollBack(awaitRollBack());
 
     var again = fixture.build();
     assertThat(number(again)).isEqualTo(number(slot));
@@ -339,10 +344,10 @@ class SuperblockServiceIT {
   }
 
   /** The settlement authority's way out: back to before what is doubted. */
-  private void heal(WrittenSlot lastValid, WrittenSlot last) {
+  private void heal(WrittenSlot lastValid) {
     fixture.l1.rollBack(new SuperblockNumber(number(lastValid) - 1));
     fixture.l1.mine(4);
-    fixture.rollBack(awaitRollBack(last));
+    fixture.rollBack(awaitRollBack());
     fixture.mineUntil(number(fixture.build()), FINALIZED);
     fixture.awaitUp();
   }
@@ -434,16 +439,12 @@ class SuperblockServiceIT {
         .toList();
   }
 
-  /** Waits for the word on the next rollback that knows of this superblock. */
-  private RollBackFinalized awaitRollBack(WrittenSlot last) {
+  private RollBackFinalized awaitRollBack() {
     return awaitAnnounced(
-        RollBackFinalized.class,
-        event ->
-            event.ordinal() == fixture.script.rollBacks() + 1
-                && event.last().equals(last.built().number()));
+        RollBackFinalized.class, event -> event.ordinal() == fixture.script.rollBacks() + 1);
   }
 
-  private <E extends SettlementEvent> void awaitAnnounced(Class<E> type, long ordinal) {
+  private <E extends SettlementEvent.OnL1> void awaitAnnounced(Class<E> type, long ordinal) {
     var _ = awaitAnnounced(type, event -> event.ordinal() == ordinal);
   }
 

@@ -12,6 +12,7 @@ import network.superblock.messages.Topic;
 import network.superblock.messages.log.LogPosition;
 import network.superblock.messages.log.ReceivedRecord;
 import network.superblock.messages.log.SlotEntry;
+import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.service.inbox.InboxOptions;
@@ -287,6 +288,7 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
   }
 
   private void flush() {
+    batch.lastValid().ifPresent(this::rollBack);
     var applier = store.update(lease, batch, position, clock.instant());
     var changes = applier.changes();
     offers.applied(slotRecords, changes, clock.instant());
@@ -299,6 +301,14 @@ final class QueueLeader extends LeaderLoop<QueueLeader.Input> {
     }
     needsRefill = true;
     applier.transitions().forEach(this::report);
+  }
+
+  private void rollBack(SuperblockNumber lastValid) {
+    List<XtTransition> voided;
+    do {
+      voided = store.rollBack(lease, lastValid, clock.instant());
+      voided.forEach(this::report);
+    } while (!voided.isEmpty());
   }
 
   private void tick(Instant now) {

@@ -132,14 +132,17 @@ class QueueLifecycleIT {
       assertThat(requireNonNull(client.xts().get(xt).reason()).kind())
           .isEqualTo(XtReason.Kind.ROLLED_BACK);
     }
+    publisher.returnXtsAfter(lastValid);
+    publisher.nextSlot();
+    var withBlocks = publisher.built();
     publisher.nextSlot();
     for (var xt : List.of(first, second)) {
       scene.awaitStatus(xt, SETTLED);
     }
-    // A late status of the void superblock, whose number the new one has: it changes nothing.
+    // A late status of the void superblock, whose number a new one has: it changes nothing.
     tell(finalized(isVoid));
     var again = publisher.built();
-    assertThat(again.number()).isEqualTo(isVoid.number());
+    assertThat(withBlocks.number()).isEqualTo(isVoid.number());
     tell(included(again));
     scene.awaitStatus(first, PUBLISHED);
     assertThat(timeline(client, first))

@@ -147,6 +147,33 @@ class QueueStoreIT {
   }
 
   @Test
+  void takesTheXtsOutOfVoidSuperblocksInBatches() throws SQLException {
+    try (var queue = new ManualRegistry().queue(network, "queue").start()) {
+      RunningService.of(queue).awaitReady();
+      queue.getBean(LeaderElection.class).stop();
+      var store = queue.getBean(QueueStore.class);
+      var now = network.clock().instant();
+      var lease = store.takeOver();
+      for (var i = 0; i < 4; i++) {
+        var requests =
+            IntStream.range(i * BATCH, (i + 1) * BATCH)
+                .mapToObj(n -> request(n, CALLER, now))
+                .toList();
+        store.admit(requests);
+        applyUntilFinalized(
+            store, lease, i, requests.stream().map(it -> it.xt().xt()).toList(), now);
+      }
+
+      assertThat(
+              Stream.generate(() -> store.rollBack(lease, new SuperblockNumber(1), now).size())
+                  .limit(3))
+          .containsExactly(QueueStore.BATCH_SIZE, 3 * BATCH - QueueStore.BATCH_SIZE, 0);
+      assertThat(query("SELECT status || count(*) FROM xt GROUP BY status"))
+          .containsExactlyInAnyOrder("FINALIZED" + BATCH, "INCLUDED" + 3 * BATCH);
+    }
+  }
+
+  @Test
   void findsTheXtsOfApiKeysAndOfAddressesSeparately() throws SQLException {
     try (var queue = new ManualRegistry().queue(network, "queue").start()) {
       RunningService.of(queue).awaitReady();

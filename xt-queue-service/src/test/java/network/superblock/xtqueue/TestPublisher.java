@@ -34,6 +34,7 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.message.BlockVerdict;
 import network.superblock.protocol.message.Bundle;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
@@ -353,15 +354,8 @@ final class TestPublisher implements AutoCloseable {
 
   /** L1 declares all superblocks after that void; the next slot says so. */
   void rollBackTo(SettledState lastValid) {
-    var xts = new TreeMap<InstanceId, CommittedBundle>();
-    for (var record : publisher.written()) {
-      if (record instanceof SlotClosed(_, Outcome.Built built, _)
-          && built.number().compareTo(lastValid.number()) > 0) {
-        xts.putAll(built.xts());
-      }
-    }
-    var ledger = publisher.state().ledger();
-    publisher.read(new RollBackFinalized(ledger.rollBacks() + 1, lastValid, ledger.number(), xts));
+    publisher.read(
+        new RollBackFinalized(publisher.state().ledger().rollBacks().onL1() + 1, lastValid));
   }
 
   /** The last superblock. */
@@ -382,5 +376,18 @@ final class TestPublisher implements AutoCloseable {
   @Override
   public void close() {
     offers.close();
+  }
+
+  /** Returns the xTs of the superblocks after {@code lastValid}, as superblock-service would. */
+  void returnXtsAfter(SettledState lastValid) {
+    var xts = new TreeMap<InstanceId, CommittedBundle>();
+    for (var record : publisher.written()) {
+      if (record instanceof SlotClosed(_, Outcome.Built built, _)
+          && built.number().compareTo(lastValid.number()) > 0) {
+        xts.putAll(built.xts());
+      }
+    }
+    var from = publisher.state().ledger().rollBacks().returnedBundles();
+    publisher.read(new SettlementEvent.VoidXts(from, from + xts.size(), xts));
   }
 }

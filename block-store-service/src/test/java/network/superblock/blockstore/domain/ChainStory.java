@@ -108,8 +108,7 @@ final class ChainStory {
             genesis.sealed(),
             genesis.closed(),
             new TreeMap<>(Map.of(CHAIN, rollup)),
-            genesis.unsettled(),
-            0);
+            genesis.unsettled());
     return new StartSlot(
         new SlotOpening(
             slot,

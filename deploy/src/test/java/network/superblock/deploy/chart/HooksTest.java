@@ -38,7 +38,7 @@ class HooksTest {
         .containsExactly("registry.example.org/superblock-cli:0.2.0");
     assertThat(words(job.findValue("args")))
         .startsWith("topics")
-        .contains("--retention-days=14", "--partitions=sbcp.vote=16", "--acls=example-mainnet")
+        .contains("--retention-days=14", "--partitions=16", "--acls=example-mainnet")
         .contains("--users=/etc/superblock/keys", "--rollup=900", "--rollup=902")
         .contains("--rollup-quota-mib=32");
     var plain =

@@ -41,7 +41,7 @@ class RefusedValuesTest {
     "kafka.saslMechanism=PLAIN, kafka.topics.users needs",
     "kafka.protocol=SSL, kafka.topics.users needs",
     "kafka.protocol=TLS, /kafka/protocol",
-    "kafka.topics.partitions.sbcp\\.slot=4, sbcp.slot",
+    "network.partitions=0, partitions",
     "postgres.url=jdbc:postgresql://host/db, /postgres/url",
     "postgres.url=, needs postgres.url"
   })

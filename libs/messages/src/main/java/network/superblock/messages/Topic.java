@@ -11,34 +11,40 @@ import network.superblock.protocol.block.BlockLimits;
 /** The network's Kafka topics, with their partition counts and maximum record sizes. */
 public enum Topic {
   /** The totally ordered protocol log. Only the slot-service leader writes to it. */
-  SLOT("sbcp.slot", Size.SINGLE, BlockLimits.RECORD_BYTES),
+  SLOT("sbcp.slot", Order.TOTAL, BlockLimits.RECORD_BYTES),
   /** The idle leader's heartbeats, kept separate so they do not wake the slot topic's consumers. */
-  HEARTBEAT("sbcp.heartbeat", Size.SINGLE, Size.MIB),
+  HEARTBEAT("sbcp.heartbeat", Order.TOTAL, Size.MIB),
   /** The sequencers' votes, keyed by chain id. */
-  VOTE("sbcp.vote", Size.BY_KEY, Size.MIB),
+  VOTE("sbcp.vote", Order.BY_CHAIN, Size.MIB),
   /** The sequencers' blocks, keyed by chain id. */
-  BLOCK("sbcp.block", Size.BY_KEY, BlockLimits.RECORD_BYTES),
+  BLOCK("sbcp.block", Order.BY_CHAIN, BlockLimits.RECORD_BYTES),
   /** Verdicts, and full blocks returned to recovering sequencers, keyed by chain id. */
-  BLOCK_VERDICT("sbcp.block-verdict", Size.BY_KEY, BlockLimits.RECORD_BYTES),
+  BLOCK_VERDICT("sbcp.block-verdict", Order.BY_CHAIN, BlockLimits.RECORD_BYTES),
   /** The queue's bundle offers and their cancellations, totally ordered. */
-  XT("sbcp.xt", Size.SINGLE, 2 * Size.MIB),
-  /** Superblock statuses and settlement rollbacks, totally ordered. */
-  SUPERBLOCK("sbcp.superblock", Size.SINGLE, Size.MIB),
+  XT("sbcp.xt", Order.TOTAL, 2 * Size.MIB),
+  /**
+   * Superblock statuses and settlement rollbacks, totally ordered. A rollback carries the settled
+   * heads with their mailbox roots, so it can be nearly as large as a record of the slot topic.
+   */
+  SUPERBLOCK("sbcp.superblock", Order.TOTAL, BlockLimits.RECORD_BYTES),
   /** Preconfirmation commitments, keyed by chain id. */
-  PRECONF_COMMITMENT("preconf.commitment", Size.BY_KEY, Size.MIB),
+  PRECONF_COMMITMENT("preconf.commitment", Order.BY_CHAIN, Size.MIB),
   /** The transaction lists of preconfirmed blocks, keyed by chain id. */
-  PRECONF_TXLIST("preconf.txlist", Size.BY_KEY, BlockLimits.RECORD_BYTES);
+  PRECONF_TXLIST("preconf.txlist", Order.BY_CHAIN, BlockLimits.RECORD_BYTES);
+
+  /** The number of partitions of a topic that is keyed by chain, unless the network sets one. */
+  public static final int DEFAULT_PARTITIONS = 8;
 
   private static final Map<String, Topic> BY_NAME =
       Arrays.stream(values()).collect(toUnmodifiableMap(Topic::topicName, topic -> topic));
 
   private final String topicName;
-  private final int defaultPartitions;
+  private final Order order;
   private final int maxMessageBytes;
 
-  Topic(String topicName, int defaultPartitions, int maxMessageBytes) {
+  Topic(String topicName, Order order, int maxMessageBytes) {
     this.topicName = topicName;
-    this.defaultPartitions = defaultPartitions;
+    this.order = order;
     this.maxMessageBytes = maxMessageBytes;
   }
 
@@ -52,15 +58,11 @@ public enum Topic {
   }
 
   /**
-   * Returns how many partitions the topic has by default. A totally ordered topic has 1, and no
-   * setting may change that.
+   * Returns how many of the topic's partitions the network uses: 1 if the topic is totally ordered,
+   * and otherwise the network's setting.
    */
-  public int defaultPartitions() {
-    return defaultPartitions;
-  }
-
-  public boolean isTotalOrder() {
-    return defaultPartitions == Size.SINGLE;
+  public int partitions(int ofNetwork) {
+    return order == Order.TOTAL ? 1 : ofNetwork;
   }
 
   /**
@@ -95,10 +97,14 @@ public enum Topic {
     return Optional.ofNullable(BY_NAME.get(topicName));
   }
 
+  private enum Order {
+    TOTAL,
+    BY_CHAIN
+  }
+
   /** Holds size constants, because enum constants cannot use their own enum's static fields. */
   private static final class Size {
-    static final int SINGLE = 1;
-    static final int BY_KEY = 8;
+
     static final int MIB = 1 << 20;
   }
 }

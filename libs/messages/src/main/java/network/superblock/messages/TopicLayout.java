@@ -3,7 +3,6 @@ package network.superblock.messages;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -11,13 +10,13 @@ import java.util.stream.Stream;
 /**
  * The settings with which the network's Kafka topics are created.
  *
- * @param partitions the partition count by topic name, for topics that override the default
+ * @param partitions the number of partitions of each topic that is keyed by chain
  * @param retention how long records are kept, except in the slot topic and dead-letter topics
  */
 public record TopicLayout(
     short replicationFactor,
     int minInsyncReplicas,
-    Map<String, Integer> partitions,
+    int partitions,
     Duration retention,
     long slotRetentionBytes,
     Duration deadLetterRetention) {
@@ -37,8 +36,9 @@ public record TopicLayout(
     if (slotRetentionBytes < 1) {
       throw new IllegalArgumentException("the slot topic's retention must be positive");
     }
-    partitions = Map.copyOf(partitions);
-    partitions.forEach(TopicLayout::check);
+    if (partitions < 1) {
+      throw new IllegalArgumentException("a topic needs a partition");
+    }
   }
 
   /** Returns every topic, each followed by its dead-letter topic. */
@@ -61,7 +61,7 @@ public record TopicLayout(
       // bombs. The limit can be tiny, because our services never compress batches.
       configs.put("max.decompressed.message.bytes", "1024");
     }
-    var count = partitions.getOrDefault(topic.topicName(), topic.defaultPartitions());
+    var count = topic.partitions(partitions);
     return new Definition(topic.topicName(), count, replicationFactor, configs);
   }
 
@@ -78,17 +78,5 @@ public record TopicLayout(
     configs.put("max.message.bytes", Integer.toString(maxBytes));
     configs.put("min.insync.replicas", Integer.toString(minInsyncReplicas));
     return configs;
-  }
-
-  private static void check(String name, int count) {
-    var topic =
-        Topic.named(name)
-            .orElseThrow(() -> new IllegalArgumentException("no topic is named " + name));
-    if (count < 1) {
-      throw new IllegalArgumentException(name + " needs a partition");
-    }
-    if (topic.isTotalOrder() && count != 1) {
-      throw new IllegalArgumentException(name + " is one total order: it has one partition");
-    }
   }
 }

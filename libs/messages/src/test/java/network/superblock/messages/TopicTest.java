@@ -24,14 +24,14 @@ class TopicTest {
     "sbcp.block, 8, 17825792, SEQUENCER",
     "sbcp.block-verdict, 8, 17825792, BLOCK_STORE_SERVICE",
     "sbcp.xt, 1, 2097152, XT_QUEUE_SERVICE",
-    "sbcp.superblock, 1, 1048576, SUPERBLOCK_SERVICE",
+    "sbcp.superblock, 1, 17825792, SUPERBLOCK_SERVICE",
     "preconf.commitment, 8, 1048576, P2P_GATEWAY SEQUENCER",
     "preconf.txlist, 8, 17825792, P2P_GATEWAY SEQUENCER",
   })
   void isWrittenByItsRolesAlone(String name, int partitions, int maxBytes, String writers) {
     var topic = Topic.named(name).orElseThrow();
-    assertThat(topic.defaultPartitions()).isEqualTo(partitions);
-    assertThat(topic.isTotalOrder()).isEqualTo(partitions == 1);
+    assertThat(topic.partitions(Topic.DEFAULT_PARTITIONS)).isEqualTo(partitions);
+
     assertThat(topic.maxMessageBytes()).isEqualTo(maxBytes);
     assertThat(topic.deadLetterTopicName()).isEqualTo(name + ".dlt");
     assertThat(topic.writers().stream().map(Role::name))

@@ -88,10 +88,7 @@ class FinalBlocksTest {
             new L1BlockRef(1, hash(3)),
             InputOffsets.NONE,
             ledger(number, 50));
-    return entry(
-        9,
-        new SlotRecord.RollBackAndStartSlot(
-            opening, new SuperblockNumber(number + 1), Collections.emptySortedSet()));
+    return entry(9, new SlotRecord.RollBackAndStartSlot(opening, new SuperblockNumber(number + 1)));
   }
 
   private static SlotEntry entry(long offset, SlotRecord record) {
@@ -120,8 +117,7 @@ class FinalBlocksTest {
         slot,
         slot,
         new TreeMap<>(Map.of(CHAIN, rollup)),
-        Collections.emptySortedMap(),
-        1);
+        Collections.emptySortedMap());
   }
 
   private static ChainHead head(long superblock, int hash) {

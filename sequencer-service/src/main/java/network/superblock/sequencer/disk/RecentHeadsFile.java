@@ -40,7 +40,7 @@ public final class RecentHeadsFile {
           "%s: cannot read and write %s".formatted(DataDirectory.SETTING, this), e);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new IllegalArgumentException(
-          "%s: %s is damaged. Delete it to go on with what Kafka holds"
+          "%s: %s is damaged. Move it aside to go on with what Kafka holds, which trusts the publisher: see docs/spec/recovery.md, \"Sent blocks stay\""
               .formatted(DataDirectory.SETTING, this),
           e);
     }

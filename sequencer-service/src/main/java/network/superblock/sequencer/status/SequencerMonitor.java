@@ -63,6 +63,7 @@ public final class SequencerMonitor {
   private final Timer delay;
   private final Counter fallbacks;
   private volatile Optional<SequencerStatus> status = Optional.empty();
+  private volatile Instant stateSince = Instant.EPOCH;
   private volatile String waiting = "starting";
   private volatile boolean isDisabled;
   private volatile Optional<String> unknownFork = Optional.empty();
@@ -181,8 +182,20 @@ public final class SequencerMonitor {
     return unknownFork;
   }
 
-  public void setStatus(SequencerStatus now) {
-    status = Optional.of(now);
+  /**
+   * Records the sequencer's status. If its state has changed, also records how long the last one
+   * took.
+   */
+  public void setStatus(SequencerStatus next, Instant now) {
+    var last = status.map(it -> it.state().getClass().getSimpleName());
+    if (!last.equals(Optional.of(next.state().getClass().getSimpleName()))) {
+      last.ifPresent(state ->
+          meters
+              .timer("superblock.sequencer.state", "state", state)
+              .record(Duration.between(stateSince, now)));
+      stateSince = now;
+    }
+    status = Optional.of(next);
   }
 
   public void headMoved(Instant timestamp, Instant now) {

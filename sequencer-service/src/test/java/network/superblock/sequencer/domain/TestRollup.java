@@ -56,6 +56,7 @@ import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.message.settlement.Rewinds;
+import network.superblock.protocol.message.settlement.RollBacks;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 import network.superblock.protocol.message.slot.InputOffsets;
@@ -368,7 +369,7 @@ public final class TestRollup {
                     new Slot(slot - 1),
                     new TreeMap<>(Map.of(US, rollup)),
                     unsettled,
-                    0,
+                    RollBacks.NONE,
                     new TreeMap<>(),
                     commits))));
   }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
@@ -18,7 +17,7 @@ import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CandidateAccepted;
 import network.superblock.protocol.message.BlockVerdict.Rejected;
 import network.superblock.protocol.message.ProtocolMessage;
-import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
+import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SlotRecord;
 import network.superblock.protocol.message.SlotRecord.Decided;
 import network.superblock.protocol.message.SlotRecord.RequestSeal;
@@ -31,7 +30,6 @@ import network.superblock.protocol.message.Vote;
 import network.superblock.protocol.message.VoteWithdrawn;
 import network.superblock.protocol.message.XtCancellation;
 import network.superblock.protocol.message.XtOffer;
-import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Decision;
@@ -77,7 +75,7 @@ final class SlotProtocol {
     return switch (new When(state, event)) {
       // P0: a new leader aborts all undecided bundles.
       case When(InSlot s, TookLead _) -> abortRunning(s, new AbortReason.LeaderChanged());
-      // P1, P10: open the next slot, applying any settlement rollback.
+      // P1, P10, P11: open the next slot, applying any rollback or returning void xTs.
       case When(StartingSlot s, SlotDue e) when e.slot().isAfter(s.ledger().sealed()) -> open(s, e);
       // P2: update the offered bundles and start the eligible ones.
       case When(InSlot s, Received(XtOffer e)) -> offer(s, List.of(e), now);
@@ -108,9 +106,8 @@ final class SlotProtocol {
           Step.to(s.with(LedgerVerdicts.rewound(s.ledger(), e, openSlotOf(s))));
       case When(SlotState s, Received(BlockVerdict.Broken e)) ->
           Step.to(s.with(LedgerVerdicts.broken(s.ledger(), e)));
-      // P10: record that a rollback of superblocks has been finalized on L1.
-      case When(SlotState s, Received(RollBackFinalized e)) when isNew(s.ledger(), e) ->
-          Step.to(s.with(s.ledger().rolledBack(e)));
+      // P10, P11: note void superblocks, or their xTs, for the next opening.
+      case When(SlotState s, Received(SettlementEvent e)) -> Step.to(s.with(s.ledger().on(e)));
 
       case When(_, TookLead _),
           When(_, SlotDue _),
@@ -129,13 +126,13 @@ final class SlotProtocol {
             .registered(e.rollups().anchors());
     return switch (registered.superblocks()) {
       case Superblocks.Valid _ -> write(Step.to(s), new StartSlot(opening(registered, e)));
-      case Superblocks.RolledBack(var by) ->
+      case Superblocks.Returning(var xts) ->
+          write(Step.to(s), new StartSlot(opening(registered.afterReturnOf(xts), e)));
+      case Superblocks.Voided(var by) ->
           write(
               Step.to(s),
               new RollBackAndStartSlot(
-                  opening(registered.afterRollBack(by), e),
-                  by.last(),
-                  new TreeSet<>(CommittedBundle.idsOf(by.xts()))));
+                  opening(registered.afterRollBack(by), e), registered.number()));
     };
   }
 
@@ -282,14 +279,6 @@ final class SlotProtocol {
         step,
         SettlementCut.close(
             step.state().ledger(), rules.settleAfterSlots(), rules.maxMissedSeals()));
-  }
-
-  /**
-   * Returns true if the publisher must still apply this rollback of superblocks: it has not been
-   * applied yet, and the publisher's newest superblock is among those that it discards.
-   */
-  private static boolean isNew(LedgerState ledger, RollBackFinalized e) {
-    return e.ordinal() > ledger.rollBacks() && e.last().compareTo(ledger.number()) >= 0;
   }
 
   private static Step<SlotState, SlotRecord> write(

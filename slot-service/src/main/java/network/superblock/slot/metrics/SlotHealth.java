@@ -118,7 +118,8 @@ public final class SlotHealth implements SlotObserver {
     if (suspended.isEmpty()) {
       return Health.up().build();
     }
-    var reason = "these pairs are suspended until both admins run superblock rollup reset-roots: ";
+    var reason =
+        "these pairs are suspended; docs/operators/alerts.md#pairsuspended says how to find the cause and resume them: ";
     return Health.down().withDetail("reason", reason + String.join(", ", suspended)).build();
   }
 

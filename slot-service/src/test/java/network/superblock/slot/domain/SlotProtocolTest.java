@@ -37,6 +37,7 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.VoteNumber;
 import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
+import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Decided;
@@ -516,7 +517,7 @@ class SlotProtocolTest {
   }
 
   @Test
-  void p10TheNextSlotStartsFromTheLastValidSuperblock() {
+  void p10TheNextSlotStartsFromTheLastValidSuperblockAndP11ItsXtsReturn() {
     var scenario = seal(commit(voting(), FIRST, AB), SLOT).opens(SLOT.next(), A, B, C);
     scenario
         .when(accepted(A, 2, scenario.now(), FIRST))
@@ -524,30 +525,18 @@ class SlotProtocolTest {
     var built = (Outcome.Built) scenario.written(SlotClosed.class).outcome();
     var genesis = Fixtures.GENESIS_LEDGER;
     var valid = new SettledState(genesis.number(), genesis.hash(), new Slot(0), new TreeMap<>());
-    scenario.when(new RollBackFinalized(1, valid, built.number(), built.xts())).thenNothing();
+    scenario.when(new RollBackFinalized(1, valid)).thenNothing();
     seal(scenario, SLOT.next()).opens(new Slot(7), A, B, C);
     var start = scenario.written(RollBackAndStartSlot.class);
     assertThat(start.lastVoid()).isEqualTo(built.number());
-    assertThat(start.xts()).containsExactly(AB.id());
     assertThat(start.opening().heads()).containsEntry(A, Fixtures.block(A, 2));
-    assertThat(start.opening().ledger().unsettled()).containsOnlyKeys(FIRST);
+    assertThat(start.opening().ledger().number()).isEqualTo(genesis.number());
 
-    scenario.when(new RollBackFinalized(1, valid, built.number(), built.xts()));
+    scenario.when(new SettlementEvent.VoidXts(0, 1, built.xts())).thenNothing();
     seal(scenario, new Slot(7)).opens(new Slot(8), A, B, C);
-    assertThat(scenario.written(StartSlot.class).opening().ledger().number())
-        .isEqualTo(built.number());
-  }
-
-  @Test
-  void p10ARollbackThatOverlooksTheLastSuperblockIsToldAgain() {
-    var scenario = seal(commit(voting(), FIRST, AB), SLOT).opens(SLOT.next(), A, B, C);
-    scenario
-        .when(accepted(A, 2, scenario.now(), FIRST))
-        .when(accepted(B, 2, scenario.now(), FIRST));
-    var genesis = Fixtures.GENESIS_LEDGER;
-    var valid = new SettledState(genesis.number(), genesis.hash(), new Slot(0), new TreeMap<>());
-    scenario.when(new RollBackFinalized(1, valid, genesis.number(), new TreeMap<>()));
-    seal(scenario, SLOT.next()).opens(new Slot(7), A, B, C);
-    assertThat(scenario.written()).hasOnlyElementsOfType(StartSlot.class);
+    var ledger = scenario.written(StartSlot.class).opening().ledger();
+    assertThat(ledger.number()).isEqualTo(built.number());
+    assertThat(ledger.unsettled()).containsOnlyKeys(FIRST);
+    assertThat(ledger.rollBacks().returnedBundles()).isOne();
   }
 }

@@ -73,7 +73,7 @@ class SlotHealthTest {
   void aSuspendedPairIsRedUntilItIsResumed() {
     read(open(3, startOf(2), startOf(2), ChainPair.of(SlotRecords.A, SlotRecords.B)));
     assertThat(health.pairs().getStatus()).isEqualTo(Status.DOWN);
-    assertThat(health.pairs().toString()).contains("77777 and 88888", "rollup reset-roots");
+    assertThat(health.pairs().toString()).contains("77777 and 88888", "alerts.md#pairsuspended");
     read(open(4));
     assertThat(health.pairs().getStatus()).isEqualTo(Status.UP);
   }

@@ -33,6 +33,7 @@ import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollBacks;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 import network.superblock.protocol.message.slot.InputOffsets;
@@ -84,7 +85,7 @@ final class SlotRecords {
                 new Slot(number - 1),
                 rollups,
                 unsettled(),
-                0,
+                RollBacks.NONE,
                 pairs,
                 new TreeMap<>())));
   }

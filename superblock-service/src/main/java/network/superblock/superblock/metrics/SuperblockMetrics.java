@@ -44,6 +44,7 @@ public final class SuperblockMetrics {
 
   private final MeterRegistry meters;
   private final Counter reorged;
+  private final Counter rebuilds;
   private final AccountMeters account;
   private final AtomicLong known;
   private final AtomicLong published;
@@ -52,12 +53,15 @@ public final class SuperblockMetrics {
   private final AtomicLong halted;
   private final AtomicLong stuck;
   private final AtomicLong lastValid;
+  private final AtomicLong voidBundles;
 
   SuperblockMetrics(MeterRegistry meters, L1Writer writer) {
     this.account = new AccountMeters(meters, "publisher", writer.publisher());
     this.meters = meters;
-    // Register the counter at 0, so that Prometheus sees the first reorg as an increase.
+    // Register the counters at 0, so that Prometheus sees the first event as an increase.
+    this.rebuilds = meters.counter("superblock.assembly.rebuilds");
     this.reorged = meters.counter("superblock.l1.reorged");
+    this.voidBundles = gauge("superblock.void.bundles");
     this.known = gauge("superblock.known.number");
     this.published = gauge("superblock.l1.published.number");
     this.finalized = gauge("superblock.l1.finalized.number");
@@ -79,9 +83,9 @@ public final class SuperblockMetrics {
         known.set(number.value());
         superblock("queued");
       }
-      case SlotResult.Refused _ -> {
+      case SlotResult.Refused(var refusal) -> {
         superblock("refused");
-        halted.set(1);
+        rebuilds.increment(refusal.isRebuilding() ? 1 : 0);
       }
       case SlotResult.Outdated _ -> superblock("outdated");
       case SlotResult.Skipped _ -> {}
@@ -93,6 +97,10 @@ public final class SuperblockMetrics {
     published.set(view.head().number().value());
     finalized.set(settlement.base().number().value());
     l1Block.set(view.latest().number());
+  }
+
+  public void voidBundles(long remaining) {
+    voidBundles.set(remaining);
   }
 
   public void balance(BigInteger wei) {

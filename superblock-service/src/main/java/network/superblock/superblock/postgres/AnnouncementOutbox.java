@@ -3,19 +3,17 @@ package network.superblock.superblock.postgres;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
-import java.util.TreeMap;
 import network.superblock.api.superblock.SuperblockEvent;
-import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.message.ProtocolMessage;
 import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
-import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.L1BlockRef;
+import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.EventType;
+import network.superblock.superblock.domain.VoidSuperblock;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -61,6 +59,35 @@ public final class AnnouncementOutbox {
     return transactions.write(lease, settlement.setAnnounced(id));
   }
 
+  /** Returns how many bundles of void superblocks are not in this ledger or settled again yet. */
+  public Mono<Long> countVoidBundles(Ledger ledger) {
+    return superblocks
+        .voidBundles()
+        .map(all -> Math.max(0, all - ledger.rollBacks().returnedBundles()))
+        .timeout(TIMEOUT);
+  }
+
+  /**
+   * Returns the void xTs that the leader needs next; empty if none is left or its ledger is full.
+   * Also notes how many it has taken, so that their superblocks can be pruned.
+   *
+   * @param ledger the ledger with which the newest slot opened
+   */
+  public Mono<SettlementEvent.VoidXts> voidXts(Lease lease, Ledger ledger, int maxXts) {
+    var from = ledger.rollBacks().returnedBundles();
+    var batch =
+        superblocks
+            .voidFrom(from, maxXts)
+            .map(SuperblockRow::asVoid)
+            .collectList()
+            .flatMap(found -> Mono.justOrEmpty(VoidSuperblock.batch(from, found, maxXts)));
+    return transactions.write(
+        lease,
+        settlement
+            .setReturnedBundles(from)
+            .then(VoidSuperblock.fitsAnotherBatch(ledger, maxXts) ? batch : Mono.empty()));
+  }
+
   private Mono<ProtocolMessage> message(SuperblockEvent event) {
     var type = EventType.named(event.type());
     return switch (type) {
@@ -70,7 +97,12 @@ public final class AnnouncementOutbox {
       case ROLL_BACK_REORGED_OUT ->
           Mono.just(new SettlementEvent.RollBackReorgedOut(requireNonNull(event.rollBack())));
       case ROLL_BACK_FINALIZED ->
-          superblocks.last().flatMap(last -> rollBack(event, last)).single();
+          lastValid(event)
+              .map(state -> new RollBackFinalized(requireNonNull(event.rollBack()), state));
+      case REBUILD_REQUESTED ->
+          lastValid(event)
+              .map(state ->
+                  new SettlementEvent.RebuildRequested(requireNonNull(event.slot()), state));
       case QUEUED, REFUSED, MISMATCHED, ROLLED_BACK ->
           throw new IllegalStateException("this event is not announced: " + event);
     };
@@ -94,20 +126,13 @@ public final class AnnouncementOutbox {
         : new SuperblockStatus.Finalized(number, hash, slot, transaction, block);
   }
 
-  private Mono<ProtocolMessage> rollBack(SuperblockEvent event, SuperblockRow last) {
+  private Mono<SettledState> lastValid(SuperblockEvent event) {
     var number = requireNonNull(event.number());
-    var ordinal = requireNonNull(event.rollBack());
-    var lastValid =
-        number.equals(genesis.number())
-            ? Mono.just(genesis)
-            : superblocks
-                .rollBackTarget(number, requireNonNull(event.hash()))
-                .map(SuperblockRow::settledState);
-    return superblocks
-        .between(number, last.number(), last.slot())
-        .map(row -> ((Outcome.Built) row.closed().orElseThrow().outcome()).xts())
-        .collect(TreeMap<InstanceId, CommittedBundle>::new, TreeMap::putAll)
-        .zipWith(
-            lastValid, (xts, state) -> new RollBackFinalized(ordinal, state, last.number(), xts));
+    return number.equals(genesis.number())
+        ? Mono.just(genesis)
+        : superblocks
+            .rollBackTarget(number, requireNonNull(event.hash()))
+            .map(SuperblockRow::settledState)
+            .single();
   }
 }

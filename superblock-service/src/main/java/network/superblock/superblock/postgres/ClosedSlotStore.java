@@ -1,11 +1,12 @@
 package network.superblock.superblock.postgres;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Optional;
 import network.superblock.api.superblock.SuperblockReport.RollupBlock;
 import network.superblock.api.superblock.SuperblockState;
 import network.superblock.ethereum.Hash32;
@@ -13,12 +14,16 @@ import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
+import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
+import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.superblock.SlotCheckResult;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.TopicPositions.Lease;
 import network.superblock.superblock.EventType;
+import network.superblock.superblock.Refusal;
+import network.superblock.superblock.domain.StoredSettlement.SuperblockRef;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -27,6 +32,9 @@ import reactor.core.publisher.Mono;
 @Component
 public final class ClosedSlotStore {
 
+  /** A second refusal within this time is not rebuilt, because its cause is likely to persist. */
+  private static final Duration REBUILD_INTERVAL = Duration.ofDays(1);
+
   /** The result of storing a closed slot. */
   public sealed interface SlotResult {
 
@@ -34,8 +42,7 @@ public final class ClosedSlotStore {
     record Queued(SuperblockNumber number) implements SlotResult {}
 
     /** The slot's superblock, or one of its ancestors, failed validation. */
-    record Refused(SuperblockNumber number, String reason, SuperblockNumber lastValid)
-        implements SlotResult {}
+    record Refused(Refusal refusal) implements SlotResult {}
 
     /** The slot's superblock is discarded: the publisher built it unaware of a rollback on L1. */
     record Outdated(SuperblockNumber number) implements SlotResult {}
@@ -50,6 +57,8 @@ public final class ClosedSlotStore {
       long rollBacks,
       SuperblockState status,
       @Nullable String refusal,
+      boolean rebuild,
+      int bundles,
       boolean unverified,
       SlotClosed slotClosed,
       RollBackFinalized settled,
@@ -97,52 +106,68 @@ public final class ClosedSlotStore {
             .switchIfEmpty(transactions.savePosition(lease, resume).then(store(built))));
   }
 
+  /**
+   * Applies the log's rollback, which may be ahead of what this service has read from L1.
+   * Idempotent.
+   *
+   * @param ledger the ledger of the {@code RollBackAndStartSlot} record
+   */
+  public Mono<Void> rollBack(Lease lease, Ledger ledger) {
+    var rollBacks = ledger.rollBacks();
+    return transactions.write(
+        lease,
+        superblocks.markVoid(
+            ledger.built(), rollBacks.voidUpTo(), rollBacks.onL1(), clock.instant()));
+  }
+
   private Mono<SlotResult> store(SlotCheckResult.Built slot) {
-    var number = slot.superblock().number();
-    // The new superblock may follow an L1 rollback that this service has not seen yet, and so reuse
-    // a superblock number. Mark the superblocks that it replaces as rolled back before storing it.
-    return superblocks
-        .markRolledBack(slot.rollBacks(), number.value() - 1, clock.instant())
-        .then(settlement.isRolledBack(slot.rollBacks(), number))
-        .flatMap(
-            isVoid -> isVoid ? outdate(slot) : fault(slot).flatMap(reason -> refuse(slot, reason)))
-        .switchIfEmpty(Mono.defer(() -> queue(slot)));
+    return settlement
+        .isRolledBack(slot.rollBacks(), slot.superblock().number())
+        .flatMap(isVoid -> isVoid ? outdate(slot) : lastValid().flatMap(last -> check(slot, last)));
   }
 
-  private Mono<String> fault(SlotCheckResult.Built slot) {
+  private Mono<SuperblockRef> lastValid() {
+    return superblocks
+        .lastValid()
+        .map(SuperblockRow::ref)
+        .defaultIfEmpty(new SuperblockRef(genesis.number(), genesis.hash()));
+  }
+
+  private Mono<SlotResult> check(SlotCheckResult.Built slot, SuperblockRef last) {
     if (slot instanceof SlotCheckResult.Unsound unsound) {
-      return Mono.just(unsound.reason());
+      return refuse(slot, unsound.reason(), unsound.canBeRebuilt(), last);
     }
-    var parent = new SuperblockNumber(slot.superblock().number().value() - 1);
-    var hash = slot.superblock().parentHash();
-    if (parent.equals(genesis.number())) {
-      return hash.equals(genesis.hash())
-          ? Mono.empty()
-          : Mono.just("its parent is not this network's genesis");
+    var superblock = slot.superblock();
+    if (!superblock.number().equals(last.number().next())
+        || !superblock.parentHash().equals(last.hash())) {
+      return refuse(
+          slot, "its parent is not the last valid superblock", /* canBeRebuilt= */ true, last);
     }
+    return add(slot, SuperblockState.QUEUED, EventType.QUEUED, Optional.empty())
+        .thenReturn(new SlotResult.Queued(superblock.number()));
+  }
+
+  private Mono<SlotResult> refuse(
+      SlotCheckResult.Built slot, String reason, boolean canBeRebuilt, SuperblockRef last) {
+    var now = clock.instant();
     return superblocks
-        .valid(parent)
-        .filter(row -> row.hash().equals(hash.bytes()))
-        .hasElement()
-        .flatMap(found ->
-            found ? Mono.empty() : Mono.just("its parent is not a known valid superblock"));
-  }
-
-  private Mono<SlotResult> queue(SlotCheckResult.Built slot) {
-    return add(slot, SuperblockState.QUEUED, EventType.QUEUED, null)
-        .thenReturn(new SlotResult.Queued(slot.superblock().number()));
-  }
-
-  private Mono<SlotResult> refuse(SlotCheckResult.Built slot, String reason) {
-    return add(slot, SuperblockState.REFUSED, EventType.REFUSED, reason)
-        .then(superblocks.highestValid().map(SuperblockNumber::new))
-        .map(lastValid -> new SlotResult.Refused(slot.superblock().number(), reason, lastValid));
+        .hasRefusedSince(now.minus(REBUILD_INTERVAL))
+        .map(isRepeated ->
+            new Refusal(
+                slot.superblock().number(), reason, last.number(), canBeRebuilt && !isRepeated))
+        .delayUntil(
+            refusal -> add(slot, SuperblockState.REFUSED, EventType.REFUSED, Optional.of(refusal)))
+        .delayUntil(refusal ->
+            refusal.isRebuilding()
+                ? settlement.requestRebuild(last.number(), last.hash(), slot.closed().slot(), now)
+                : Mono.empty())
+        .map(SlotResult.Refused::new);
   }
 
   private Mono<SlotResult> outdate(SlotCheckResult.Built slot) {
-    return add(slot, SuperblockState.ROLLED_BACK, EventType.ROLLED_BACK, null)
+    return add(slot, SuperblockState.ROLLED_BACK, EventType.ROLLED_BACK, Optional.empty())
         // slot-service built this superblock unaware of the last rollback on L1. Send the rollback
-        // to Kafka again, so that slot-service discards the superblock too.
+        // to Kafka again, in case Kafka has lost the first record.
         .then(settlement.announceLastRollBack(clock.instant()))
         .thenReturn(new SlotResult.Outdated(slot.superblock().number()));
   }
@@ -151,17 +176,19 @@ public final class ClosedSlotStore {
       SlotCheckResult.Built slot,
       SuperblockState state,
       EventType event,
-      @Nullable String refusal) {
+      Optional<Refusal> refusal) {
     var superblock = slot.superblock();
     // This message is never sent. It is only a format for storing the rollups' settled heads.
-    var settled = new RollBackFinalized(1, slot.settled(), superblock.number(), new TreeMap<>());
+    var settled = new RollBackFinalized(1, slot.settled());
     var row =
         new NewSuperblock(
             superblock.header(),
             slot.hash(),
             slot.rollBacks(),
             state,
-            refusal,
+            refusal.map(Refusal::reason).orElse(null),
+            refusal.filter(Refusal::isRebuilding).isPresent(),
+            ((Outcome.Built) slot.closed().outcome()).xts().size(),
             false,
             slot.closed(),
             settled,

@@ -4,6 +4,7 @@ import java.time.Instant;
 import network.superblock.api.superblock.SuperblockEvent;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.service.postgres.JsonRows;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,16 @@ interface SettlementRepository extends Repository<SettlementRepository.Settlemen
 
   @Query("UPDATE settlement SET followed = :block")
   Mono<Void> setFollowed(long block);
+
+  @Query("UPDATE settlement SET returned_bundles = :count WHERE returned_bundles < :count")
+  Mono<Void> setReturnedBundles(long count);
+
+  @Query(
+      """
+      INSERT INTO superblock_event (type, number, hash, slot, at)
+      VALUES ('rebuild-requested', :lastValid, :hash, :refused, :now)
+      """)
+  Mono<Void> requestRebuild(SuperblockNumber lastValid, Hash32 hash, Slot refused, Instant now);
 
   @Query("UPDATE settlement SET announced = :event WHERE announced < :event")
   Mono<Void> setAnnounced(long event);

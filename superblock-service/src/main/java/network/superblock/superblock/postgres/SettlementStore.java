@@ -13,7 +13,7 @@ import network.superblock.protocol.superblock.Publication;
 import network.superblock.protocol.superblock.SuperblockHeader;
 import network.superblock.service.postgres.JsonRows;
 import network.superblock.service.postgres.TopicPositions.Lease;
-import network.superblock.superblock.SuperblockFault;
+import network.superblock.superblock.Refusal;
 import network.superblock.superblock.domain.GasFee;
 import network.superblock.superblock.domain.L1Change;
 import network.superblock.superblock.domain.L1Inclusion;
@@ -123,7 +123,7 @@ public final class SettlementStore {
   }
 
   /** Finds the first superblock that failed its pre-publication check and was not rolled back. */
-  public Mono<Optional<SuperblockFault>> refusal() {
+  public Mono<Optional<Refusal>> refusal() {
     return superblocks.firstRefusal().singleOptional();
   }
 

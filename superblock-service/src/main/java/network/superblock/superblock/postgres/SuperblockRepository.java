@@ -6,6 +6,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.service.postgres.JsonRows;
+import network.superblock.superblock.Refusal;
 import network.superblock.superblock.SuperblockFault;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.r2dbc.repository.Query;
@@ -27,8 +28,8 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
   @Query("SELECT slot_closed," + SuperblockRow.COLUMNS + "WHERE number = :number AND" + VALID)
   Mono<SuperblockRow> validWithSlotEnd(SuperblockNumber number);
 
-  @Query("SELECT coalesce(max(number), 0) FROM superblock WHERE" + VALID)
-  Mono<Long> highestValid();
+  @Query(ROWS + "WHERE" + VALID + "ORDER BY number DESC LIMIT 1")
+  Mono<SuperblockRow> lastValid();
 
   @Query(ROWS + "ORDER BY slot DESC LIMIT 1")
   Mono<SuperblockRow> last();
@@ -53,22 +54,34 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
   Mono<SuperblockRow> rollBackTarget(SuperblockNumber number, Hash32 hash);
 
   /**
-   * Lists the superblocks numbered above {@code after}, up to {@code last}. If a number was reused
-   * after a rollback, returns only the newest superblock with that number.
+   * Lists up to 256 void superblocks that hold the next {@code count} bundles from {@code from}.
    */
   @Query(
       """
-      SELECT DISTINCT ON (number) * FROM superblock
-      WHERE number > :after AND number <= :last AND slot <= :lastSlot ORDER BY number, slot DESC
+      SELECT * FROM superblock WHERE void_end > :from AND bundles > 0 AND void_end - bundles < :from + :count
+      ORDER BY void_end LIMIT 256
       """)
-  Flux<SuperblockRow> between(SuperblockNumber after, SuperblockNumber last, Slot lastSlot);
+  Flux<SuperblockRow> voidFrom(long from, int count);
+
+  @Query("SELECT coalesce(max(void_end), 0) FROM superblock")
+  Mono<Long> voidBundles();
 
   @Query(
       """
-      SELECT number, refusal AS reason FROM superblock WHERE status = 'REFUSED'
-      ORDER BY number, slot LIMIT 1
+      SELECT number, refusal AS reason, rebuild AS is_rebuilding,
+        (SELECT coalesce(max(number), 0) FROM superblock
+          WHERE status NOT IN ('ROLLED_BACK', 'REFUSED')) AS last_valid
+      FROM superblock WHERE status = 'REFUSED' ORDER BY slot LIMIT 1
       """)
-  Mono<SuperblockFault> firstRefusal();
+  Mono<Refusal> firstRefusal();
+
+  /** Returns true if a superblock is still refused, or one was refused after this time. */
+  @Query(
+      """
+      SELECT EXISTS (SELECT FROM superblock
+        WHERE refusal IS NOT NULL AND (status = 'REFUSED' OR queued_at > :since))
+      """)
+  Mono<Boolean> hasRefusedSince(Instant since);
 
   @Query(
       """
@@ -159,6 +172,27 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
   Mono<Void> markRolledBack(long ordinal, long lastValid, Instant now);
 
   /**
+   * Applies a rollback of the log to the superblocks of the slots in {@code (after, upTo]}, and
+   * appends their bundles to the sequence of void ones. A valid superblock becomes void only if it
+   * was built before the last of {@code rollBacks} rollbacks on L1, so a rebuild voids none.
+   */
+  @Query(
+      """
+      WITH numbered AS (
+        SELECT slot, status,
+          sum(bundles) OVER (ORDER BY slot) + (SELECT coalesce(max(void_end), 0) FROM superblock) AS position
+        FROM superblock WHERE slot > :after AND slot <= :upTo AND void_end IS NULL
+          AND (roll_backs < :rollBacks OR status IN ('REFUSED', 'ROLLED_BACK'))
+      ), void AS (
+        UPDATE superblock s SET status = 'ROLLED_BACK', void_end = position FROM numbered n
+        WHERE s.slot = n.slot RETURNING number, hash, s.slot, roll_backs, n.status)
+      INSERT INTO superblock_event (type, roll_back, at, number, hash, slot)
+      SELECT 'superblock-rolled-back', nullif(:rollBacks, roll_backs), :now, number, hash, slot
+      FROM void WHERE status <> 'ROLLED_BACK' ORDER BY slot
+      """)
+  Mono<Void> markVoid(Slot after, Slot upTo, long rollBacks, Instant now);
+
+  /**
    * Stores a superblock's verification result. If it is a fault that differs from the one stored
    * before, also inserts a mismatch event.
    */
@@ -173,14 +207,16 @@ interface SuperblockRepository extends Repository<SuperblockRow, Slot> {
 
   /**
    * Deletes one batch of the data that only a rollback needs, and returns the number of pruned
-   * superblocks. Keeps headers, blocks and xTs for proofs. Never prunes the last final superblock.
+   * superblocks. Keeps headers, blocks and xTs for proofs. Never prunes the last final superblock,
+   * or a void one whose xTs the leader still needs.
    */
   @Query(
       """
       WITH pruned AS (
         UPDATE superblock SET slot_closed = NULL, settled = NULL WHERE slot IN (
           SELECT slot FROM superblock WHERE slot_closed IS NOT NULL AND closed_at < :before AND (
-            status = 'ROLLED_BACK' OR status = 'FINALIZED' AND finalized_at < :before
+            void_end <= (SELECT returned_bundles FROM settlement)
+            OR status = 'FINALIZED' AND finalized_at < :before
               AND number < (SELECT max(number) FROM superblock WHERE status = 'FINALIZED'))
           ORDER BY slot LIMIT 1000)
         RETURNING hash

@@ -24,6 +24,7 @@ import network.superblock.superblock.domain.L1Inclusion;
 import network.superblock.superblock.domain.StoredSettlement.SuperblockRef;
 import network.superblock.superblock.domain.SuperblockProgress;
 import network.superblock.superblock.domain.UnfinalizedSuperblock;
+import network.superblock.superblock.domain.VoidSuperblock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,13 +45,14 @@ record SuperblockRow(
     @Nullable Bytes l1Transaction,
     @Nullable Long l1BlockNumber,
     @Nullable Bytes l1BlockHash,
+    @Nullable Long voidEnd,
     @Nullable Bytes slotClosed,
     @Nullable Bytes settled) {
 
   static final String COLUMNS =
       """
        number, slot, hash, parent_hash, blocks_root, xts_hash, status, fault, unverified,
-       l1_transaction, l1_block_number, l1_block_hash FROM superblock
+       l1_transaction, l1_block_number, l1_block_hash, void_end FROM superblock
       """;
   static final String VALID = " (status NOT IN ('ROLLED_BACK', 'REFUSED')) ";
 
@@ -83,6 +85,13 @@ record SuperblockRow(
   SortedMap<ChainId, ChainHead> heads() {
     var closed = closed();
     return read(() -> ((Outcome.Built) closed.orElseThrow().outcome()).heads());
+  }
+
+  VoidSuperblock asVoid() {
+    var closed = closed();
+    return read(() ->
+        new VoidSuperblock(
+            requireNonNull(voidEnd), ((Outcome.Built) closed.orElseThrow().outcome()).xts()));
   }
 
   SettledState settledState() {

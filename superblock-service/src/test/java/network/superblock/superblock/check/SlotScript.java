@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
@@ -21,6 +22,7 @@ import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.TransactionRequest;
 import network.superblock.protocol.message.XtOffer;
 import network.superblock.protocol.message.XtRequest;
+import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.slot.domain.ManualPublisher;
 import network.superblock.testkit.TestNetwork;
 
@@ -61,6 +63,18 @@ public final class SlotScript {
       return built().number().value();
     }
 
+    /** The same slot, as a leader with a fault in its hashing would write it. */
+    public WrittenSlot withWrongHash() {
+      var built = built();
+      return closedWith(
+          new Outcome.Built(
+              built.number(),
+              hash("wrong " + built.hash()),
+              built.parentHash(),
+              built.heads(),
+              built.xts()));
+    }
+
     /** The same with another end. */
     public WrittenSlot closedWith(Outcome outcome) {
       var other = new SlotClosed(closed().slot(), outcome, closed().leftOut());
@@ -73,11 +87,17 @@ public final class SlotScript {
 
   /** A slot with an xT, whose messages change both mailboxes: its end builds a superblock. */
   public WrittenSlot build() {
+    return build(1);
+  }
+
+  /** The same with one bundle of so many xTs. */
+  public WrittenSlot build(int count) {
     // No xT starts with a rollup whose last block is old.
     publisher.makeBlocks();
-    var xt = xt("in slot " + publisher.slot());
-    publisher.read(new XtOffer(publisher.state().openSlot().nextInstance(), Bundle.of(xt)));
-    publisher.voteFor(xt.id(), List.of(A, B));
+    var xts =
+        IntStream.range(0, count).mapToObj(i -> xt(i + " in slot " + publisher.slot())).toList();
+    publisher.read(new XtOffer(publisher.state().openSlot().nextInstance(), Bundle.of(xts)));
+    publisher.voteFor(xts.getFirst().id(), List.of(A, B));
     var there = hash("to " + B + " up to " + publisher.slot());
     var back = hash("to " + A + " up to " + publisher.slot());
     publisher.makeBlock(A, towards(B, new PairRoots(back, there)));
@@ -96,6 +116,11 @@ public final class SlotScript {
     publisher.read(event);
   }
 
+  /** Returns the ledger of the open slot. */
+  public Ledger ledger() {
+    return publisher.state().ledger().toLedger();
+  }
+
   /** Returns the state of settlement. */
   public SettledState settled() {
     return publisher.settled();
@@ -103,7 +128,7 @@ public final class SlotScript {
 
   /** How many settlement rollbacks have been applied. */
   public long rollBacks() {
-    return publisher.state().ledger().rollBacks();
+    return publisher.state().ledger().rollBacks().onL1();
   }
 
   private WrittenSlot end() {

@@ -128,8 +128,6 @@ class SettlementStoreIT {
             event -> {
               assertThat(event.ordinal()).isEqualTo(1);
               assertThat(event.lastValid()).isEqualTo(first);
-              assertThat(event.last()).isEqualTo(second.number());
-              assertThat(event.xts()).hasSize(1);
             });
     assertThat(database.events()).endsWith("rollback-finalized", "superblock-rolled-back");
   }
@@ -148,7 +146,6 @@ class SettlementStoreIT {
             SettlementEvent.RollBackFinalized.class,
             event -> {
               assertThat(event.lastValid()).isEqualTo(TestDatabase.GENESIS);
-              assertThat(event.xts()).hasSize(2);
             });
   }
 

@@ -13,7 +13,9 @@ import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.Term;
 import network.superblock.protocol.leadership.Leader;
 import network.superblock.protocol.message.ProtocolMessage;
+import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
+import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.superblock.PrePublishCheck;
 import network.superblock.protocol.superblock.SlotCheckResult;
 import network.superblock.service.clock.ManualClock;
@@ -114,6 +116,17 @@ public final class TestDatabase {
 
   static SlotLogPosition positionAt(long next) {
     return new SlotLogPosition(next, Optional.of(new Leader(new Term(3), "slot-1")), 42);
+  }
+
+  /** Lets the leader apply a rollback or a rebuild, and stores what it then writes. */
+  void rollBack(SlotScript script, SettlementEvent event) {
+    script.read(event);
+    script.pass();
+    slots.rollBack(lease, script.ledger()).block();
+  }
+
+  Optional<SettlementEvent.VoidXts> voidXts(Ledger ledger, int max) {
+    return announcements.voidXts(lease, ledger, max).blockOptional();
   }
 
   List<ProtocolMessage> announced() {

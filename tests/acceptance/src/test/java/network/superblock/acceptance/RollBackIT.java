@@ -8,14 +8,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import network.superblock.api.superblock.SuperblockState;
 import network.superblock.api.xt.XtReport;
 import network.superblock.contracts.SettlementContract;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.ethereum.Hash32;
+import network.superblock.messages.Topic;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
+import network.superblock.testkit.RawTopics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -49,6 +52,35 @@ class RollBackIT {
     var superblock = network.superblock(first.superblock());
     var onL1 = network.settlement(SettlementContract.superblock(number(first.superblock())));
     assertThat(superblock.hash()).isEqualTo(onL1.hash());
+  }
+
+  @Test
+  void aRollBackOfMoreXtsThanOneRecordHoldsSettlesInBatches() {
+    var service = network.devnet().plan().service("superblock-service");
+    network.devnet().services().stop(service);
+    network
+        .devnet()
+        .services()
+        .start(List.of(service.with("superblock.publishing.max-void-xts", 4)));
+    try (var topics = new RawTopics(network.devnet().endpoints().kafka())) {
+      var sent =
+          IntStream.range(0, 12)
+              .mapToObj(user -> network.send(Demo.PINGPONG, Accounts.user(user)))
+              .toList();
+      var settled = sent.stream().map(this::finalized).toList();
+      topics.limitRecords(Topic.SUPERBLOCK, 1_100);
+      try {
+        rollBackTo(settled.stream().mapToLong(Settled::superblock).min().orElseThrow() - 1);
+        settled.forEach(this::settlesAgain);
+      } finally {
+        topics.limitRecords(Topic.SUPERBLOCK, Topic.SUPERBLOCK.maxMessageBytes());
+      }
+      assertThat(settled.stream().map(each -> superblockOf(network.report(each.xt()))).distinct())
+          .hasSizeGreaterThan(1);
+    } finally {
+      network.devnet().services().stop(service);
+      network.devnet().services().start(List.of(service));
+    }
   }
 
   private Settled finalized(SentXt sentXt) {

@@ -90,7 +90,9 @@ final class StolenSlotKey implements AutoCloseable {
 
   private void write(SlotRecord record) {
     var signed = new EnvelopeSigner(network, THIEF, KEY).sign(Topic.SLOT, TERM, record);
-    var _ = kafka.send(TopicWriter.toKafka(signed, new WallClock().instant()));
+    var _ =
+        kafka.send(
+            TopicWriter.toKafka(signed, Topic.DEFAULT_PARTITIONS, new WallClock().instant()));
     kafka.flush();
   }
 

@@ -19,6 +19,8 @@ import network.superblock.messages.envelope.SignedRecord;
 import network.superblock.messages.envelope.Verification;
 import network.superblock.messages.log.ReceivedRecord;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -31,6 +33,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -231,6 +234,22 @@ public final class RawTopics implements AutoCloseable {
       throw new IllegalStateException(e);
     } catch (ExecutionException e) {
       throw new IllegalStateException(e.getCause());
+    }
+  }
+
+  /** Sets a topic's {@code max.message.bytes}. */
+  public void limitRecords(Topic topic, int bytes) {
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.topicName());
+    var limit =
+        new AlterConfigOp(
+            new ConfigEntry("max.message.bytes", "" + bytes), AlterConfigOp.OpType.SET);
+    try (var admin = admin()) {
+      admin
+          .incrementalAlterConfigs(Map.of(resource, List.of(limit)))
+          .all()
+          .toCompletionStage()
+          .toCompletableFuture()
+          .join();
     }
   }
 

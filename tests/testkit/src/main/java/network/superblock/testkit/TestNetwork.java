@@ -107,7 +107,7 @@ public final class TestNetwork implements AutoCloseable {
   // Records have the test clock's old timestamps, so normal retention would delete them.
   private static final Duration RETENTION = Duration.ofDays(36_500);
   private static final TopicLayout TOPICS =
-      new TopicLayout((short) 1, 1, Map.of(), RETENTION, Long.MAX_VALUE, RETENTION);
+      new TopicLayout((short) 1, 1, Topic.DEFAULT_PARTITIONS, RETENTION, Long.MAX_VALUE, RETENTION);
 
   private static final HeadDomain HEADS = new HeadDomain(ID);
   private static final Map<Sender, SigningKey> KEYS = new ConcurrentHashMap<>();

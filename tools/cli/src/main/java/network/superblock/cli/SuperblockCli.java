@@ -89,7 +89,7 @@ public final class SuperblockCli {
         .registerConverter(URI.class, SuperblockCli::address)
         .registerConverter(Address.class, Address::fromHex)
         .registerConverter(XtId.class, SuperblockCli::xtId)
-        .registerConverter(ChainId.class, text -> new ChainId(Long.parseLong(text)))
+        .registerConverter(ChainId.class, SuperblockCli::chainId)
         .registerConverter(Signature.class, text -> new Signature(Bytes.fromHex(text)))
         .setParameterExceptionHandler(SuperblockCli::explain)
         .setExecutionExceptionHandler((e, line, _) -> {
@@ -140,5 +140,14 @@ public final class SuperblockCli {
     line.getErr()
         .printf("Run '%s --help' to see the usage%n", line.getCommandSpec().qualifiedName());
     return Exit.USAGE;
+  }
+
+  /** Parses a chain id. The registry takes none that JavaScript clients would round. */
+  private static ChainId chainId(String text) {
+    var id = Long.parseLong(text);
+    if (id >= 1L << 53) {
+      throw new CommandLine.TypeConversionException("a chain id must be below 2^53");
+    }
+    return new ChainId(id);
   }
 }

@@ -176,8 +176,8 @@ interface QueueRepository extends Repository<XtRow, Long> {
   @Query(XTS + "WHERE superblock = :number")
   Flux<XtRow> inSuperblock(SuperblockNumber number);
 
-  @Query(XTS + "WHERE superblock > :number ORDER BY superblock")
-  Flux<XtRow> afterSuperblock(long number);
+  @Query(XTS + "WHERE superblock > :number ORDER BY superblock LIMIT :limit")
+  Flux<XtRow> afterSuperblock(SuperblockNumber number, int limit);
 
   @Query(XTS + "WHERE offered_slot = (SELECT slot FROM queue)")
   Flux<XtRow> offered();
@@ -254,7 +254,7 @@ interface QueueRepository extends Repository<XtRow, Long> {
   Flux<SuperblockRow> superblocks(JsonRows hashes);
 
   @Query("SELECT * FROM superblock WHERE built AND number > :number")
-  Flux<SuperblockRow> builtAfter(long number);
+  Flux<SuperblockRow> builtAfter(SuperblockNumber number);
 
   @Query(
       """

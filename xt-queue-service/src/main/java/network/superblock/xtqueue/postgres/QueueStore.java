@@ -239,6 +239,20 @@ public final class QueueStore {
     return result(rows.work(now).map(StoredWork::valueOf).collectList());
   }
 
+  /**
+   * Takes one batch of xTs out of the void superblocks after {@code lastValid}, and returns their
+   * transitions. Call it until it returns none, before the update with the rollback's record: a
+   * rollback can cover more xTs than one database transaction can change.
+   */
+  public List<XtTransition> rollBack(Lease lease, SuperblockNumber lastValid, Instant now) {
+    var event = new XtEvent.RolledBackTo(lastValid);
+    var work =
+        rows.afterSuperblock(lastValid, BATCH_SIZE)
+            .collectList()
+            .flatMap(xts -> apply(xts, event, now));
+    return result(locked(positions.lock(lease).then(work))).transitions();
+  }
+
   /** Applies a batch of Kafka records to the xTs, and stores the offsets in the same commit. */
   public XtEventApplier update(Lease lease, RecordBatch batch, LogPosition after, Instant now) {
     var saveSlot =
@@ -330,10 +344,8 @@ public final class QueueStore {
     if (batch.openedSlot().isPresent()) {
       xts = xts.concatWith(rows.offered());
     }
-    if (batch.lastValid() < Long.MAX_VALUE) {
-      xts = xts.concatWith(rows.afterSuperblock(batch.lastValid()));
-      superblocks = superblocks.concatWith(rows.builtAfter(batch.lastValid()));
-    }
+    superblocks =
+        superblocks.concatWith(Mono.justOrEmpty(batch.lastValid()).flatMapMany(rows::builtAfter));
     return Mono.zip(xts.collectList(), superblocks.collectList(), AffectedRows::new)
         .flatMap(found -> load(batch, found));
   }

@@ -12,12 +12,14 @@ import org.jspecify.annotations.Nullable;
  * An event of a superblock or a rollback. Its type decides which fields are present.
  *
  * @param type {@code superblock-} followed by {@code queued}, {@code refused}, {@code sent}, {@code
- *     included}, {@code finalized}, {@code reorged}, {@code mismatched} or {@code rolled-back}; or
- *     {@code rollback-} followed by {@code seen}, {@code reorged-out} or {@code finalized}
- * @param number the superblock; in {@code rollback-finalized} the last valid one, and absent in the
- *     other {@code rollback-} events
+ *     included}, {@code finalized}, {@code reorged}, {@code mismatched} or {@code rolled-back};
+ *     {@code rollback-} followed by {@code seen}, {@code reorged-out} or {@code finalized}; or
+ *     {@code rebuild-requested}
+ * @param number the superblock; in {@code rollback-finalized} and {@code rebuild-requested} the
+ *     last valid one, and absent in the other {@code rollback-} events
  * @param hash the superblock's hash; present with {@code number}
- * @param slot the superblock's slot; absent in the {@code rollback-} events
+ * @param slot the superblock's slot, and in {@code rebuild-requested} the refused one's; absent in
+ *     the {@code rollback-} events
  * @param l1Transaction the L1 transaction that publishes it; only in {@code superblock-sent},
  *     {@code superblock-included} and {@code superblock-finalized}
  * @param l1BlockNumber the L1 block that holds that transaction; only in {@code
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param l1BlockHash the L1 block's hash; present with {@code l1BlockNumber}
  * @param rollBack the number of the settlement rollback, from 1; only in the {@code rollback-}
  *     events, and in {@code superblock-rolled-back} unless the superblock was void when it arrived
+ *     or is rebuilt
  * @param reason why the superblock has failed a check, for people; absent if it has failed none
  * @param at when the service recorded the event
  */

@@ -32,6 +32,7 @@ import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.message.settlement.Rewinds;
+import network.superblock.protocol.message.settlement.RollBacks;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 
@@ -54,7 +55,10 @@ final class LedgerCodec {
             .setBuiltSlot(ledger.built().value())
             .setSealedSlot(ledger.sealed().value())
             .setClosedSlot(ledger.closed().value())
-            .setRollBacks(ledger.rollBacks());
+            .setRollBacks(ledger.rollBacks().onL1())
+            .setVoidUpToSlot(ledger.rollBacks().voidUpTo().value())
+            .addAllRevertedChainIds(Scalars.writeChains(ledger.rollBacks().reverted()))
+            .setReturnedBundles(ledger.rollBacks().returnedBundles());
     ledger.rollups().forEach((chain, rollup) -> out.addRollups(toWire(chain, rollup)));
     ledger
         .suspended()
@@ -125,7 +129,11 @@ final class LedgerCodec {
         new Slot(in.getClosedSlot()),
         rollups,
         xts(in.getUnsettledList(), "unsettled"),
-        in.getRollBacks(),
+        new RollBacks(
+            in.getRollBacks(),
+            new Slot(in.getVoidUpToSlot()),
+            Scalars.chainIds(in.getRevertedChainIdsList(), "reverted_chain_ids"),
+            in.getReturnedBundles()),
         RewindCodec.suspended(in.getSuspendedList()),
         CommitProofCodec.fromWire(in.getCommitsList()));
   }

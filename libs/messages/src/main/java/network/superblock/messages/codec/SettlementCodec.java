@@ -69,46 +69,66 @@ final class SettlementCodec {
   }
 
   static RollupV1.SettlementEvent toWire(SettlementEvent event) {
-    var out = RollupV1.SettlementEvent.newBuilder().setOrdinal(event.ordinal());
+    var out = RollupV1.SettlementEvent.newBuilder();
+    if (event instanceof SettlementEvent.OnL1 onL1) {
+      out.setOrdinal(onL1.ordinal());
+    }
     switch (event) {
       case SettlementEvent.RollBackSeen _ -> out.getRollBackSeenBuilder();
       case SettlementEvent.RollBackReorgedOut _ -> out.getRollBackReorgedOutBuilder();
-      case SettlementEvent.RollBackFinalized finalized -> {
-        var lastValid = finalized.lastValid();
-        var rollBack =
-            out.getRollBackFinalizedBuilder()
-                .setLastValidNumber(lastValid.number().value())
-                .setLastValidHash(write(lastValid.hash()))
-                .setLastValidSlot(lastValid.slot().value())
-                .setLastSuperblock(finalized.last().value());
-        lastValid
-            .heads()
-            .forEach((chain, head) -> rollBack.addHeads(LedgerCodec.toWire(chain, head)));
-        finalized.xts().forEach((id, xt) -> rollBack.addVoidXts(LedgerCodec.toWire(id, xt)));
+      case SettlementEvent.RollBackFinalized(_, var lastValid) ->
+          out.setRollBackFinalized(toWire(lastValid));
+      case SettlementEvent.RebuildRequested(var refused, var lastValid) ->
+          out.getRebuildRequestedBuilder()
+              .setRefusedSlot(refused.value())
+              .setLastValid(toWire(lastValid));
+      case SettlementEvent.VoidXts(var from, var to, var xts) -> {
+        var batch = out.getVoidXtsBuilder().setFrom(from).setTo(to);
+        xts.forEach((id, xt) -> batch.addXts(LedgerCodec.toWire(id, xt)));
       }
     }
     return out.build();
   }
 
   static SettlementEvent fromWire(RollupV1.SettlementEvent in) {
-    var ordinal = in.getOrdinal();
-    require(ordinal > 0, "ordinal", "is missing or exceeds 63 bits");
     return switch (in.getEventCase()) {
-      case ROLL_BACK_SEEN -> new SettlementEvent.RollBackSeen(ordinal);
-      case ROLL_BACK_REORGED_OUT -> new SettlementEvent.RollBackReorgedOut(ordinal);
-      case ROLL_BACK_FINALIZED -> {
-        var rollBack = in.getRollBackFinalized();
-        yield new SettlementEvent.RollBackFinalized(
-            ordinal,
-            new SettlementEvent.SettledState(
-                new SuperblockNumber(rollBack.getLastValidNumber()),
-                hash(rollBack.getLastValidHash(), "last_valid_hash"),
-                new Slot(rollBack.getLastValidSlot()),
-                LedgerCodec.heads(rollBack.getHeadsList())),
-            new SuperblockNumber(rollBack.getLastSuperblock()),
-            LedgerCodec.xts(rollBack.getVoidXtsList(), "void_xts"));
-      }
+      case ROLL_BACK_SEEN -> new SettlementEvent.RollBackSeen(ordinalOf(in));
+      case ROLL_BACK_REORGED_OUT -> new SettlementEvent.RollBackReorgedOut(ordinalOf(in));
+      case ROLL_BACK_FINALIZED ->
+          new SettlementEvent.RollBackFinalized(ordinalOf(in), fromWire(in.getRollBackFinalized()));
+      case REBUILD_REQUESTED ->
+          new SettlementEvent.RebuildRequested(
+              slot(in.getRebuildRequested().getRefusedSlot()),
+              fromWire(in.getRebuildRequested().getLastValid()));
+      case VOID_XTS ->
+          new SettlementEvent.VoidXts(
+              in.getVoidXts().getFrom(),
+              in.getVoidXts().getTo(),
+              LedgerCodec.xts(in.getVoidXts().getXtsList(), "xts"));
       case EVENT_NOT_SET -> throw new IllegalArgumentException("event is of no known kind");
     };
+  }
+
+  private static long ordinalOf(RollupV1.SettlementEvent in) {
+    require(in.getOrdinal() > 0, "ordinal", "is missing or exceeds 63 bits");
+    return in.getOrdinal();
+  }
+
+  private static RollupV1.SettlementEvent.SettledState toWire(SettlementEvent.SettledState state) {
+    var out =
+        RollupV1.SettlementEvent.SettledState.newBuilder()
+            .setNumber(state.number().value())
+            .setHash(write(state.hash()))
+            .setSlot(state.slot().value());
+    state.heads().forEach((chain, head) -> out.addHeads(LedgerCodec.toWire(chain, head)));
+    return out.build();
+  }
+
+  private static SettlementEvent.SettledState fromWire(RollupV1.SettlementEvent.SettledState in) {
+    return new SettlementEvent.SettledState(
+        new SuperblockNumber(in.getNumber()),
+        hash(in.getHash(), "hash"),
+        new Slot(in.getSlot()),
+        LedgerCodec.heads(in.getHeadsList()));
   }
 }

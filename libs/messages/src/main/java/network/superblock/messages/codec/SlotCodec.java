@@ -100,7 +100,6 @@ final class SlotCodec {
         .setLedger(LedgerCodec.toWire(opening.ledger()))
         .setProtocolVersion(opening.version())
         .setLastVoidSuperblock(start.lastVoid().value())
-        .addAllVoidXts(Scalars.writeXts(start.xts()))
         .build();
   }
 
@@ -113,8 +112,7 @@ final class SlotCodec {
             LedgerCodec.fromWire(in.hasL1Block(), in.getL1Block()),
             offsets(in.getInputOffsetsList()),
             LedgerCodec.fromWire(in.hasLedger(), in.getLedger())),
-        new SuperblockNumber(in.getLastVoidSuperblock()),
-        new TreeSet<>(Scalars.xtIds(in.getVoidXtsList(), "void_xts")));
+        new SuperblockNumber(in.getLastVoidSuperblock()));
   }
 
   private static List<RollupV1.L2BlockRequest> requests(SortedMap<ChainId, BlockRef> heads) {

@@ -159,9 +159,11 @@ final class PublisherSamples {
     var lastValid =
         new SettlementEvent.SettledState(
             new SuperblockNumber(40), hash(0x40), SLOT, sorted(Map.of(A, HEAD)));
+    all.put("settlement_event-finalized", new SettlementEvent.RollBackFinalized(2, lastValid));
     all.put(
-        "settlement_event-finalized",
-        new SettlementEvent.RollBackFinalized(
-            2, lastValid, number, sorted(Map.of(Samples.INSTANCE, COMMITTED))));
+        "settlement_event-rebuild", new SettlementEvent.RebuildRequested(SLOT.next(), lastValid));
+    all.put(
+        "settlement_event-void_xts",
+        new SettlementEvent.VoidXts(4, 5, sorted(Map.of(Samples.INSTANCE, COMMITTED))));
   }
 }

@@ -32,6 +32,7 @@ import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.message.settlement.Rewinds;
+import network.superblock.protocol.message.settlement.RollBacks;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.slot.InputOffsets;
 import network.superblock.protocol.message.slot.SlotOpening;
@@ -95,7 +96,7 @@ final class RewindSamples {
             SLOT,
             sorted(Map.of(A, rollup)),
             sorted(Map.of(later, broken)),
-            0,
+            new RollBacks(2, SLOT, chains(A), 7),
             sorted(Map.of(ChainPair.of(A, B), chains(B))),
             sorted(Map.of(later, new CommitProof(sorted(Map.of(A, signedVote()))))));
     return new SlotOpening(

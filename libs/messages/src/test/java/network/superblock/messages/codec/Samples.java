@@ -56,6 +56,7 @@ import network.superblock.protocol.message.block.HeadSignature;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.L1BlockRef;
 import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollBacks;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 import network.superblock.protocol.message.slot.InputOffsets;
@@ -120,7 +121,9 @@ public final class Samples {
                       new TreeMap<>(),
                       0))),
           sorted(Map.of(INSTANCE, COMMITTED)),
-          1);
+          new RollBacks(1, new Slot(0), chains(), 0),
+          new TreeMap<>(),
+          new TreeMap<>());
 
   static final Ballot.Commit COMMIT =
       new Ballot.Commit(
@@ -150,9 +153,7 @@ public final class Samples {
     all.put("start_sc-planned", new StartSc(INSTANCE, planned(circMessage())));
     all.put("start_slot", new StartSlot(opening()));
     all.put(
-        "roll_back_and_start_slot",
-        new RollBackAndStartSlot(
-            opening(), new SuperblockNumber(44), new TreeSet<>(List.of(XT.id(), OTHER_XT))));
+        "roll_back_and_start_slot", new RollBackAndStartSlot(opening(), new SuperblockNumber(44)));
     all.put("request_seal", new RequestSeal(SLOT, List.of(OTHER_XT, XT.id())));
     all.put("request_seal-empty", new RequestSeal(SLOT, List.of()));
     all.put("l2_block", block());

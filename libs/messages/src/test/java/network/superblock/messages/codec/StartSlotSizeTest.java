@@ -100,8 +100,7 @@ class StartSlotSizeTest {
             new Slot(1_000_000),
             new Slot(999_999),
             rollups,
-            xts,
-            3);
+            xts);
     return new StartSlot(
         new SlotOpening(
             new Slot(1_000_001),

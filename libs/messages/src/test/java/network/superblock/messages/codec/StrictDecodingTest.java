@@ -123,7 +123,8 @@ class StrictDecodingTest {
     assertMalformed(out -> out.getRequestSealBuilder().setSlot(0), "slot is missing");
     assertMalformed(out -> out.getRequestSealBuilder().setSlot(-1), "negative");
     assertMalformed(out -> out.getLeaderClaimBuilder().setTerm(-1).setLeader("a"), "negative");
-    assertMalformed(out -> out.getSettlementEventBuilder().setOrdinal(-1), "ordinal");
+    assertMalformed(
+        out -> out.getSettlementEventBuilder().setOrdinal(-1).getRollBackSeenBuilder(), "ordinal");
   }
 
   @Test

@@ -44,19 +44,13 @@ public sealed interface SlotRecord extends ProtocolMessage {
   record StartSlot(SlotOpening opening) implements Opens {}
 
   /**
-   * Starts a slot after superblocks were rolled back on L1. The rollups keep their blocks, but the
-   * blocks and xTs of those superblocks must settle again.
+   * Starts a slot after L1 has rolled back superblocks, or superblock-service has refused one. All
+   * superblocks after the one in the opening's ledger are void. The rollups keep their blocks, but
+   * the blocks and xTs of those superblocks must settle again.
    *
-   * @param lastVoid the highest superblock that was rolled back
-   * @param xts the xTs of the superblocks that were rolled back
+   * @param lastVoid the number of the last void superblock
    */
-  record RollBackAndStartSlot(SlotOpening opening, SuperblockNumber lastVoid, SortedSet<XtId> xts)
-      implements Opens {
-
-    public RollBackAndStartSlot {
-      xts = Collections.unmodifiableSortedSet(new TreeSet<>(xts));
-    }
-  }
+  record RollBackAndStartSlot(SlotOpening opening, SuperblockNumber lastVoid) implements Opens {}
 
   /** A record about one instance, that is, one two-phase commit of a bundle. */
   sealed interface OfInstance extends InSlot {

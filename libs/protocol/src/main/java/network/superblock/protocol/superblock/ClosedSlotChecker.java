@@ -21,6 +21,7 @@ public final class ClosedSlotChecker {
 
   private Optional<SettledState> settled;
   private long rollBacks;
+  private boolean hasRefused;
 
   private ClosedSlotChecker(Optional<SettledState> settled) {
     this.settled = settled;
@@ -54,7 +55,8 @@ public final class ClosedSlotChecker {
 
   private void start(Opens opens) {
     var ledger = opens.opening().ledger();
-    if (opens instanceof StartSlot) {
+    // A refused record may not say what the leader has built, so the next ledger need not match it.
+    if (opens instanceof StartSlot && !hasRefused) {
       settled.ifPresent(known -> requireToFollow(known, ledger));
     }
 
@@ -67,7 +69,8 @@ public final class ClosedSlotChecker {
           }
         });
     settled = Optional.of(new SettledState(ledger.number(), ledger.hash(), ledger.built(), heads));
-    rollBacks = ledger.rollBacks();
+    rollBacks = ledger.rollBacks().onL1();
+    hasRefused = false;
   }
 
   private SlotCheckResult check(SettledState before, SlotClosed closed, Instant at) {
@@ -75,6 +78,7 @@ public final class ClosedSlotChecker {
     if (slot instanceof SlotCheckResult.Built built) {
       settled = Optional.of(built.settled());
     }
+    hasRefused |= slot instanceof SlotCheckResult.Unsound;
     return slot;
   }
 

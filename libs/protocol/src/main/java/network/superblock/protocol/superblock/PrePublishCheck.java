@@ -34,9 +34,12 @@ public final class PrePublishCheck {
       case Outcome.Built built -> {
         var superblock = superblock(closed.slot(), built);
         var after = after(before, closed.slot(), built);
-        yield fault(before, built, superblock, after)
+        var wrongRoots = rootsFault(built, after);
+        yield wrongRoots
+            .or(() -> headerFault(before, built, superblock))
             .<SlotCheckResult>map(reason ->
-                new SlotCheckResult.Unsound(closed, superblock, after, rollBacks, reason, at))
+                new SlotCheckResult.Unsound(
+                    closed, superblock, after, rollBacks, reason, wrongRoots.isEmpty(), at))
             .orElseGet(() -> new SlotCheckResult.Sound(closed, superblock, after, rollBacks, at));
       }
     };
@@ -56,8 +59,8 @@ public final class PrePublishCheck {
     return new SettledState(built.number(), built.hash(), slot, heads);
   }
 
-  private static Optional<String> fault(
-      SettledState before, Outcome.Built built, Superblock superblock, SettledState after) {
+  private static Optional<String> headerFault(
+      SettledState before, Outcome.Built built, Superblock superblock) {
     if (!built.number().equals(before.number().next())) {
       return Optional.of("it is number %s after %s".formatted(built.number(), before.number()));
     }
@@ -67,6 +70,10 @@ public final class PrePublishCheck {
     if (!superblock.hash().equals(built.hash())) {
       return Optional.of("its hash is %s, not %s".formatted(superblock.hash(), built.hash()));
     }
+    return Optional.empty();
+  }
+
+  private static Optional<String> rootsFault(Outcome.Built built, SettledState after) {
     for (var chain : built.heads().entrySet()) {
       for (var peer : after.heads().entrySet()) {
         var there = peer.getValue().mailbox().towards(chain.getKey());

@@ -35,13 +35,19 @@ public sealed interface SlotCheckResult {
       SlotClosed closed, Superblock superblock, SettledState settled, long rollBacks, Instant at)
       implements Built {}
 
-  /** The slot's superblock failed validation, so neither it nor later ones are published to L1. */
+  /**
+   * The slot's superblock failed validation, so neither it nor later ones are published to L1.
+   *
+   * @param canBeRebuilt whether only its number, parent or hash is wrong. Mailbox roots that
+   *     disagree would disagree again in a new superblock
+   */
   record Unsound(
       SlotClosed closed,
       Superblock superblock,
       SettledState settled,
       long rollBacks,
       String reason,
+      boolean canBeRebuilt,
       Instant at)
       implements Built {}
 

@@ -3,11 +3,13 @@ package network.superblock.service.settings;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Positive;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import network.superblock.ethereum.Hash32;
+import network.superblock.messages.Topic;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SlotSchedule;
 import network.superblock.protocol.SuperblockNumber;
@@ -31,6 +33,8 @@ import org.springframework.validation.annotation.Validated;
  * @param scpTimer how long the participants of an xT have to vote
  * @param minL1Depth the minimum time by which an OP block's L1 origin must precede the block, for
  *     the block to take xTs. The default, four Ethereum slots, matches op-node's default
+ * @param partitions how many partitions the Kafka topics that are keyed by chain had when the
+ *     network began. It decides where each chain's records go, so it must never change
  */
 @Validated
 @ConfigurationProperties("superblock.network")
@@ -46,7 +50,8 @@ public record NetworkProperties(
     @DefaultValue("8s") Duration sealCutover,
     @DefaultValue(SlotSchedule.DEFAULT_SCP_SECONDS + "s") Duration scpTimer,
     @DefaultValue("48s") @DurationUnit(ChronoUnit.SECONDS) @DurationMin(nanos = 0)
-        Duration minL1Depth) {
+        Duration minL1Depth,
+    @DefaultValue("" + Topic.DEFAULT_PARTITIONS) @Positive int partitions) {
 
   public NetworkProperties {
     var _ = new SlotSchedule(genesis, slotDuration, sealCutover, scpTimer);

@@ -11,7 +11,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import network.superblock.messages.Topic;
+import network.superblock.messages.TopicLayout;
 import network.superblock.messages.log.SlotLogPosition;
 import network.superblock.service.lifecycle.Dependency;
 import network.superblock.service.lifecycle.Failures;
@@ -36,14 +38,16 @@ final class KafkaBroker implements Dependency, AutoCloseable {
   private static final Duration RECENTLY = Duration.ofSeconds(1);
 
   private final ClientSettings settings;
-  private final TopicProperties topics;
+  private final TopicLayout layout;
+  private final boolean mayCreate;
   private @Nullable Admin admin;
   private boolean closed;
   private volatile long recordReadAt = System.nanoTime() - RECENTLY.toNanos();
 
-  KafkaBroker(ClientSettings settings, TopicProperties topics) {
+  KafkaBroker(ClientSettings settings, TopicProperties topics, int partitions) {
     this.settings = settings;
-    this.topics = topics;
+    this.layout = topics.layout(partitions);
+    this.mayCreate = topics.create();
   }
 
   @Override
@@ -55,21 +59,41 @@ final class KafkaBroker implements Dependency, AutoCloseable {
   public void open() throws Exception {
     var present = admin().listTopics().names().get();
     var missing =
-        topics.layout().definitions().stream()
+        layout.definitions().stream()
             .filter(topic -> !present.contains(topic.name()))
             .map(
                 it -> new NewTopic(it.name(), it.partitions(), it.replicas()).configs(it.configs()))
             .toList();
-    if (missing.isEmpty()) {
-      return;
-    }
-    if (!topics.create()) {
+    if (!missing.isEmpty() && !mayCreate) {
       throw new IllegalStateException(
           "topics are missing, or its Kafka user may not see them: "
               + missing.stream().map(NewTopic::name).toList()
               + "; create them with ./superblock topics, and let the user describe them");
     }
-    create(missing);
+    if (!missing.isEmpty()) {
+      create(missing);
+    }
+    requirePartitions();
+  }
+
+  private void requirePartitions() {
+    var names = Stream.of(Topic.values()).map(Topic::topicName).toList();
+    for (var found : callAdmin(kafka -> kafka.describeTopics(names).allTopicNames()).values()) {
+      var used = Topic.named(found.name()).orElseThrow().partitions(partitions());
+      var count = found.partitions().size();
+      if (count < used) {
+        throw new IllegalStateException(
+            "%s has %d partitions, but superblock.network.partitions is %d. Set it to the number that the network began with"
+                .formatted(found.name(), count, used));
+      }
+      if (count > used) {
+        log.info(
+            "{} has {} partitions, of which the network uses the first {}",
+            found.name(),
+            count,
+            used);
+      }
+    }
   }
 
   @Override
@@ -85,12 +109,17 @@ final class KafkaBroker implements Dependency, AutoCloseable {
     recordReadAt = System.nanoTime();
   }
 
+  /** Returns the network's number of partitions for topics that are keyed by chain. */
+  int partitions() {
+    return layout.partitions();
+  }
+
+  /** Lists the partitions that the network uses, without any that somebody has added later. */
   List<TopicPartition> partitionsOf(Collection<Topic> wanted) {
-    var names = wanted.stream().map(Topic::topicName).toList();
     var partitions = new ArrayList<TopicPartition>();
-    for (var topic : callAdmin(kafka -> kafka.describeTopics(names).allTopicNames()).values()) {
-      for (var each : topic.partitions()) {
-        partitions.add(new TopicPartition(topic.name(), each.partition()));
+    for (var topic : wanted) {
+      for (var i = 0; i < topic.partitions(partitions()); i++) {
+        partitions.add(new TopicPartition(topic.topicName(), i));
       }
     }
     return partitions;

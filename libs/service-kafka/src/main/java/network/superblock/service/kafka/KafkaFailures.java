@@ -5,6 +5,7 @@ import network.superblock.service.lifecycle.FailureClassifier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -27,6 +28,8 @@ final class KafkaFailures implements FailureClassifier {
               "check the user, the password and the mechanism of sasl.jaas.config in the Kafka Secret";
           case AuthorizationException _ ->
               "the service's Kafka user lacks an ACL: docs/operators/security.md has the table";
+          case RecordTooLargeException _ ->
+              "raise the topic's max.message.bytes to its size in docs/spec/messages.md";
           case UnknownTopicOrPartitionException _ -> "create the topic with ./superblock topics";
           case ConfigException _ when message.contains("bootstrap") ->
               "check spring.kafka.bootstrap-servers: host:port, separated by commas";

@@ -30,7 +30,6 @@ import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.utils.Utils;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
 import org.springframework.kafka.core.MicrometerConsumerListener;
 
@@ -49,6 +48,7 @@ public final class TopicClients {
   private final EnvelopeSigner signer;
   private final ClientSettings settings;
   private final KafkaBroker broker;
+  private final RefusedWrites refused;
   private final RecordDecoder decoder;
   private final NetworkId network;
   private final KeyRing ring;
@@ -64,6 +64,7 @@ public final class TopicClients {
       EnvelopeSigner signer,
       ClientSettings settings,
       KafkaBroker broker,
+      RefusedWrites refused,
       RecordDecoder decoder,
       NetworkId network,
       KeyRing ring,
@@ -74,6 +75,7 @@ public final class TopicClients {
     this.signer = signer;
     this.settings = settings;
     this.broker = broker;
+    this.refused = refused;
     this.decoder = decoder;
     this.network = network;
     this.ring = ring;
@@ -91,13 +93,15 @@ public final class TopicClients {
 
   public TopicWriter writer(String purpose, Duration deliveryTimeout) {
     var producer = settings.producer(purpose, deliveryTimeout, PIPELINED);
-    return new TopicWriter(signer, clock, tracer, meters, producer, false);
+    return new TopicWriter(
+        signer, clock, tracer, meters, producer, broker.partitions(), refused, false);
   }
 
   /** Opens a Kafka writer that leaves no gaps: after one record fails, all later ones fail too. */
   public TopicWriter logWriter(String purpose, Duration deliveryTimeout) {
     var producer = settings.producer(purpose, deliveryTimeout, 1);
-    return new TopicWriter(signer, clock, tracer, meters, producer, true);
+    return new TopicWriter(
+        signer, clock, tracer, meters, producer, broker.partitions(), refused, true);
   }
 
   /** Reads all partitions of topics other than the slot topic. */
@@ -131,9 +135,8 @@ public final class TopicClients {
     requireReadable(topics);
     var partitions = new ArrayList<TopicPartition>();
     for (var topic : topics) {
-      var count = broker.partitionsOf(Set.of(topic)).size();
-      // Compute the chain's partition with the same key hash as Kafka's default partitioner.
-      var partition = Utils.toPositive(Utils.murmur2(RecordKey.of(chain).toArray())) % count;
+      var partition =
+          TopicWriter.partitionOf(RecordKey.of(chain), topic.partitions(broker.partitions()));
       partitions.add(new TopicPartition(topic.topicName(), partition));
     }
     return read(purpose, broker.range(partitions, from), receiver);

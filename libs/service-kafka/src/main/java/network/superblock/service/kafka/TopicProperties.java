@@ -2,7 +2,7 @@ package network.superblock.service.kafka;
 
 import jakarta.validation.constraints.Positive;
 import java.time.Duration;
-import java.util.Map;
+import network.superblock.messages.Topic;
 import network.superblock.messages.TopicLayout;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -16,8 +16,6 @@ import org.springframework.validation.annotation.Validated;
  * @param create whether missing topics are created; false where the operator does it
  * @param replicationFactor the number of replicas of each partition; use more than 1 in production
  * @param minInsyncReplicas how many replicas have a record before it is acknowledged
- * @param partitions overrides the partition count by topic name; a totally ordered topic always has
- *     one partition
  * @param retention how long all topics but the slot topic keep records; must exceed L1's time to
  *     finality
  * @param slotRetention how many bytes the slot topic keeps; must also cover L1's time to finality.
@@ -30,25 +28,23 @@ public record TopicProperties(
     @DefaultValue("true") boolean create,
     @DefaultValue("1") short replicationFactor,
     @DefaultValue("1") @Positive int minInsyncReplicas,
-    @DefaultValue Map<String, Integer> partitions,
     @DefaultValue("7d") Duration retention,
     @DefaultValue("16GB") DataSize slotRetention,
     @DefaultValue("30d") Duration deadLetterRetention) {
 
   public TopicProperties {
     // Build a TopicLayout now, so that invalid topic settings fail at startup.
-    partitions =
+    var _ =
         new TopicLayout(
-                replicationFactor,
-                minInsyncReplicas,
-                partitions,
-                retention,
-                slotRetention.toBytes(),
-                deadLetterRetention)
-            .partitions();
+            replicationFactor,
+            minInsyncReplicas,
+            Topic.DEFAULT_PARTITIONS,
+            retention,
+            slotRetention.toBytes(),
+            deadLetterRetention);
   }
 
-  TopicLayout layout() {
+  TopicLayout layout(int partitions) {
     return new TopicLayout(
         replicationFactor,
         minInsyncReplicas,

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import network.superblock.ethereum.Bytes;
 import network.superblock.messages.envelope.EnvelopeSigner;
 import network.superblock.messages.envelope.SignedRecord;
 import network.superblock.service.lifecycle.Failures;
@@ -15,6 +16,7 @@ import network.superblock.service.tracing.XtTracer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
@@ -33,6 +35,8 @@ public final class TopicWriter implements AutoCloseable {
   private final XtTracer tracer;
   private final DefaultKafkaProducerFactory<byte[], byte[]> producers;
   private final KafkaTemplate<byte[], byte[]> template;
+  private final int partitions;
+  private final RefusedWrites refused;
   private final boolean stopsAtFailure;
   private volatile @Nullable Producer<byte[], byte[]> producer;
   private volatile @Nullable Exception failure;
@@ -41,6 +45,7 @@ public final class TopicWriter implements AutoCloseable {
   /**
    * Opens a Kafka writer.
    *
+   * @param partitions the network's number of partitions for topics that are keyed by chain
    * @param stopsAtFailure whether nothing is appended any more after a record that was not
    *     acknowledged, so that the topic holds a prefix of what was appended
    */
@@ -50,10 +55,14 @@ public final class TopicWriter implements AutoCloseable {
       XtTracer tracer,
       MeterRegistry meters,
       Map<String, Object> settings,
+      int partitions,
+      RefusedWrites refused,
       boolean stopsAtFailure) {
     this.signer = signer;
     this.clock = clock;
     this.tracer = tracer;
+    this.partitions = partitions;
+    this.refused = refused;
     this.stopsAtFailure = stopsAtFailure;
     this.producers = new DefaultKafkaProducerFactory<>(settings);
     producers.addPostProcessor(made -> {
@@ -83,10 +92,7 @@ public final class TopicWriter implements AutoCloseable {
    */
   public CompletableFuture<List<AppendedRecord>> append(
       List<OutgoingMessage> messages, Instant at) {
-    var signed =
-        messages.stream()
-            .map(message -> signer.sign(message.topic(), message.term(), message.message()))
-            .toList();
+    var signed = messages.stream().map(this::sign).toList();
     var traced =
         messages.stream()
             .map(message -> tracer.sending(message.topic(), message.message()))
@@ -94,7 +100,10 @@ public final class TopicWriter implements AutoCloseable {
     var sent = new ArrayList<CompletableFuture<AppendedRecord>>(signed.size());
     synchronized (this) {
       for (var i = 0; i < signed.size(); i++) {
-        var one = send(signed.get(i), traced.get(i), at);
+        var message = messages.get(i);
+        var one =
+            send(signed.get(i), traced.get(i), at)
+                .whenComplete((_, failed) -> refused.note(message, failed));
         sent.add(one);
         // Stop at the first failed record, so that the topic never holds a record without its
         // predecessors.
@@ -122,6 +131,15 @@ public final class TopicWriter implements AutoCloseable {
     producers.destroy();
   }
 
+  private SignedRecord sign(OutgoingMessage message) {
+    try {
+      return signer.sign(message.topic(), message.term(), message.message());
+    } catch (IllegalArgumentException e) {
+      refused.note(message, e);
+      throw e;
+    }
+  }
+
   private CompletableFuture<AppendedRecord> send(
       SignedRecord signed, XtTracer.SendSpans traced, Instant at) {
     // Refuse to send after close(), or Spring would open a new Kafka producer and leak it.
@@ -134,7 +152,7 @@ public final class TopicWriter implements AutoCloseable {
     }
     try {
       return template
-          .send(toKafka(traced.traceParent().map(signed::tracedBy).orElse(signed), at))
+          .send(toKafka(traced.traceParent().map(signed::tracedBy).orElse(signed), partitions, at))
           .thenApply(result -> appended(signed, result.getRecordMetadata()))
           .whenComplete((_, failed) -> traced.ended(failed));
     } catch (RuntimeException e) {
@@ -164,12 +182,18 @@ public final class TopicWriter implements AutoCloseable {
         "Kafka did not acknowledge: " + Failures.describe(cause), cause);
   }
 
-  /** Converts a signed record for Kafka's producer. */
-  public static ProducerRecord<byte[], byte[]> toKafka(SignedRecord signed, Instant at) {
+  /**
+   * Converts a signed record for Kafka's producer. Names the partition, because Kafka's partitioner
+   * would move a chain's records as soon as somebody adds partitions to the topic.
+   *
+   * @param partitions the network's number of partitions for topics that are keyed by chain
+   */
+  public static ProducerRecord<byte[], byte[]> toKafka(
+      SignedRecord signed, int partitions, Instant at) {
     var record =
         new ProducerRecord<byte[], byte[]>(
             signed.topic().topicName(),
-            null,
+            partitionOf(signed.key(), signed.topic().partitions(partitions)),
             at.toEpochMilli(),
             signed.key().isEmpty() ? null : signed.key().toArray(),
             signed.value().toArray());
@@ -177,6 +201,11 @@ public final class TopicWriter implements AutoCloseable {
       record.headers().add(header.key(), header.value().toArray());
     }
     return record;
+  }
+
+  /** Returns a key's partition, by the same hash as Kafka's default partitioner. */
+  static int partitionOf(Bytes key, int count) {
+    return Utils.toPositive(Utils.murmur2(key.toArray())) % count;
   }
 
   private static AppendedRecord appended(SignedRecord signed, RecordMetadata where) {

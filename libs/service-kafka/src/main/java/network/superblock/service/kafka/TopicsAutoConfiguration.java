@@ -1,6 +1,8 @@
 package network.superblock.service.kafka;
 
+import java.time.InstantSource;
 import network.superblock.service.lifecycle.DependencyMonitor;
+import network.superblock.service.settings.NetworkProperties;
 import network.superblock.service.settings.OnNetwork;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -14,7 +16,6 @@ import org.springframework.context.annotation.Import;
 @EnableConfigurationProperties(TopicProperties.class)
 @Import({
   ClientSettings.class,
-  KafkaBroker.class,
   DeadLetters.class,
   SenderClocks.class,
   RecordDecoder.class,
@@ -22,6 +23,17 @@ import org.springframework.context.annotation.Import;
   TopicClients.class
 })
 public class TopicsAutoConfiguration {
+
+  @Bean
+  RefusedWrites kafkaWritesHealthIndicator(InstantSource clock) {
+    return new RefusedWrites(clock);
+  }
+
+  @Bean
+  KafkaBroker kafkaBroker(
+      ClientSettings settings, TopicProperties topics, NetworkProperties network) {
+    return new KafkaBroker(settings, topics, network.partitions());
+  }
 
   @Bean
   DependencyMonitor kafkaHealthIndicator(KafkaBroker broker) {

@@ -4,10 +4,10 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import network.superblock.ethereum.signature.Signer;
 import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
 import network.superblock.messages.envelope.EnvelopeSigner;
 import network.superblock.service.tracing.XtTracer;
 import network.superblock.testkit.TestNetwork;
@@ -19,13 +19,7 @@ final class ClientFactory {
 
   static final TopicProperties TOPICS =
       new TopicProperties(
-          true,
-          (short) 1,
-          1,
-          Map.of(),
-          Duration.ofDays(7),
-          DataSize.ofGigabytes(1),
-          Duration.ofDays(30));
+          true, (short) 1, 1, Duration.ofDays(7), DataSize.ofGigabytes(1), Duration.ofDays(30));
 
   final RegisteredKeys keys = new RegisteredKeys();
   final SimpleMeterRegistry meters = new SimpleMeterRegistry();
@@ -52,7 +46,8 @@ final class ClientFactory {
     return new TopicClients(
         new EnvelopeSigner(TestNetwork.ID, sender, key),
         settings,
-        closing(new KafkaBroker(settings, TOPICS)),
+        closing(new KafkaBroker(settings, TOPICS, Topic.DEFAULT_PARTITIONS)),
+        new RefusedWrites(clock),
         new RecordDecoder(
             TestNetwork.ID, keys, deadLetters, XtTracer.off(), new SenderClocks(clock, meters)),
         TestNetwork.ID,

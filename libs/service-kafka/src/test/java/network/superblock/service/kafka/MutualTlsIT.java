@@ -13,6 +13,7 @@ import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.Sender;
+import network.superblock.messages.Topic;
 import network.superblock.service.lifecycle.Failures;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,7 +83,7 @@ class MutualTlsIT {
     var sender = new Sender.Sequencer(new ChainId(77777));
     var settings =
         new ClientSettings(properties, () -> List.of("127.0.0.1:" + port.number()), sender);
-    try (var broker = new KafkaBroker(settings, ClientFactory.TOPICS)) {
+    try (var broker = new KafkaBroker(settings, ClientFactory.TOPICS, Topic.DEFAULT_PARTITIONS)) {
       broker.open();
       broker.probe();
       return "none";

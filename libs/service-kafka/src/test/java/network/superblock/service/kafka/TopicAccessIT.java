@@ -60,7 +60,8 @@ class TopicAccessIT {
         Stream.concat(Arrays.stream(Role.values()).map(Role::wireName), Stream.of("admin"))
             .collect(toMap(user -> user, TopicAccessIT::passwordOf));
     kafka = EmbeddedKafka.start(ScramUsers.broker(users));
-    try (var topics = new KafkaBroker(settings("admin"), ClientFactory.TOPICS)) {
+    try (var topics =
+        new KafkaBroker(settings("admin"), ClientFactory.TOPICS, Topic.DEFAULT_PARTITIONS)) {
       awaitResponse(topics::open);
     }
     var acls =
@@ -136,7 +137,9 @@ class TopicAccessIT {
   @Test
   void everyServiceSeesWhetherTheTopicsAreThere() throws Exception {
     for (var role : Role.values()) {
-      try (var broker = new KafkaBroker(settings(role.wireName()), ClientFactory.TOPICS)) {
+      try (var broker =
+          new KafkaBroker(
+              settings(role.wireName()), ClientFactory.TOPICS, Topic.DEFAULT_PARTITIONS)) {
         awaitResponse(broker::open);
         awaitResponse(broker::probe);
       }
@@ -181,7 +184,8 @@ class TopicAccessIT {
   }
 
   private static String reasonAt(String servers, Map<String, String> login) {
-    try (var broker = new KafkaBroker(settings(servers, login), ClientFactory.TOPICS)) {
+    try (var broker =
+        new KafkaBroker(settings(servers, login), ClientFactory.TOPICS, Topic.DEFAULT_PARTITIONS)) {
       broker.open();
       throw new AssertionError("it came in");
     } catch (Exception e) {

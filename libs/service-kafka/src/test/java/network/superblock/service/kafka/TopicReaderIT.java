@@ -119,7 +119,7 @@ class TopicReaderIT extends TopicReading {
     assertThat(first.all).hasSize(1);
     var read = first.all.getFirst();
     assertThat(next.next())
-        .hasSize(Topic.XT.defaultPartitions())
+        .hasSize(1)
         .containsEntry("sbcp.xt-" + read.partition(), read.offset() + 1);
   }
 

@@ -9,6 +9,7 @@ import network.superblock.embedded.Port;
 import network.superblock.embedded.TcpProxy;
 import network.superblock.embedded.kafka.EmbeddedKafka;
 import network.superblock.embedded.kafka.KafkaOptions;
+import network.superblock.messages.Topic;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,8 @@ class UnresponsiveBrokerIT {
             new KafkaBroker(
                 new ClientSettings(
                     new KafkaProperties(), () -> List.of(addressOf(link)), TopicReading.SLOTS),
-                ClientFactory.TOPICS)) {
+                ClientFactory.TOPICS,
+                Topic.DEFAULT_PARTITIONS)) {
       TopicReading.await().ignoreExceptions().untilAsserted(broker::open);
       var isUnresponsive = new AtomicBoolean(true);
 

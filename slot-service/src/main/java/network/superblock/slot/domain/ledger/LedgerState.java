@@ -7,12 +7,14 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.block.BlockRef;
@@ -21,12 +23,17 @@ import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.mailbox.MailboxRoots;
+import network.superblock.protocol.message.SettlementEvent;
+import network.superblock.protocol.message.SettlementEvent.RebuildRequested;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
+import network.superblock.protocol.message.SettlementEvent.VoidXts;
+import network.superblock.protocol.message.SettlementEvent.Voids;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.settlement.ChainPair;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollBacks;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.settlement.RollupLedger.Membership;
 import network.superblock.protocol.message.vote.CommitProof;
@@ -40,7 +47,7 @@ import org.pcollections.TreePMap;
  *
  * @param commits the signed votes for each committed bundle that some rollup had yet to include
  *     when the slot began
- * @param superblocks whether the latest superblocks are still valid, or were rolled back on L1
+ * @param superblocks what superblock-service has reported since the slot began
  */
 public record LedgerState(
     SuperblockNumber number,
@@ -51,18 +58,21 @@ public record LedgerState(
     TreePMap<ChainId, RollupLedger> rollups,
     TreePMap<InstanceId, CommittedBundle> unsettled,
     TreePMap<InstanceId, CommitProof> commits,
-    long rollBacks,
+    RollBacks rollBacks,
     Suspensions suspensions,
     Superblocks superblocks) {
 
-  /** Whether L1 has rolled back superblocks that the next superblock would build on. */
+  /** Whether the superblocks that the next one would build on are still valid. */
   public sealed interface Superblocks {
 
-    /** No superblock was rolled back. */
+    /** The superblocks are valid. */
     record Valid() implements Superblocks {}
 
-    /** L1 has rolled back superblocks. Nothing settles until the next slot applies the rollback. */
-    record RolledBack(RollBackFinalized by) implements Superblocks {}
+    /** The superblocks are valid, and xTs of void ones join the ledger when the next slot opens. */
+    record Returning(VoidXts batch) implements Superblocks {}
+
+    /** The latest superblocks are void. Nothing settles until the next slot takes them back. */
+    record Voided(Voids by) implements Superblocks {}
   }
 
   public static LedgerState of(Ledger ledger) {
@@ -137,6 +147,18 @@ public record LedgerState(
       }
     });
     return Collections.unmodifiableSortedSet(leftOut);
+  }
+
+  /**
+   * Returns the groups of rollups that must settle together: the participants of each of {@code
+   * xts}, and the rollups whose heads a rollback has reverted. Any two of the latter may share a
+   * void xT that has not returned to the ledger yet.
+   */
+  List<SortedSet<ChainId>> groupsOf(Collection<CommittedBundle> xts) {
+    return Stream.concat(
+            xts.stream().map(CommittedBundle::participants), Stream.of(rollBacks.reverted()))
+        .distinct()
+        .toList();
   }
 
   /** Returns the last accepted block of each rollup that takes part in the next slot. */
@@ -222,7 +244,13 @@ public record LedgerState(
             each(settled, rollup -> RollupLedgers.closed(rollup, slot)),
             unsettled.minusAll(b.xts().keySet()),
             commits,
-            rollBacks,
+            Collections.disjoint(end.leftOut(), rollBacks.reverted())
+                ? new RollBacks(
+                    rollBacks.onL1(),
+                    rollBacks.voidUpTo(),
+                    new TreeSet<>(),
+                    rollBacks.returnedBundles())
+                : rollBacks,
             suspensions.withNew(needingReset(b.suspended(), end.leftOut())),
             superblocks);
       }
@@ -254,13 +282,10 @@ public record LedgerState(
     return suspended.stream().filter(pair -> !lagging.contains(pair)).toList();
   }
 
-  /** Lists the rollup pairs that share any of {@code xts} and have a member in {@code chains}. */
-  static SortedSet<ChainPair> unsettledPairsOf(
-      Set<ChainId> chains, Collection<CommittedBundle> xts) {
-    return xts.stream()
-        .map(CommittedBundle::participants)
+  /** Lists the rollup pairs that must settle together and have a member in {@code chains}. */
+  SortedSet<ChainPair> unsettledPairsOf(Set<ChainId> chains, Collection<CommittedBundle> xts) {
+    return groupsOf(xts).stream()
         .filter(group -> !Collections.disjoint(chains, group))
-        .distinct()
         .flatMap(group -> ChainPair.among(group).stream())
         .filter(pair -> chains.contains(pair.first()) || chains.contains(pair.second()))
         .collect(toCollection(TreeSet::new));
@@ -274,7 +299,7 @@ public record LedgerState(
   public LedgerState registered(SortedMap<ChainId, BlockRef> anchors) {
     var next = each(rollups, LedgerState::leaving);
     var unsettling = new TreeSet<ChainId>();
-    unsettled.forEach((_, xt) -> unsettling.addAll(xt.participants()));
+    groupsOf(unsettled.values()).forEach(unsettling::addAll);
     for (var anchor : anchors.entrySet()) {
       var chain = anchor.getKey();
       var known = next.get(chain);
@@ -303,7 +328,28 @@ public record LedgerState(
         : RollupLedgers.returning(rollup, anchor);
   }
 
-  public LedgerState rolledBack(RollBackFinalized by) {
+  /**
+   * Notes a message from superblock-service for the next slot's opening. Ignores a message that has
+   * been applied before, or that a pending rollback makes obsolete.
+   */
+  public LedgerState on(SettlementEvent event) {
+    var isVoid = superblocks instanceof Superblocks.Voided;
+    return switch (event) {
+      case RollBackFinalized e when e.ordinal() > rollBacks.onL1() ->
+          with(new Superblocks.Voided(e));
+      case RebuildRequested e when !isVoid && e.refused().isAfter(rollBacks.voidUpTo()) ->
+          with(new Superblocks.Voided(e));
+      case VoidXts e when !isVoid && e.from() == rollBacks.returnedBundles() ->
+          with(new Superblocks.Returning(e));
+      case SettlementEvent.OnL1 _, RebuildRequested _, VoidXts _ -> this;
+    };
+  }
+
+  /** Makes xTs of void superblocks unsettled again, except those of retired rollups. */
+  public LedgerState afterReturnOf(VoidXts batch) {
+    var retired = retired();
+    var xts = new TreeMap<>(batch.xts());
+    xts.values().removeIf(xt -> !Collections.disjoint(xt.participants(), retired));
     return new LedgerState(
         number,
         hash,
@@ -311,33 +357,39 @@ public record LedgerState(
         sealed,
         closed,
         rollups,
-        unsettled,
+        unsettled.plusAll(xts),
         commits,
-        rollBacks,
+        new RollBacks(rollBacks.onL1(), rollBacks.voidUpTo(), rollBacks.reverted(), batch.to()),
         suspensions,
-        new Superblocks.RolledBack(by));
+        new Superblocks.Valid());
   }
 
   /**
-   * Applies a rollback of superblocks, so that their blocks and xTs must settle again. If an
-   * affected rollup has left the network, it may have caused the rollback, so it is excluded
-   * permanently. Its unsettled xTs are dropped, so that the other rollups in them can settle. See
+   * Goes back to the last valid superblock, so that the later blocks must settle again. If L1 has
+   * rolled back, an affected rollup that has left the network may be the cause, so it is retired.
+   * Its unsettled xTs are dropped, so that the other rollups in them can settle. See
    * docs/spec/publisher.md, P10.
    */
-  public LedgerState afterRollBack(RollBackFinalized by) {
+  public LedgerState afterRollBack(Voids by) {
     var last = by.lastValid();
-    var open = unsettled.plusAll(by.xts());
-    var retired = new TreeSet<ChainId>();
+    var reverted = new TreeSet<>(rollBacks.reverted());
+    var retired = retired();
     rollups.forEach((chain, rollup) -> {
+      if (!rollup.settled().equals(last.heads().get(chain))) {
+        reverted.add(chain);
+      }
       var isTouched =
-          !rollup.settled().equals(last.heads().get(chain))
-              || open.values().stream().anyMatch(xt -> xt.participants().contains(chain));
-      if (rollup.membership() != Membership.ACTIVE && isTouched) {
+          reverted.contains(chain)
+              || unsettled.values().stream().anyMatch(xt -> xt.participants().contains(chain));
+      if (by instanceof RollBackFinalized
+          && rollup.membership() != Membership.ACTIVE
+          && isTouched) {
         retired.add(chain);
       }
     });
+    reverted.removeAll(retired);
     var forgotten = new TreeSet<InstanceId>();
-    open.forEach((instance, xt) -> {
+    unsettled.forEach((instance, xt) -> {
       if (!Collections.disjoint(xt.participants(), retired)) {
         forgotten.add(instance);
       }
@@ -360,11 +412,37 @@ public record LedgerState(
         sealed,
         closed,
         TreePMap.from(next),
-        open.minusAll(forgotten),
+        unsettled.minusAll(forgotten),
         commits,
-        by.ordinal(),
+        new RollBacks(
+            by instanceof RollBackFinalized onL1 ? onL1.ordinal() : rollBacks.onL1(),
+            closed,
+            reverted,
+            rollBacks.returnedBundles()),
         suspensions,
         new Superblocks.Valid());
+  }
+
+  private SortedSet<ChainId> retired() {
+    return rollups.entrySet().stream()
+        .filter(rollup -> rollup.getValue().membership() == Membership.RETIRED)
+        .map(Map.Entry::getKey)
+        .collect(toCollection(TreeSet::new));
+  }
+
+  private LedgerState with(Superblocks next) {
+    return new LedgerState(
+        number,
+        hash,
+        built,
+        sealed,
+        closed,
+        rollups,
+        unsettled,
+        commits,
+        rollBacks,
+        suspensions,
+        next);
   }
 
   LedgerState with(ChainId chain, RollupLedger rollup) {

@@ -2,6 +2,7 @@ package network.superblock.slot.domain.ledger;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import network.superblock.ethereum.ChainId;
@@ -159,9 +160,7 @@ public final class LedgerVerdicts {
         .forEach((chain, rollup) -> {
           if (rollup.missedSeals() >= maxMissedSeals
               && rollup.rewinds().last().equals(ledger.sealed())) {
-            ledger.unsettled().values().stream()
-                .filter(xt -> xt.participants().contains(chain))
-                .forEach(xt -> pairs.addAll(pairsOf(ledger, chain, xt.participants())));
+            pairs.addAll(ledger.unsettledPairsOf(Set.of(chain), ledger.unsettled().values()));
           }
         });
     return ledger.with(ledger.suspensions().withNew(pairs));

@@ -65,7 +65,7 @@ public final class SettlementCut {
             absent.add(chain);
           }
         });
-    return LedgerState.unsettledPairsOf(absent, due.values());
+    return ledger.unsettledPairsOf(absent, due.values());
   }
 
   /**
@@ -85,7 +85,7 @@ public final class SettlementCut {
             leftOut.add(chain);
           }
         });
-    var groups = due.values().stream().map(CommittedBundle::participants).distinct().toList();
+    var groups = ledger.groupsOf(due.values());
     var unvisited = new ArrayDeque<>(leftOut);
     while (!unvisited.isEmpty()) {
       var chain = unvisited.remove();
@@ -110,14 +110,16 @@ public final class SettlementCut {
       SortedMap<InstanceId, CommittedBundle> xts,
       SortedSet<ChainId> leftOut,
       long settleAfter) {
-    // A new superblock cannot extend superblocks that were rolled back.
-    if (!(ledger.superblocks() instanceof LedgerState.Superblocks.Valid)) {
+    // A new superblock cannot extend superblocks that are void.
+    if (ledger.superblocks() instanceof LedgerState.Superblocks.Voided) {
       return new Outcome.NothingToSettle();
     }
     var slot = ledger.sealed();
+    var reverted = ledger.rollBacks().reverted();
     var isDue =
         slot.value() - ledger.built().value() >= settleAfter
-            || ledger.suspensions().needsSuperblock(ledger.rollups());
+            || ledger.suspensions().needsSuperblock(ledger.rollups())
+            || (!reverted.isEmpty() && Collections.disjoint(reverted, leftOut));
     if (xts.isEmpty() && !isDue) {
       return new Outcome.NothingToSettle();
     }
@@ -179,7 +181,7 @@ public final class SettlementCut {
   }
 
   private static boolean wentBack(LedgerState ledger, ChainId chain) {
-    return ledger.rollBacks() > 0
+    return ledger.rollBacks().onL1() > 0
         || Objects.requireNonNull(ledger.rollups().get(chain)).rewinds().count() > 0;
   }
 }

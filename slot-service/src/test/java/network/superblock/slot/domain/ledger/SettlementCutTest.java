@@ -27,8 +27,10 @@ import network.superblock.protocol.mailbox.MailboxRoots;
 import network.superblock.protocol.mailbox.PairRoots;
 import network.superblock.protocol.message.BlockVerdict.Accepted;
 import network.superblock.protocol.message.BlockVerdict.CheckedBy;
+import network.superblock.protocol.message.SettlementEvent.RebuildRequested;
 import network.superblock.protocol.message.SettlementEvent.RollBackFinalized;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
+import network.superblock.protocol.message.SettlementEvent.VoidXts;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SlotRecord.SlotClosed;
 import network.superblock.protocol.message.XtRequest;
@@ -47,6 +49,12 @@ class SettlementCutTest {
   private static final InstanceId Z = instance(S2, 0);
   private static final XtRequest AB = xt("ab", A, B);
   private static final XtRequest BC = xt("bc", B, C);
+
+  private static final SettledState AT_GENESIS =
+      new SettledState(
+          GENESIS_LEDGER.number(), GENESIS_LEDGER.hash(), new Slot(0), new TreeMap<>());
+  private static final RollBackFinalized ROLL_BACK = new RollBackFinalized(1, AT_GENESIS);
+  private static final RebuildRequested REBUILD = new RebuildRequested(S1, AT_GENESIS);
 
   private LedgerState ledger =
       LedgerState.of(GENESIS_LEDGER).registered(rollups(A, B, C).anchors());
@@ -169,15 +177,18 @@ class SettlementCutTest {
     accept(B, 1, A, X);
     var first = built(seal(S1));
     accept(A, 2, C);
-    var rollBack = rollBackToGenesis(first);
-    ledger = ledger.rolledBack(rollBack);
+    ledger = ledger.on(ROLL_BACK);
     assertThat(seal(S2).outcome())
         .as("on void superblocks")
         .isEqualTo(new Outcome.NothingToSettle());
 
-    ledger = ledger.registered(rollups(A, B, C).anchors()).afterRollBack(rollBack);
+    ledger =
+        ledger
+            .registered(rollups(A, B, C).anchors())
+            .afterRollBack(ROLL_BACK)
+            .afterReturnOf(voidXts(first));
     assertThat(ledger.number()).isEqualTo(GENESIS_LEDGER.number());
-    assertThat(ledger.rollBacks()).isEqualTo(1);
+    assertThat(ledger.rollBacks().onL1()).isEqualTo(1);
     var again = built(seal(new Slot(3)));
     assertThat(again.number()).isEqualTo(first.number());
     assertThat(again.parentHash()).isEqualTo(GENESIS_LEDGER.hash());
@@ -194,19 +205,67 @@ class SettlementCutTest {
     accept(A, 1, B, X);
     accept(B, 1, A, X, Y);
     accept(C, 1, B, Y);
-    var rollBack = rollBackToGenesis(built(seal(S1)));
+    var first = built(seal(S1));
     ledger =
-        ledger.rolledBack(rollBack).registered(rollups(B, C).anchors()).afterRollBack(rollBack);
+        ledger
+            .registered(rollups(B, C).anchors())
+            .afterRollBack(ROLL_BACK)
+            .afterReturnOf(voidXts(first));
     accept(A, 2, B);
     var again = built(seal(S2));
     assertThat(again.xts()).containsOnlyKeys(Y);
     assertThat(again.heads()).containsOnlyKeys(B, C);
   }
 
-  private static RollBackFinalized rollBackToGenesis(Outcome.Built last) {
-    var valid =
-        new SettledState(
-            GENESIS_LEDGER.number(), GENESIS_LEDGER.hash(), new Slot(0), new TreeMap<>());
-    return new RollBackFinalized(1, valid, last.number(), last.xts());
+  @Test
+  void aRollupWaitsForItsPartnerInAVoidXtThatHasNotReturnedYet() {
+    commit(X, AB);
+    accept(A, 1, B, X);
+    accept(B, 1, A, X);
+    seal(S1);
+    ledger = ledger.afterRollBack(ROLL_BACK);
+    commit(Z, BC);
+    accept(C, 1, B, Z);
+
+    assertThat(seal(S2).leftOut()).containsExactly(A, B, C);
+
+    accept(B, 2, C, Z);
+    assertThat(built(seal(new Slot(3))).heads()).containsOnlyKeys(A, B, C);
+    assertThat(ledger.rollBacks().reverted()).isEmpty();
+  }
+
+  @Test
+  void aRebuildRetiresNoRollupAndExcusesNoRoots() {
+    commit(X, AB);
+    accept(A, 1, B, X);
+    accept(B, 1, A, X);
+    var refused = built(seal(S1));
+    var before = ledger.registered(rollups(B, C).anchors());
+
+    ledger = before.afterRollBack(REBUILD).afterReturnOf(voidXts(refused));
+    var again = built(seal(S2));
+
+    assertThat(ledger.rollBacks().onL1()).isZero();
+    assertThat(again.number()).isEqualTo(refused.number());
+    assertThat(again.heads()).isEqualTo(refused.heads());
+    assertThat(again.xts()).isEqualTo(refused.xts());
+    assertThat(again.suspended()).as("the roots of A and B differ, and must be refused").isEmpty();
+  }
+
+  @Test
+  void aRepeatedOrObsoleteMessageChangesNothing() {
+    commit(X, AB);
+    accept(A, 1, B, X);
+    accept(B, 1, A, X);
+    var batch = voidXts(built(seal(S1)));
+    var pending = ledger.on(ROLL_BACK);
+    assertThat(pending.on(REBUILD).on(batch)).isEqualTo(pending);
+
+    var applied = pending.afterRollBack(ROLL_BACK).afterReturnOf(batch);
+    assertThat(applied.on(ROLL_BACK).on(REBUILD).on(batch)).isEqualTo(applied);
+  }
+
+  private static VoidXts voidXts(Outcome.Built superblock) {
+    return new VoidXts(0, superblock.xts().size(), superblock.xts());
   }
 }

@@ -15,6 +15,7 @@ import network.superblock.protocol.binding.BindingSource;
 import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.leadership.LeaderFilter.Reading;
 import network.superblock.protocol.message.BlockVerdict;
+import network.superblock.protocol.message.SlotRecord;
 import network.superblock.simulator.ethereum.Blocks;
 import network.superblock.simulator.ethereum.ExecutedBlock;
 import network.superblock.simulator.ethereum.Transaction;
@@ -34,6 +35,7 @@ public final class Invariants {
   private final Blocks blocks;
   private final SentBlocks sentBlocks;
   private final ConsistentCut cut;
+  private final SuperblockChain superblocks;
   private final OpChains opChains;
   private final CapacityForUsers userCapacity;
   private final CommittedXts committed;
@@ -45,6 +47,7 @@ public final class Invariants {
       Topics topics, Blocks blocks, BindingSource bindings, Hash32 genesis, int maxMissedSeals) {
     this.blocks = blocks;
     this.sentBlocks = new SentBlocks();
+    this.superblocks = new SuperblockChain(genesis);
     this.cut = new ConsistentCut(blocks, opNodes.keySet());
     this.opChains = new OpChains(blocks, opNodes, maxMissedSeals);
     this.committed = new CommittedXts(blocks, opNodes.keySet());
@@ -63,7 +66,7 @@ public final class Invariants {
                 opChains,
                 new BoundXts(blocks, bindings, opNodes.keySet()),
                 cut,
-                new SuperblockChain(genesis),
+                superblocks,
                 sentBlocks,
                 blocksOnTime));
     topics.slot().watch(this::appended);
@@ -151,6 +154,11 @@ public final class Invariants {
   /** The rollup's verifying client may reject honest blocks. They must stay all the same. */
   public void expectMisjudgement(ChainId chain) {
     sentBlocks.expectMisjudgement(chain);
+  }
+
+  /** A leader is about to write this faulty superblock, which must be rebuilt. */
+  public void expectFaulty(SlotRecord.SlotClosed record) {
+    superblocks.expectFaulty(record);
   }
 
   /** A rollup without a verifying client invents tokens: some will be minted for nothing. */

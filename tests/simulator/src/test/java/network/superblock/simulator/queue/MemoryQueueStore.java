@@ -207,7 +207,7 @@ final class MemoryQueueStore implements OfferScheduler.Store {
             .filter(each ->
                 batch.superblocks.contains(each.hash())
                     || !batch.finalized.isEmpty()
-                    || (each.built() && each.number().value() > batch.lastValid()))
+                    || (each.built() && isVoid(each.number(), batch)))
             .toList();
     var update =
         new XtEventApplier(
@@ -280,8 +280,12 @@ final class MemoryQueueStore implements OfferScheduler.Store {
         || xt.instance().filter(batch.inBlocks::contains).isPresent()
         || (batch.openedSlot().isPresent() && xt.offeredIn().isPresent())
         || superblockOf(xt.status())
-            .filter(number -> batch.onL1.contains(number) || number.value() > batch.lastValid())
+            .filter(number -> batch.onL1.contains(number) || isVoid(number, batch))
             .isPresent();
+  }
+
+  private static boolean isVoid(SuperblockNumber number, RecordBatch batch) {
+    return batch.lastValid().filter(valid -> number.compareTo(valid) > 0).isPresent();
   }
 
   private static Optional<SuperblockNumber> superblockOf(XtStatus status) {

@@ -3,6 +3,7 @@ package network.superblock.simulator.settlement;
 import static java.util.Objects.requireNonNull;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -10,6 +11,7 @@ import network.superblock.protocol.leadership.LeaderFilter;
 import network.superblock.protocol.leadership.LeaderFilter.Reading;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Opens;
+import network.superblock.protocol.message.SlotRecord.RollBackAndStartSlot;
 import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.superblock.ClosedSlotChecker;
 import network.superblock.protocol.superblock.SlotCheckResult;
@@ -29,6 +31,7 @@ import network.superblock.superblock.domain.PublishingPlanner;
 import network.superblock.superblock.domain.PublishingRules;
 import network.superblock.superblock.domain.ReviewResult;
 import network.superblock.superblock.domain.SettlementReview;
+import network.superblock.superblock.domain.VoidSuperblock;
 
 /**
  * Connects the shipped {@link ClosedSlotChecker}, {@link SettlementReview} and {@link
@@ -44,15 +47,20 @@ public final class SuperblockPublisher {
               new FeeRules(
                   /* maxFee= */ 10_000, /* maxPriorityFee= */ 1_000, /* bumpPercent= */ 20)));
 
+  /** A batch is small, so that a short history needs several. */
+  private static final int MAX_VOID_XTS = 4;
+
   /** A transaction that was signed at the L1 block {@code preparedAt}. */
   private record StoredAttempt(Publish publish, L1.Publication transaction, long preparedAt) {}
 
   private final Topics topics;
   private final L1 l1;
+
   private final SettledState genesis;
   private final SuperblockTables tables;
   private final Map<Nonce, StoredAttempt> attempts = new HashMap<>();
   private LastOpening storedPosition = new LastOpening(0, LeaderFilter.atStart());
+  private long returnedBundles;
   private Optional<LeaderProcess> leader = Optional.empty();
 
   public SuperblockPublisher(Topics topics, L1 l1, Ledger ledger) {
@@ -69,6 +77,11 @@ public final class SuperblockPublisher {
     leader = Optional.of(next);
     topics.slot().read(process, storedPosition.offset(), next::read);
     next.announce();
+  }
+
+  /** Returns true while xTs of void superblocks have yet to return to the leader's ledger. */
+  public boolean hasVoidXts() {
+    return returnedBundles < tables.voidBundles();
   }
 
   /** Polls L1 once. */
@@ -154,8 +167,14 @@ public final class SuperblockPublisher {
 
       var reading = filter.read(entry.writer(), entry.record());
       if (reading instanceof Reading.Accepted(_, var record)) {
-        if (record instanceof Opens) {
+        if (record instanceof RollBackAndStartSlot start) {
+          tables.rollBack(start.opening().ledger());
+        }
+        if (record instanceof Opens opens) {
           lastOpening = new LastOpening(offset, filter);
+          if (offset >= endAtStart) {
+            returnVoidXts(opens.opening().ledger());
+          }
         }
         checker.read(record, topics.slot().timeOf(offset)).ifPresent(this::keep);
       }
@@ -195,12 +214,19 @@ public final class SuperblockPublisher {
               });
     }
 
+    private void returnVoidXts(Ledger ledger) {
+      returnedBundles = ledger.rollBacks().returnedBundles();
+      VoidSuperblock.batch(returnedBundles, tables.voidFrom(returnedBundles), MAX_VOID_XTS)
+          .filter(_ -> VoidSuperblock.fitsAnotherBatch(ledger, MAX_VOID_XTS))
+          .ifPresent(batch -> topics.settlement().append(process, List.of(batch), _ -> {}));
+    }
+
     private void keep(SlotCheckResult slot) {
       switch (slot) {
-        case SlotCheckResult.Sound sound -> tables.keep(sound);
-        case SlotCheckResult.Unsound unsound ->
+        case SlotCheckResult.Unsound unsound when !unsound.canBeRebuilt() ->
             throw new Violation(
                 "every superblock passes the check before publishing", unsound.reason());
+        case SlotCheckResult.Built built -> tables.keep(built);
         case SlotCheckResult.Unbuilt _ -> {}
       }
       storedPosition = lastOpening;

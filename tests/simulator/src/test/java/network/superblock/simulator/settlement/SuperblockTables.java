@@ -3,10 +3,11 @@ package network.superblock.simulator.settlement;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import network.superblock.ethereum.Hash32;
-import network.superblock.protocol.InstanceId;
 import network.superblock.protocol.Slot;
 import network.superblock.protocol.SuperblockNumber;
 import network.superblock.protocol.message.ProtocolMessage;
@@ -14,7 +15,7 @@ import network.superblock.protocol.message.SettlementEvent;
 import network.superblock.protocol.message.SettlementEvent.SettledState;
 import network.superblock.protocol.message.SlotRecord.Outcome;
 import network.superblock.protocol.message.SuperblockStatus;
-import network.superblock.protocol.message.settlement.CommittedBundle;
+import network.superblock.protocol.message.settlement.Ledger;
 import network.superblock.protocol.superblock.SlotCheckResult;
 import network.superblock.superblock.domain.L1Change;
 import network.superblock.superblock.domain.RollBackHold;
@@ -22,6 +23,7 @@ import network.superblock.superblock.domain.StoredSettlement;
 import network.superblock.superblock.domain.StoredSettlement.SuperblockRef;
 import network.superblock.superblock.domain.SuperblockProgress;
 import network.superblock.superblock.domain.UnfinalizedSuperblock;
+import network.superblock.superblock.domain.VoidSuperblock;
 
 /** Stands in for the tables of superblock-service and for the SQL that changes them. */
 final class SuperblockTables {
@@ -29,12 +31,15 @@ final class SuperblockTables {
   private final SettledState genesis;
 
   /** Every superblock in the order of the slots, the void ones too. */
-  private final List<SlotCheckResult.Sound> superblocks = new ArrayList<>();
+  private final List<SlotCheckResult.Built> superblocks = new ArrayList<>();
 
   private final TreeMap<SuperblockNumber, UnfinalizedSuperblock> unfinalized = new TreeMap<>();
   private final TreeMap<SuperblockNumber, Hash32> finalized = new TreeMap<>();
   private final List<L1Change.RolledBack> rollBacks = new ArrayList<>();
   private final List<ProtocolMessage> outbox = new ArrayList<>();
+  private final List<VoidSuperblock> voided = new ArrayList<>();
+  private final Set<Slot> voidSlots = new HashSet<>();
+  private boolean hasRefused;
   private RollBackHold hold = new RollBackHold.Open();
   private long followed;
 
@@ -58,7 +63,7 @@ final class SuperblockTables {
   }
 
   /** Stores a slot's superblock, unless it is stored already. */
-  void keep(SlotCheckResult.Sound slot) {
+  void keep(SlotCheckResult.Built slot) {
     if (!superblocks.isEmpty()
         && !slot.closed().slot().isAfter(superblocks.getLast().closed().slot())) {
       return;
@@ -70,11 +75,41 @@ final class SuperblockTables {
         .anyMatch(
             each -> each.ordinal() > slot.rollBacks() && each.lastValid().compareTo(number) < 0)) {
       announceLastRollBack();
+    } else if (slot instanceof SlotCheckResult.Unsound
+        || !slot.superblock().parentHash().equals(lastValidHash())) {
+      // A history has one faulty superblock at most, so only its descendants are refused later.
+      if (!hasRefused) {
+        outbox.add(
+            new SettlementEvent.RebuildRequested(
+                slot.closed().slot(), stateAfter(lastValidHash())));
+      }
+      hasRefused = true;
     } else {
       var queued = new SuperblockProgress.Queued();
       unfinalized.put(
           number, new UnfinalizedSuperblock(slot.superblock().header(), slot.hash(), queued));
     }
+  }
+
+  /** Appends the superblocks that the log has voided to the sequence of void ones. */
+  void rollBack(Ledger ledger) {
+    for (var each : superblocks) {
+      var slot = each.closed().slot();
+      if (slot.isAfter(ledger.built())
+          && !slot.isAfter(ledger.rollBacks().voidUpTo())
+          && voidSlots.add(slot)) {
+        var xts = ((Outcome.Built) each.closed().outcome()).xts();
+        voided.add(new VoidSuperblock(voidBundles() + xts.size(), xts));
+      }
+    }
+  }
+
+  long voidBundles() {
+    return voided.isEmpty() ? 0 : voided.getLast().end();
+  }
+
+  List<VoidSuperblock> voidFrom(long from) {
+    return voided.stream().filter(each -> each.end() > from).toList();
   }
 
   /** Records a transaction for the superblocks up to {@code last} that L1 lacks. */
@@ -135,22 +170,23 @@ final class SuperblockTables {
 
   private void announceLastRollBack() {
     var rollBack = rollBacks.getLast();
-    var lastValid = genesis;
-    // If an earlier rollback has freed a number, the newest superblock with that number counts.
-    var newest = new TreeMap<SuperblockNumber, Outcome.Built>();
-    for (var slot : superblocks) {
-      newest.put(slot.superblock().number(), (Outcome.Built) slot.closed().outcome());
-      if (slot.hash().equals(rollBack.lastValidHash())) {
-        lastValid = slot.settled();
-      }
-    }
+    outbox.add(
+        new SettlementEvent.RollBackFinalized(
+            rollBack.ordinal(), stateAfter(rollBack.lastValidHash())));
+  }
 
-    var last = superblocks.getLast().superblock().number();
-    var xts = new TreeMap<InstanceId, CommittedBundle>();
-    for (var built : newest.subMap(rollBack.lastValid(), false, last, true).values()) {
-      xts.putAll(built.xts());
-    }
-    outbox.add(new SettlementEvent.RollBackFinalized(rollBack.ordinal(), lastValid, last, xts));
+  private Hash32 lastValidHash() {
+    return unfinalized.isEmpty()
+        ? finalized.lastEntry().getValue()
+        : unfinalized.lastEntry().getValue().hash();
+  }
+
+  private SettledState stateAfter(Hash32 superblock) {
+    return superblocks.stream()
+        .filter(slot -> slot.hash().equals(superblock))
+        .map(SlotCheckResult.Built::settled)
+        .findFirst()
+        .orElse(genesis);
   }
 
   private void setProgress(SuperblockNumber number, SuperblockProgress progress) {

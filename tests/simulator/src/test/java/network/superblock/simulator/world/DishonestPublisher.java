@@ -34,6 +34,7 @@ import network.superblock.protocol.message.block.ChainHead;
 import network.superblock.protocol.message.block.LostBundle;
 import network.superblock.protocol.message.settlement.CommittedBundle;
 import network.superblock.protocol.message.settlement.Ledger;
+import network.superblock.protocol.message.settlement.RollBacks;
 import network.superblock.protocol.message.settlement.RollupLedger;
 import network.superblock.protocol.message.slot.SlotOpening;
 import network.superblock.protocol.message.vote.Ballot;
@@ -298,7 +299,7 @@ final class DishonestPublisher {
                 Map.of(
                     instance,
                     new CommittedBundle(commit.xts(), new TreeSet<>(proof.votes().keySet())))),
-            0,
+            RollBacks.NONE,
             new TreeMap<>(),
             new TreeMap<>(Map.of(instance, proof)));
     return List.of(opening(honest, block.chain(), head.ref(), ledger), new BlockFetched(block));

@@ -92,6 +92,7 @@ public final class World {
   private final XtQueue xts;
   private final SuperblockPublisher settlement;
   private final L1 l1;
+  private final FaultySuperblock faultySuperblock;
   private final Users users;
   private final Accidents accidents;
   private final Liars liars;
@@ -141,6 +142,7 @@ public final class World {
     this.queue = service(xts::startIn);
     this.l1 = new L1(stage.genesis().hash());
     this.settlement = new SuperblockPublisher(stage.topics(), l1, stage.genesis());
+    this.faultySuperblock = new FaultySuperblock(this, new Dice(~plan.seed()));
     this.superblocks = service(settlement::startIn);
     for (var name : List.of("first", "second")) {
       replicas.add(replica(name));
@@ -197,6 +199,8 @@ public final class World {
         }
       }
       last = last.next();
+      // Each slot settles one batch of void xTs, however many there are.
+      extra = settlement.hasVoidXts() && dishonest.isEmpty() ? 0 : extra;
     }
     if (dishonest.isEmpty()) {
       new FinalChecks(this).run();
@@ -350,7 +354,7 @@ public final class World {
     var rules = new LeadershipRules(name, Duration.ofMillis(300), Duration.ofMillis(800));
     return service(process -> {
       var publisher = new Publisher(stage.rules(), rules, stage.genesis(), registry);
-      var brain = parts.publisher().apply(publisher::on);
+      var brain = faultySuperblock.in(parts.publisher().apply(publisher::on));
       new PublisherReplica(process, stage.topics(), name, brain);
     });
   }

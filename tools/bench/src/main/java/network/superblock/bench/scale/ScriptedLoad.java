@@ -207,7 +207,8 @@ final class ScriptedLoad implements AutoCloseable {
     }
     var _ =
         producer.send(
-            TopicWriter.toKafka(signed, now), (_, error) -> failure.compareAndSet(null, error));
+            TopicWriter.toKafka(signed, Topic.DEFAULT_PARTITIONS, now),
+            (_, error) -> failure.compareAndSet(null, error));
   }
 
   /** Sends one xT of the benchmark's load from a new account, to each pair of rollups in turn. */

@@ -39,7 +39,7 @@ final class Doctor {
 
   private Doctor() {}
 
-  /** Checks that the brokers respond and each topic exists with the required partitions. */
+  /** Checks that the brokers respond and each topic exists. */
   static List<Finding> kafka(Broker broker) {
     var subject = "kafka " + broker.bootstrapServers();
     try {
@@ -53,13 +53,8 @@ final class Doctor {
               Finding.bad(
                   topic.topicName(),
                   "is missing",
-                  "start a service that may create it, or create it"));
-        } else if (topic.isTotalOrder() && found.partitions().size() != 1) {
-          findings.add(
-              Finding.bad(
-                  topic.topicName(),
-                  "has %d partitions".formatted(found.partitions().size()),
-                  "recreate it with one partition, to keep its order"));
+                  "check --kafka and the login's ACLs. On a new network, run superblock topics."
+                      + " If the topic was lost, read docs/operators/backup.md before you create it"));
         }
       }
       return findings;
@@ -166,7 +161,10 @@ final class Doctor {
           ? Finding.bad(file.toString(), "is not private", "chmod 600 " + file)
           : Finding.good(file.toString(), "is the key of " + address);
     } catch (IOException | IllegalArgumentException e) {
-      return Finding.bad(file.toString(), "is not a signing key", "run superblock keys generate");
+      return Finding.bad(
+          file.toString(),
+          "is not a signing key",
+          "restore it from your backup. A new key from superblock keys generate must be registered first");
     }
   }
 }

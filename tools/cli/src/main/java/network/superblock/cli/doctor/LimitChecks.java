@@ -108,7 +108,8 @@ final class LimitChecks implements BridgeBooks.Bridge {
     }
     if (findings.isEmpty()) {
       var tokens = only.isEmpty() ? "no token" : "none of these tokens";
-      findings.add(Finding.good(subject(), "locks %s without an hourly limit".formatted(tokens)));
+      findings.add(
+          Finding.good(subject(), "locks or wraps %s without an hourly limit".formatted(tokens)));
     }
     return findings;
   }
@@ -124,13 +125,14 @@ final class LimitChecks implements BridgeBooks.Bridge {
                     .formatted(book.token(), peer, BridgeBooks.textOf(raise.limit()), raise.at()),
                 "if its admin has not asked for that, the key is stolen; %s %d cancels it"
                     .formatted(command, book.limit())));
-    if (!book.isWrapper()
-        && book.amount().signum() > 0
-        && book.limit().equals(BridgeContract.NO_LIMIT)) {
+    if (book.amount().signum() > 0 && book.limit().equals(BridgeContract.NO_LIMIT)) {
+      var held =
+          book.isWrapper()
+              ? "has minted %d of the wrapper %s for rollup %s"
+              : "locks %d of token %s for rollup %s";
       add(
           unlimited,
-          "locks %d of token %s for rollup %s without an hourly limit"
-              .formatted(book.amount(), book.token(), peer),
+          held.formatted(book.amount(), book.token(), peer) + " without an hourly limit",
           "if the token has value, its rollup's admin runs %s <amount>".formatted(command));
     }
   }

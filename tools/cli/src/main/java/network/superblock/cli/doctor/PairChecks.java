@@ -71,7 +71,7 @@ final class PairChecks {
     var remedy =
         missing.isEmpty()
             ? "both admins have resumed it, so wait two slots"
-            : "agree on any loss, then run superblock rollup reset-roots as the admin of "
+            : "find the cause and agree on any loss, because a reset erases the evidence. Then run superblock rollup reset-roots as the admin of "
                 + named(missing);
     return Finding.bad(
         "rollups " + named(pair.chainIds()),

@@ -3,6 +3,8 @@ package network.superblock.cli.kafka;
 import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * Creates clients for a Kafka cluster.
@@ -30,7 +33,10 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  */
 public record Broker(String bootstrapServers, Map<String, String> login) {
 
-  private static final int TIMEOUT_MILLIS = 8_000;
+  /** Includes the time that the client needs to start, which a busy machine makes long. */
+  private static final int TIMEOUT_MILLIS = 60_000;
+
+  private static final int CONNECT_TIMEOUT_MILLIS = 8_000;
 
   /**
    * Returns the cluster's topics by name.
@@ -38,9 +44,10 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
    * @throws UnreachableException if no broker responds
    */
   public SortedMap<String, TopicDescription> topics() {
-    var settings = settings(Map.of());
-    settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
-    settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS);
+    // Kafka's client retries a refused connection until its timeout, as it does a slow response.
+    requireListener();
+    var settings =
+        settings(Map.of(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, TIMEOUT_MILLIS));
     try (var admin = Admin.create(settings)) {
       var names = await(admin.listTopics().names());
       return new TreeMap<>(await(admin.describeTopics(names).allTopicNames()));
@@ -81,6 +88,24 @@ public record Broker(String bootstrapServers, Map<String, String> login) {
     settings.putAll(more);
     settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
     return settings;
+  }
+
+  /** Throws unless one of the bootstrap servers accepts a connection. */
+  private void requireListener() {
+    Exception failure = new IOException("no address has the form host:port");
+    for (var server : bootstrapServers.split(",", -1)) {
+      try (var socket = new Socket()) {
+        var host = Utils.getHost(server.strip());
+        var port = Utils.getPort(server.strip());
+        if (host != null && port != null) {
+          socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MILLIS);
+          return;
+        }
+      } catch (IOException | IllegalArgumentException e) {
+        failure = e;
+      }
+    }
+    throw unreachable(failure);
   }
 
   private UnreachableException unreachable(Throwable cause) {

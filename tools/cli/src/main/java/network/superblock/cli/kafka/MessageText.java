@@ -194,14 +194,21 @@ final class MessageText {
   }
 
   private static String rollBack(SettlementEvent event) {
-    var progress =
-        switch (event) {
-          case SettlementEvent.RollBackSeen _ -> "is on L1 and not final yet";
-          case SettlementEvent.RollBackReorgedOut _ -> "lost its L1 block";
-          case SettlementEvent.RollBackFinalized e ->
-              "is final: superblocks after %s are void".formatted(e.lastValid().number());
-        };
-    return "settlement rollback %s %s".formatted(event.ordinal(), progress);
+    return switch (event) {
+      case SettlementEvent.RollBackSeen e ->
+          "settlement rollback %s is on L1 and not final yet".formatted(e.ordinal());
+      case SettlementEvent.RollBackReorgedOut e ->
+          "settlement rollback %s lost its L1 block".formatted(e.ordinal());
+      case SettlementEvent.RollBackFinalized e ->
+          "settlement rollback %s is final: superblocks after %s are void"
+              .formatted(e.ordinal(), e.lastValid().number());
+      case SettlementEvent.RebuildRequested e ->
+          "the superblock of slot %s is refused: rebuild from superblock %s"
+              .formatted(e.refused(), e.lastValid().number());
+      case SettlementEvent.VoidXts e ->
+          "%d xTs of void superblocks are to settle again"
+              .formatted(CommittedBundle.idsOf(e.xts()).size());
+    };
   }
 
   private static String superblock(SuperblockStatus status) {

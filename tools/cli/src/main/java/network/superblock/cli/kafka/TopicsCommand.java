@@ -15,6 +15,7 @@ import network.superblock.cli.command.RefusedException;
 import network.superblock.ethereum.ChainId;
 import network.superblock.messages.KafkaAcl;
 import network.superblock.messages.Role;
+import network.superblock.messages.Topic;
 import network.superblock.messages.TopicLayout;
 import network.superblock.protocol.NetworkId;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -72,9 +73,9 @@ public final class TopicsCommand implements Callable<Integer> {
 
   @Option(
       names = "--partitions",
-      paramLabel = "<topic=n>",
-      description = "a topic's partitions, if eight are too few; may be repeated")
-  private Map<String, Integer> partitions = new TreeMap<>();
+      paramLabel = "<n>",
+      description = "superblock.network.partitions (${DEFAULT-VALUE})")
+  private int partitions = Topic.DEFAULT_PARTITIONS;
 
   @Option(
       names = "--users",
@@ -176,7 +177,7 @@ public final class TopicsCommand implements Callable<Integer> {
       throw new RefusedException(
           "this Kafka has the ACLs of another network, for the groups "
               + groups
-              + ". Use another Kafka, or delete that network's topics and ACLs");
+              + ". Each network needs a Kafka of its own");
     }
   }
 

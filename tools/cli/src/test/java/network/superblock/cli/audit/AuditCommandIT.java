@@ -494,6 +494,18 @@ class AuditCommandIT {
     assertThat(doctor(only)).startsWith(warning);
   }
 
+  @Test
+  void theDoctorWarnsOfAWrapperWithoutALimit() throws IOException {
+    a.deployBridge();
+    a.mint(ETHER, 3);
+    var wrapper = a.rpc.read(BRIDGE, BridgeContract.wrapperOf(a.partner(), ETHER));
+    assertThat(doctor(""))
+        .startsWith("WARN the bridge of rollup 7 has minted 3 of the wrapper " + wrapper);
+
+    onA(Exit.OK, "limit --partner 8 --per-hour 5", wrapper);
+    assertThat(doctor("")).startsWith("ok ");
+  }
+
   /** Runs a command for a token of A's bridge, and returns all that it has printed. */
   private String onA(int exit, String command, Address token) throws IOException {
     var key = Files.writeString(directory.resolve("owner.key"), "11".repeat(32));

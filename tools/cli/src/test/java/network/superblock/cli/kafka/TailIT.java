@@ -15,11 +15,14 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import network.superblock.cli.SuperblockCli;
 import network.superblock.cli.Terminal;
 import network.superblock.cli.command.Exit;
 import network.superblock.embedded.Port;
+import network.superblock.embedded.TcpProxy;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.messages.Role;
@@ -44,6 +47,7 @@ import network.superblock.testkit.RawTopics;
 import network.superblock.testkit.SharedKafka;
 import network.superblock.testkit.TestNetwork;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.utils.Utils;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -169,6 +173,17 @@ class TailIT {
     var said = Terminal.run("tail", "slot", "--kafka", "127.0.0.1:" + Port.findFree().number());
     assertThat(said.code()).isEqualTo(Exit.UNREACHABLE);
     assertThat(said.err()).contains("no Kafka broker responds at 127.0.0.1");
+  }
+
+  @Test
+  void waitsForABrokerThatTakesTenSeconds() {
+    try (var proxy = TcpProxy.to(Port.fixed(Utils.getPort(broker)))) {
+      proxy.partition();
+      CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS).execute(proxy::heal);
+
+      assertThat(Terminal.run("tail", topic, "--kafka", "127.0.0.1:" + proxy.port()).lines())
+          .hasSize(4);
+    }
   }
 
   @Test

@@ -74,7 +74,7 @@ class TopicsCommandIT {
       assertThat(tooMany.code()).isEqualTo(Exit.NO);
       assertThat(tooMany.err()).contains("replication factor of 3");
 
-      var first = topics("--partitions=sbcp.vote=2", "--retention-days=14");
+      var first = topics("--partitions=2", "--retention-days=14");
       assertThat(first.code()).as(first.err()).isZero();
       assertThat(first.lines()).contains("created 18 of the 18 topics");
       soon(() -> assertThat(as("slot-service", "first").topics()).hasSize(18));
@@ -106,7 +106,7 @@ class TopicsCommandIT {
           Terminal.run("topics", "--kafka=" + servers, config(), "--acls=other", "--users=" + keys);
       assertThat(other.err()).contains("another network", "ours-slot-service-");
       assertThat(other.out()).doesNotContain("set the password");
-      var again = topics("--partitions=sbcp.vote=4", "--rollup-quota-mib=1");
+      var again = topics("--partitions=4", "--rollup-quota-mib=1");
       assertThat(again.code()).as(again.err()).isZero();
       assertThat(again.lines()).contains("created 0 of the 18 topics");
       soon(() -> assertThat(as("slot-service", "second").topics()).hasSize(18));
@@ -140,8 +140,7 @@ class TopicsCommandIT {
 
   @ParameterizedTest
   @CsvSource({
-    "--partitions=sbcp.slot=2, one total order",
-    "--partitions=votes=2, no topic is named votes",
+    "--partitions=0, needs a partition",
     "--retention-days=0, a day or longer",
     "--rollup-quota-mib=-1, must not be negative"
   })

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
@@ -56,7 +57,7 @@ public final class RecordBatch {
 
   private Set<ChainPair> suspended = Set.of();
   private Optional<OpenSlot> openedSlot = Optional.empty();
-  private long lastValid = Long.MAX_VALUE;
+  private final SortedSet<SuperblockNumber> rolledBackTo = new TreeSet<>();
 
   /** Adds a Kafka record to the batch. Skips those that affect no xT, such as leader changes. */
   public void add(ProtocolMessage message, Instant at) {
@@ -76,7 +77,7 @@ public final class RecordBatch {
             Optional.of(new OpenSlot(opening.slot(), new TreeSet<>(opening.heads().keySet())));
         suspended = opening.ledger().suspended().keySet();
         if (opens instanceof RollBackAndStartSlot) {
-          lastValid = Math.min(lastValid, opening.ledger().number().value());
+          rolledBackTo.add(opening.ledger().number());
         }
       }
       case SuperblockStatus status -> {
@@ -126,11 +127,8 @@ public final class RecordBatch {
     return suspended;
   }
 
-  /**
-   * Returns the highest superblock number that survives the settlement rollbacks in this batch of
-   * records, or MAX_VALUE if there was no rollback.
-   */
-  public long lastValid() {
-    return lastValid;
+  /** Returns the highest superblock that survives this batch's rollbacks; empty if it has none. */
+  public Optional<SuperblockNumber> lastValid() {
+    return rolledBackTo.stream().findFirst();
   }
 }

@@ -95,6 +95,12 @@ public final class XtLifecycle {
           new Settled(XtBlocks.none(s.instance()), e.superblock());
       case When(Committed s, SettledBy e) -> new Settled(s.blocks(), e.superblock());
       case When(Included s, SettledBy e) -> new Settled(s.blocks(), e.superblock());
+      // A superblock that was refused for too low a number is void, but no rollback names it.
+      case When(Settled s, SettledBy e) -> new Settled(s.blocks(), e.superblock());
+      case When(Published s, SettledBy e) when !e.superblock().equals(s.superblock()) ->
+          new Settled(s.blocks(), e.superblock());
+      case When(Finalized s, SettledBy e) when !e.superblock().equals(s.superblock()) ->
+          new Settled(s.blocks(), e.superblock());
 
       case When(Settled s, PublishedOnL1 e) when e.superblock().equals(s.superblock()) ->
           new Published(s.blocks(), s.superblock(), e.transaction());

@@ -252,8 +252,7 @@ class XtEventApplierTest {
             SLOT,
             SLOT,
             genesis.rollups(),
-            genesis.unsettled(),
-            1);
+            genesis.unsettled());
     var opening =
         new SlotOpening(
             SLOT.next(),
@@ -262,7 +261,6 @@ class XtEventApplierTest {
             new L1BlockRef(0, AbiWord.of(1)),
             InputOffsets.NONE,
             ledger);
-    return new SlotRecord.RollBackAndStartSlot(
-        opening, SUPERBLOCK, new TreeSet<>(List.of(XT.id())));
+    return new SlotRecord.RollBackAndStartSlot(opening, SUPERBLOCK);
   }
 }

@@ -21,7 +21,7 @@ import network.superblock.protocol.message.vote.CommitProof;
  * @param closed the last closed slot: {@code sealed}, or the slot before it
  * @param rollups every rollup that ever took part
  * @param unsettled the committed xTs that are not yet in a superblock
- * @param rollBacks how many settlement rollbacks have been applied
+ * @param rollBacks the rollbacks that have been applied, and what remains to be settled again
  * @param suspended the rollup pairs that may run no xTs because their mailbox roots may differ,
  *     each mapped to its members that have reset their roots since the suspension
  * @param commits the signed commit votes of xTs that still await inclusion, for a sequencer that
@@ -35,7 +35,7 @@ public record Ledger(
     Slot closed,
     SortedMap<ChainId, RollupLedger> rollups,
     SortedMap<InstanceId, CommittedBundle> unsettled,
-    long rollBacks,
+    RollBacks rollBacks,
     SortedMap<ChainPair, SortedSet<ChainId>> suspended,
     SortedMap<InstanceId, CommitProof> commits) {
 
@@ -43,16 +43,13 @@ public record Ledger(
     if (closed.isAfter(sealed)) {
       throw new IllegalArgumentException("slot " + closed + " was closed before it was sealed");
     }
-    if (rollBacks < 0) {
-      throw new IllegalArgumentException("rollbacks must not be negative");
-    }
     rollups = Collections.unmodifiableSortedMap(new TreeMap<>(rollups));
     unsettled = Collections.unmodifiableSortedMap(new TreeMap<>(unsettled));
     suspended = Collections.unmodifiableSortedMap(new TreeMap<>(suspended));
     commits = Collections.unmodifiableSortedMap(new TreeMap<>(commits));
   }
 
-  /** Creates a settlement state with no suspended rollup pairs and no signed commit votes. */
+  /** Creates a settlement state with no rollbacks, suspended pairs or signed commit votes. */
   public Ledger(
       SuperblockNumber number,
       Hash32 hash,
@@ -60,8 +57,7 @@ public record Ledger(
       Slot sealed,
       Slot closed,
       SortedMap<ChainId, RollupLedger> rollups,
-      SortedMap<InstanceId, CommittedBundle> unsettled,
-      long rollBacks) {
+      SortedMap<InstanceId, CommittedBundle> unsettled) {
     this(
         number,
         hash,
@@ -70,7 +66,7 @@ public record Ledger(
         closed,
         rollups,
         unsettled,
-        rollBacks,
+        RollBacks.NONE,
         Collections.emptySortedMap(),
         Collections.emptySortedMap());
   }
@@ -85,7 +81,6 @@ public record Ledger(
         none,
         none,
         Collections.emptySortedMap(),
-        Collections.emptySortedMap(),
-        0);
+        Collections.emptySortedMap());
   }
 }

@@ -30,7 +30,7 @@ public record SlotOpening(
     Ledger ledger) {
 
   /** The protocol version that this code implements. */
-  public static final int VERSION = 6;
+  public static final int VERSION = 7;
 
   public SlotOpening {
     heads = Collections.unmodifiableSortedMap(new TreeMap<>(heads));
