@@ -76,6 +76,11 @@ export function rollupClient(network: Network, chainId: number): PublicClient {
   return createPublicClient({ chain: defineRollup(network, chainId), transport: http(), ccipRead: false });
 }
 
+/** Returns a rollup's time in Unix seconds. Deadlines are checked against it, and a device's clock may be wrong. */
+export async function timeOf(network: Network, chainId: number): Promise<number> {
+  return Number((await rollupClient(network, chainId).getBlock()).timestamp);
+}
+
 /**
  * Returns the explorer's page of an xT or of an account.
  *

@@ -11,13 +11,16 @@ import { bridgeAbi, ordersAbi } from './generated.js';
 import {
   BackOff, type TimeoutOptions, isForLoad, isTemporary, limited, relayerOf, request, requestOnce, xtIdOf,
 } from './http.js';
-import { type Network, getAddresses, rollupClient } from './network.js';
+import { type Network, getAddresses, rollupClient, timeOf } from './network.js';
 import type { Approval } from './permit.js';
 import { requireReceivers } from './receiver.js';
-import { abortable, untilSignatureHolds } from './wallet.js';
+import { abortable, requireSigner, untilSignatureHolds } from './wallet.js';
 
 /** An order's default lifetime. It is long enough that an OP rollup can still execute the order after an outage. */
 const DEFAULT_SECONDS = 15 * 60;
+
+/** A relayer refuses an order whose deadline is closer than this. */
+const MIN_SECONDS = 15;
 
 const NEEDS_ACCOUNT = 'An order needs a client with an account and a chain.';
 
@@ -49,7 +52,7 @@ export type OrderParameters<
   maxFee?: bigint;
   /** The gas that a smart wallet needs to check its signature, such as a passkey's. The fee must cover it. */
   signatureGas?: number;
-  /** The order's deadline in Unix seconds; by default 15 minutes from now. */
+  /** The order's deadline in Unix seconds; by default 15 minutes after the rollup's latest block. */
   deadline?: number;
 };
 
@@ -181,15 +184,24 @@ async function sign(
   const data = encodeFunctionData(parameters);
   const user = account.address;
   const payment = { chainId, user, app: parameters.address, data, receive };
-  await requireReceivers(network, payment);
+  const rollup = rollupClient(network, chainId);
+  // Refuse an order that cannot succeed before the wallet prompts for anything.
+  const [began] = await Promise.all([
+    timeOf(network, chainId), requireReceivers(network, payment), requireSigner(rollup, account, permit2),
+  ]);
+  if (parameters.deadline !== undefined && parameters.deadline < began + MIN_SECONDS) {
+    throw new BaseError(`The order's deadline must be at least ${MIN_SECONDS} seconds after ${began}, the rollup's time.`);
+  }
+  const since = performance.now();
   const { relayer, fee: asked, leastFee } = await askRelayer(client, network, parameters, signal);
   if (leastFee > maxFee) throw refused(`its fee is ${leastFee}, and maxFee allows ${maxFee}`);
   // Pay the quoted fee, but at most `maxFee`. The quote includes a safety margin, so the relayer accepts less.
   const fee = asked < maxFee ? asked : maxFee;
 
   const amount = forApp + fee;
-  const deadline = () => BigInt(parameters.deadline ?? Math.floor(Date.now() / 1000) + DEFAULT_SECONDS);
-  const rollup = rollupClient(network, chainId);
+  const deadline = () => BigInt(
+    parameters.deadline ?? began + Math.floor((performance.now() - since) / 1000) + DEFAULT_SECONDS,
+  );
   const need = { account, chainId, token, owner: user, spender: permit2, amount, deadline: deadline(), signal };
   const approval = await allowPermit2(client, rollup, need);
   // Check again that the order's receiver exists on the receiving rollup. The Permit2 approval may just have deployed
@@ -227,11 +239,11 @@ export async function sendOrder(
   parameters: (OrderParameters | { signed: SignedOrder; abi?: Abi }) & TimeoutOptions,
 ): Promise<SentOrder> {
   const { abi, timeout } = parameters;
-  const began = Date.now();
+  const began = performance.now();
   const signed = 'signed' in parameters ? parameters.signed : await signOrder(client, network, parameters);
   let mayBeTaken = false;
   const xtId = await limited(
-    { ...parameters, timeout: timeout && Math.max(0, began + timeout - Date.now()) },
+    { ...parameters, timeout: timeout && Math.max(0, Math.ceil(began + timeout - performance.now())) },
     (signal) => post(network, signed, abi, signal, (error) => { mayBeTaken ||= !isNotTaken(error); }),
     (last) => (mayBeTaken ? new WaitTimeoutError(last) : last),
   );

@@ -1,11 +1,18 @@
 import {
-  type Address, BaseError, type Hash, type Hex, type PublicClient, compactSignatureToSignature, parseAbi,
-  parseCompactSignature, parseSignature, serializeSignature, size,
+  type Account, type Address, BaseError, type Hash, type Hex, type PublicClient, compactSignatureToSignature,
+  encodeFunctionData, parseAbi, parseCompactSignature, parseSignature, serializeSignature, size, slice, toHex, zeroHash,
 } from 'viem';
 import { WalletError } from './errors.js';
 
 const POLL_MILLIS = 500;
 const OUTAGES = ['HttpRequestError', 'TimeoutError', 'LimitExceededRpcError', 'ResourceUnavailableRpcError'];
+
+/** The prefix of an EIP-7702 account's code, which the delegate's address follows. */
+const DELEGATION = '0xef0100';
+/** What `isValidSignature` returns for a valid signature: its own selector. */
+const VALID = '0x1626ba7e';
+const BAD_DELEGATE =
+  'This account delegates to a contract that refuses its signature. End the delegation, or use another account.';
 
 const erc1271Abi = parseAbi(['function isValidSignature(bytes32 hash, bytes signature) view returns (bytes4)']);
 
@@ -13,7 +20,7 @@ const erc1271Abi = parseAbi(['function isValidSignature(bytes32 hash, bytes sign
 export async function kindOf(rollup: PublicClient, address: Address): Promise<'plain' | 'delegated' | 'contract'> {
   const code = await rollup.getCode({ address });
   if (!code) return 'plain';
-  return code.startsWith('0xef0100') ? 'delegated' : 'contract';
+  return code.startsWith(DELEGATION) ? 'delegated' : 'contract';
 }
 
 /** Normalizes an ECDSA signature to 65 bytes with a v of 27 or 28; returns undefined for any other signature. */
@@ -27,6 +34,26 @@ export function keySignature(signature: Hex): Hex | undefined {
 }
 
 /**
+ * Throws if an account has code without ERC-1271, because Permit2 then accepts no signature of it. The check asks the
+ * account about an invalid signature, so it needs no prompt.
+ */
+export async function requireSigner(rollup: PublicClient, { address }: Account, permit2: Address) {
+  const code = await rollup.getCode({ address });
+  if (!code) return;
+  const data = encodeFunctionData({ abi: erc1271Abi, args: [zeroHash, toHex(27, { size: 65 })] });
+  const response = await rollup.call({ account: permit2, to: address, data }).catch(absent);
+  if (response?.data) return;
+  if (!response) {
+    // Many wallets revert on an invalid signature, so a revert counts only if a delegate's code lacks the function.
+    // DELEGATECALL follows GAS in a proxy, which may forward the function.
+    const delegate = code.startsWith(DELEGATION) && await rollup.getCode({ address: slice(code, 3) });
+    if (!delegate || delegate.includes(VALID.slice(2)) || delegate.includes('5af4')) return;
+  }
+  throw new WalletError('signature-refused', code.startsWith(DELEGATION) ? BAD_DELEGATE
+    : 'This contract account cannot sign, because it does not implement ERC-1271.');
+}
+
+/**
  * Makes sure that Permit2 will accept the wallet's signature. A Safe returns an empty signature and approves on chain,
  * so this waits for that approval. Throws if the account's EIP-7702 delegate rejects the signature.
  */
@@ -35,14 +62,13 @@ export async function untilSignatureHolds(
   { user, permit2, hash, signature }: { user: Address; permit2: Address; hash: Hash; signature: Hex },
   signal: AbortSignal,
 ) {
-  const holds = async (form: Hex) => '0x1626ba7e' === await rollup.readContract({
+  const holds = async (form: Hex) => VALID === await rollup.readContract({
     account: permit2, address: user, abi: erc1271Abi, functionName: 'isValidSignature', args: [hash, form],
   }).catch(absent);
   if (signature === '0x') return poll(() => holds(signature), signal);
   const ofKey = keySignature(signature);
   if (ofKey && await kindOf(rollup, user) === 'delegated' && !await holds(ofKey)) {
-    throw new WalletError('signature-refused',
-      'This account delegates to a contract that refuses its signature. End the delegation, or use another account.');
+    throw new WalletError('signature-refused', BAD_DELEGATE);
   }
 }
 

@@ -7,7 +7,7 @@ import { type Binding, type XtTransaction, bindingHash, bound } from './binding.
 import { BadResponseError, UnsafeAloneError, XtFailedError } from './errors.js';
 import { ordersAbi, routerAbi } from './generated.js';
 import { request, xtIdOf } from './http.js';
-import { type Network, getAddresses, rollupClient } from './network.js';
+import { type Network, getAddresses, rollupClient, timeOf } from './network.js';
 import type { Schemas } from './openapi.js';
 
 const MAX_ADDED_LEGS = 8;
@@ -122,7 +122,7 @@ export async function prepareXt<calls extends readonly unknown[]>(
       unsafeAlone: unsafeAmong(all, response.unsafeAlone),
       results: proposed.flatMap((leg) => leg.results),
     };
-    checkBinding(prepared);
+    await checkBinding(network, prepared);
   } catch (error) {
     throw error instanceof BadResponseError ? error : differs('it cannot be read');
   }
@@ -167,7 +167,7 @@ export async function signXt(
   network: Network,
   { prepared, accounts, allowUnsafeAlone }: { prepared: PreparedXt } & Signers,
 ): Promise<SignedXt> {
-  checkBinding(prepared);
+  await checkBinding(network, prepared);
   const unsafeAlone = unsafeAmong(byChain(prepared.transactions), prepared.unsafeAlone);
   if (unsafeAlone.length > 0 && allowUnsafeAlone !== true) throw new UnsafeAloneError(unsafeAlone);
   const keys = accounts ?? (client.account?.type === 'local' ? [client.account] : []);
@@ -289,11 +289,15 @@ function unsafeAmong(legs: OwnCall[][], named?: PreparedXt['unsafeAlone']): Prep
 }
 
 /** Checks the deadline and the binding hash, which differs if any transaction was changed, added or dropped. */
-function checkBinding({ binding: { networkId, deadline, hash }, transactions }: PreparedXt) {
+async function checkBinding(network: Network, { binding: { networkId, deadline, hash }, transactions }: PreparedXt) {
   if (bindingHash(networkId, deadline, transactions) !== hash) {
     throw differs('its binding belongs to other transactions');
   }
-  if (deadline > Date.now() / 1000 + MAX_DEADLINE_SECONDS) throw differs('its deadline is over an hour away');
+  // The device's clock only saves a request, so that signing works offline. Only the rollup's time refuses an xT.
+  const isFar = (now: number) => deadline > now + MAX_DEADLINE_SECONDS;
+  if (isFar(Date.now() / 1000) && isFar(await timeOf(network, transactions[0].chainId).catch(() => 0))) {
+    throw differs('its deadline is over an hour away');
+  }
 }
 
 function byChain<T extends { chainId: number }>(items: T[]): T[][] {

@@ -28,6 +28,7 @@ const allowed = { allowance: 105n };
 const rollup = (functions, logs = []) => ({ id: number, method, params }) => {
   const results = {
     eth_chainId: `0x${A.toString(16)}`,
+    eth_getBlockByNumber: { timestamp: '0x60000000' },
     eth_getCode: '0x',
     eth_getTransactionReceipt: { status: '0x1', blockNumber: '0x1', logs },
   };

@@ -207,11 +207,28 @@ test('a delegated account is a key on every rollup, but its delegate must take s
   const delegate = newKey().address;
   await a.setCode({ address: user.address, bytecode: concat(['0xef0100', delegate]) });
   await assert.rejects(user.order(), { problem: 'signature-refused' });
+  await install('Usdt', delegate);
+  await assert.rejects(user.order(), { problem: 'signature-refused' });
+  assert.deepEqual(user.prompts, []);
   await install('Wallet', delegate);
   user.signs = withLowV;
   await run(await user.order());
   await user.order({ receive: { chainId: B, token: app, atLeast: 1n } });
 });
+
+for (const hours of [-2, 2]) {
+  test(`an order takes its time from the rollup, although the device's clock is off by ${hours} hours`, async (t) => {
+    const user = await newUser(t, 'Erc2612', { ether: '0' });
+    const now = Number((await a.getBlock()).timestamp);
+    const { now: real } = Date;
+    t.mock.method(Date, 'now', () => real() + hours * 3_600_000);
+    await assert.rejects(user.order({ deadline: now + 5 }), /at least 15 seconds/);
+    assert.deepEqual(user.prompts, []);
+    const signed = await user.order();
+    assert.ok(Math.abs(Number(signed.permit.deadline) - now - 900) < 60);
+    await run(signed);
+  });
+}
 
 test('no order pays a smart wallet on a rollup that lacks it', async (t) => {
   const [user, friend] = [await newUser(t, 'Usdt'), await newUser(t, 'Erc2612')];

@@ -32,6 +32,16 @@ test('the binding is that of the vector in docs/spec/xt.md', () => {
   assert.equal(hash, '0x875efd9eb1329dab54495299b48917ce44747e52e3a823fa6d608328e31d3667');
 });
 
+test("a device's slow clock does not refuse an xT", async (t) => {
+  const time = now();
+  const { client } = await start(t, {
+    'xts/prepare': preparing(({ binding }) => (binding.deadline = time + 600)),
+    [`/rpc/${A}`]: () => ({ result: { timestamp: toHex(time) } }),
+  });
+  t.mock.method(Date, 'now', () => (time - 7200) * 1000);
+  assert.equal((await client.prepareXt({ calls })).binding.deadline, time + 600);
+});
+
 test('sendXt signs the call and the added leg, bound to its own mailbox', async (t) => {
   const otherMailbox = own({ accessList: [{ address: app, storageKeys: [] }] });
   const routes = { 'xts/prepare': preparing(otherMailbox), xts: () => ({ xtId: id(1) }) };

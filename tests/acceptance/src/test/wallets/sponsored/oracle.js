@@ -1,4 +1,4 @@
-// Reads an AaveOracle whose feeds are on the other rollup. SponsoredWalletsIT describes the environment.
+// Reads an AaveOracle whose feeds are on the other rollup. WalletScript describes the environment.
 import assert from 'node:assert/strict';
 import { concat, createPublicClient, createWalletClient, decodeFunctionResult, http, pad, parseAbi } from 'viem';
 import { privateKeyToAccount } from 'viem/accounts';

@@ -1,4 +1,4 @@
-// Deploys what the users need, with ordinary transactions. SponsoredWalletsIT describes the environment.
+// Deploys what the users need, with ordinary transactions. WalletScript describes the environment.
 // The arguments are the users' addresses. It prints the further variables of each, as JSON.
 import { readFileSync } from 'node:fs';
 import {

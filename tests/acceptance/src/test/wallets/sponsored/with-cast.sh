@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Crosses with Foundry's cast. SponsoredWalletsIT describes the environment.
+# Crosses with Foundry's cast. WalletScript describes the environment.
 set -euxo pipefail
 PATH=$PWD/node_modules/.bin:$PATH
 
@@ -15,11 +15,11 @@ fails_with() {
   grep -F "$1" <<<"$printed"
 }
 
-succeeds cast send "$GOLD" 'approve(address,uint256)' "$BRIDGE" 2ether --rpc-url "$WALLET_RPC" --private-key "$KEY"
+succeeds cast send "$GOLD" 'approve(address,uint256)' "$BRIDGE" 2ether --rpc-url "$RPC" --private-key "$KEY" --sync
 succeeds cast send "$BRIDGE" 'send(uint256,address,uint256,address)' 88888 "$GOLD" 1ether "$ME" \
   --rpc-url "$WALLET_RPC" --private-key "$KEY"
 succeeds cast send "$BRIDGE" 'send(uint256,address,uint256,address)' 88888 "$GOLD" 1ether "$ME" \
-  --rpc-url "$WALLET_RPC" --private-key "$KEY" --legacy
+  --rpc-url "$WALLET_RPC" --private-key "$KEY" --legacy --sync
 
 test "$(cast call "$SILVER" 'symbol()(string)' --rpc-url "$WALLET_RPC")" = '"SILVER"'
 for command in call estimate; do

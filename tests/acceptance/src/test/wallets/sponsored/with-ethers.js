@@ -1,4 +1,4 @@
-// Crosses with ethers. SponsoredWalletsIT describes the environment.
+// Crosses with ethers. WalletScript describes the environment.
 import assert from 'node:assert/strict';
 import { Contract, JsonRpcProvider, NonceManager, Wallet, parseEther } from 'ethers';
 

@@ -1,4 +1,4 @@
-// Crosses with viem. SponsoredWalletsIT describes the environment.
+// Crosses with viem. WalletScript describes the environment.
 import assert from 'node:assert/strict';
 import { createPublicClient, createWalletClient, erc20Abi, http, parseAbi, parseEther } from 'viem';
 import { privateKeyToAccount } from 'viem/accounts';
@@ -18,9 +18,11 @@ console.log('An approval and a move, sent together. No node could estimate the m
 await wallet.writeContract({ address: GOLD, abi: erc20Abi, functionName: 'approve', args: [BRIDGE, parseEther('2')] });
 await mined(await wallet.writeContract({ ...move, gas: 1_000_000n }), 'eip1559');
 
-console.log('A legacy move.');
+console.log('A legacy move, and a payment, that wait for their receipts (EIP-7966).');
 assert.equal((await client.simulateContract({ ...move, account: ME })).result, parseEther('1'));
-await mined(await wallet.writeContract({ ...move, type: 'legacy' }), 'legacy');
+await mined((await wallet.writeContractSync({ ...move, type: 'legacy' })).transactionHash, 'legacy');
+const payer = createWalletClient({ account: wallet.account, transport: http(RPC) });
+assert.equal((await payer.sendTransactionSync({ to: ME, value: 1n, timeout: 15_000 })).status, 'success');
 
 console.log('Reads and reverts.');
 const symbol = { address: SILVER, abi: erc20Abi, functionName: 'symbol' };

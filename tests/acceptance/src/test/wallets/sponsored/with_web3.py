@@ -1,4 +1,4 @@
-"""Crosses with web3.py. SponsoredWalletsIT describes the environment."""
+"""Crosses with web3.py. WalletScript describes the environment."""
 
 from os import environ
 

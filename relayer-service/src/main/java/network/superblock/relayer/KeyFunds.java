@@ -24,6 +24,8 @@ import org.springframework.stereotype.Component;
 @Component
 final class KeyFunds {
 
+  static final Wei ANY_ETHER = Wei.of(1);
+
   private final Map<ChainId, Map<Address, Wei>> balances = new ConcurrentHashMap<>();
 
   private final List<Address> keys;

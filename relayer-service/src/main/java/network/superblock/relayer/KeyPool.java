@@ -2,6 +2,7 @@ package network.superblock.relayer;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,12 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.function.Supplier;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.relayer.postgres.OrderRepository.OpenXt;
+import network.superblock.relayer.domain.Relay;
 import org.springframework.stereotype.Component;
 
 /**
@@ -33,13 +33,9 @@ public final class KeyPool {
    * The HTTP client for which a relayer signing key is reserved. It has separate key quotas for
    * orders and for sponsored transactions.
    */
-  sealed interface Borrower {
-    record Order(String caller) implements Borrower {}
-
-    record Sponsored(String caller) implements Borrower {}
-
-    static Borrower of(OpenXt xt) {
-      return xt.sponsored() ? new Sponsored(xt.caller()) : new Order(xt.caller());
+  record Borrower(Relay.Kind kind, String caller) {
+    static Borrower of(Relay relay) {
+      return new Borrower(relay.request().kind(), relay.caller());
     }
   }
 
@@ -69,12 +65,6 @@ public final class KeyPool {
   private final Map<Address, Holder> lent = new HashMap<>();
 
   private final Map<Address, Holder> stored = new HashMap<>();
-
-  /**
-   * The relayer keys that signed an xT while {@link #refresh} was reloading the in-flight xTs from
-   * Postgres. Its result may lack those xTs, so it must not free these keys.
-   */
-  private final Map<Address, Holder> justStored = new HashMap<>();
 
   KeyPool(RelayerProperties settings, KeyFunds funds) {
     this.funds = funds;
@@ -134,9 +124,9 @@ public final class KeyPool {
             .distinct()
             .count();
     // Sponsored transactions pay the relayer no fee, so all of them together may occupy only as
-    // many relayer keys as a single caller.
-    var sponsored = all.stream().filter(it -> it.borrower() instanceof Borrower.Sponsored).count();
-    return (holder.borrower() instanceof Borrower.Order || sponsored < free)
+    // many keys as a single caller. One caller gets half of what that leaves them.
+    var sponsored = all.stream().filter(it -> it.borrower().kind() == Relay.Kind.SPONSORED).count();
+    return (holder.borrower().kind() == Relay.Kind.ORDER || 2 * inAll < free - sponsored)
         && Collections.frequency(all, holder) + neighbours < free
         && inAll < (long) IN_ALL_GROUPS * free;
   }
@@ -158,29 +148,17 @@ public final class KeyPool {
         .toList();
   }
 
-  /** Reserves a relayer signing key until the xT that it signed ends. */
-  synchronized void keep(Address key, Borrower borrower, Set<ChainId> chains) {
-    stored.put(key, holder(borrower, chains));
-    justStored.put(key, holder(borrower, chains));
+  /** Reserves the key that signed a relay's xT, if that xT is in flight. */
+  synchronized void keep(Relay relay) {
+    if (relay.state() instanceof Relay.InFlight it) {
+      stored.put(it.xt().sender(), holder(Borrower.of(relay), relay.cost().keySet()));
+    }
   }
 
-  /**
-   * Reloads the relayer's in-flight xTs, and marks their signing keys as busy. This repairs the key
-   * pool after a restart or a lost response from Postgres. Only one thread may call it.
-   */
-  List<OpenXt> refresh(Supplier<List<OpenXt>> reading) {
-    synchronized (this) {
-      justStored.clear();
-    }
-    var open = reading.get();
-    synchronized (this) {
-      stored.keySet().retainAll(Set.copyOf(open.stream().map(OpenXt::sender).toList()));
-      // An xT reloaded from Postgres counts against no per-rollup key quota, because its rollups
-      // are not stored. That is harmless, because it ends soon.
-      open.forEach(xt -> stored.putIfAbsent(xt.sender(), holder(Borrower.of(xt), Set.of())));
-      stored.putAll(justStored);
-    }
-    return open;
+  /** Reserves the keys of these relays' xTs, and frees those of all other xTs. */
+  synchronized void keepOnly(Collection<Relay> relays) {
+    stored.clear();
+    relays.forEach(this::keep);
   }
 
   /** Returns the relayer's signing key for an address, unless the operator has removed it. */
@@ -195,7 +173,7 @@ public final class KeyPool {
   /** Frees a relayer signing key, and moves it to the end of the order in which keys are used. */
   synchronized void useLast(Address address) {
     stored.remove(address);
-    justStored.remove(address);
+
     var key = keys.get(address);
     if (key != null) {
       keys.putLast(address, key);

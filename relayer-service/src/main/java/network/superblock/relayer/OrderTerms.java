@@ -36,7 +36,7 @@ record OrderTerms(RelayerProperties settings) {
     if (cost.maxTotal().amount().compareTo(settings.maxCost()) > 0) {
       return refused(
           Refusal.TOO_MUCH_GAS,
-          "The order may cost %s wei, and the relayer pays %s at most"
+          "The xT may cost %s wei, and the relayer pays %s at most"
               .formatted(cost.maxTotal(), settings.maxCost()));
     }
     return Optional.empty();

@@ -5,20 +5,21 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import java.math.BigDecimal;
-import java.math.BigInteger;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.PreparedLeg;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.api.xt.XtReason;
+import network.superblock.api.xt.XtSubmission;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.CallRouterContract;
@@ -30,17 +31,27 @@ import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.SignedTransaction;
 import network.superblock.ethereum.transaction.Transaction;
+import network.superblock.ethereum.transaction.TransactionDecoder;
+import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.BindingCheck;
 import network.superblock.protocol.binding.SponsoredTxForm;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.binding.XtBuilder;
-import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.relayer.KeyPool.Borrower;
-import network.superblock.relayer.postgres.SponsoredTxRepository;
-import network.superblock.service.postgres.JsonRows;
+import network.superblock.relayer.domain.Relay;
+import network.superblock.relayer.domain.RelayEvent;
+import network.superblock.relayer.domain.RelayLifecycle;
+import network.superblock.relayer.jsonrpc.RollupNodes;
+import network.superblock.relayer.postgres.RelayRepository;
+import network.superblock.relayer.postgres.RelayRepository.BudgetUse;
+import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.UnavailableException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 
 /**
@@ -53,23 +64,23 @@ final class Sponsor {
   /** The JSON-RPC error code for a revert, whose data wallets decode. */
   private static final int REVERTED = 3;
 
-  /**
-   * Limits concurrent cross-rollup simulations, so that a hung xT queue cannot block wallets'
-   * ordinary JSON-RPC calls.
-   */
-  private final Semaphore quoting = new Semaphore(WalletRpc.CONCURRENCY / 2);
+  /** The time for which the cost of a mined xT counts against the budget. */
+  static final Duration BUDGET_PERIOD = Duration.ofHours(1);
 
-  /** A signed xT that wraps a sponsored transaction, and the key that pays for it. */
-  record Wrapped(Address sender, XtRequest xt, XtBinding binding) {}
+  private static final Logger log = LoggerFactory.getLogger(Sponsor.class);
 
-  private record CostRow(ChainId chain, BigInteger wei) {}
+  /** A sponsored transaction that is stored with its new xT. */
+  record Wrapped(Relay relay, Outbox.SignedXt xt) {}
 
+  private final Semaphore permits = new Semaphore(WalletRpc.CONCURRENCY / 2);
   private final SponsorProperties sponsored;
   private final OrderTerms terms;
   private final Address mailbox;
   private final KeyPool keys;
   private final KeyFunds funds;
-  private final SponsoredTxRepository sponsoredTxs;
+  private final Outbox outbox;
+  private final RelayRepository table;
+  private final RollupNodes nodes;
   private final SuperblockClient network;
   private final InstantSource clock;
   private final MeterRegistry meters;
@@ -79,7 +90,9 @@ final class Sponsor {
       RelayerProperties settings,
       KeyPool keys,
       KeyFunds funds,
-      SponsoredTxRepository sponsoredTxs,
+      Outbox outbox,
+      RelayRepository table,
+      RollupNodes nodes,
       SuperblockClient network,
       InstantSource clock,
       MeterRegistry meters) {
@@ -88,17 +101,56 @@ final class Sponsor {
     this.mailbox = Address.fromHex(settings.mailbox());
     this.keys = keys;
     this.funds = funds;
-    this.sponsoredTxs = sponsoredTxs;
+    this.outbox = outbox;
+    this.table = table;
+    this.nodes = nodes;
     this.network = network;
     this.clock = clock;
     this.meters = meters;
   }
 
-  /** Simulates a cross-rollup call, and returns its xT's legs. The call ends the first leg. */
-  List<PreparedLeg> quote(String caller, ChainId home, UnsignedCall call) {
-    var legs = List.of(new UnsignedLeg(home, List.of(call)));
-    return requireNonNull(
-        prepare(caller, new UnsignedXt(legs, null, keys.addresses().getFirst())).legs());
+  /**
+   * Runs the part of a wallet's call that needs the queue or Postgres. It may use only half of the
+   * wallets' concurrency, so that an outage of either cannot block ordinary JSON-RPC calls.
+   */
+  <T> T limited(Supplier<T> work) {
+    if (!permits.tryAcquire()) {
+      throw JsonRpcException.limitExceeded(
+          "too many cross-rollup calls are in progress; try again");
+    }
+    try {
+      return work.get();
+    } catch (DataAccessException | UnavailableException e) {
+      log.debug("a wallet's call failed: {}", Failures.describe(e));
+      throw JsonRpcException.limitExceeded("the relayer's database does not respond; try again");
+    } finally {
+      permits.release();
+    }
+  }
+
+  /** Runs work without a result as {@link #limited} does. */
+  void runLimited(Runnable work) {
+    var _ =
+        limited(() -> {
+          work.run();
+          return true;
+        });
+  }
+
+  /**
+   * Simulates a cross-rollup call, and returns its xT's legs. The call ends the first leg. Returns
+   * empty if the call reaches no other rollup on the newest state.
+   */
+  Optional<List<PreparedLeg>> quote(String caller, ChainId home, UnsignedCall call) {
+    var xt =
+        new UnsignedXt(
+            List.of(new UnsignedLeg(home, List.of(call))), null, keys.addresses().getFirst());
+    return limited(() -> prepare(caller, xt)).map(PreparedXt::legs);
+  }
+
+  /** Returns the valid gas limits of a sponsored transaction with these simulated legs. */
+  SponsoredTxGas gasOf(List<PreparedLeg> legs) {
+    return SponsoredTxGas.of(legs, sponsored.maxRemoteGas());
   }
 
   /** Returns whether the sponsor would take a transaction of this type, recipient and gas limit. */
@@ -125,35 +177,58 @@ final class Sponsor {
   }
 
   /**
-   * Builds and signs an xT around a sponsored transaction. The transaction's nonce must be its
-   * sender's next one.
+   * Builds, signs and stores an xT around a sponsored transaction. The transaction's nonce must be
+   * its sender's next one.
    *
    * @param balance the balance of the transaction's sender
-   * @param store persists the xT, and returns whether it succeeded
-   * @return the xT, if it was stored
    */
-  Optional<Wrapped> wrap(
-      String caller,
-      ChainId home,
-      SignedTransaction sponsoredTx,
-      Wei balance,
-      Predicate<Wrapped> store) {
+  Wrapped wrap(Relay relay, SignedTransaction sponsoredTx, Wei balance) {
     requireSponsored(sponsoredTx.body());
+    var home = relay.request().chain();
     var key =
-        keys.take(new Borrower.Sponsored(caller), Map.of(home, OrderRelay.ANY_ETHER))
-            .orElseThrow(Sponsor::noKey);
+        keys.take(Borrower.of(relay), Map.of(home, KeyFunds.ANY_ETHER)).orElseThrow(Sponsor::noKey);
     try {
-      var prepared = prepare(caller, around(home, sponsoredTx, key.address()));
+      var prepared =
+          prepare(relay.caller(), around(home, sponsoredTx, key.address()))
+              .orElseThrow(() ->
+                  JsonRpcException.limitExceeded(
+                      "the state has changed, and this call no longer crosses rollups; try again"));
       var l1Fee =
           OrderCost.l1FeeOf(requireNonNull(prepared.legs()).getFirst(), SponsoredTxForm.INDEX);
       requireFunds(balance, sponsoredTx.body().maxCost().plus(l1Fee));
-      var wrapped = Optional.of(sign(prepared, sponsoredTx, key)).filter(store);
-      wrapped.ifPresent(
-          it -> keys.keep(key.address(), new Borrower.Sponsored(caller), it.xt().chains()));
-      return wrapped;
+      return sign(relay, prepared, sponsoredTx, key);
     } finally {
       keys.giveBack(key);
     }
+  }
+
+  /**
+   * Replaces the most that an included xT could cost by what it has cost. Does nothing while a
+   * rollup lacks a receipt. L1 and operator fees stay at their estimates.
+   */
+  void settle(Relay relay) {
+    var key = relay.xt().orElseThrow().sender();
+    var cost = new TreeMap<>(relay.cost());
+    for (var leg : outbox.signedXtOf(relay).body().transactions()) {
+      for (var raw : leg.rawTransactions()) {
+        if (new TransactionDecoder(leg.chainId()).decode(raw)
+                instanceof TransactionDecoding.Decoded(var own)
+            && own.sender().equals(key)) {
+          var paid = nodes.gasFeeOf(leg.chainId(), own.hash());
+          if (paid.isEmpty()) {
+            return;
+          }
+          var most = own.body().maxCost();
+          var unused = most.amount().subtract(paid.get().min(most).amount());
+          cost.computeIfPresent(leg.chainId(), (_, wei) -> new Wei(wei.amount().subtract(unused)));
+        }
+      }
+    }
+    var _ = outbox.advance(relay, new RelayEvent.Mined(cost));
+    cost.forEach((chain, wei) ->
+        meters
+            .counter("superblock.relayer.sponsored.wei", "chain", chain.toString())
+            .increment(wei.amount().doubleValue()));
   }
 
   /** Throws geth's insufficient-funds error, which wallets recognize, if the balance is too low. */
@@ -182,26 +257,24 @@ final class Sponsor {
     return new UnsignedXt(List.of(new UnsignedLeg(home, calls)), null, key);
   }
 
-  private PreparedXt prepare(String caller, UnsignedXt calls) {
-    if (!quoting.tryAcquire()) {
-      throw JsonRpcException.limitExceeded(
-          "too many cross-rollup calls are in progress; try again");
-    }
+  /** Has the queue simulate an xT. Returns empty if its calls reach only one rollup. */
+  private Optional<PreparedXt> prepare(String caller, UnsignedXt calls) {
     try {
       var prepared = network.xts().prepareFor(caller, /* checkFunds= */ false, calls);
       if (!prepared.wouldCommit()) {
         throw failureOf(requireNonNull(prepared.reason()));
       }
-      return prepared;
+      return Optional.of(prepared);
     } catch (ApiException.Refused e) {
+      if (e.is("single-chain")) {
+        return Optional.empty();
+      }
       throw e.isTemporary()
           ? JsonRpcException.limitExceeded(e.problem().detail())
           : JsonRpcException.refused(e.problem().detail());
     } catch (ApiException _) {
       throw JsonRpcException.limitExceeded(
           "this call crosses rollups, and the publisher does not respond; try again");
-    } finally {
-      quoting.release();
     }
   }
 
@@ -228,14 +301,15 @@ final class Sponsor {
   }
 
   /**
-   * Builds, signs and validates the xT that wraps a sponsored transaction. From the xT that the
-   * queue prepared, it copies only nonces, gas, fees and the calldata for the router contract,
+   * Builds, signs, validates and stores the xT that wraps a sponsored transaction. From the xT that
+   * the queue prepared, it copies only nonces, gas, fees and the calldata for the router contract,
    * because it does not trust the queue.
    */
-  private Wrapped sign(PreparedXt prepared, SignedTransaction sponsoredTx, SigningKey key) {
+  private Wrapped sign(
+      Relay relay, PreparedXt prepared, SignedTransaction sponsoredTx, SigningKey key) {
     var legs = requireNonNull(prepared.legs());
     var networkId = new NetworkId(requireNonNull(prepared.binding()).networkId());
-    var xt = new XtBuilder(networkId, mailbox, clock.instant().plus(OrderRelay.XT_LIFETIME));
+    var xt = new XtBuilder(networkId, mailbox, clock.instant().plus(RelayLifecycle.XT_LIFETIME));
     var home = legs.getFirst();
     var first = home.transactions().getFirst();
     var baseFee = Wei.of((first.maxFeePerGas() - first.maxPriorityFeePerGas()) / 2);
@@ -254,7 +328,7 @@ final class Sponsor {
     xt.add(home.chainId(), key, opening).addSponsoredTx(home.chainId(), sponsoredTx);
     var costs =
         new TreeMap<>(Map.of(home.chainId(), opening.maxCost().plus(OrderCost.l1FeeOf(home, 0))));
-    var gas = SponsoredTxGas.of(legs).require(sponsoredTx.body().gasLimit());
+    var gas = gasOf(legs).require(sponsoredTx.body().gasLimit());
     for (var leg : legs.subList(1, legs.size())) {
       for (var i = 0; i < leg.transactions().size(); i++) {
         var each = leg.transactions().get(i);
@@ -273,12 +347,18 @@ final class Sponsor {
         costs.merge(leg.chainId(), body.maxCost().plus(l1Fee), Wei::plus);
       }
     }
-    spend(key.address(), costs);
+    requireFunded(key.address(), costs);
     var signed = xt.sign();
     if (BindingCheck.of(networkId, signed) instanceof BindingCheck.Refused refused) {
       throw JsonRpcException.refused("the network prepared a wrong xT. " + refused.message());
     }
-    return new Wrapped(key.address(), signed, xt.binding());
+    var body = new Outbox.SignedXt(XtSubmission.of(signed), null, xt.binding().hash());
+    var event = new RelayEvent.Signed(new Relay.Xt(signed.id(), key.address()), costs);
+    // Check the budget and store the cost as one step, so that two xTs cannot use the same rest.
+    synchronized (this) {
+      requireBudget(relay.caller(), costs);
+      return new Wrapped(outbox.start(relay, sponsoredTx.raw(), event, body), body);
+    }
   }
 
   private Transaction bodyOf(PreparedXt.PreparedTransaction prepared, long gas, long tip) {
@@ -293,8 +373,7 @@ final class Sponsor {
         prepared.data());
   }
 
-  /** Charges an xT's maximum cost on each rollup to the sponsor's budget, or rejects the xT. */
-  private synchronized void spend(Address key, Map<ChainId, Wei> costs) {
+  private void requireFunded(Address key, Map<ChainId, Wei> costs) {
     var refusal = terms.refusalOf(new OrderCost(Wei.ZERO, costs));
     if (refusal.isPresent()) {
       throw JsonRpcException.refused(refusal.get().detail());
@@ -302,19 +381,29 @@ final class Sponsor {
     if (!funds.canPay(key, costs) || !keys.confirm(key, costs)) {
       throw noKey();
     }
-    var rows =
-        JsonRows.of(costs.entrySet(), it -> new CostRow(it.getKey(), it.getValue().amount()));
-    if (!sponsoredTxs
-        .spend(rows, new BigDecimal(sponsored.hourlyBudget()), clock.instant())
-        .blockOptional()
-        .orElse(false)) {
-      throw JsonRpcException.refused(
-          "the sponsor's budget for this hour is used up; try later, or use an order or the SDK");
-    }
-    costs.forEach((chain, wei) ->
-        meters
-            .counter("superblock.relayer.sponsored.wei", "chain", chain.toString())
-            .increment(wei.amount().doubleValue()));
+  }
+
+  /**
+   * Rejects an xT whose maximum cost exceeds the rest of a rollup's budget. A caller must also have
+   * used less than that rest, so one caller can take only about half of the budget.
+   */
+  private void requireBudget(String caller, Map<ChainId, Wei> costs) {
+    var used =
+        table
+            .budgetUse(caller, clock.instant().minus(BUDGET_PERIOD))
+            .collectMap(BudgetUse::chain)
+            .blockOptional()
+            .orElseThrow();
+    costs.forEach((chain, cost) -> {
+      var use = used.getOrDefault(chain, new BudgetUse(chain, BigDecimal.ZERO, BigDecimal.ZERO));
+      var rest = sponsored.hourlyBudget().subtract(use.total().toBigInteger());
+      var isUsedUp = cost.amount().compareTo(rest) > 0;
+      if (isUsedUp || use.own().toBigInteger().compareTo(rest) >= 0) {
+        throw JsonRpcException.limitExceeded(
+            (isUsedUp ? "" : "your share of ")
+                + "the sponsor's budget for this hour is used up; try later, or use an order or the SDK");
+      }
+    });
   }
 
   private static JsonRpcException noKey() {

@@ -1,11 +1,13 @@
 package network.superblock.relayer;
 
 import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Positive;
 import jakarta.validation.constraints.PositiveOrZero;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import network.superblock.ethereum.Address;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
@@ -13,17 +15,20 @@ import org.springframework.validation.annotation.Validated;
 /**
  * Configures which transactions the relayer sponsors.
  *
- * @param hourlyBudget the most wei that the relayer commits per rollup in any hour, including L1
- *     fees
+ * @param hourlyBudget the most wei that sponsored xTs may cost on each rollup in any hour,
+ *     including L1 fees
  * @param contracts the addresses that a sponsored transaction may call
  * @param anyContract whether a sponsored transaction may call any address, or create a contract
+ * @param maxRemoteGas the most gas that the relayer pays for on the other rollups of one
+ *     transaction, as a sum of gas limits; no bound but the protocol's if absent
  */
 @Validated
 @ConfigurationProperties("relayer.sponsor")
 public record SponsorProperties(
     @DefaultValue("0") @PositiveOrZero BigInteger hourlyBudget,
     @DefaultValue({}) List<@Pattern(regexp = RelayerProperties.ADDRESS) String> contracts,
-    @DefaultValue("false") boolean anyContract) {
+    @DefaultValue("false") boolean anyContract,
+    @Nullable @Positive Long maxRemoteGas) {
 
   boolean covers(Optional<Address> to) {
     return hourlyBudget.signum() > 0

@@ -8,6 +8,7 @@ import network.superblock.contracts.CallRouterContract;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.scp.LegBudget;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The valid gas limits of a sponsored transaction. Its xT uses the same limit for each call on
@@ -15,7 +16,7 @@ import network.superblock.protocol.scp.LegBudget;
  *
  * @param min the most gas that the transaction or any of those calls needs
  * @param recommended the highest of the queue's gas estimates, which include a margin
- * @param max the highest limit that fits each leg's gas budget
+ * @param max the highest limit that fits each leg's gas budget and the sponsor's bound
  */
 record SponsoredTxGas(long min, long recommended, long max) {
 
@@ -28,12 +29,16 @@ record SponsoredTxGas(long min, long recommended, long max) {
   /**
    * Derives a sponsored transaction's valid gas limits from the simulated legs of its xT. The
    * sponsored transaction must be the last one of the first leg.
+   *
+   * @param maxRemoteGas the sponsor's bound on the sum of the other rollups' gas limits, if any
    */
-  static SponsoredTxGas of(List<PreparedLeg> legs) {
+  static SponsoredTxGas of(List<PreparedLeg> legs, @Nullable Long maxRemoteGas) {
     var home = legs.getFirst();
     var min = home.results().getLast().gasUsed();
     long recommended = requireNonNull(home.transactions().getLast().gas());
-    var max = HIGHEST;
+    var remoteCalls = legs.stream().skip(1).mapToInt(leg -> leg.transactions().size()).sum();
+    var max =
+        maxRemoteGas == null ? HIGHEST : Math.min(HIGHEST, maxRemoteGas / Math.max(1, remoteCalls));
     for (var leg : legs.subList(1, legs.size())) {
       max = Math.min(max, LegBudget.GAS_LIMITS / leg.transactions().size());
       for (var i = 0; i < leg.transactions().size(); i++) {
@@ -59,8 +64,8 @@ record SponsoredTxGas(long min, long recommended, long max) {
     }
     if (limit < min || limit > max) {
       throw JsonRpcException.refused(
-          "the gas limit also counts on the other rollups, and is too %s there; use the estimate"
-              .formatted(limit < min ? "low" : "high"));
+          "the gas limit also counts on the other rollups, and is too %s there; use the estimate, or %d to %d"
+              .formatted(limit < min ? "low" : "high", min, max));
     }
     return limit;
   }

@@ -1,23 +1,17 @@
 package network.superblock.relayer;
 
-import static java.util.Objects.requireNonNull;
-
-import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
-import network.superblock.api.xt.SignedCancellation;
-import network.superblock.api.xt.XtSubmission;
+import java.util.stream.LongStream;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.Address;
-import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
@@ -26,70 +20,55 @@ import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.TransactionDecoder;
 import network.superblock.ethereum.transaction.TransactionDecoding;
 import network.superblock.ethereum.transaction.Wei;
-import network.superblock.protocol.UntrustedText;
-import network.superblock.protocol.binding.CancellationSignature;
 import network.superblock.protocol.queue.RequestLimits;
 import network.superblock.protocol.queue.StatusName;
+import network.superblock.relayer.domain.Relay;
+import network.superblock.relayer.domain.RelayEvent;
+import network.superblock.relayer.domain.RelayLifecycle;
 import network.superblock.relayer.jsonrpc.RollupNodes;
 import network.superblock.relayer.jsonrpc.RollupNodes.LocalOutcome;
-import network.superblock.relayer.postgres.SponsoredTxRepository;
-import network.superblock.relayer.postgres.SponsoredTxRepository.SponsoredTxNonce;
-import network.superblock.relayer.postgres.SponsoredTxRepository.SponsoredTxRow;
-import network.superblock.relayer.postgres.SponsoredTxRepository.Status;
-import network.superblock.service.failpoint.Failpoints;
+import network.superblock.relayer.postgres.RelayRepository;
+import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.security.Caller;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
-import reactor.core.publisher.Mono;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Gets a wallet's transaction mined: in a sponsored xT if it calls another rollup, otherwise
- * through the mempool. {@link OrderFollower} advances each pending transaction from its persisted
- * state, so a restart needs no separate recovery. Blocking and thread-safe. See
- * docs/apps/wallets.md.
+ * through the mempool. Blocking and thread-safe. See docs/apps/wallets.md.
  */
 @Component
 final class SponsoredTxRelay {
 
-  /** How long the relayer retries a sponsored transaction in xTs before using the mempool. */
-  private static final Duration TIME_TO_CROSS = Duration.ofMinutes(1);
-
   private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
   private static final int CAPACITY = 1_024;
+
+  /** A caller's transactions must stay below the free capacity divided by this. */
+  private static final int SHARES = 16;
+
   private static final int REPLACEMENT_PERCENT = 110;
   private static final Logger log = LoggerFactory.getLogger(SponsoredTxRelay.class);
 
-  private record Nonce(ChainId chain, Address account, long value) {}
-
-  /** One lock per account nonce, so that a transaction and its replacement cannot race. */
-  private final LoadingCache<Nonce, ReentrantLock> locks =
-      Caffeine.newBuilder().weakValues().build(_ -> new ReentrantLock());
-
   private final Sponsor sponsor;
   private final RollupNodes nodes;
-  private final KeyPool keys;
-  private final SponsoredTxRepository sponsoredTxs;
+  private final Outbox outbox;
+  private final RelayRepository table;
   private final SuperblockClient network;
-  private final JsonMapper json;
   private final InstantSource clock;
 
   SponsoredTxRelay(
       Sponsor sponsor,
       RollupNodes nodes,
-      KeyPool keys,
-      SponsoredTxRepository sponsoredTxs,
+      Outbox outbox,
+      RelayRepository table,
       SuperblockClient network,
-      JsonMapper json,
       InstantSource clock) {
     this.sponsor = sponsor;
     this.nodes = nodes;
-    this.keys = keys;
-    this.sponsoredTxs = sponsoredTxs;
+    this.outbox = outbox;
+    this.table = table;
     this.network = network.withTimeout(QUEUE_TIMEOUT);
-    this.json = json;
     this.clock = clock;
   }
 
@@ -98,109 +77,166 @@ final class SponsoredTxRelay {
    * {@link JsonRpcException} if it is rejected.
    */
   void send(Caller caller, ChainId chain, SignedTransaction signed) {
-    alone(new Nonce(chain, signed.sender(), signed.nonce()), () -> take(caller, chain, signed));
-  }
-
-  /** Checks on a pending sponsored transaction, and sends, fails or completes it as needed. */
-  void follow(SponsoredTxNonce due) {
-    alone(
-        new Nonce(due.chain(), due.account(), due.nonce()),
-        () -> held(due.hash()).ifPresent(this::advance));
-  }
-
-  /** Finds a sponsored transaction that is pending in the relayer. */
-  Optional<SignedTransaction> find(ChainId chain, Hash32 hash) {
-    return held(hash).filter(row -> row.chain().equals(chain)).map(SponsoredTxRelay::decode);
-  }
-
-  /**
-   * Returns the node's pending nonce, advanced past the transactions that the relayer holds and
-   * those queued after them in the mempool.
-   */
-  long pendingNonce(ChainId chain, Address account, LongSupplier ofNode) {
-    // Read the relayer's stored transactions before the node's pending nonce, so that a transaction
-    // forwarded to the mempool in between is not missed.
-    var first = sponsoredTxs.from(chain, account, 0).filter(SponsoredTxNonce::isHeld).blockFirst();
-    var next = ofNode.getAsLong();
-    if (first != null && first.nonce() <= next) {
-      var taken =
-          sponsoredTxs.from(chain, account, next).map(SponsoredTxNonce::nonce).toStream().toList();
-      while (taken.contains(next)) {
-        next++;
-      }
-    }
-    return next;
-  }
-
-  private void alone(Nonce nonce, Runnable step) {
-    var lock = locks.get(nonce);
+    var request =
+        new Relay.Request(
+            signed.hash(),
+            Relay.Kind.SPONSORED,
+            chain,
+            signed.sender(),
+            BigInteger.valueOf(signed.nonce()));
+    var lock = outbox.lockOf(request);
     lock.lock();
     try {
-      step.run();
+      receive(
+          caller,
+          RelayLifecycle.receive(request, caller.name().value(), Optional.empty(), clock.instant()),
+          signed);
     } finally {
       lock.unlock();
     }
   }
 
-  private void take(Caller caller, ChainId chain, SignedTransaction signed) {
+  /** Finds a sponsored transaction that is pending in the relayer. */
+  Optional<SignedTransaction> find(ChainId chain, Hash32 hash) {
+    return outbox
+        .open(hash)
+        .filter(it -> it.isHeld() && it.request().chain().equals(chain))
+        .flatMap(it -> sponsor.limited(() -> stored(it)));
+  }
+
+  /**
+   * Returns the node's pending nonce, advanced past the transactions that the relayer holds and
+   * those queued after them in the mempool. Needs Postgres only if the relayer holds one.
+   */
+  long pendingNonce(ChainId chain, Address account, LongSupplier ofNode) {
+    // Look at the held transactions before the node's pending nonce, so that a transaction
+    // forwarded to the mempool in between is not missed.
+    var mayHold = !outbox.hasLoaded() || !heldBy(chain, account).isEmpty();
+    var next = ofNode.getAsLong();
+    if (!mayHold) {
+      return next;
+    }
+    var taken =
+        sponsor.limited(() -> table.transactionNonces(chain, account, next).toStream().toList());
+    return LongStream.iterate(next, it -> it + 1)
+        .filter(it -> !taken.contains(it))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Applies an event to a stored transaction, and runs the effect that follows. */
+  void advance(Relay before, RelayEvent event) {
+    var step = outbox.advance(before, event);
+    switch (step.effect()) {
+      case SIGN -> retry(step.relay());
+      case FORWARD -> forward(step.relay(), stored(step.relay()).orElseThrow());
+      case READ_RECEIPTS -> sponsor.settle(step.relay());
+      case NONE, SUBMIT, CANCEL -> {}
+    }
+    if (before.state() instanceof Relay.Relaying(var xt)
+        && event instanceof RelayEvent.Reported(var status)
+        && step.relay().state() instanceof Relay.Waiting) {
+      var reason = status == StatusName.ABORTED ? network.xts().get(xt.id()).reason() : null;
+      outbox.explain(before, reason == null ? notInTime() : Sponsor.failureOf(reason));
+    }
+  }
+
+  private void receive(Caller caller, Relay relay, SignedTransaction signed) {
+    var chain = relay.request().chain();
     // Read the sender's nonce before simulating. In the opposite order, the sender's previous
     // transaction could be mined in between, and a simulation that failed only for lack of it would
     // be taken as final.
-    var mined = nodes.minedNonce(chain, signed.sender());
-    var known = sponsoredTxs.from(chain, signed.sender(), mined).toStream().toList();
-    var same = known.stream().filter(it -> it.hash().equals(signed.hash())).findFirst();
-    if (same.filter(SponsoredTxNonce::isHeld).isPresent()) {
+    var gap = signed.nonce() - nodes.minedNonce(chain, signed.sender());
+    var alone = gap < 0 ? LocalOutcome.SUCCEEDS : nodes.run(chain, signed);
+    var mayCross =
+        alone == LocalOutcome.CROSSES
+            || (alone == LocalOutcome.FAILS
+                && gap > 0
+                && caller.maySubmit()
+                && sponsor.covers(signed.body()));
+    var held = heldBy(chain, signed.sender());
+    var sameNonce =
+        held.stream()
+            .filter(it -> gap >= 0 && it.request().nonce().equals(relay.request().nonce()))
+            .toList();
+    if (mayCross || !sameNonce.isEmpty()) {
+      sponsor.runLimited(() ->
+          replace(
+              sameNonce,
+              caller,
+              relay,
+              signed,
+              mayCross ? OptionalLong.of(gap) : OptionalLong.empty()));
       return;
     }
-    var conflicts =
-        known.stream()
-            .filter(it -> it.isHeld() && it.nonce() == signed.nonce())
-            .flatMap(it -> held(it.hash()).stream())
-            .toList();
-    conflicts.forEach(it -> requireOutbid(it, signed.body()));
-    // Never sponsor the same transaction twice, because wallets rebroadcast even cancelled ones. A
-    // repeated transaction is treated as an ordinary one, for the mempool.
-    var alone =
-        same.isPresent() || signed.nonce() < mined
-            ? LocalOutcome.SUCCEEDS
-            : nodes.run(chain, signed);
-    var mayCrossLater =
-        alone == LocalOutcome.FAILS
-            && signed.nonce() > mined
-            && caller.maySubmit()
-            && sponsor.covers(signed.body());
-    if (alone == LocalOutcome.CROSSES) {
-      WalletRpc.requireSubmitRole(caller);
-      sponsor.requireSponsored(signed.body());
-    }
-    Optional<Sponsor.Wrapped> xt = Optional.empty();
-    if (alone == LocalOutcome.CROSSES || mayCrossLater) {
-      xt = hold(caller.name().value(), chain, signed, signed.nonce() - mined);
-    } else {
-      nodes.sendToMempool(chain, signed);
-      if (known.stream().anyMatch(SponsoredTxNonce::isHeld)) {
-        sponsoredTxs
-            .add(
-                signed.hash(),
-                chain,
-                signed.sender(),
-                signed.nonce(),
-                Bytes.EMPTY,
-                "",
-                Status.ENDED,
-                clock.instant())
-            .block();
+    nodes.sendToMempool(chain, signed);
+    if (gap >= 0 && !held.isEmpty()) {
+      try {
+        sponsor.runLimited(() -> remember(relay));
+      } catch (JsonRpcException e) {
+        log.debug("the pending nonce will omit {}: {}", signed.hash(), e.getMessage());
       }
     }
-    conflicts.forEach(this::end);
-    xt.ifPresent(it -> submit(caller.name().value(), it));
   }
 
-  private static void requireOutbid(SponsoredTxRow conflicting, Transaction body) {
-    if (conflicting.status() == Status.COMMITTED) {
-      throw JsonRpcException.refused("nonce too low: " + conflicting.hash() + " has committed");
+  /**
+   * Takes a transaction in place of the held ones with its nonce, of which there may be none.
+   *
+   * @param gap how far its nonce is ahead of the account's; empty if it needs no xT
+   */
+  private void replace(
+      List<Relay> sameNonce,
+      Caller caller,
+      Relay relay,
+      SignedTransaction signed,
+      OptionalLong gap) {
+    if (!outbox.isCurrent()) {
+      throw new UnavailableException("the outbox is out of date");
     }
-    var old = decode(conflicting).body();
+    if (sameNonce.stream().anyMatch(it -> it.id().equals(relay.id()))) {
+      return;
+    }
+    sameNonce.forEach(it -> requireOutbid(it, signed.body()));
+    Optional<Sponsor.Wrapped> xt = Optional.empty();
+    // Never sponsor the same transaction twice, because wallets rebroadcast even cancelled ones.
+    if (gap.isEmpty() || isKnown(relay)) {
+      nodes.sendToMempool(relay.request().chain(), signed);
+      remember(relay);
+    } else {
+      WalletRpc.requireSubmitRole(caller);
+      sponsor.requireSponsored(signed.body());
+      xt = hold(relay, signed, gap.getAsLong());
+    }
+    sameNonce.forEach(it -> outbox.advance(it, new RelayEvent.Replaced()));
+    xt.ifPresent(this::submit);
+  }
+
+  /** Stores the nonce of a transaction in the mempool, so that the pending nonce can skip it. */
+  private void remember(Relay relay) {
+    if (!isKnown(relay)) {
+      var _ = outbox.advance(relay, new RelayEvent.Forwarded());
+    }
+  }
+
+  private boolean isKnown(Relay relay) {
+    return table.findById(relay.id()).blockOptional().isPresent();
+  }
+
+  private List<Relay> heldBy(ChainId chain, Address account) {
+    return outbox
+        .open()
+        .filter(it ->
+            it.isHeld()
+                && it.request().account().equals(account)
+                && it.request().chain().equals(chain))
+        .toList();
+  }
+
+  private void requireOutbid(Relay held, Transaction body) {
+    if (held.state() instanceof Relay.Committed) {
+      throw JsonRpcException.refused("nonce too low: " + held.id() + " has committed");
+    }
+    var old = stored(held).orElseThrow().body();
     if (!outbids(body.feeCap(), old.feeCap()) || !outbids(body.tipCap(), old.tipCap())) {
       throw JsonRpcException.refused("replacement transaction underpriced");
     }
@@ -220,8 +256,7 @@ final class SponsoredTxRelay {
    *
    * @param gap how far its nonce is ahead of the account's
    */
-  private Optional<Sponsor.Wrapped> hold(
-      String caller, ChainId chain, SignedTransaction signed, long gap) {
+  private Optional<Sponsor.Wrapped> hold(Relay relay, SignedTransaction signed, long gap) {
     var body = signed.body();
     require(gap <= RequestLimits.MAX_NONCE_GAP, "nonce too high");
     require(signed.raw().size() <= RequestLimits.MAX_BYTES, "oversized data");
@@ -230,32 +265,21 @@ final class SponsoredTxRelay {
         body.tipCap().compareTo(body.feeCap()) <= 0,
         "max priority fee per gas higher than max fee per gas");
     require(!body.tipCap().equals(Wei.ZERO), "transaction underpriced: a mempool wants a tip");
-    var balance = nodes.balance(chain, signed.sender());
+    var balance = nodes.balance(relay.request().chain(), signed.sender());
     Sponsor.requireFunds(balance, body.maxCost());
     // A transaction behind a nonce gap may never execute and so costs a spammer nothing. Accept it
     // only while the relayer is under half its capacity.
-    if (!sponsoredTxs
-        .hasCapacityFor(caller, gap > 0 ? CAPACITY / 2 : CAPACITY)
-        .blockOptional()
-        .orElse(false)) {
+    var callers = outbox.open().filter(Relay::isSponsored).map(Relay::caller).toList();
+    var free = (gap > 0 ? CAPACITY / 2 : CAPACITY) - callers.size();
+    if (SHARES * Collections.frequency(callers, relay.caller()) >= free) {
       throw JsonRpcException.limitExceeded(
           "the relayer holds too many of your transactions; wait for them");
     }
-    var add =
-        sponsoredTxs.add(
-            signed.hash(),
-            chain,
-            signed.sender(),
-            signed.nonce(),
-            signed.raw(),
-            caller,
-            Status.WAITING,
-            clock.instant());
     if (gap > 0) {
-      add.block();
+      outbox.hold(relay, signed.raw());
       return Optional.empty();
     }
-    return wrap(caller, chain, signed, balance, add);
+    return Optional.of(sponsor.wrap(relay, signed, balance));
   }
 
   private static void require(boolean condition, String otherwise) {
@@ -264,135 +288,41 @@ final class SponsoredTxRelay {
     }
   }
 
-  private Optional<Sponsor.Wrapped> wrap(
-      String caller, ChainId chain, SignedTransaction sponsoredTx, Wei balance, Mono<Void> add) {
-    return sponsor.wrap(
-        caller,
-        chain,
-        sponsoredTx,
-        balance,
-        it -> add.then(start(sponsoredTx.hash(), it)).blockOptional().orElse(false));
-  }
-
-  private void submit(String caller, Sponsor.Wrapped stored) {
-    Failpoints.reach("relayer.sponsored-tx-stored");
+  private void submit(Sponsor.Wrapped stored) {
     try {
-      network.xts().submitFor(caller, null, XtSubmission.of(stored.xt()));
+      var _ = outbox.submit(stored.relay(), stored.xt());
     } catch (ApiException e) {
-      log.debug("the xT {} will be submitted again: {}", stored.xt().id(), e.getMessage());
+      log.debug("the xT of {} will be submitted again: {}", stored.relay().id(), e.getMessage());
     }
   }
 
-  private Mono<Boolean> start(Hash32 hash, Sponsor.Wrapped wrapped) {
-    return sponsoredTxs
-        .start(
-            hash,
-            wrapped.sender(),
-            wrapped.xt().id(),
-            wrapped.binding().hash(),
-            wrapped.binding().deadline(),
-            json.writeValueAsString(XtSubmission.of(wrapped.xt())),
-            clock.instant())
-        .onErrorReturn(DuplicateKeyException.class, false);
-  }
-
-  /** Stops relaying a sponsored transaction, and tries to cancel its xT, which may still commit. */
-  private void end(SponsoredTxRow row) {
-    if (row.status() == Status.RELAYING) {
-      try {
-        keys.find(requireNonNull(row.sender()))
-            .map(key -> CancellationSignature.sign(requireNonNull(row.binding()), key))
-            .ifPresent(it ->
-                network.xts().cancel(requireNonNull(row.xt()), new SignedCancellation(it.bytes())));
-      } catch (ApiException e) {
-        log.debug("the xT of {} was not cancelled: {}", row.hash(), e.getMessage());
-      }
-    }
-    change(row, sponsoredTxs.end(row.hash()));
-  }
-
-  private void advance(SponsoredTxRow row) {
-    // Check the xT's deadline before reading the sender's nonce. In the opposite order, an xT mined
-    // between the two reads would be mistaken for an expired one.
-    var deadline = row.status() == Status.WAITING ? Instant.MAX : requireNonNull(row.deadline());
-    var isOverdue = clock.instant().isAfter(deadline) && nodes.hasBlockAfter(row.chain(), deadline);
-    var mined = nodes.minedNonce(row.chain(), row.account());
-    if (mined > row.nonce()) {
-      end(row);
-    } else if (isOverdue) {
-      fail(row, 0, notInTime());
-    } else if (row.status() == Status.RELAYING) {
-      pollQueue(row);
-    } else if (row.status() == Status.WAITING && mined == row.nonce()) {
-      route(row);
-    } else if (row.status() == Status.WAITING && isTooOld(row)) {
-      release(row);
-    }
-  }
-
-  private void pollQueue(SponsoredTxRow row) {
-    var xt = requireNonNull(row.xt());
-    var known = network.xts().statuses(List.of(xt));
-    if (known.isEmpty()) {
-      try {
-        network
-            .xts()
-            .submitFor(row.caller(), null, json.readValue(row.signedXt(), XtSubmission.class));
-      } catch (ApiException.Refused e) {
-        fail(row, 1, JsonRpcException.refused(NetworkFailures.ofRequest(e).detail()));
-      }
-    } else if (known.getFirst().status().wasCommitted()) {
-      change(row, sponsoredTxs.committed(row.hash()));
-    } else if (known.getFirst().status().hasEnded()) {
-      var reason = network.xts().get(xt).reason();
-      var isAborted = known.getFirst().status() == StatusName.ABORTED;
-      fail(
-          row,
-          isAborted ? 1 : 0,
-          isAborted && reason != null ? Sponsor.failureOf(reason) : notInTime());
-    }
-  }
-
-  private void route(SponsoredTxRow row) {
-    var signed = decode(row);
-    var isLate =
-        row.triedAt() != null && clock.instant().isAfter(row.triedAt().plus(TIME_TO_CROSS));
-    if (isLate || row.aborts() >= OrderRelay.MAX_ABORTS) {
-      release(row);
-      return;
-    }
+  /** Simulates a transaction whose nonce is next, and sends it to the mempool or in an xT. */
+  private void retry(Relay relay) {
+    var chain = relay.request().chain();
+    var signed = stored(relay).orElseThrow();
     try {
-      if (nodes.run(row.chain(), signed) == LocalOutcome.CROSSES) {
-        wrap(
-                row.caller(),
-                row.chain(),
-                signed,
-                nodes.balance(row.chain(), row.account()),
-                Mono.empty())
-            .ifPresent(it -> submit(row.caller(), it));
+      if (nodes.run(chain, signed) == LocalOutcome.CROSSES) {
+        submit(sponsor.wrap(relay, signed, nodes.balance(chain, signed.sender())));
       } else {
-        release(row);
+        forward(relay, signed);
       }
     } catch (JsonRpcException e) {
-      fail(row, e.isTemporary() ? 0 : 1, e);
+      outbox.explain(relay, e);
+      if (!e.isTemporary()) {
+        var _ = outbox.advance(relay, new RelayEvent.Failed());
+      }
     }
   }
 
-  /** Forwards a transaction to the mempool, retrying a rejection for up to an hour. */
-  private void release(SponsoredTxRow row) {
+  private void forward(Relay relay, SignedTransaction signed) {
     try {
-      nodes.sendToMempool(row.chain(), decode(row));
+      nodes.sendToMempool(relay.request().chain(), signed);
+      var _ = outbox.advance(relay, new RelayEvent.Forwarded());
     } catch (JsonRpcException e) {
-      if (e.isTemporary() || !isTooOld(row)) {
-        return;
+      if (!e.isTemporary()) {
+        var _ = outbox.advance(relay, new RelayEvent.NotForwarded());
       }
-      log.info("the mempool of rollup {} keeps refusing {}", row.chain(), row.hash());
     }
-    end(row);
-  }
-
-  private boolean isTooOld(SponsoredTxRow row) {
-    return clock.instant().isAfter(row.receivedAt().plus(OrderRelay.LONGEST_RELAY));
   }
 
   private static JsonRpcException notInTime() {
@@ -400,35 +330,11 @@ final class SponsoredTxRelay {
         "its xT did not commit in time; its fees may be too low, or the network too busy");
   }
 
-  private void fail(SponsoredTxRow row, int aborts, JsonRpcException why) {
-    var data =
-        why.data() != null && why.data().matches("0x(\\p{XDigit}{2}){0,1024}")
-            ? Bytes.fromHex(why.data())
-            : Bytes.EMPTY;
-    change(
-        row,
-        sponsoredTxs.failed(
-            row.hash(),
-            aborts,
-            UntrustedText.clean(why.nodeMessage(), 1_000),
-            data,
-            clock.instant()));
-  }
-
-  /** Persists a sponsored transaction's new status, and frees its xT's relayer key, if any. */
-  private void change(SponsoredTxRow row, Mono<Void> update) {
-    update.block();
-    if (row.status() == Status.RELAYING) {
-      keys.useLast(requireNonNull(row.sender()));
-    }
-  }
-
-  private Optional<SponsoredTxRow> held(Hash32 hash) {
-    return sponsoredTxs.findById(hash).blockOptional().filter(row -> row.status() != Status.ENDED);
-  }
-
-  private static SignedTransaction decode(SponsoredTxRow row) {
-    return ((TransactionDecoding.Decoded) new TransactionDecoder(row.chain()).decode(row.raw()))
-        .transaction();
+  /** Reads a held transaction from Postgres. Returns empty if it has just ended. */
+  private Optional<SignedTransaction> stored(Relay relay) {
+    return new TransactionDecoder(relay.request().chain()).decode(outbox.requestOf(relay))
+            instanceof TransactionDecoding.Decoded(var signed)
+        ? Optional.of(signed)
+        : Optional.empty();
   }
 }

@@ -2,6 +2,7 @@ package network.superblock.relayer;
 
 import static network.superblock.service.jsonrpc.JsonRpcMethods.parsed;
 
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import network.superblock.relayer.jsonrpc.RollupNodes;
 import network.superblock.relayer.jsonrpc.TransactionJson;
 import network.superblock.service.jsonrpc.FairCalls;
 import network.superblock.service.jsonrpc.JsonRpcMethods;
+import network.superblock.service.jsonrpc.SyncTransactions;
 import network.superblock.service.security.Caller;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -36,6 +38,13 @@ public final class WalletRpc {
 
   static final int CONCURRENCY = 128;
   private static final int PER_CALLER = 16;
+
+  /**
+   * A read that crosses on a block of at most this age is answered from the newest state. MetaMask
+   * replaces the tag {@code latest} by a block number that it has cached for up to 20 seconds.
+   */
+  private static final Duration OLDEST_BLOCK = Duration.ofSeconds(30);
+
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
   private final RollupNodes nodes;
@@ -54,12 +63,12 @@ public final class WalletRpc {
     var limiter =
         new FairCalls(
             "wallets-" + chain, CONCURRENCY, PER_CALLER, ChronoUnit.FOREVER.getDuration());
-    return (caller, method, params) ->
+    return new SyncTransactions((caller, method, params) ->
         limiter.run(
             caller.name().value(),
             () ->
                 ScopedValue.where(RollupNodes.WALLET, caller)
-                    .call(() -> handle(caller, chain, method, params)));
+                    .call(() -> handle(caller, chain, method, params))));
   }
 
   private JsonNode handle(Caller caller, ChainId chain, String method, ArrayNode params) {
@@ -72,8 +81,7 @@ public final class WalletRpc {
       case "eth_estimateGas" ->
           crossing(
               node,
-              () ->
-                  quote(caller, chain, params).map(it -> number(SponsoredTxGas.of(it).estimate())));
+              () -> quote(caller, chain, params).map(it -> number(sponsor.gasOf(it).estimate())));
       case "eth_getTransactionByHash" -> {
         var held = sponsoredTxs.find(chain, first(params, Hash32::fromHex));
         var found = node.get();
@@ -89,10 +97,9 @@ public final class WalletRpc {
                       first(params, Address::fromHex),
                       () -> RollupNodes.quantity(node.get()).longValue()))
               : node.get();
-      // Report these RPC methods as unsupported, because forwarding them to the node would bypass
-      // the relayer's sponsoring. Wallet libraries then fall back to the standard methods.
-      case "eth_fillTransaction", "eth_sendRawTransactionSync" ->
-          throw JsonRpcException.methodNotFound(method);
+      // The node would fill in a nonce and a gas limit without the relayer's knowledge. If this
+      // method is missing, wallet libraries fall back to the standard ones.
+      case "eth_fillTransaction" -> throw JsonRpcException.methodNotFound(method);
       default -> node.get();
     };
   }
@@ -112,7 +119,7 @@ public final class WalletRpc {
 
   /**
    * Runs a wallet's call on the rollup's node. If the call needs the mailbox, which works only in
-   * xTs, returns a cross-rollup simulation instead, where one is possible.
+   * xTs, returns a cross-rollup simulation instead.
    */
   private static JsonNode crossing(Supplier<JsonNode> node, Supplier<Optional<JsonNode>> quote) {
     JsonNode local;
@@ -122,36 +129,32 @@ public final class WalletRpc {
       if (!RollupNodes.isMailboxClosedError(e.data())) {
         throw e;
       }
-      return quote.get().orElseThrow(() -> e);
+      return quote
+          .get()
+          .orElseThrow(() ->
+              JsonRpcException.limitExceeded(
+                  "this call crosses rollups on its block, but no longer on the newest state; try again"));
     }
-    try {
-      return RollupNodes.isMailboxClosedError(local.asString(""))
-          ? quote.get().orElse(local)
-          : local;
-    } catch (JsonRpcException _) {
-      return local;
-    }
+    // A contract such as Multicall3 catches the mailbox's revert, and returns it as a result.
+    return RollupNodes.isMailboxClosedError(local.asString("")) ? quote.get().orElse(local) : local;
   }
 
   /**
-   * Simulates a call across rollups. Returns empty for a historical block or state overrides, which
-   * cannot be applied to the other rollups.
+   * Simulates a call on the newest state of all rollups. Rejects an old block and overrides, which
+   * cannot be applied to the other rollups. Returns empty if the call turns out not to cross.
    */
   private Optional<List<PreparedLeg>> quote(Caller caller, ChainId chain, ArrayNode params) {
-    if (params.valueStream().skip(2).anyMatch(it -> !it.isEmpty())
-        || !isNewest(chain, params.path(1))) {
-      return Optional.empty();
+    if (params.valueStream().skip(2).anyMatch(it -> !it.isEmpty())) {
+      throw JsonRpcException.refused(
+          "this call crosses rollups, so it cannot have state or block overrides");
+    }
+    if (nodes.ageOf(chain, params.path(1)).compareTo(OLDEST_BLOCK) > 0) {
+      throw JsonRpcException.refused(
+          "this call crosses rollups, so its block may be at most %d seconds old; use the tag latest"
+              .formatted(OLDEST_BLOCK.toSeconds()));
     }
     requireSubmitRole(caller);
-    return Optional.of(
-        sponsor.quote(caller.name().value(), chain, parsed(() -> callOf(params.path(0)))));
-  }
-
-  private boolean isNewest(ChainId chain, JsonNode block) {
-    return block.isMissingNode()
-        || block.isNull()
-        || block.asString("").matches("latest|pending")
-        || block.equals(nodes.call(chain, "eth_blockNumber"));
+    return sponsor.quote(caller.name().value(), chain, parsed(() -> callOf(params.path(0))));
   }
 
   static void requireSubmitRole(Caller caller) {

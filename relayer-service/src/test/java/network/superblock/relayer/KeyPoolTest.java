@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -19,7 +20,7 @@ import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.relayer.KeyPool.Borrower;
-import network.superblock.relayer.postgres.OrderRepository.OpenXt;
+import network.superblock.relayer.domain.Relay;
 import org.junit.jupiter.api.Test;
 
 class KeyPoolTest {
@@ -48,10 +49,10 @@ class KeyPoolTest {
 
   @Test
   void oneCallerLeavesKeysForOthers() {
-    pool.refresh(() -> carriedBy(FIRST));
+    pool.keep(carriedBy(FIRST, "hog", AB));
 
-    assertThat(pool.take(new Borrower.Order("hog"), AB)).isPresent();
-    assertThat(pool.take(new Borrower.Order("hog"), AB)).isEmpty();
+    assertThat(pool.take(new Borrower(Relay.Kind.ORDER, "hog"), AB)).isPresent();
+    assertThat(pool.take(new Borrower(Relay.Kind.ORDER, "hog"), AB)).isEmpty();
     assertThat(takeAll()).containsExactly(THIRD);
   }
 
@@ -74,33 +75,29 @@ class KeyPoolTest {
   void sponsoredTxsOfManyCallersLeaveKeysForOrders() {
     assertThat(
             Stream.of("a", "b", "c")
-                .flatMap(it -> pool.take(new Borrower.Sponsored(it), AB).stream()))
+                .flatMap(it -> pool.take(new Borrower(Relay.Kind.SPONSORED, it), AB).stream()))
         .hasSize(2);
     assertThat(takeAll()).containsExactly(THIRD);
   }
 
   @Test
   void aKeyThatComesBackUnusedIsTheFirstChoiceAgain() {
-    pool.giveBack(pool.take(new Borrower.Order("any"), AB).orElseThrow());
+    pool.giveBack(pool.take(new Borrower(Relay.Kind.ORDER, "any"), AB).orElseThrow());
 
     assertThat(takeAll()).containsExactly(FIRST, SECOND, THIRD);
   }
 
   @Test
-  void onlyAReadingThatBeganAfterAnXtWasStoredFreesItsKey() {
-    pool.refresh(() -> {
-      pool.keep(FIRST, new Borrower.Order("any"), AB.keySet());
-      return List.of();
-    });
-    assertThat(takeAll()).containsExactly(SECOND, THIRD);
+  void oneCallerGetsHalfOfTheSponsorsKeys() {
+    var hog = new Borrower(Relay.Kind.SPONSORED, "hog");
 
-    pool.refresh(List::of);
-    assertThat(takeAll()).containsExactly(FIRST);
+    assertThat(IntStream.range(0, 8).filter(_ -> ofEight.take(hog, AB).isPresent())).hasSize(2);
+    assertThat(ofEight.take(new Borrower(Relay.Kind.SPONSORED, "other"), AB)).isPresent();
   }
 
   @Test
   void aKeyWhoseXtHasEndedGoesLastButTheListKeepsItsOrder() {
-    pool.keep(FIRST, new Borrower.Order("any"), AB.keySet());
+    pool.keep(carriedBy(FIRST, "any", AB));
     pool.useLast(FIRST);
 
     assertThat(takeAll()).containsExactly(SECOND, THIRD, FIRST);
@@ -109,7 +106,7 @@ class KeyPoolTest {
 
   @Test
   void theXtOfARemovedKeyChangesNothing() {
-    pool.refresh(() -> carriedBy(address(7)));
+    pool.keep(carriedBy(address(7), "any", AB));
     pool.useLast(address(7));
 
     assertThat(takeAll()).containsExactly(FIRST, SECOND, THIRD);
@@ -129,13 +126,16 @@ class KeyPoolTest {
 
   private List<Address> takeAll() {
     return Stream.of("a", "b", "c", "d")
-        .flatMap(caller -> pool.take(new Borrower.Order(caller), AB).stream())
+        .flatMap(caller -> pool.take(new Borrower(Relay.Kind.ORDER, caller), AB).stream())
         .map(SigningKey::address)
         .toList();
   }
 
-  private static List<OpenXt> carriedBy(Address key) {
-    return List.of(new OpenXt(AbiWord.of(1), "hog", key, new XtId(AbiWord.of(1)), false));
+  private static Relay carriedBy(Address key, String caller, Map<ChainId, Wei> cost) {
+    var request =
+        new Relay.Request(AbiWord.of(1), Relay.Kind.ORDER, Samples.A, Samples.USER, BigInteger.ONE);
+    var state = new Relay.Relaying(new Relay.Xt(new XtId(AbiWord.of(1)), key));
+    return new Relay(request, caller, Samples.NOW, Samples.NOW, 0, cost, state, 1);
   }
 
   private static KeyPool poolOf(String... keys) {
@@ -151,9 +151,9 @@ class KeyPoolTest {
   private int carried(IntFunction<String> callers, Map<ChainId, Wei> needs) {
     var count = 0;
     for (var i = 0; i < 8; i++) {
-      var key = ofEight.take(new Borrower.Order(callers.apply(i)), Map.of());
+      var key = ofEight.take(new Borrower(Relay.Kind.ORDER, callers.apply(i)), Map.of());
       if (key.isPresent() && ofEight.confirm(key.get().address(), needs)) {
-        ofEight.keep(key.get().address(), new Borrower.Order(callers.apply(i)), needs.keySet());
+        ofEight.keep(carriedBy(key.get().address(), callers.apply(i), needs));
         count++;
       }
       key.ifPresent(ofEight::giveBack);

@@ -2,7 +2,6 @@ package network.superblock.relayer;
 
 import static java.util.Objects.requireNonNull;
 import static network.superblock.relayer.Samples.A;
-import static network.superblock.relayer.Samples.NOW;
 import static network.superblock.relayer.Samples.ORDER;
 import static network.superblock.relayer.Samples.PERMIT;
 import static network.superblock.relayer.Samples.SIGNATURE;
@@ -10,31 +9,28 @@ import static network.superblock.relayer.Samples.SIGNED;
 import static network.superblock.relayer.Samples.USER;
 import static network.superblock.relayer.Samples.address;
 import static network.superblock.relayer.Samples.key;
-import static network.superblock.relayer.Samples.settings;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.lang.reflect.Proxy;
-import java.time.Instant;
+import java.math.BigInteger;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import network.superblock.api.ApiJson;
 import network.superblock.api.order.SignedOrder;
-import network.superblock.client.SuperblockClient;
 import network.superblock.ethereum.signature.SigningKey;
-import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
-import network.superblock.relayer.postgres.OrderRepository;
+import network.superblock.relayer.domain.Relay;
+import network.superblock.relayer.domain.RelayEvent;
+import network.superblock.relayer.domain.RelayLifecycle;
+import network.superblock.service.lifecycle.UnavailableException;
 import network.superblock.service.postgres.TestRepositories;
 import network.superblock.testkit.SharedPostgres;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.dao.DataAccessException;
 
 /** The relayer has a real Postgres, and a queue that responds as each test says. */
 @Tag("acceptance")
@@ -44,58 +40,18 @@ class OrderRelayIT {
   private static final TestRepositories DATABASE =
       new TestRepositories(SharedPostgres.databaseOf(OrderRelayIT.class), RelayerApplication.NAME);
 
-  private final OrderRepository orders = DATABASE.of(OrderRepository.class);
-  private final List<String> queries = new CopyOnWriteArrayList<>();
-  @AutoClose private final ScriptedQueue queue = new ScriptedQueue();
-  private final OrderRelay relay;
-  private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-  private volatile Instant now = NOW;
+  @AutoClose
+  private final TestRelayer relayer =
+      new TestRelayer(DATABASE, 3, new SponsorProperties(BigInteger.ZERO, List.of(), false, null));
 
-  OrderRelayIT() {
-    var counted =
-        Proxy.newProxyInstance(
-            getClass().getClassLoader(),
-            new Class<?>[] {OrderRepository.class},
-            (_, method, arguments) -> {
-              queries.add(method.getName());
-              return method.invoke(orders, arguments);
-            });
-    var settings = settings(false, key(1), key(2), key(3));
-    var funds =
-        new KeyFunds(
-            settings,
-            (_, keys) ->
-                keys.stream()
-                    .map(it -> Wei.of(queue.emptyOnB.contains(it) ? 7 : Long.MAX_VALUE))
-                    .toList(),
-            meters);
-    relay =
-        new OrderRelay(
-            settings,
-            new KeyPool(settings, funds),
-            funds,
-            (OrderRepository) counted,
-            new SuperblockClient(queue.url()),
-            ApiJson.MAPPER,
-            () -> now,
-            meters);
-  }
-
-  @BeforeAll
-  static void migrate() {
-    DATABASE.migrateTo("latest");
-  }
-
-  @AfterEach
-  void clear() {
-    DATABASE.client().sql("DELETE FROM relayed_order").then().block();
-  }
+  private final ScriptedNetwork queue = relayer.network;
+  private final List<String> queries = relayer.queries;
 
   @Test
   void anOrderTakesTwoQueriesAndTwoCallsThatNameItsCallerAndUser() {
     relayed(SIGNED);
 
-    assertThat(queries).containsExactly("withNonce", "start");
+    assertThat(queries).containsExactly("ordersWithNonce", "store");
     assertThat(queue.calls)
         .containsExactly("prepare " + CALLER + " null", "xts " + CALLER + " " + USER);
     assertThat(post(reshaped()))
@@ -112,11 +68,12 @@ class OrderRelayIT {
     assertThat(post(ofUser(2))).isInstanceOf(RelayResult.Overloaded.class);
     queries.clear();
 
-    assertThat(relay.recordCommits()).isEmpty();
+    relayer.follow(Duration.ZERO);
+    relayer.follow(Duration.ZERO);
 
-    assertThat(queries).containsExactly("openXts", "end");
+    assertThat(queries).containsExactly("store", "store");
     assertThat(queue.calls).hasSize(1);
-    assertThat(orders.findById(SIGNED.id()).map(row -> row.caller()).block()).isEmpty();
+    assertThat(relayer.stored(SIGNED.id()).caller()).isEmpty();
     relayed(ofUser(2));
   }
 
@@ -127,8 +84,7 @@ class OrderRelayIT {
     for (var i = 0; i < 4; i++) {
       assertThat(post(SIGNED)).isEqualTo(new RelayResult.Overloaded("Later"));
     }
-    assertThat(orders.findById(SIGNED.id()).flux().toStream())
-        .allMatch(row -> row.status() == OrderRepository.Status.REFUSED);
+    assertThat(relayer.outbox.open()).isEmpty();
 
     queue.overloaded = "";
     relayed(SIGNED);
@@ -143,16 +99,17 @@ class OrderRelayIT {
     assertThat(post(SIGNED)).isInstanceOf(RelayResult.Busy.class);
 
     queue.overloaded = "";
-    now = now.plus(OrderRelay.RETRY_DELAY);
-    assertThat(relay.retry(SIGNED.id()).block()).isInstanceOf(RelayResult.Relayed.class);
+    relayer.follow(RelayLifecycle.RETRY_DELAY);
+    assertThat(relayer.stored(SIGNED.id()).state()).isInstanceOf(Relay.Relaying.class);
   }
 
   @Test
   void anXtThatTheQueueLacksIsSubmittedAgainWithTheSameNames() {
-    var xt = relayed(SIGNED);
+    relayed(SIGNED);
 
-    assertThat(relay.recordCommits()).containsExactly(SIGNED.id());
-    assertThat(relay.follow(SIGNED.id()).block()).isEqualTo(new RelayResult.Relayed(xt, true));
+    relayer.follow(Duration.ZERO);
+
+    assertThat(queue.calls).hasSize(4);
     assertThat(queue.calls.getLast()).isEqualTo(queue.calls.get(1));
   }
 
@@ -179,7 +136,7 @@ class OrderRelayIT {
     end(relayed(ofUser(1)), StatusName.COMMITTED);
 
     assertThat(queue.calls).filteredOn(it -> it.startsWith("prepare")).hasSize(1);
-    var gauges = meters.get("superblock.relayer.key.affordable.orders");
+    var gauges = relayer.meters.get("superblock.relayer.key.affordable.orders");
     assertThat(gauges.tags("chain", "902", "address", first.toString()).gauge().value()).isZero();
     queue.emptyOnB.add(SigningKey.fromHex(key(3)).address());
     assertThat(post(ofUser(2))).isInstanceOf(RelayResult.Unavailable.class);
@@ -192,7 +149,7 @@ class OrderRelayIT {
 
     assertThat(post(ofUser(1))).isEqualTo(new RelayResult.Unavailable("Later"));
     assertThat(post(SIGNED)).isInstanceOf(RelayResult.Busy.class);
-    assertThat(orders.openXts().toIterable()).isEmpty();
+    assertThat(relayer.stored(SIGNED.id()).xt()).isEmpty();
   }
 
   @Test
@@ -216,19 +173,55 @@ class OrderRelayIT {
     assertThat(post(SIGNED)).asString().contains("waits for cheaper gas");
 
     queue.feeCap = 80;
-    now = now.plus(OrderRelay.RETRY_DELAY);
-    assertThat(relay.retry(SIGNED.id()).block()).isInstanceOf(RelayResult.Relayed.class);
+    relayer.follow(RelayLifecycle.RETRY_DELAY);
+    assertThat(relayer.stored(SIGNED.id()).state()).isInstanceOf(Relay.Relaying.class);
     assertThat(queue.calls.getLast()).endsWith(USER.toString());
+  }
+
+  @Test
+  void anExpiredOrderGetsItsNextXtAtOnceHoweverOftenThatHappens() {
+    relayed(SIGNED);
+    for (var i = 0; i < 2 * RelayLifecycle.MAX_ABORTS; i++) {
+      relayer.now = relayer.now.plusSeconds(1);
+      relayer.report(SIGNED.id(), StatusName.EXPIRED);
+      relayed(SIGNED);
+    }
+  }
+
+  @Test
+  void anXtWhoseWriteGotNoResponseKeepsItsKeyAndIsSubmitted() {
+    relayer.fails = "store"::equals;
+    relayer.losesResponses = true;
+    assertThatThrownBy(() -> post(SIGNED)).isInstanceOf(DataAccessException.class);
+    relayer.fails = _ -> false;
+
+    relayed(ofUser(1));
+    queue.calls.clear();
+    relayer.follow(Duration.ZERO);
+
+    assertThat(queue.calls).contains("xts " + CALLER + " " + USER);
+  }
+
+  @Test
+  void aProcessCannotOverwriteWhatItsSuccessorHasStored() {
+    relayed(SIGNED);
+    var seen = relayer.stored(SIGNED.id());
+    relayer.report(SIGNED.id(), StatusName.COMMITTED);
+
+    assertThatThrownBy(
+            () -> relayer.outbox.advance(seen, new RelayEvent.Reported(StatusName.EXPIRED)))
+        .isInstanceOf(UnavailableException.class);
+    assertThat(relayer.stored(SIGNED.id()).state()).isInstanceOf(Relay.Committed.class);
   }
 
   private void end(XtId xt, StatusName status) {
     queue.statuses.put(xt, status);
-    relay.recordCommits().forEach(id -> relay.follow(id).block());
-    now = now.plus(OrderRelay.RETRY_DELAY);
+    relayer.follower.followXts().block();
+    relayer.now = relayer.now.plus(RelayLifecycle.RETRY_DELAY);
   }
 
   private RelayResult post(SignedOrder order) {
-    return requireNonNull(relay.relay(CALLER, order).block());
+    return requireNonNull(relayer.orders.relay(CALLER, order).block());
   }
 
   private XtId relayed(SignedOrder order) {

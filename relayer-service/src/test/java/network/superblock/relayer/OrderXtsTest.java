@@ -26,6 +26,7 @@ import network.superblock.api.xt.TransactionPosition;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -71,7 +72,14 @@ class OrderXtsTest {
     var deadline =
         Instant.ofEpochSecond(
             Objects.requireNonNullElse(calls.deadline(), DEADLINE.getEpochSecond()));
-    var serve = UnsignedCall.of(sender, ORDERS, OrdersContract.serve(A, List.of(A)));
+    var isOrder = ORDERS.equals(calls.legs().getFirst().calls().getFirst().to());
+    var serve =
+        isOrder
+            ? UnsignedCall.of(sender, ORDERS, OrdersContract.serve(A, List.of(A)))
+            : UnsignedCall.of(
+                sender,
+                CallRouterContract.address(Samples.MAILBOX),
+                CallRouterContract.serve(List.of(A)));
     var all = new ArrayList<XtBinding.Unsigned>();
     var legs = new ArrayList<PreparedLeg>();
     for (var leg : List.of(calls.legs().getFirst(), new UnsignedLeg(B, List.of(serve)))) {

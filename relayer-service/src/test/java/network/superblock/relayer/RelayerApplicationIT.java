@@ -32,7 +32,7 @@ import org.springframework.test.web.reactive.server.WebTestClient;
 @Timeout(300)
 class RelayerApplicationIT {
 
-  @AutoClose private static final ScriptedQueue QUEUE = new ScriptedQueue();
+  @AutoClose private static final ScriptedNetwork QUEUE = new ScriptedNetwork();
   @AutoClose private static final TestNetwork NETWORK = TestNetwork.start();
 
   static final class Setup extends TestNetworkLoader {

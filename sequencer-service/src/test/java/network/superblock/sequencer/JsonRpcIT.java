@@ -96,7 +96,12 @@ class JsonRpcIT {
     assertThat(response.at("/error/message").asString()).contains("part of an xT");
     var wrapped = RlpString.of(raw).encoded().toString();
     assertThat(sequencer.call("eth_sendRawTransaction", wrapped).has("error")).isTrue();
-    fails(-32601, sequencer.call("eth_sendRawTransactionSync", raw.toString()));
+    assertThat(
+            sequencer
+                .call("eth_sendRawTransactionSync", raw.toString())
+                .at("/error/message")
+                .asString())
+        .contains("part of an xT");
     assertThat(rollup.client().mempoolNonces(key.address())).isEmpty();
   }
 

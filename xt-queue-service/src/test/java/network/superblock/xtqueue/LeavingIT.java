@@ -19,6 +19,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import network.superblock.client.SuperblockClient;
 import network.superblock.protocol.message.XtCancellation;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,16 @@ class LeavingIT {
     scene.awaitStatus(xt.id(), EXPIRED);
     publisher.take(xt.id());
     assertThat(publisher.startsOf(xt.id())).isZero();
+  }
+
+  @Test
+  void oneThatReachesItsDeadlineDuringTheVoteExpires() {
+    var xt = scene.submitted(608);
+    publisher.awaitStart(xt);
+
+    publisher.votesAgainst(xt, A, VoteRefusal.Cause.DEADLINE_PASSED);
+
+    scene.awaitStatus(xt, EXPIRED);
   }
 
   @Test

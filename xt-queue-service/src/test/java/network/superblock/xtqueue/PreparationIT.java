@@ -31,6 +31,7 @@ import network.superblock.protocol.mailbox.MailboxMessage;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.planning.LegPolicy;
 import network.superblock.protocol.planning.SimulatedLeg;
+import network.superblock.protocol.queue.StatusName;
 import network.superblock.protocol.scp.LegBudget;
 import network.superblock.protocol.scp.SimulationResult;
 import network.superblock.service.simulation.SimulationJson;
@@ -178,6 +179,23 @@ class PreparationIT {
     onA.knowsSenders(1, Long.MAX_VALUE);
     onA.gives("eth_getTransactionCount", "\"0x4\"");
     assertThat(firstOfLeg(prepare(own), 0).nonce()).isEqualTo(4);
+  }
+
+  @Test
+  void aCancelledXtFreesItsNoncesBeforeItsSlotEnds() {
+    var other = new Wallet(712);
+    scene.registry.sequencers.clear();
+    var cancelled = other.xt(A, B);
+    assertQueued(scene.client, cancelled);
+    scene.awaitOffer(cancelled.id());
+    register();
+    onA.knowsSenders(1, Long.MAX_VALUE);
+
+    assertThat(scene.client.xts().cancelAsOperator(cancelled.id()).status())
+        .isEqualTo(StatusName.CANCELLING);
+
+    assertThat(scene.client.xts().nonces(A, other.address(), 0)).isEmpty();
+    assertThat(firstOfLeg(prepare(callOf(other, null)), 0).nonce()).isEqualTo(1);
   }
 
   @Test

@@ -107,6 +107,7 @@ class BlockController {
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     var chain = chain(chainId);
     return stream(
+        chain,
         lastEventId,
         (id, limit) -> blocks.eventsOf(chain, id, limit).map(BlockController::streamed));
   }
@@ -116,12 +117,14 @@ class BlockController {
   Flux<ServerSentEvent<BlockEvent>> events(
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
     return stream(
-        lastEventId, (id, limit) -> blocks.events(id, limit).map(BlockController::streamed));
+        "blocks",
+        lastEventId,
+        (id, limit) -> blocks.events(id, limit).map(BlockController::streamed));
   }
 
   private Flux<ServerSentEvent<BlockEvent>> stream(
-      @Nullable String lastEventId, EventHistory<BlockEvent> history) {
-    var kept = PrunedEvents.guard(blocks.lastPrunedEventId(), history);
+      Object name, @Nullable String lastEventId, EventHistory<BlockEvent> history) {
+    var kept = streams.shared(name, PrunedEvents.guard(blocks.lastPrunedEventId(), history));
     return blocks
         .lastEventId()
         .map(last -> EventStreams.lastEventId(lastEventId, last))

@@ -3,15 +3,15 @@ package network.superblock.relayer.http;
 import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import network.superblock.api.order.SponsoredTxReport;
-import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
 import network.superblock.relayer.RelayerProperties;
 import network.superblock.relayer.WalletRpc;
-import network.superblock.relayer.postgres.SponsoredTxRepository;
+import network.superblock.relayer.domain.Relay;
+import network.superblock.relayer.postgres.RelayRepository;
+import network.superblock.relayer.postgres.RelayRow;
 import network.superblock.service.http.ProblemType;
 import network.superblock.service.jsonrpc.JsonRpcServer;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -29,10 +29,10 @@ class WalletController {
   private static final int MAX_BODY = 1 << 20;
 
   private final Map<Long, JsonRpcServer> servers = new TreeMap<>();
-  private final SponsoredTxRepository sponsoredTxs;
+  private final RelayRepository table;
 
-  WalletController(RelayerProperties settings, WalletRpc rpc, SponsoredTxRepository sponsoredTxs) {
-    this.sponsoredTxs = sponsoredTxs;
+  WalletController(RelayerProperties settings, WalletRpc rpc, RelayRepository table) {
+    this.table = table;
     for (var chain : settings.chains()) {
       var methods = rpc.on(new ChainId(chain));
       servers.put(
@@ -62,21 +62,23 @@ class WalletController {
     if (!hash.matches("0x\\p{XDigit}{64}")) {
       throw ProblemType.INVALID_PARAMETER.exception("a hash is 0x and 64 hex digits");
     }
-    return sponsoredTxs
+    return table
         .findById(Hash32.fromHex(hash))
-        .map(WalletController::reportOf)
+        .map(RelayRow::toRelay)
+        .filter(Relay::isSponsored)
+        .zipWhen(relay -> table.details(relay.id()), WalletController::reportOf)
         .switchIfEmpty(
             Mono.error(
                 () -> ProblemType.NOT_FOUND.exception("The relayer knows no transaction " + hash)));
   }
 
-  private static SponsoredTxReport reportOf(SponsoredTxRepository.SponsoredTxRow row) {
+  private static SponsoredTxReport reportOf(Relay relay, RelayRepository.Details details) {
     return new SponsoredTxReport(
-        row.hash(),
-        row.chain(),
-        row.status() != SponsoredTxRepository.Status.ENDED,
-        row.xt(),
-        row.reason(),
-        Objects.equals(row.revertData(), Bytes.EMPTY) ? null : row.revertData());
+        relay.id(),
+        relay.request().chain(),
+        relay.isHeld(),
+        details.xt(),
+        details.reason(),
+        details.revertData());
   }
 }

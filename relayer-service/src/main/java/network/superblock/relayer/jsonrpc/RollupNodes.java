@@ -6,15 +6,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import network.superblock.client.SuperblockClient;
 import network.superblock.contracts.MailboxContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
+import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
 import network.superblock.ethereum.jsonrpc.MalformedResponseException;
 import network.superblock.ethereum.transaction.SignedTransaction;
@@ -23,6 +26,7 @@ import network.superblock.jsonrpc.CallGuard;
 import network.superblock.jsonrpc.JsonRpcClient;
 import network.superblock.relayer.RelayerProperties;
 import network.superblock.service.security.Caller;
+import network.superblock.service.simulation.AccountsJson;
 import okhttp3.Interceptor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -63,7 +67,7 @@ public final class RollupNodes {
 
   private final Map<ChainId, JsonRpcClient> clients = new HashMap<>();
 
-  RollupNodes(RelayerProperties settings, SuperblockClient network) {
+  public RollupNodes(RelayerProperties settings, SuperblockClient network) {
     for (var id : settings.chains()) {
       var chain = new ChainId(id);
       clients.put(
@@ -118,10 +122,55 @@ public final class RollupNodes {
     return new Wei(quantity(call(chain, "eth_getBalance", account.toString(), "latest")));
   }
 
-  public boolean hasBlockAfter(ChainId chain, Instant time) {
-    return quantity(call(chain, "eth_getBlockByNumber", "latest", false).path("timestamp"))
-            .longValue()
-        > time.getEpochSecond();
+  /** Returns the nonces of many accounts at the latest block. */
+  public Map<Address, Long> minedNonces(ChainId chain, List<Address> accounts) {
+    var nonces = new HashMap<Address, Long>();
+    for (var some :
+        accounts.stream().gather(Gatherers.windowFixed(AccountsJson.MAX_ACCOUNTS)).toList()) {
+      var states = call(chain, AccountsJson.METHOD, AccountsJson.request(some)).path("accounts");
+      for (var i = 0; i < some.size(); i++) {
+        nonces.put(some.get(i), quantity(states.path(i).path("nonce")).longValue());
+      }
+    }
+    return nonces;
+  }
+
+  /**
+   * Returns how much older a block is than the latest one.
+   *
+   * @param block a call's block parameter: absent, a tag, a number, a hash, or an object of
+   *     EIP-1898
+   */
+  public Duration ageOf(ChainId chain, JsonNode block) {
+    var name =
+        block
+            .path("blockHash")
+            .stringValueOpt()
+            .or(block.path("blockNumber")::stringValueOpt)
+            .or(() ->
+                block.isIntegralNumber()
+                    ? Optional.of(TransactionJson.hex(block.asLong(0)))
+                    : block.stringValueOpt())
+            .filter(it -> !it.matches("latest|pending"));
+    return name.map(it -> Duration.ofSeconds(timestampOf(chain, "latest") - timestampOf(chain, it)))
+        .orElse(Duration.ZERO);
+  }
+
+  private long timestampOf(ChainId chain, String block) {
+    var method = block.matches("0x\\p{XDigit}{64}") ? "eth_getBlockByHash" : "eth_getBlockByNumber";
+    var header = call(chain, method, block, false);
+    if (header.isNull()) {
+      throw JsonRpcException.refused("header not found");
+    }
+    return quantity(header.path("timestamp")).longValue();
+  }
+
+  /** Returns what a transaction has paid for its gas, or empty if it has no receipt. */
+  public Optional<Wei> gasFeeOf(ChainId chain, Hash32 hash) {
+    return Optional.of(call(chain, "eth_getTransactionReceipt", hash.toString()))
+        .filter(receipt -> !receipt.isNull())
+        .map(it ->
+            new Wei(quantity(it.path("gasUsed")).multiply(quantity(it.path("effectiveGasPrice")))));
   }
 
   public void sendToMempool(ChainId chain, SignedTransaction signed) {

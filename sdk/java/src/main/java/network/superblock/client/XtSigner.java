@@ -67,7 +67,8 @@ public final class XtSigner {
    *     address, rollups would run the signed transactions as ordinary ones, without the rest of
    *     their xT
    * @param keys the keys of all the calls' senders, including the xT's {@code serveFrom} account
-   * @param clock used to check that an xT's deadline is at most an hour away
+   * @param clock used to check that an xT's deadline is at most an hour away. Pass a rollup's
+   *     {@code NodeClient::time} if this machine's clock may be wrong
    */
   public XtSigner(Address mailbox, List<? extends Signer> keys, InstantSource clock) {
     this(
@@ -214,7 +215,7 @@ public final class XtSigner {
     var latest = clock.instant().plus(XtBinding.MAX_LIFETIME).getEpochSecond();
     if (notNegative(deadline, "deadline") > latest) {
       throw new NotSigned(
-          Objection.FAR_DEADLINE, "its deadline is over an hour away by this machine's clock");
+          Objection.FAR_DEADLINE, "its deadline is over an hour away by the signer's clock");
     }
     try {
       return new XtBuilder(

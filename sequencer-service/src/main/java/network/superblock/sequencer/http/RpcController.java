@@ -13,6 +13,7 @@ import network.superblock.sequencer.status.SequencerMonitor;
 import network.superblock.service.http.HttpProperties;
 import network.superblock.service.jsonrpc.JsonRpcServer;
 import network.superblock.service.jsonrpc.JsonRpcSockets;
+import network.superblock.service.jsonrpc.SyncTransactions;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.http.MediaType;
@@ -36,7 +37,7 @@ class RpcController {
       SequencerMonitor monitor,
       Optional<EngineProxy> proxy,
       HttpProperties http) {
-    this.server = new JsonRpcServer(methods::call);
+    this.server = new JsonRpcServer(new SyncTransactions(methods::call));
     this.maxBody = Math.toIntExact(http.maxBody().toBytes());
     // On an OP rollup, take the chain head from the Engine API proxy, which sees new blocks even
     // while xT sequencing is off.

@@ -105,7 +105,8 @@ class SuperblockController {
     var start = from == null ? Mono.just(0L) : queries.lastEventId();
     return start
         .map(first -> EventStreams.lastEventId(lastEventId, first))
-        .flatMapMany(after -> streams.after(after, history, newEvents));
+        .flatMapMany(
+            after -> streams.after(after, streams.shared("superblocks", history), newEvents));
   }
 
   private static ChainId chain(long chainId) {

@@ -95,6 +95,14 @@ class SponsoredTxIT {
   }
 
   @Test
+  void metaMaskReadsCrossesSpeedsUpAndCancels() throws Exception {
+    var command = "node sponsored/with-metamask.js";
+
+    requireNonNull(WalletScript.startAll(network, Accounts.user(7), List.of(command)).get(command))
+        .assertMovesTwoGold(network);
+  }
+
+  @Test
   void aHeldTransactionIsSpedUpOrCancelledOrFailsWithAReceiptAndItsReason() {
     assertThatThrownBy(() -> wallet.send(token.sponsoredTransfer(user, 0, 51, FEE_CAP, 1).raw()))
         .hasMessageContaining("MintLimitExceeded");
@@ -129,11 +137,13 @@ class SponsoredTxIT {
     assertThat(console.xts().ofAccount(user.address(), null, null).items()).hasSize(1);
     assertThat(token.balance(B, user.address())).isEqualTo(10);
     assertThat(token.balance(A, user.address())).isEqualTo(90);
-    assertThat(
-            new RunningService(network.devnet().endpoints().relayerService())
-                .metric("superblock_relayer_sponsored_wei_total", "chain=\"" + B)
-                .orElseThrow())
-        .isPositive();
+    Await.within(LIMIT)
+        .untilAsserted(() ->
+            assertThat(
+                    new RunningService(network.devnet().endpoints().relayerService())
+                        .metric("superblock_relayer_sponsored_wei_total", "chain=\"" + B)
+                        .orElse(0))
+                .isPositive());
   }
 
   @Test
@@ -171,7 +181,6 @@ class SponsoredTxIT {
       var sponsoredTx = wallet.send(token.sponsoredTransfer(user, 0, 10, FEE_CAP, 1).raw());
 
       wallet.awaitSuccess(wallet.send(payment(0)));
-
       var xt = requireNonNull(console.relayer().transaction(sponsoredTx).xtId());
       assertThat(network.report(xt).status()).isIn(StatusName.CANCELLING, StatusName.CANCELLED);
     } finally {

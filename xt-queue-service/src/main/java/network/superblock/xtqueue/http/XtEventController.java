@@ -58,7 +58,7 @@ class XtEventController {
         PrunedEvents.guard(
             reader.lastPrunedEventId(),
             (after, limit) -> reader.events(after, limit).map(EventRow::streamed));
-    return from.flatMapMany(id -> streams.after(id, history, newEvents));
+    return from.flatMapMany(id -> streams.after(id, streams.shared("xts", history), newEvents));
   }
 
   @GetMapping("/{xtId}/events")
@@ -76,7 +76,7 @@ class XtEventController {
                     ? sinceAdmission.take(limit)
                     : reader.eventsOf(id, after, limit))
                 .map(EventRow::streamed);
-    var stream = byXt.after(id, from, history);
+    var stream = byXt.after(id, from, streams.shared(id, history));
     // Look up the xT even when a client resumes its event stream, so an unknown xT gives a 404.
     return from == FROM_ADMISSION ? stream : sinceAdmission.thenMany(stream);
   }

@@ -165,13 +165,14 @@ public interface ReportRepository extends Repository<XtRow, Long> {
   Flux<StatusResponse> statuses(JsonRows ids);
 
   /**
-   * Lists an account's nonces that xTs use, from {@code first} on. Omits xTs that wait behind a
-   * nonce gap, so that a wallet does not pick a nonce after theirs and get stuck too.
+   * Lists an account's nonces that xTs use, from {@code first} on. Omits cancelled xTs, and those
+   * that wait behind a nonce gap, so that a wallet does not pick a nonce after theirs and get stuck
+   * too.
    */
   @Query(
       """
       SELECT nonce FROM xt_nonce n WHERE chain = :chain AND signer = :signer AND nonce >= :first
-        AND NOT (SELECT behind_gap AND status = 'QUEUED' FROM xt WHERE seq = n.xt)
+        AND NOT (SELECT status = 'CANCELLING' OR (behind_gap AND status = 'QUEUED') FROM xt WHERE seq = n.xt)
       ORDER BY nonce LIMIT 10000
       """)
   Flux<Long> pendingNonces(ChainId chain, Address signer, long first);
@@ -179,11 +180,13 @@ public interface ReportRepository extends Repository<XtRow, Long> {
   /** An account's nonce on a chain. */
   record NonceRow(ChainId chain, Address signer, long nonce) {}
 
+  /** Lists the nonces that xTs hold from the given ones on. A cancelled xT holds none. */
   @Query(
       """
       SELECT i.chain, i.signer, n.nonce
       FROM jsonb_to_recordset(:firsts) AS i(chain bigint, signer bytea, nonce bigint), LATERAL (
-        SELECT nonce FROM xt_nonce WHERE chain = i.chain AND signer = i.signer AND nonce >= i.nonce
+        SELECT nonce FROM xt_nonce held WHERE chain = i.chain AND signer = i.signer AND nonce >= i.nonce
+          AND (SELECT status <> 'CANCELLING' FROM xt WHERE seq = held.xt)
         ORDER BY nonce LIMIT 10000) n
       """)
   Flux<NonceRow> noncesFrom(JsonRows firsts);

@@ -127,6 +127,11 @@ public final class NodeClient {
     return blockAt(0);
   }
 
+  /** Returns the latest block's timestamp, which serves as a clock that all parties share. */
+  public Instant time() {
+    return timestampOf(height());
+  }
+
   /** Returns a block's timestamp, or throws if the node does not have the block. */
   public Instant timestampOf(long height) {
     return header(at(height), it -> Instant.ofEpochSecond(number(it.path("timestamp"))))

@@ -6,11 +6,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import network.superblock.service.lifecycle.Failures;
+import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +37,19 @@ public final class EventStreams {
   private static final int CHUNK = 256;
   private static final Duration RECONNECT = Duration.ofSeconds(1);
 
+  /** How many of a service's database connections all its event streams may use together. */
+  private static final int CONNECTIONS = 2;
+
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+
+  private record Read(Object history, long after, int limit) {}
+
+  /**
+   * The reads that have not started yet. A stream that joined a running one could miss an event.
+   */
+  private final Map<Read, CompletableFuture<List<?>>> waiting = new ConcurrentHashMap<>();
+
+  private final Semaphore connections = new Semaphore(CONNECTIONS, /* fair= */ true);
   private final Duration keepAlive;
   private final Sinks.Empty<Void> end = Sinks.empty();
 
@@ -66,12 +84,46 @@ public final class EventStreams {
     return serve(chunks(id, history, updates));
   }
 
+  /**
+   * Wraps a history in a database, so that readers cannot starve the service's writers. Streams at
+   * the same position share one query, and all streams together use only a few connections.
+   *
+   * @param name equal for histories with the same events
+   */
+  @SuppressWarnings("unchecked")
+  public <T> EventHistory<T> shared(Object name, EventHistory<T> history) {
+    Function<Read, CompletableFuture<List<?>>> start =
+        read -> CompletableFuture.supplyAsync(() -> run(read, history), Thread::startVirtualThread);
+    return (id, limit) ->
+        Mono.fromFuture(
+                () -> waiting.computeIfAbsent(new Read(name, id, limit), start),
+                /* suppressCancel= */ true)
+            .flatMapIterable(events -> (List<StreamEvent<T>>) events);
+  }
+
+  private List<?> run(Read read, EventHistory<?> history) {
+    try {
+      if (!connections.tryAcquire(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw ProblemType.OVERLOADED.exception("Too many event streams are catching up");
+      }
+    } catch (InterruptedException e) {
+      throw new UnavailableException("the service is stopping", e);
+    } finally {
+      waiting.remove(read);
+    }
+    try {
+      return history.after(read.after(), read.limit()).collectList().blockOptional().orElseThrow();
+    } finally {
+      connections.release();
+    }
+  }
+
   private <T> Flux<ServerSentEvent<T>> serve(Flux<List<StreamEvent<T>>> chunks) {
     return Flux.defer(() -> {
       var greeted = new AtomicBoolean();
       var comment = ServerSentEvent.<T>builder().comment("keep-alive").build();
       return chunks
-          .concatMapIterable(chunk -> frames(chunk, !greeted.getAndSet(true)))
+          .concatMapIterable(chunk -> frames(chunk, !greeted.getAndSet(true)), /* prefetch= */ 1)
           .mergeWith(Flux.interval(keepAlive).onBackpressureDrop().map(_ -> comment))
           .onErrorResume(_ -> greeted.get(), EventStreams::endAfter)
           .takeUntilOther(end.asMono());
@@ -87,8 +139,8 @@ public final class EventStreams {
 
   /**
    * Creates SSE streams that each carry the events of one subject, such as an xT. They share one
-   * reader of new events, so a stream queries the store itself only at its start and at each
-   * keep-alive. A stream that lags too far is closed, and its client reconnects.
+   * reader of new events, so a stream queries the store itself only at its start. A stream that
+   * lags too far is closed, and its client reconnects.
    *
    * @param newest reads the id of the newest event
    * @param all the stored events of all subjects
@@ -121,23 +173,20 @@ public final class EventStreams {
               .filter(events -> events.isEmpty() || events.containsKey(subject))
               .map(events ->
                   events.getOrDefault(subject, List.of()).stream().map(converted).toList());
-      return serve(follow(id, history, withReads(own).onBackpressureBuffer(CHUNK)));
+      // Subscribe to the live events before the first query, so that none is missed.
+      return serve(
+          follow(id, history, own.mergeWith(Mono.just(List.of())).onBackpressureBuffer(CHUNK)));
     };
   }
 
   private <T> Flux<List<StreamEvent<T>>> chunks(
       long id, EventHistory<T> history, NewEventSignal updates) {
-    var ticks = updates.ticks().map(_ -> List.<StreamEvent<T>>of());
-    return follow(id, history, withReads(ticks).onBackpressureLatest());
-  }
-
-  /**
-   * Makes an SSE stream query the stored events at its start and at each keep-alive. Subscribes to
-   * live events before the first query, so that none is missed.
-   */
-  private <T> Flux<List<T>> withReads(Flux<List<T>> updates) {
-    var reads = Flux.interval(keepAlive).onBackpressureDrop().startWith(0L);
-    return updates.mergeWith(reads.map(_ -> List.of()));
+    // Subscribe to the signal before the first query, so that no event is missed. The queries at
+    // each
+    // keep-alive find the events that another replica has stored.
+    var reads =
+        Flux.merge(updates.ticks(), Flux.interval(keepAlive).onBackpressureDrop().startWith(0L));
+    return follow(id, history, reads.map(_ -> List.<StreamEvent<T>>of()).onBackpressureLatest());
   }
 
   /**

@@ -13,6 +13,7 @@ import org.springframework.http.codec.ServerSentEvent;
 import org.springframework.util.unit.DataSize;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 import reactor.test.StepVerifier;
 
 @Timeout(120)
@@ -114,5 +115,40 @@ class EventStreamsTest {
   private void add(long id) {
     events.add(new StreamEvent<>(id, "made", id));
     news.signal();
+  }
+
+  @Test
+  void manyStreamsShareTheirReadsAndLeaveConnectionsToOthers() {
+    var calm = new EventStreams(new HttpProperties(DataSize.ofMegabytes(1), Duration.ofHours(1)));
+    var reads = new AtomicInteger();
+    var running = new AtomicInteger();
+    var most = new AtomicInteger();
+    var allConnected = Sinks.<Void>empty();
+    EventHistory<Long> table =
+        (id, limit) -> {
+          reads.incrementAndGet();
+          most.accumulateAndGet(running.incrementAndGet(), Math::max);
+          return allConnected
+              .asMono()
+              .thenMany(events.after(id, limit))
+              .doOnComplete(running::decrementAndGet);
+        };
+    add(1);
+
+    var firstEvents =
+        Flux.range(0, 1_050)
+            .flatMap(
+                _ ->
+                    calm.after(0, calm.shared("all", table), news)
+                        .mapNotNull(ServerSentEvent::data)
+                        .next(),
+                1_050)
+            .count()
+            .toFuture();
+    allConnected.tryEmitEmpty();
+
+    assertThat(firstEvents.join()).isEqualTo(1_050);
+    assertThat(most).hasValueLessThanOrEqualTo(2);
+    assertThat(reads).hasValueLessThanOrEqualTo(3);
   }
 }

@@ -224,6 +224,11 @@ public final class ProcessDevnet extends TestDevnet {
     devnet().services().start(Stream.of(labels).map(this::service).toList());
   }
 
+  /** Starts a killed service with one changed setting, and returns when it is ready. */
+  void restartWith(String label, String setting, Object value) {
+    devnet().services().start(List.of(service(label).with(setting, value)));
+  }
+
   /** The process that runs a service now. */
   public ProcessHandle process(String label) {
     return processIn(data.resolve("processes").resolve(label + ".pid"));

@@ -6,6 +6,7 @@ import static network.superblock.acceptance.TestDevnet.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import network.superblock.acceptance.Refusals;
 import network.superblock.acceptance.TestDevnet;
 import network.superblock.acceptance.TokenPair;
@@ -100,20 +101,43 @@ class RelayerCrashIT {
   }
 
   @Test
-  void sponsoredTxsThatWereStoredCrossWithoutTheirWallet() {
+  void anOrderAndASponsoredTxKeepTheirTwoKeysAcrossACrash() {
+    var keys =
+        Accounts.relayerKeys().stream()
+            .limit(2)
+            .map(DevKey::privateKey)
+            .collect(Collectors.joining(","));
     var sender = token.newWallet(100);
     var wallet = new NodeClient(network.clientOf(RELAYER).walletRpcUrl(A));
-    var second = wallet.send(token.sponsoredTransfer(sender, 1, 20, 10_000_000_000L, 1).raw());
+    var order = token.order(user, 0, 10, 10);
     var first = token.sponsoredTransfer(sender, 0, 10, 10_000_000_000L, 1);
-    network.arm(RELAYER, "relayer.sponsored-tx-stored", "pause");
-    var _ = CompletableFuture.supplyAsync(() -> wallet.send(first.raw()));
-    network.awaitReached(RELAYER, "relayer.sponsored-tx-stored");
     network.kill(RELAYER);
+    try {
+      network.restartWith(RELAYER, "relayer.keys", keys);
+      var second = wallet.send(token.sponsoredTransfer(sender, 1, 20, 10_000_000_000L, 1).raw());
+      network.arm(RELAYER, "relayer.xt-stored", "pause");
+      var _ = CompletableFuture.supplyAsync(() -> relayer.relay(order), Thread::startVirtualThread);
+      network.awaitReached(RELAYER, "relayer.xt-stored");
+      network.arm(RELAYER, "relayer.xt-stored", "pause");
+      var _ =
+          CompletableFuture.supplyAsync(() -> wallet.send(first.raw()), Thread::startVirtualThread);
+      network.awaitReached(RELAYER, "relayer.xt-stored");
+      network.kill(RELAYER);
 
-    network.restart(RELAYER);
+      network.restartWith(RELAYER, "relayer.keys", keys);
 
-    wallet.awaitSuccess(second);
-    assertThat(token.balance(A, sender.address())).isEqualTo(70);
+      var firstXt = requireNonNull(relayer.transaction(first.hash()).xtId());
+      var orderXt = token.relay(order);
+      var _ = token.relay(token.order(user, 1, 20, 20));
+      wallet.awaitSuccess(second);
+      assertThat(network.report(orderXt).signers())
+          .doesNotContainAnyElementsOf(network.report(firstXt).signers());
+      assertThat(token.balance(B, user.address())).isEqualTo(30);
+      assertThat(token.balance(A, sender.address())).isEqualTo(70);
+    } finally {
+      network.kill(RELAYER);
+      network.restart(RELAYER);
+    }
   }
 
   private void killAt(String point, SignedOrder order) {

@@ -6,8 +6,6 @@ import java.util.HashSet;
 import java.util.Set;
 import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.XtId;
-import network.superblock.protocol.message.vote.Decision.AbortReason;
-import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.simulator.invariant.Violation;
 import network.superblock.xtqueue.domain.status.XtStatus;
 import org.jspecify.annotations.Nullable;
@@ -51,10 +49,6 @@ final class FinalChecks {
   /** No neighbour can make a good xT abort, or carry a bad one into a block. */
   private void requireOwnFate(XtId xt, XtKind kind, @Nullable XtStatus status) {
     var mayCommit = kind.mayCommit();
-    if (status instanceof XtStatus.Aborted(AbortReason.VotedDown(_, var refusal))
-        && refusal.cause() == VoteRefusal.Cause.DEADLINE_PASSED) {
-      return;
-    }
     // A liar can abort any xT that it takes part in, in a bundle or not.
     var hasLiars = world.plan().liars() > 0 || world.liars().hasLiedAboutPlans();
     if (mayCommit && hasLiars && !world.users().mustSettle().contains(xt)) {

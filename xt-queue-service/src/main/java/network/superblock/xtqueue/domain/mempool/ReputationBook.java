@@ -147,17 +147,8 @@ public final class ReputationBook {
   }
 
   private static boolean hasExpired(XtChange change) {
-    return isExpired(change.after().status()) && !isExpired(change.before().status());
-  }
-
-  /**
-   * Returns whether the xT expired, or was voted down because its deadline had passed. Neither
-   * costs its signers any reputation, because the network caused the delay.
-   */
-  private static boolean isExpired(XtStatus status) {
-    return status instanceof XtStatus.Expired
-        || (status instanceof XtStatus.Aborted(var reason)
-            && new Decision.Abort(reason, List.of()).isForDeadline());
+    return change.after().status() instanceof XtStatus.Expired
+        && !(change.before().status() instanceof XtStatus.Expired);
   }
 
   private static boolean hasCommitted(XtChange change) {

@@ -1,6 +1,7 @@
 package network.superblock.xtqueue.domain.status;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.SortedSet;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.SuperblockNumber;
@@ -64,7 +65,7 @@ public final class XtLifecycle {
       case When(Aborted _, StartedAs e) -> new Started(1, e.instance());
       case When(Queued s, CancellationRequested e) ->
           e.offered() ? new Cancelling(s.attempts()) : new Cancelled();
-      case When(Queued _, XtEvent.FailedSimulation e) -> new Aborted(e.reason());
+      case When(Queued _, XtEvent.FailedSimulation e) -> failed(e.reason());
       case When(Cancelling _, SlotStarted _) -> new Cancelled();
       case When(Queued _, SlotStarted _) when isExpired -> new Expired();
       case When(Queued _, ExpiryPassed e) when !e.offered() && isExpired -> new Expired();
@@ -74,7 +75,7 @@ public final class XtLifecycle {
       case When(Started s, DecidedAs e) when e.instance().equals(s.instance()) ->
           switch (e.decision()) {
             case Decision.Commit _ -> new Committed(XtBlocks.none(s.instance()));
-            case Decision.Abort(var reason, _) when !reason.mayRunAgain() -> new Aborted(reason);
+            case Decision.Abort(var reason, _) when !reason.mayRunAgain() -> failed(reason);
             case Decision.Abort _ when constraints.cancelled() -> new Cancelled();
             case Decision.Abort _ when isExpired -> new Expired();
             case Decision.Abort _ -> new Queued(s.attempts());
@@ -144,6 +145,13 @@ public final class XtLifecycle {
           When(_, ExpiryPassed _) ->
           status;
     };
+  }
+
+  /** Returns the status of an xT that must not run again. Reaching its deadline is no fault. */
+  private static XtStatus failed(Decision.AbortReason reason) {
+    return new Decision.Abort(reason, List.of()).isForDeadline()
+        ? new Expired()
+        : new Aborted(reason);
   }
 
   private static Final include(XtBlocks known, IncludedIn e, XtConstraints constraints) {

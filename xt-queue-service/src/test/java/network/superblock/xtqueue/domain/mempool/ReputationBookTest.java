@@ -137,16 +137,6 @@ class ReputationBookTest {
   }
 
   @Test
-  void aVoteThatComesAfterTheDeadlineCountsAsAnExpiry() {
-    earn(2);
-    var late = new VoteRefusal(VoteRefusal.Cause.DEADLINE_PASSED, "");
-
-    end(staked(), new XtStatus.Aborted(new Decision.AbortReason.VotedDown(A, late)));
-
-    assertThat(reputationOf(ALICE)).isEqualTo(2 * USED);
-  }
-
-  @Test
   void reputationHasACap() {
     assertThat(new Reputation(Reputation.MAX_GAS - 1).plus(USED).gas())
         .isEqualTo(Reputation.MAX_GAS);

@@ -1,5 +1,6 @@
 package network.superblock.relayer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static network.superblock.relayer.Samples.SIGNED;
 
@@ -10,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,15 +24,37 @@ import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReason;
+import network.superblock.contracts.MailboxContract;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.StatusName;
+import network.superblock.relayer.jsonrpc.TransactionJson;
+import network.superblock.service.simulation.AccountsJson;
+import tools.jackson.databind.JsonNode;
 
-/** An HTTP server that plays the xT queue, and responds as the test has set its fields. */
-final class ScriptedQueue implements AutoCloseable {
+/**
+ * An HTTP server that plays the xT queue and the rollups' nodes, and responds as the test has set
+ * its fields.
+ */
+final class ScriptedNetwork implements AutoCloseable {
 
-  /** The requests so far: the last path segment, the caller's header and the user's header. */
+  /** The number of the latest block. There is one block a second. */
+  static final long HEAD = 100;
+
+  /** A call with this input reaches another rollup. */
+  static final String CROSSING = "0xc0";
+
+  /** A call with this input catches the mailbox's revert and returns it, as Multicall3 does. */
+  static final String CATCHING = "0xca";
+
+  /** The gas that each transaction uses, at one wei. */
+  static final long GAS_USED = 100_000;
+
+  /**
+   * The queue's requests so far: the last path segment, the caller's header and the user's header.
+   */
   final List<String> calls = new CopyOnWriteArrayList<>();
 
   final Map<XtId, StatusName> statuses = new ConcurrentHashMap<>();
@@ -38,12 +62,20 @@ final class ScriptedQueue implements AutoCloseable {
   volatile long feeCap = 10;
   volatile boolean isSick;
 
+  /** The raw transactions that the mempools have accepted. */
+  final List<String> mempool = new CopyOnWriteArrayList<>();
+
+  /** The next nonce of every account. */
+  volatile long nonce;
+
+  volatile boolean hasReceipts;
+
   /** Requests whose path ends with this segment get a 503. */
   volatile String overloaded = "";
 
   private final HttpServer server;
 
-  ScriptedQueue() {
+  ScriptedNetwork() {
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     try {
       server = HttpServer.create(address, 0, "/", this::serve);
@@ -64,6 +96,10 @@ final class ScriptedQueue implements AutoCloseable {
 
   private void serve(HttpExchange exchange) throws IOException {
     var call = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
+    if (exchange.getRequestURI().getPath().startsWith("/rpc/")) {
+      respond(exchange, node(ApiJson.MAPPER.readTree(exchange.getRequestBody())));
+      return;
+    }
     var headers = exchange.getRequestHeaders();
     calls.add(
         String.join(
@@ -74,13 +110,54 @@ final class ScriptedQueue implements AutoCloseable {
             ? problem("overloaded", 503)
             : switch (call) {
               case "prepare" -> prepare(ApiJson.MAPPER.readValue(request, UnsignedXt.class));
-              case "xts" -> new StatusResponse(new XtId(SIGNED.id()), StatusName.QUEUED);
+              case "xts", "cancellation" ->
+                  new StatusResponse(new XtId(SIGNED.id()), StatusName.QUEUED);
               case "statuses" ->
                   statuses.entrySet().stream()
                       .map(it -> new StatusResponse(it.getKey(), it.getValue()))
                       .toList();
               default -> problem("not-found", 404);
             };
+    respond(exchange, response);
+  }
+
+  private JsonNode node(JsonNode request) {
+    var response =
+        ApiJson.MAPPER.createObjectNode().put("jsonrpc", "2.0").set("id", request.get("id"));
+    var first = request.at("/params/0");
+    var closed = Bytes.of(MailboxContract.CLOSED.getBytes(UTF_8)).toString();
+    var input = first.path("data").asString(first.path("input").asString(""));
+    if (input.equals(CROSSING)) {
+      response
+          .putObject("error")
+          .put("code", 3)
+          .put("message", "execution reverted")
+          .put("data", closed);
+      return response;
+    }
+    var next = TransactionJson.hex(nonce);
+    Object result =
+        switch (request.path("method").asString()) {
+          case "eth_call" -> input.equals(CATCHING) ? closed : request.at("/params/1");
+          case "eth_getTransactionCount" -> next;
+          case "eth_getBalance" -> TransactionJson.hex(Long.MAX_VALUE);
+          case "eth_sendRawTransaction" -> mempool.add(first.asString());
+          case "eth_getBlockByNumber", "eth_getBlockByHash" ->
+              Map.of(
+                  "timestamp",
+                  first.asString().equals("latest") ? TransactionJson.hex(HEAD) : first);
+          case "eth_getTransactionReceipt" ->
+              hasReceipts
+                  ? Map.of("gasUsed", TransactionJson.hex(GAS_USED), "effectiveGasPrice", "0x1")
+                  : null;
+          case AccountsJson.METHOD ->
+              Map.of("accounts", Collections.nCopies(first.size(), Map.of("nonce", next)));
+          default -> null;
+        };
+    return response.putPOJO("result", result);
+  }
+
+  private static void respond(HttpExchange exchange, Object response) throws IOException {
     try (exchange) {
       exchange.getResponseHeaders().set("Content-Type", "application/json");
 

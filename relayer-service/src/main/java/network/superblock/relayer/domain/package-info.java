@@ -1,0 +1,2 @@
+/** Decides what happens next to an order or a sponsored transaction, without any I/O. */
+package network.superblock.relayer.domain;
