@@ -49,7 +49,7 @@ const foreignErrors = [
 const abi = [
   ...foreignErrors,
   ...abisIn(UNISWAP, 'IMulticall3.sol/IMulticall3.default'),
-  ...abisIn(OURS, 'Reserve', 'Route'),
+  ...abisIn(OURS, 'Reserve', 'RemoteAccount'),
   ...abisIn(OURS, 'PingPong', 'Relay', 'CrosschainToken', 'TokenBridge', 'Orders', 'Erc7786Adapter', 'CallRouter', 'Mailbox'),
 ];
 const kept = ['type', 'name', 'inputs', 'indexed', 'components'];

@@ -5,9 +5,10 @@ import {ERC20, IERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 import {IPermit2} from "../src/orders/IPermit2.sol";
 import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
 import {Orders} from "../src/orders/Orders.sol";
+import {Reserve} from "../src/bridge/Reserve.sol";
 import {TokenBridge} from "../src/bridge/TokenBridge.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, Mailbox} from "./Coordinator.sol";
-import {SignedOrders} from "./SignedOrders.sol";
+import {ALL, oneCall, SignedOrders} from "./SignedOrders.sol";
 import {lastGas, vm} from "./Vm.sol";
 
 contract PlainToken is ERC20("Plain", "PLAIN") {
@@ -39,11 +40,13 @@ contract GasReportTest is SignedOrders {
     OneForOne private exchange = new OneForOne();
     PlainToken private gold = new PlainToken(user);
     PlainToken private silver = new PlainToken(address(exchange));
+    PlainToken private copper = new PlainToken(address(this));
+    Reserve[2] private reserves;
     TokenBridge private bridge;
 
     function setUp() external {
         _deployOrders();
-        bridge = new TokenBridge(router);
+        bridge = new TokenBridge(orders, ADAPTER);
         vm.prank(user);
         gold.approve(address(bridge), type(uint256).max);
         vm.prank(user);
@@ -52,12 +55,19 @@ contract GasReportTest is SignedOrders {
         _commit(_swap(), _serve(CHAIN_A, 1));
         _commit(_order(0), _serve(CHAIN_A, 1));
         _commit(_emptyCall(), _serve(CHAIN_A, 1));
+        address wrapper = bridge.wrapperOf(CHAIN_A, address(gold));
+        reserves = [new Reserve(wrapper, address(copper), 0, user), new Reserve(wrapper, address(silver), 0, user)];
+        copper.transfer(address(reserves[0]), 1e24);
+        bytes memory stock = abi.encodeCall(bridge.send, (CHAIN_B, address(gold), 1e20, address(reserves[1])));
+        _commit(Leg(user, address(bridge), stock), _serve(CHAIN_A, 1));
+        _commit(_swapThroughReserves(), _serve(CHAIN_A, 1));
     }
 
     function test_Report() external {
         _report("empty call", _emptyCall());
         _report("move", _move());
         _report("swap", _swap());
+        _report("swap through two reserves", _swapThroughReserves());
         _report("swap as an order", _order(1));
         bytes[] memory requests = new bytes[](1);
         requests[0] = abi.encodePacked(uint64(CHAIN_B), user, silver, abi.encodeCall(silver.totalSupply, ()));
@@ -90,16 +100,35 @@ contract GasReportTest is SignedOrders {
     function _swap() private view returns (Leg memory) {
         IERC20 wrapper = IERC20(bridge.wrapperOf(CHAIN_A, address(gold)));
         bytes memory data = abi.encodeCall(exchange.swap, (wrapper, silver, 1e18));
-        ITokenBridge.Call memory call =
-            ITokenBridge.Call(CHAIN_B, address(gold), 1e18, address(exchange), data, CHAIN_B, address(silver), 1, user);
-        return Leg(user, address(bridge), abi.encodeCall(bridge.sendAndCall, (call)));
+        return _request(oneCall(address(exchange), address(wrapper), data), CHAIN_B, address(silver));
+    }
+
+    /// @dev Both reserves exchange the wrapper of gold, one for silver and the other for copper.
+    function _swapThroughReserves() private view returns (Leg memory) {
+        address account = bridge.accountOf(CHAIN_A, user);
+        ITokenBridge.Call[] memory calls = new ITokenBridge.Call[](3);
+        calls[0] = _exchangeAt(reserves[0], reserves[0].wrapper(), account);
+        bytes memory data = abi.encodeCall(exchange.swap, (copper, silver, 0));
+        calls[1] = ITokenBridge.Call(address(exchange), address(copper), ALL, 68, data);
+        calls[2] = _exchangeAt(reserves[1], address(silver), account);
+        return _request(calls, CHAIN_A, address(gold));
+    }
+
+    function _exchangeAt(Reserve reserve, address token, address to) private pure returns (ITokenBridge.Call memory) {
+        return ITokenBridge.Call(address(reserve), token, ALL, 36, abi.encodeCall(reserve.exchange, (token, 0, 0, to)));
+    }
+
+    function _request(ITokenBridge.Call[] memory calls, uint256 home, address token) private view returns (Leg memory) {
+        ITokenBridge.Request memory request =
+            ITokenBridge.Request(CHAIN_B, address(gold), 1e18, calls, home, token, 1, user);
+        return Leg(user, address(bridge), abi.encodeCall(bridge.sendAndCall, (request)));
     }
 
     function _order(uint256 nonce) private view returns (Leg memory) {
         Signed memory it;
         it.user = user;
         it.permit = IPermit2.PermitTransferFrom(IPermit2.TokenPermissions(address(gold), 1e18), nonce, 1e9);
-        it.order = Orders.Order(address(bridge), _swap().data, user, CHAIN_A, address(0), 0, RELAYER, 0);
+        it.order = Orders.Order(address(bridge), _swap().data, user, CHAIN_A, address(0), 0, RELAYER, 0, false);
         return _execute(_sign(it, KEY));
     }
 }

@@ -13,7 +13,7 @@ import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
 import {Orders} from "../src/orders/Orders.sol";
 import {TokenBridge} from "../src/bridge/TokenBridge.sol";
 import {CHAIN_A, CHAIN_B, CLOSED} from "./Coordinator.sol";
-import {SignedOrders} from "./SignedOrders.sol";
+import {oneCall, SignedOrders} from "./SignedOrders.sol";
 import {vm} from "./Vm.sol";
 
 contract OddToken is ERC20("Token", "T"), ERC20Permit("Token") {
@@ -21,9 +21,17 @@ contract OddToken is ERC20("Token", "T"), ERC20Permit("Token") {
     uint256 private _toll;
     bool private _refuses;
     bool private _isStrict;
+    address private _hooked;
+    address private _hookTarget;
+    bytes private _hook;
 
     function mint(address to, uint256 amount) external {
         _mint(to, amount);
+    }
+
+    /// @notice Makes a call whenever `receiver` is paid, as that receiver's ERC-777 hook could.
+    function hook(address receiver, address target, bytes calldata data) external {
+        (_hooked, _hookTarget, _hook) = (receiver, target, data);
     }
 
     /// @param omitsReturn transfers and approvals return no value
@@ -54,6 +62,7 @@ contract OddToken is ERC20("Token", "T"), ERC20Permit("Token") {
     function _update(address from, address to, uint256 amount) internal override {
         super._update(from, to, amount);
         if (_toll > 0) super._update(to, address(0), _toll);
+        if (to == _hooked && _hook.length > 0) Address.functionCall(_hookTarget, _hook);
     }
 
     function _returnValue(bool value) private view returns (bool) {
@@ -188,6 +197,17 @@ contract OrdersTest is SignedOrders {
         _meetsNoMinimum(Leg(RELAYER, address(router), abi.encodeCall(router.post, (CHAIN_B, address(tokenOut), loan))));
     }
 
+    function test_aCallThatTheRelayerMakesWhenItIsPaidMeetsNoMinimum() external {
+        bytes memory loan = abi.encodeCall(tokenOut.mint, (alice, 1));
+        tokenIn.hook(RELAYER, address(router), abi.encodeCall(router.post, (CHAIN_B, address(tokenOut), loan)));
+        Signed memory it = _swap(alice);
+        it.order.receiveAtLeast = 161;
+
+        (bool commits,,) = _xt(_execute(_sign(it)), _check(2));
+
+        vm.assertEq(commits, false);
+    }
+
     function test_anotherOrderForTheSameReceiverMeetsNoMinimum() external {
         Signed memory other = _swap(alice);
         (other.user, other.order.receiveAtLeast) = (vm.addr(2), 0);
@@ -199,8 +219,23 @@ contract OrdersTest is SignedOrders {
         uint256[] memory callers = _times(CHAIN_A, 2);
         callers[1] = 99999;
         Leg memory check = Leg(RELAYER, address(orders), abi.encodeCall(orders.serve, (CHAIN_A, callers)));
-        bytes memory reason = abi.encodeWithSelector(Orders.CallersDiffer.selector, CHAIN_A, 99999);
+        bytes memory reason = abi.encodeWithSelector(Orders.NotTheOrigin.selector, CHAIN_A, 99999);
         _abortOnB(_execute(_sign(_swap(alice))), check, reason);
+    }
+
+    /// @dev The relayer's contract on B would serve the order's call itself, and then pay the user's own rewards.
+    function test_aThirdRollupCannotServeTheOrdersCallsInsideItsOwn() external {
+        Leg memory check = Leg(RELAYER, address(orders), abi.encodeCall(orders.serve, (CHAIN_A, _times(99999, 1))));
+        bytes memory reason = abi.encodeWithSelector(Orders.NotTheOrigin.selector, CHAIN_A, 99999);
+        _abortOnB(_execute(_sign(_swap(alice))), check, reason);
+    }
+
+    function test_aCallOfTheOrderCannotServeAThirdRollupInside() external {
+        bytes memory nested = _serve(99999, 1).data;
+        Signed memory it = _swap(alice);
+        it.order.app = router.createProxy(CHAIN_B, address(new TwoCalls()));
+        it.order.data = abi.encodeCall(TwoCalls.run, (address(router), nested, address(router), nested));
+        _abortOnB(_execute(_sign(it)), _check(1), abi.encodeWithSignature("NestedServe()"));
     }
 
     function test_aReplayedExpiredOrAlteredOrderIsRefused() external {
@@ -375,12 +410,13 @@ contract OrdersTest is SignedOrders {
     }
 
     function test_theMinimumMayBeEtherThatTheBridgeBringsHome() external {
-        TokenBridge bridge = new TokenBridge(router);
+        TokenBridge bridge = new TokenBridge(orders, ADAPTER);
         Seller seller = new Seller{value: 70}();
         _commit(Leg(alice, address(seller), abi.encodeCall(seller.stock, (bridge))), _serve(CHAIN_A, 2));
         bytes memory sale = abi.encodeCall(seller.pay, (IERC20(bridge.wrapperOf(CHAIN_A, address(0)))));
-        ITokenBridge.Call memory call =
-            ITokenBridge.Call(CHAIN_B, address(tokenIn), 80, address(seller), sale, CHAIN_A, address(0), 0, alice);
+        ITokenBridge.Call[] memory calls = oneCall(address(seller), address(0), sale);
+        ITokenBridge.Request memory call =
+            ITokenBridge.Request(CHAIN_B, address(tokenIn), 80, calls, CHAIN_A, address(0), 0, alice);
         Signed memory it = _swap(alice);
         (it.order.app, it.order.data) = (address(bridge), abi.encodeCall(bridge.sendAndCall, (call)));
         (it.order.receiveChainId, it.order.receiveToken, it.order.receiveAtLeast) = (CHAIN_A, address(0), 71);
@@ -492,7 +528,7 @@ contract OrdersTest is SignedOrders {
         it.user = user;
         it.permit = IPermit2.PermitTransferFrom(IPermit2.TokenPermissions(address(tokenIn), 100), 0, 1e18);
         bytes memory data = abi.encodeCall(app.swap, (tokenIn, tokenOutProxy, 80, user));
-        it.order = Orders.Order(address(app), data, user, CHAIN_B, address(tokenOut), 160, RELAYER, 5);
+        it.order = Orders.Order(address(app), data, user, CHAIN_B, address(tokenOut), 160, RELAYER, 5, false);
     }
 
     function _sign(Signed memory it) private view returns (Signed memory) {

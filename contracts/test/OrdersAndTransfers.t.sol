@@ -122,7 +122,8 @@ contract OrdersAndTransfersTest is SignedOrders {
         Signed memory it;
         it.user = users[step.user];
         it.permit = IPermit2.PermitTransferFrom(IPermit2.TokenPermissions(token, step.amount), nonce, 1e18);
-        it.order = Orders.Order(token, data, it.user, chains[to], address(tokens[to]), step.atLeast, RELAYER, step.fee);
+        it.order =
+            Orders.Order(token, data, it.user, chains[to], address(tokens[to]), step.atLeast, RELAYER, step.fee, false);
         vm.chainId(chains[step.from]);
         return _execute(_sign(it, step.user + 1));
     }

@@ -1,10 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.37;
 
+import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
 import {IPermit2} from "../src/orders/IPermit2.sol";
 import {Orders} from "../src/orders/Orders.sol";
 import {TwoRollups} from "./TwoRollups.sol";
 import {vm} from "./Vm.sol";
+
+uint256 constant ALL = type(uint256).max;
+
+/// @notice Returns a list of one call, which is offered all that has arrived of a token.
+function oneCall(address target, address token, bytes memory data) pure returns (ITokenBridge.Call[] memory calls) {
+    calls = new ITokenBridge.Call[](1);
+    calls[0] = ITokenBridge.Call(target, token, ALL, 0, data);
+}
 
 /// @notice Signs orders as a wallet does, and makes their legs as a relayer does. It runs the real Permit2.
 abstract contract SignedOrders is TwoRollups {
@@ -35,11 +44,14 @@ abstract contract SignedOrders is TwoRollups {
         uint256 receiveAtLeast;
         address relayer;
         uint256 fee;
+        bool feeFromProceeds;
     }
 
-    address internal constant RELAYER = address(0x7e);
+    address internal constant ADAPTER = address(0xada97e2);
+    address internal constant RELAYER = address(0x7e1a7);
     string internal constant ORDER = "Order(address user,address app,bytes data,address receiver,"
-        "uint256 receiveChainId,address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee)";
+        "uint256 receiveChainId,address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee,"
+        "bool feeFromProceeds)";
 
     Orders internal orders;
     IPermit2 internal permit2;
@@ -55,7 +67,8 @@ abstract contract SignedOrders is TwoRollups {
     function _witness(Signed memory it) internal pure returns (Witness memory) {
         Orders.Order memory o = it.order;
         return Witness(
-            it.user, o.app, o.data, o.receiver, o.receiveChainId, o.receiveToken, o.receiveAtLeast, o.relayer, o.fee
+            it.user, o.app, o.data, o.receiver, o.receiveChainId, o.receiveToken, o.receiveAtLeast, o.relayer, o.fee,
+            o.feeFromProceeds
         );
     }
 

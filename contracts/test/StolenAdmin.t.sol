@@ -2,6 +2,7 @@
 pragma solidity ^0.8.37;
 
 import {TokenBridge} from "../src/bridge/TokenBridge.sol";
+import {Orders} from "../src/orders/Orders.sol";
 import {CallRouter} from "../src/calls/CallRouter.sol";
 import {Mailbox} from "../src/mailbox/Mailbox.sol";
 import {CHAIN_A, CHAIN_B, COORDINATOR} from "./Coordinator.sol";
@@ -39,7 +40,7 @@ contract StolenAdminTest is TwoRollups {
         vm.chainId(CHAIN_A);
         mailbox = activatedByItsAdmin();
         router = new CallRouter(mailbox);
-        bridge = new TokenBridge(router);
+        bridge = new TokenBridge(new Orders(router), address(0));
         vm.prank(ALICE);
         gold.approve(address(bridge), 1000);
         bytes memory out = abi.encodeCall(bridge.send, (CHAIN_B, address(gold), 1000, ALICE));
@@ -47,7 +48,8 @@ contract StolenAdminTest is TwoRollups {
 
         // The message is that of a move home which never happens.
         uint256 state = vm.snapshotState();
-        bytes memory home = abi.encodeCall(bridge.send, (CHAIN_A, bridge.wrapperOf(CHAIN_A, address(gold)), 1000, THIEF));
+        bytes memory home =
+            abi.encodeCall(bridge.send, (CHAIN_A, bridge.wrapperOf(CHAIN_A, address(gold)), 1000, THIEF));
         (,, Run memory onB) = _xt(_serve(CHAIN_B, 1), Leg(ALICE, address(bridge), home));
         vm.revertToState(state);
         vm.chainId(CHAIN_A);

@@ -9,7 +9,7 @@ import {IMailbox} from "../src/mailbox/IMailbox.sol";
 import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
 import {TokenBridge} from "../src/bridge/TokenBridge.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, Mailbox} from "./Coordinator.sol";
-import {TwoRollups} from "./TwoRollups.sol";
+import {oneCall, SignedOrders} from "./SignedOrders.sol";
 import {lastGas, Vm, vm} from "./Vm.sol";
 
 /// @notice An ordinary token, until a test gives it a quirk.
@@ -90,7 +90,7 @@ contract EtherWallet {
 }
 
 /// forge-config: default.isolate = true
-contract TokenBridgeTest is TwoRollups {
+contract TokenBridgeTest is SignedOrders {
     using Coordinator for Mailbox;
 
     uint256 private constant CHAIN_C = 99999;
@@ -105,8 +105,8 @@ contract TokenBridgeTest is TwoRollups {
     ERC20 private silverOnA;
 
     function setUp() external {
-        _deployRouter();
-        bridge = new TokenBridge(router);
+        _deployOrders();
+        bridge = new TokenBridge(orders, ADAPTER);
         goldOnB = ERC20(bridge.wrapperOf(CHAIN_A, address(gold)));
         silverOnA = ERC20(bridge.wrapperOf(CHAIN_B, address(silver)));
         vm.prank(ALICE);
@@ -134,12 +134,12 @@ contract TokenBridgeTest is TwoRollups {
         vm.assertEq(a.written.length + b.written.length, 2);
         vm.assertEq(silverOnA.balanceOf(BOB), 14);
         vm.assertEq(gold.balanceOf(ALICE), 880);
-        vm.assertEq(shop.lastCaller(), bridge.executorOf(CHAIN_A, ALICE));
+        vm.assertEq(shop.lastCaller(), bridge.accountOf(CHAIN_A, ALICE));
         vm.assertEq(goldOnB.allowance(shop.lastCaller(), address(shop)), 0);
     }
 
     function test_ATargetCanNeitherPayTooLittleNorTakeTooMuch() external {
-        ITokenBridge.Call memory call = _trade(100, 100, 7);
+        ITokenBridge.Request memory call = _trade(100, 100, 7);
         call.minimum = 8;
         _abortOnA(_leg(call), _serveOnB(), abi.encodeWithSelector(ITokenBridge.ReturnedTooLittle.selector, 7, 8));
 
@@ -148,30 +148,46 @@ contract TokenBridgeTest is TwoRollups {
         _abortOnB(_leg(_trade(100, 101, 7)), _serveOnB(), reason);
     }
 
-    function test_AGiftToTheExecutorDoesNotComeBackAsUnspent() external {
+    function test_AGiftToTheAccountDoesNotComeBackAsUnspent() external {
         _commit(_out(100), _serveOnB());
-        address executor = bridge.executorOf(CHAIN_A, ALICE);
+        address account = bridge.accountOf(CHAIN_A, ALICE);
         vm.prank(BOB);
-        goldOnB.transfer(executor, 1);
+        goldOnB.transfer(account, 1);
 
         _commit(_leg(_trade(10, 10, 1)), _serveOnB());
 
         vm.assertEq(gold.balanceOf(ALICE), 890);
     }
 
-    function test_WhatTheExecutorHeldBeforeMeetsNoMinimumAndComesBackOnlyOnRequest() external {
-        address executor = bridge.executorOf(CHAIN_A, ALICE);
+    function test_WhatTheAccountHeldBeforeMeetsNoMinimumAndComesBackOnlyOnRequest() external {
+        address account = bridge.accountOf(CHAIN_A, ALICE);
         vm.prank(address(shop));
-        silver.transfer(executor, 50);
-        ITokenBridge.Call memory call = _trade(10, 10, 1);
+        silver.transfer(account, 50);
+        ITokenBridge.Request memory call = _trade(10, 10, 1);
         call.minimum = 50;
         _abortOnA(_leg(call), _serveOnB(), abi.encodeWithSelector(ITokenBridge.ReturnedTooLittle.selector, 1, 50));
 
-        call.target = address(0);
+        delete call.calls;
         _commit(_leg(call), _serveOnB());
 
         vm.assertEq(silverOnA.balanceOf(BOB), 50);
         vm.assertEq(gold.balanceOf(ALICE), 1000);
+    }
+
+    function test_NoTransferGoesToAnAddressThatCannotSpend() external {
+        _commit(_leg(_trade(100, 60, 7)), _serveOnB());
+        _commit(_out(100), _serveOnB());
+        address[10] memory lost = [
+            address(gold), address(goldOnB), address(silverOnA), address(bridge), address(router), address(mailbox),
+            address(orders), address(permit2), ADAPTER, address(1)
+        ];
+        for (uint256 i = 0; i < lost.length; i++) {
+            bytes memory reason = abi.encodeWithSelector(ITokenBridge.ReceiverCannotSpend.selector, lost[i]);
+            bytes memory out = abi.encodeCall(bridge.send, (CHAIN_B, address(gold), 1, lost[i]));
+            _abortOnB(Leg(ALICE, address(bridge), out), _serveOnB(), reason);
+            bytes memory home = abi.encodeCall(bridge.send, (CHAIN_A, address(goldOnB), 1, lost[i]));
+            _abortOnA(_serve(CHAIN_B, 1), Leg(BOB, address(bridge), home), reason);
+        }
     }
 
     function test_AnNftIsRefused() external {
@@ -196,11 +212,11 @@ contract TokenBridgeTest is TwoRollups {
     }
 
     function test_ACallCannotActAsTheBridge() external {
-        ITokenBridge.Call memory call = _trade(1, 0, 0);
-        (call.target, call.data) = (address(goldOnB), abi.encodeWithSignature("mint(address,uint256)", BOB, 1));
+        ITokenBridge.Request memory call = _trade(1, 0, 0);
+        call.calls = oneCall(address(goldOnB), address(0), abi.encodeWithSignature("mint(address,uint256)", BOB, 1));
 
-        address executor = bridge.executorOf(CHAIN_A, ALICE);
-        _abortOnB(_leg(call), _serveOnB(), abi.encodeWithSignature("NotTheBridge(address)", executor));
+        address account = bridge.accountOf(CHAIN_A, ALICE);
+        _abortOnB(_leg(call), _serveOnB(), abi.encodeWithSignature("NotTheBridge(address)", account));
     }
 
     function test_EtherTravelsAsAWrapperAndIsPaidWithACallAtItsHome() external {
@@ -214,7 +230,8 @@ contract TokenBridgeTest is TwoRollups {
 
         address wrapper = bridge.wrapperOf(CHAIN_A, address(0));
         bytes memory data = abi.encodeCall(shop.trade, (gold, 0, IERC20(address(0)), 15));
-        leg = _leg(ITokenBridge.Call(CHAIN_A, wrapper, 40, address(shop), data, CHAIN_A, address(0), 15, BOB));
+        ITokenBridge.Call[] memory calls = oneCall(address(shop), address(0), data);
+        leg = _leg(ITokenBridge.Request(CHAIN_A, wrapper, 40, calls, CHAIN_A, address(0), 15, BOB));
         leg.from = BOB;
         _commit(_serve(CHAIN_B, 1), leg);
 
@@ -229,7 +246,7 @@ contract TokenBridgeTest is TwoRollups {
         bytes memory reason = abi.encodeWithSelector(ITokenBridge.WrapperGoesOnlyHome.selector, gold, CHAIN_A);
         _abortOnB(_serve(CHAIN_B, 1), onward, reason);
 
-        ITokenBridge.Call memory call = _trade(10, 0, 0);
+        ITokenBridge.Request memory call = _trade(10, 0, 0);
         call.returnToken = address(goldOnB);
         _abortOnB(_leg(call), _serveOnB(), abi.encodeWithSelector(ITokenBridge.NotAToken.selector, goldOnB));
     }
@@ -480,12 +497,13 @@ contract TokenBridgeTest is TwoRollups {
         return Leg(BOB, address(bridge), abi.encodeCall(bridge.send, (CHAIN_A, address(goldOnB), amount, BOB)));
     }
 
-    function _trade(uint256 amount, uint256 takes, uint256 pays) private view returns (ITokenBridge.Call memory) {
+    function _trade(uint256 amount, uint256 takes, uint256 pays) private view returns (ITokenBridge.Request memory) {
         bytes memory data = abi.encodeCall(shop.trade, (goldOnB, takes, silver, pays));
-        return ITokenBridge.Call(CHAIN_B, address(gold), amount, address(shop), data, CHAIN_B, address(silver), 0, BOB);
+        ITokenBridge.Call[] memory calls = oneCall(address(shop), address(goldOnB), data);
+        return ITokenBridge.Request(CHAIN_B, address(gold), amount, calls, CHAIN_B, address(silver), 0, BOB);
     }
 
-    function _leg(ITokenBridge.Call memory call) private view returns (Leg memory) {
+    function _leg(ITokenBridge.Request memory call) private view returns (Leg memory) {
         return Leg(ALICE, address(bridge), abi.encodeCall(bridge.sendAndCall, (call)));
     }
 }

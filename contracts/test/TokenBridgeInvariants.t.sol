@@ -6,13 +6,13 @@ import {ITokenBridge} from "../src/bridge/ITokenBridge.sol";
 import {TokenBridge} from "../src/bridge/TokenBridge.sol";
 import {CHAIN_A, CHAIN_B, Coordinator, Mailbox} from "./Coordinator.sol";
 import {QuirkyToken, Shop} from "./TokenBridge.t.sol";
-import {TwoRollups} from "./TwoRollups.sol";
+import {oneCall, SignedOrders} from "./SignedOrders.sol";
 import {vm} from "./Vm.sol";
 
 /// @notice Runs random moves and calls between A and B, with an odd token among them and a hostile third rollup.
 /// forge-config: default.isolate = true
 /// forge-config: default.fuzz.runs = 48
-contract TokenBridgeInvariants is TwoRollups {
+contract TokenBridgeInvariants is SignedOrders {
     using Coordinator for Mailbox;
 
     struct Step {
@@ -36,8 +36,8 @@ contract TokenBridgeInvariants is TwoRollups {
     uint256 private heldByHostile;
 
     function setUp() external {
-        _deployRouter();
-        bridge = new TokenBridge(router);
+        _deployOrders();
+        bridge = new TokenBridge(orders, ADAPTER);
         for (uint256 i = 0; i < tokens.length; i++) {
             tokens[i] = new QuirkyToken(USER);
             vm.prank(USER);
@@ -68,11 +68,11 @@ contract TokenBridgeInvariants is TwoRollups {
         else _hostileClaims(step.amount);
     }
 
-    function _call(uint256 from, Step calldata step) private view returns (ITokenBridge.Call memory call) {
+    function _call(uint256 from, Step calldata step) private view returns (ITokenBridge.Request memory call) {
         (call.chainId, call.token, call.amount) = (_peer(from), _on(from, step.sold), step.amount);
         (IERC20 sold, IERC20 bought) = (IERC20(_on(call.chainId, step.sold)), IERC20(_on(call.chainId, step.bought)));
-        call.target = address(shop);
-        call.data = abi.encodeCall(shop.trade, (sold, step.takes / 2, bought, step.pays / 2));
+        bytes memory data = abi.encodeCall(shop.trade, (sold, step.takes / 2, bought, step.pays / 2));
+        call.calls = oneCall(address(shop), address(sold), data);
         (call.returnHome, call.returnToken) = (_home(step.bought), address(tokens[step.bought % 3]));
         call.receiver = USER;
     }

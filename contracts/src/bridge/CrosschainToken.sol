@@ -85,9 +85,12 @@ contract CrosschainToken is ERC20Crosschain, ERC20Permit, Ownable2Step {
 
     function _crosschainTransfer(address from, bytes memory to, uint256 amount) internal override returns (bytes32) {
         (uint256 chainId, address receiver) = InteroperableAddress.parseEvmV1(to);
-        require(receiver != address(0), InvalidReceiver(to));
-        (address gateway,) = getLink(InteroperableAddress.formatEvmV1(chainId));
+        (address gateway, bytes memory peer) = getLink(InteroperableAddress.formatEvmV1(chainId));
         require(gateway != address(0), NoPeer(chainId));
+        // slither-disable-next-line unused-return: the peer's chain is known.
+        (, address token) = InteroperableAddress.parseEvmV1(peer);
+        bool canSpend = receiver != address(0) && receiver != token && receiver != address(this) && receiver != gateway;
+        require(canSpend, InvalidReceiver(to));
         netMinted[chainId] -= SafeCast.toInt256(amount);
         _hourly[chainId].giveBack(amount);
         return super._crosschainTransfer(from, InteroperableAddress.formatEvmV1(chainId, receiver), amount);

@@ -1,28 +1,45 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.4;
 
-/// @title Moves existing ERC-20 tokens and ether between rollups, optionally with a call.
+/// @title Moves existing ERC-20 tokens and ether between rollups, optionally with a list of calls.
 /// @notice A token is locked on its *home* rollup, and a *wrapper* represents it on another. A wrapper can only be sent
 /// home. The zero address means ether, and amounts are in a token's smallest unit. See docs/apps/bridge.md.
 interface ITokenBridge {
-    /// @notice A request to bridge tokens to another rollup, call a contract there, and bridge the proceeds back.
-    /// @param token the token to send, by its address here. The target gets an allowance, or ether with the call
-    /// @param target the contract to call with `data`. It must pay the proceeds to its caller, which is a per-sender
-    /// executor contract. The zero address calls nothing, and bridges back what that executor holds
-    /// @param returnHome the home rollup of the token to return: this rollup or the other
-    /// @param returnToken the token to return, by its address on its home rollup
-    /// @param minimum the minimum amount of that token that `receiver` must get on this rollup
+    /// @notice One call that the sender's account makes on the other rollup. All addresses are on that rollup.
+    /// @param target the contract to call with `data`. It should pay its caller, the account
+    /// @param token the token to offer: by an allowance for this call, or as the call's value if it is ether
+    /// @param amount how much of it to offer. `type(uint256).max` means all that the account has gained of it during
+    /// this request, such as the tokens that have arrived or what an earlier call has produced. Zero offers nothing
+    /// @param amountAt the offset in `data` of 32 bytes that are replaced by the offered amount; zero for none
     struct Call {
+        address target;
+        address token;
+        uint256 amount;
+        uint16 amountAt;
+        bytes data;
+    }
+
+    /// @notice A request to bridge tokens to another rollup, make calls there, and bridge the proceeds back.
+    /// @param token the token to send, by its address here. The amount may be zero
+    /// @param calls the calls that the sender's account makes, in order. Without any, the request bridges back all that
+    /// the account holds of `returnToken`
+    /// @param returnHome the home rollup of the token to return: this rollup or the other
+    /// @param returnToken the token to return, by its address on its home rollup. If nothing is to come back, name the
+    /// token that is sent
+    /// @param minimum the minimum amount of that token that `receiver` must get on this rollup
+    struct Request {
         uint256 chainId;
         address token;
         uint256 amount;
-        address target;
-        bytes data;
+        Call[] calls;
         uint256 returnHome;
         address returnToken;
         uint256 minimum;
         address receiver;
     }
+
+    /// @notice A call's `amountAt` does not name 32 bytes of its data.
+    error AmountOutsideData(uint256 index);
 
     /// @notice A wrapped token can be bridged only to the rollup where it originates. Send it there first.
     error WrapperGoesOnlyHome(address token, uint256 home);
@@ -79,11 +96,12 @@ interface ITokenBridge {
     /// @return sent the amount that the bridge actually received, which is lower for a fee-on-transfer token
     function send(uint256 chainId, address token, uint256 amount, address to) external payable returns (uint256 sent);
 
-    /// @notice Bridges tokens to another rollup, calls a contract there with them, and bridges the proceeds back.
-    /// Unspent tokens go back to the caller, unless they are `returnToken`.
+    /// @notice Bridges tokens to the sender's account on another rollup, has it make calls, and bridges back what they
+    /// have added of `returnToken`. Unspent tokens go back to the caller, unless they are `returnToken`. All else stays
+    /// in the account. If a user's order is this call, the user counts as the sender.
     /// @return returned the amount paid to the receiver
-    /// @return result the target's return data
-    function sendAndCall(Call calldata call) external payable returns (uint256 returned, bytes memory result);
+    /// @return result the last call's return data
+    function sendAndCall(Request calldata request) external payable returns (uint256 returned, bytes memory result);
 
     /// @notice Deploys a token's wrapped version on another rollup, unless it exists. The first transfer also does so.
     function introduce(uint256 chainId, address token) external;
@@ -101,7 +119,7 @@ interface ITokenBridge {
     /// name, this cannot be spoofed.
     function originOf(address wrapper) external view returns (uint64 home, address token);
 
-    /// @notice Returns the per-user contract that holds the tokens and calls the target when `sender` on the rollup
-    /// `chainId` uses `sendAndCall`. Only that sender controls it.
-    function executorOf(uint256 chainId, address sender) external view returns (address);
+    /// @notice Returns the account that holds the tokens and makes the calls when `owner` on the rollup `chainId` uses
+    /// `sendAndCall`. It has this address on every other rollup, and only that owner controls it.
+    function accountOf(uint256 chainId, address owner) external view returns (address);
 }

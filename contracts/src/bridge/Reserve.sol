@@ -123,7 +123,7 @@ contract Reserve is ReentrancyGuardTransient {
     /// @dev Transfers tokens, and returns by how much the receiver's balance grew. For ether it returns the full
     /// amount, because the receiver may forward ether during the transfer.
     function _pay(address token, address to, uint256 amount) private returns (uint256 received) {
-        require(to != address(0) && to != address(this), ReceiverCannotSpend(to));
+        require(to != address(0) && to != address(this) && to != wrapper && to != local, ReceiverCannotSpend(to));
         if (amount == 0) return 0;
         (uint256 ours, uint256 theirs) = (token.heldBy(address(this)), token.heldBy(to));
         token.pay(to, amount);

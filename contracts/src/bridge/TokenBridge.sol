@@ -11,10 +11,12 @@ import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {TransientSlot} from "@openzeppelin/contracts/utils/TransientSlot.sol";
 import {CallRouter} from "../calls/CallRouter.sol";
-import {Executor} from "./Executor.sol";
 import {HourlyLimit} from "./HourlyLimit.sol";
 import {ITokenBridge} from "./ITokenBridge.sol";
 import {Mailbox} from "../mailbox/Mailbox.sol";
+import {PERMIT2_ADDRESS} from "../orders/IPermit2.sol";
+import {Orders} from "../orders/Orders.sol";
+import {RemoteAccount} from "./RemoteAccount.sol";
 import {WrappedToken} from "./WrappedToken.sol";
 
 /// @title Locks tokens on their home rollup, and mints their wrappers on other rollups.
@@ -23,10 +25,11 @@ import {WrappedToken} from "./WrappedToken.sol";
 /// @dev A message costs about 300 gas a byte, so the two most common calls between bridges use the packed arguments
 /// below. An *asset* names a token in 21 bytes: a flag that is 1 if the called rollup is the token's home and 0 if the
 /// calling one is, followed by the token's address on its home rollup.
+/// `RemoteAccount` describes how the calls are packed.
 ///
 ///     receiveTokens:  source (8 bytes), asset, amount (32), receiver (20)
-///     receiveCall:    source (8 bytes), asset, amount (32), sender (20), asset to bring back, target (20), call data
-///     its result:     amount brought back (32), amount unspent (32), the target's result
+///     receiveCall:    source (8 bytes), asset, amount (32), sender (20), asset to bring back, the calls
+///     its result:     amount brought back (32), amount unspent (32), the last call's result
 contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     using Bytes for bytes;
     using HourlyLimit for HourlyLimit.Allowance;
@@ -72,9 +75,15 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     /// supplying too little gas, because the rest of the transaction would then run out of gas too.
     uint256 private constant METADATA_GAS = 100_000;
 
+    /// @dev The highest address of a precompile, that of EIP-7951.
+    uint160 private constant LAST_PRECOMPILE = 0x100;
+
     CallRouter public immutable router;
+    Orders public immutable orders;
+    address private immutable _mailbox;
+    address private immutable _adapter;
     address private immutable _wrapperCode = address(new WrappedToken());
-    address private immutable _executorCode = address(new Executor());
+    address private immutable _accountCode = address(new RemoteAccount());
 
     /// @inheritdoc ITokenBridge
     mapping(address wrapper => Origin) public originOf;
@@ -82,11 +91,14 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     mapping(uint256 peer => mapping(address token => Book)) private _books;
     mapping(uint256 peer => address[]) private _listed;
 
-    constructor(CallRouter router_) {
-        router = router_;
+    /// @param adapter the network's ERC-7786 adapter, which is named only so that nobody sends tokens to it
+    // slither-disable-next-line missing-zero-check: the bridge only compares receivers with the adapter.
+    constructor(Orders orders_, address adapter) {
+        (orders, router, _adapter) = (orders_, orders_.router(), adapter);
+        _mailbox = address(router.mailbox());
     }
 
-    /// @dev Accepts plain ether transfers only while the bridge collects funds from a user's executor contract.
+    /// @dev Accepts plain ether transfers only while the bridge collects funds from a user's account.
     receive() external payable {
         require(_reentrancyGuardEntered(), WrongValue(msg.value, 0));
     }
@@ -100,15 +112,15 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
 
     /// @inheritdoc ITokenBridge
     // slither-disable-next-line reentrancy-balance,reentrancy-no-eth: nested calls book their own amounts.
-    function sendAndCall(Call calldata call) external payable returns (uint256 returned, bytes memory result) {
-        require(call.receiver != address(0), ReceiverCannotSpend(call.receiver));
-        Origin memory input = _originOf(call.token);
-        Origin memory output = Origin(SafeCast.toUint64(call.returnHome), call.returnToken);
-        bytes memory response = _callPeer(call, input, output);
+    function sendAndCall(Request calldata request) external payable returns (uint256 returned, bytes memory result) {
+        require(request.receiver != address(0), ReceiverCannotSpend(request.receiver));
+        Origin memory input = _originOf(request.token);
+        Origin memory output = Origin(SafeCast.toUint64(request.returnHome), request.returnToken);
+        bytes memory response = _callPeer(request, input, output);
         (uint256 brought, uint256 unspent) = abi.decode(response, (uint256, uint256));
-        returned = _give(call.chainId, output, call.receiver, brought);
-        require(returned >= call.minimum, ReturnedTooLittle(returned, call.minimum));
-        _give(call.chainId, input, msg.sender, unspent);
+        returned = _give(request.chainId, output, request.receiver, brought);
+        require(returned >= request.minimum, ReturnedTooLittle(returned, request.minimum));
+        _give(request.chainId, input, msg.sender, unspent);
         result = response.slice(64);
     }
 
@@ -138,7 +150,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     /// @param token its address on this rollup
     /// @param limit 2^208 - 1 or more removes the limit, and zero blocks all inflows
     function setHourlyLimit(uint256 chainId, address token, uint256 limit) external {
-        require(msg.sender == Mailbox(address(router.mailbox())).admin(), NotAdmin(msg.sender));
+        require(msg.sender == Mailbox(_mailbox).admin(), NotAdmin(msg.sender));
         Book storage book = _books[chainId][token];
         if (_isLimited(book) && limit > book.hourly.limit()) {
             uint48 effectiveAt = uint48(block.timestamp) + RAISE_DELAY;
@@ -172,19 +184,19 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         _give(source, origin, to, amount);
     }
 
-    /// @notice Mints or releases bridged tokens and calls the sender's chosen contract with them. Called by
+    /// @notice Mints or releases bridged tokens and has the sender's account make its calls. Called by
     /// `sendAndCall` on another rollup's bridge.
     function receiveCall() external {
         (uint64 source, Origin memory input, uint256 amount, address sender) = _readMessage();
-        address executor = executorOf(source, sender);
+        address account = accountOf(source, sender);
         // slither-disable-next-line unused-return: the clone's address was already computed above.
-        if (executor.code.length == 0) Clones.cloneDeterministic(_executorCode, _salt(source, sender));
-        // Forbid reentrant use of the sender's executor contract, which holds its tokens during the call. If the sender
-        // is an app with many users, one user's nested call could otherwise take another user's tokens.
-        TransientSlot.BooleanSlot isBusy = bytes32(bytes20(executor)).asBoolean();
+        if (account.code.length == 0) Clones.cloneDeterministic(_accountCode, _salt(source, sender));
+        // Forbid reentrant use of the sender's account, which holds its tokens during the calls. If the sender is an
+        // app with many users, one user's nested request could otherwise take another user's tokens.
+        TransientSlot.BooleanSlot isBusy = bytes32(bytes20(account)).asBoolean();
         require(!isBusy.tload(), ReentrancyGuardReentrantCall());
         isBusy.tstore(true);
-        bytes memory response = _callTarget(source, input, amount, executor);
+        bytes memory response = _runCalls(source, input, amount, account);
         isBusy.tstore(false);
         assembly ("memory-safe") {
             return(add(response, 32), mload(response))
@@ -197,8 +209,8 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc ITokenBridge
-    function executorOf(uint256 chainId, address sender) public view returns (address) {
-        return Clones.predictDeterministicAddress(_executorCode, _salt(chainId, sender));
+    function accountOf(uint256 chainId, address owner) public view returns (address) {
+        return Clones.predictDeterministicAddress(_accountCode, _salt(chainId, owner));
     }
 
     /// @notice Returns how much of a local token is locked to back its wrapped token on the given rollup.
@@ -248,36 +260,47 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         require(msg.value == value, WrongValue(msg.value, value));
     }
 
-    function _callPeer(Call calldata call, Origin memory input, Origin memory output) private returns (bytes memory) {
-        uint256 sent = _takeFromCaller(call.chainId, input, call.amount);
-        bytes memory message = _message(this.receiveCall.selector, _asset(call.chainId, input), sent, msg.sender);
-        message = abi.encodePacked(message, _asset(call.chainId, output), call.target, call.data);
-        return router.forward(call.chainId, address(this), address(this), message);
+    function _callPeer(Request calldata request, Origin memory input, Origin memory output)
+        private
+        returns (bytes memory)
+    {
+        uint256 peer = request.chainId;
+        // An order's executor calls nothing but its token and the call that its user has signed. So if it calls this
+        // function, that user has signed this very request. An app that an order calls is a sender of its own.
+        address sender = msg.sender.code.length == 0 ? msg.sender : orders.ownerOf(msg.sender);
+        uint256 sent = _takeFromCaller(peer, input, request.amount);
+        bytes memory message = _message(this.receiveCall.selector, _asset(peer, input), sent, sender);
+        message = abi.encodePacked(message, _asset(peer, output), _pack(request.calls));
+        return router.forward(peer, address(this), address(this), message);
     }
 
-    /// @dev Calls the target of a `sendAndCall` from the sender's executor contract, and bridges the proceeds and
-    /// unspent tokens back. Tokens that the executor held before stay there, so that leftovers or donations cannot
-    /// affect the outcome.
-    // slither-disable-next-line reentrancy-no-eth: `receiveCall` lets only one call use an executor at a time.
-    function _callTarget(uint64 source, Origin memory input, uint256 amount, address executor)
+    /// @dev Encodes a list of calls as `RemoteAccount` describes it.
+    function _pack(Call[] calldata calls) private pure returns (bytes memory packed) {
+        for (uint256 i = 0; i < calls.length; i++) {
+            Call calldata call = calls[i];
+            uint16 length = SafeCast.toUint16(call.data.length);
+            require(call.amountAt == 0 || uint256(call.amountAt) + 32 <= length, AmountOutsideData(i));
+            uint8 mode = call.amount == 0 ? 0 : call.amount == type(uint256).max ? 1 : 2;
+            bytes memory head = abi.encodePacked(call.target, call.token, call.amountAt, mode, length);
+            // slither-disable-next-line encode-packed-collision: the head holds the lengths of what follows.
+            packed = bytes.concat(packed, head, mode == 2 ? abi.encode(call.amount) : bytes(""), call.data);
+        }
+    }
+
+    /// @dev Runs the calls of a `sendAndCall` from the sender's account, and bridges the proceeds and unspent tokens
+    /// back. Tokens that the account held before stay there, so that savings or donations cannot affect the outcome.
+    // slither-disable-next-line reentrancy-no-eth: `receiveCall` lets only one request use an account at a time.
+    function _runCalls(uint64 source, Origin memory input, uint256 amount, address account)
         private
         returns (bytes memory)
     {
         Origin memory output = _readAsset(source, msg.data[85:106]);
-        uint256 oldInput = _held(input, executor);
-        uint256 oldOutput = _target() == address(0) ? 0 : _held(output, executor);
-        bytes memory result = _run(executor, _local(input), _give(source, input, executor, amount));
-        uint256 brought = _takeAbove(oldOutput, source, output, executor);
-        return abi.encodePacked(brought, _takeAbove(oldInput, source, input, executor), result);
-    }
-
-    function _target() private pure returns (address) {
-        return address(bytes20(msg.data[106:126]));
-    }
-
-    function _run(address executor, address token, uint256 amount) private returns (bytes memory) {
-        if (_target() == address(0)) return "";
-        return Executor(payable(executor)).run(IERC20(token), amount, _target(), msg.data[126:]);
+        uint256 oldInput = _held(input, account);
+        uint256 oldOutput = msg.data.length == 106 ? 0 : _held(output, account);
+        _give(source, input, account, amount);
+        bytes memory result = RemoteAccount(payable(account)).run(_local(input), oldInput, msg.data[106:]);
+        uint256 brought = _takeAbove(oldOutput, source, output, account);
+        return abi.encodePacked(brought, _takeAbove(oldInput, source, input, account), result);
     }
 
     function _takeFromCaller(uint256 peer, Origin memory origin, uint256 amount) private returns (uint256) {
@@ -285,14 +308,14 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return _take(peer, origin, msg.sender, amount);
     }
 
-    function _takeAbove(uint256 kept, uint256 peer, Origin memory origin, address executor) private returns (uint256) {
-        return _take(peer, origin, executor, Math.saturatingSub(_held(origin, executor), kept));
+    function _takeAbove(uint256 kept, uint256 peer, Origin memory origin, address account) private returns (uint256) {
+        return _take(peer, origin, account, Math.saturatingSub(_held(origin, account), kept));
     }
 
-    /// @dev Returns a per-user executor contract's token balance, or zero if the wrapped token is not deployed yet.
-    function _held(Origin memory origin, address executor) private view returns (uint256) {
+    /// @dev Returns an account's token balance, or zero if the wrapped token is not deployed yet.
+    function _held(Origin memory origin, address account) private view returns (uint256) {
         address token = _local(origin);
-        return origin.home != _here() && token.code.length == 0 ? 0 : _balance(token, executor);
+        return origin.home != _here() && token.code.length == 0 ? 0 : _balance(token, account);
     }
 
     /// @dev Burns or locks outgoing tokens, and returns the amount that the destination rollup may mint or release.
@@ -322,7 +345,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
     function _give(uint256 peer, Origin memory origin, address to, uint256 amount) private returns (uint256) {
         // slither-disable-next-line incorrect-equality: the comparison only skips a transfer of zero tokens.
         if (amount == 0) return 0;
-        require(to != address(0) && to != address(this), ReceiverCannotSpend(to));
+        require(_canSpend(to, origin), ReceiverCannotSpend(to));
         address token = _local(origin);
         Book storage book = _books[peer][token];
         if (_isLimited(book) && !book.hourly.tryTake(amount)) {
@@ -343,6 +366,14 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         return amount;
     }
 
+    /// @dev Returns false for the addresses that are known never to spend a token: precompiles, the network's own
+    /// contracts, wrappers, and the token's own addresses on both rollups.
+    function _canSpend(address to, Origin memory origin) private view returns (bool) {
+        return uint160(to) > LAST_PRECOMPILE && to != origin.token && to != wrapperOf(origin.home, origin.token)
+            && to != address(this) && to != address(router) && to != _mailbox && to != address(orders) && to != _adapter
+            && to != PERMIT2_ADDRESS && to != _wrapperCode && to != _accountCode && originOf[to].home == 0;
+    }
+
     function _lock(uint256 peer, address token, address from, uint256 amount) private returns (uint256 arrived) {
         // slither-disable-next-line reentrancy-benign: the transfer is nonReentrant, and yields the amount to record.
         arrived = _pull(token, from, amount);
@@ -360,7 +391,7 @@ contract TokenBridge is ITokenBridge, ReentrancyGuardTransient {
         uint256 before = _balance(token, address(this)) - msg.value;
         uint256 theirs = _balance(token, from);
         // slither-disable-next-line reentrancy-balance: this function is nonReentrant.
-        if (from != msg.sender) Executor(payable(from)).pay(token, address(this), amount);
+        if (from != msg.sender) RemoteAccount(payable(from)).pay(token, address(this), amount);
         else if (token != ETHER) SafeERC20.safeTransferFrom(IERC20(token), from, address(this), amount);
         // Reject a token that charges a fee on top of the amount: the bridge could never release it.
         require(_balance(token, from) + amount >= theirs, TokenTookMore(token));

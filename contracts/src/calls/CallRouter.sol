@@ -66,6 +66,9 @@ contract CallRouter is ICallRouter {
     /// because the router's other transient slots are chain ids.
     bool private transient _isRunningViews;
 
+    /// @dev True during `serve`. It shares transient slot 0.
+    bool private transient _isServing;
+
     constructor(IMailbox mailbox_) {
         mailbox = mailbox_;
         Inbox.initialize(_viewResults);
@@ -73,10 +76,14 @@ contract CallRouter is ICallRouter {
 
     /// @inheritdoc ICallRouter
     function serve(uint256[] calldata callers) external {
+        // `Orders` relies on this to know whose calls run while it checks a minimum.
+        require(!_isServing, NestedServe());
+        _isServing = true;
         for (uint256 i = 0; i < callers.length; i++) {
             (uint256 session, bytes memory message) = _receive(callers[i]);
             _execute(callers[i], session, message);
         }
+        _isServing = false;
     }
 
     /// @inheritdoc ICallRouter

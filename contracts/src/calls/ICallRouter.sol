@@ -46,6 +46,9 @@ interface ICallRouter {
     /// @notice Only a remote contract's local proxy may send a cross-rollup call on behalf of another caller.
     error NotAProxy(address caller);
 
+    /// @notice A call that `serve` executes must not call `serve` again.
+    error NestedServe();
+
     /// @notice The next message from the other rollup's router is neither a call nor the pending call's result.
     error UnexpectedMessage(uint256 chainId, uint256 number);
 

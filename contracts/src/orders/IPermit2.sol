@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity ^0.8.4;
 
+/// @dev Permit2 has this address on every chain.
+address constant PERMIT2_ADDRESS = 0x000000000022D473030F116dDEE9F6B43aC78BA3;
+
 /// @title The one function of Uniswap's Permit2 that `Orders` uses.
 interface IPermit2 {
     struct TokenPermissions {
@@ -26,6 +29,9 @@ interface IPermit2 {
     error InvalidSigner();
     error InvalidContractSignature();
     error SignatureExpired(uint256 signatureDeadline);
+
+    // slither-disable-next-line naming-convention: Permit2 has chosen this name.
+    function DOMAIN_SEPARATOR() external view returns (bytes32);
 
     function permitWitnessTransferFrom(
         PermitTransferFrom calldata permit,

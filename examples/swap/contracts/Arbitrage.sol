@@ -45,12 +45,15 @@ contract Arbitrage is IERC3156FlashBorrower {
 
     function sellThere(uint256 amount) private returns (uint256 paid) {
         address goldThere = bridge.wrapperOf(block.chainid, gold.token);
-        address executor = bridge.executorOf(block.chainid, address(this));
+        address account = bridge.accountOf(block.chainid, address(this));
+        bytes memory data =
+            abi.encodeCall(ISwapRouter.exactInputSingle, sale(goldThere, silver.token, amount, account));
+        ITokenBridge.Call[] memory calls = new ITokenBridge.Call[](1);
+        calls[0] =
+            ITokenBridge.Call({target: silver.uniswap, token: goldThere, amount: amount, amountAt: 0, data: data});
         IERC20(gold.token).approve(address(bridge), amount);
-        (paid,) = bridge.sendAndCall(ITokenBridge.Call({
-            chainId: silver.chainId, token: gold.token, amount: amount,
-            target: silver.uniswap,
-            data: abi.encodeCall(ISwapRouter.exactInputSingle, sale(goldThere, silver.token, amount, executor)),
+        (paid,) = bridge.sendAndCall(ITokenBridge.Request({
+            chainId: silver.chainId, token: gold.token, amount: amount, calls: calls,
             returnHome: silver.chainId, returnToken: silver.token, minimum: 0, receiver: address(this)
         }));
     }

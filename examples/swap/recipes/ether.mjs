@@ -8,8 +8,8 @@ const receiver = privateKeyToAddress(generatePrivateKey());
 
 const route = await a.buildRoute({
   chainId: B, spend: { token: zeroAddress, amount: parseEther('1') },
-  reserveIn: devnetEtherReserve, deliver: zeroAddress, receiver,
+  calls: ({ token }) => [{ reserve: devnetEtherReserve, token, receiver, minimum: parseEther('0.999') }],
 });
-const xtId = await a.sendXt({ calls: [route.call(parseEther('0.999'))] });
+const xtId = await a.sendXt({ calls: [route.call()] });
 await a.waitForXt({ xtId, until: 'INCLUDED' });
 console.log(`The receiver has ${formatEther(await b.getBalance({ address: receiver }))} ether on rollup ${B}.`);

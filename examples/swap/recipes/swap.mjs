@@ -1,20 +1,21 @@
 // Buys GOLD for ether on the other rollup's Uniswap, with a key.
 import { devnetEtherReserve } from '@superblock/sdk';
-import { encodeFunctionData, formatEther, maxUint40, parseEther, zeroAddress } from 'viem';
+import { formatEther, maxUint40, parseEther, zeroAddress } from 'viem';
 import { B, a, readJson } from '../devnet.mjs';
 import { swapRouter } from '../uniswap.mjs';
 
 const { gold, goldOfB, goldReserve, weth, uniswap } = readJson('web/deployment.json');
 
 const route = await a.buildRoute({
-  chainId: B, spend: { token: zeroAddress, amount: parseEther('0.1') }, reserveIn: devnetEtherReserve,
-  target: uniswap,
-  data: ({ amount, recipient }) => encodeFunctionData({
-    abi: swapRouter.abi,
-    functionName: 'exactInputSingle',
-    args: [[weth, goldOfB, 3000, recipient, maxUint40, amount, 0n, 0n]],
-  }),
-  reserveOut: goldReserve, returnToken: gold,
+  chainId: B, spend: { token: zeroAddress, amount: parseEther('0.1') }, returnToken: gold,
+  calls: ({ account, token, amount }) => [
+    { reserve: devnetEtherReserve, token },
+    {
+      to: uniswap, token: zeroAddress, abi: swapRouter.abi, functionName: 'exactInputSingle',
+      args: [[weth, goldOfB, 3000, account, maxUint40, amount, 0n, 0n]],
+    },
+    { reserve: goldReserve, token: goldOfB },
+  ],
 });
 
 const { results: [[quoted]], fee } = await a.quoteXt({ calls: [route.call(1n)] });

@@ -1,9 +1,9 @@
-// Makes the proxies through which the page reads B, and gives ether on A to the address on the command line.
+// Makes the proxy through which the page reads B, and gives ether on A to the address on the command line.
 // Run `npm run deploy` first.
 import { writeFileSync } from 'node:fs';
-import { devnetEtherReserve, getAddresses } from '@superblock/sdk';
+import { devnetEtherReserve } from '@superblock/sdk';
 import { isAddress, parseEther, zeroAddress } from 'viem';
-import { A, B, a, bridge, network, read, readJson, router, stop, write } from '../devnet.mjs';
+import { A, B, a, bridge, read, readJson, router, stop, write } from '../devnet.mjs';
 
 const wallet = process.argv[2] ?? '';
 if (!isAddress(wallet)) stop('Name the address of your wallet: node sponsored/deploy.mjs 0x...');
@@ -15,15 +15,11 @@ async function proxyOf(address) {
 
 await a.sendTransaction({ to: wallet, value: parseEther('1') });
 const first = readJson('web/deployment.json');
-const { route } = getAddresses(network);
 writeFileSync('sponsored/deployment.json', JSON.stringify({
   ...first,
   bridge: bridge.address,
-  route,
-  routeProxy: await proxyOf(route),
   etherReserve: devnetEtherReserve,
   etherReserveProxy: await proxyOf(devnetEtherReserve),
   etherWrapper: await read(a, bridge, 'wrapperOf', A, zeroAddress),
-  goldWrapper: await read(a, bridge, 'wrapperOf', A, first.gold),
 }, null, 2));
 console.log('Your wallet got 1 ether on rollup 77777.');

@@ -2,8 +2,8 @@
 import { QueryClient, QueryClientProvider, useMutation, useQuery } from '@tanstack/react-query';
 import { createRoot } from 'react-dom/client';
 import {
-  type Address, BaseError, defineChain, encodeFunctionData, erc20Abi, formatEther, maxUint40, parseAbi, parseEther,
-  zeroAddress,
+  type Address, BaseError, defineChain, encodeFunctionData, erc20Abi, formatEther, maxUint256, maxUint40, parseAbi,
+  parseEther, zeroAddress,
 } from 'viem';
 import { WagmiProvider, createConfig, http, injected, useConnect, useConnection, useReadContract } from 'wagmi';
 import { readContract, simulateContract, switchChain, waitForTransactionReceipt, writeContract } from 'wagmi/actions';
@@ -26,35 +26,39 @@ const queries = new QueryClient({ defaultOptions: { queries: { retry: false } } 
 const bridge = {
   address: at.bridge,
   abi: parseAbi([
-    'function executorOf(uint256 chainId, address sender) view returns (address)',
-    'function sendAndCall((uint256,address,uint256,address,bytes,uint256,address,uint256,address)) payable returns (uint256)',
+    'function accountOf(uint256 chainId, address owner) view returns (address)',
+    'struct Call { address target; address token; uint256 amount; uint16 amountAt; bytes data; }',
+    'function sendAndCall((uint256,address,uint256,Call[],uint256,address,uint256,address)) payable returns (uint256)',
   ]),
 };
-// These belong to a reserve, to Route and to Uniswap.
+// These belong to a reserve and to Uniswap.
 const abi = parseAbi([
   'function quote(address token, uint256 amount) view returns (uint256)',
-  'function executorOf(address caller) view returns (address)',
-  'function run((address, uint256, address, address, bytes, address, address, uint256))',
+  'function exchange(address token, uint256 amount, uint256 minimum, address to)',
   'function exactInputSingle((address, address, uint24, address, uint256, uint256, uint256, uint160))',
 ]);
 
 async function getQuote(user: Address) {
-  const caller = await readContract(config, { ...bridge, functionName: 'executorOf', args: [A, user] });
-  // Both contracts are on B, and their proxies on A respond for them.
-  const [arrives, recipient] = await Promise.all([
-    readContract(config, { address: at.etherReserveProxy, abi, functionName: 'quote', args: [at.etherWrapper, PAID] }),
-    readContract(config, { address: at.routeProxy, abi, functionName: 'executorOf', args: [caller] }),
-  ]);
+  const account = await readContract(config, { ...bridge, functionName: 'accountOf', args: [A, user] });
+  // The reserve is on B, and its proxy on A responds for it.
+  const reserve = { address: at.etherReserveProxy, abi };
+  const arrives = await readContract(config, { ...reserve, functionName: 'quote', args: [at.etherWrapper, PAID] });
   const sale = encodeFunctionData({
-    abi, functionName: 'exactInputSingle', args: [[at.weth, at.goldOfB, 3000, recipient, maxUint40, arrives, 0n, 0n]],
+    abi, functionName: 'exactInputSingle', args: [[at.weth, at.goldOfB, 3000, account, maxUint40, arrives, 0n, 0n]],
   });
-  const run = encodeFunctionData({
-    abi, functionName: 'run',
-    args: [[at.etherWrapper, PAID, at.etherReserve, at.uniswap, sale, at.goldReserve, at.goldWrapper, 0n]],
+  // The largest amount offers all that the calls before have produced. The bridge writes it at the byte `amountAt`.
+  const exchange = (target: Address, token: Address) => ({
+    target, token, amount: maxUint256, amountAt: 36,
+    data: encodeFunctionData({ abi, functionName: 'exchange', args: [token, 0n, 0n, account] }),
   });
+  const calls = [
+    exchange(at.etherReserve, at.etherWrapper),
+    { target: at.uniswap, token: zeroAddress, amount: arrives, amountAt: 0, data: sale },
+    exchange(at.goldReserve, at.goldOfB),
+  ];
   const swap = (minimum: bigint) => ({
     ...bridge, chainId: chain.id, account: user, value: PAID,
-    functionName: 'sendAndCall', args: [[B, zeroAddress, PAID, at.route, run, A, at.gold, minimum, user]],
+    functionName: 'sendAndCall', args: [[B, zeroAddress, PAID, calls, A, at.gold, minimum, user]],
   } as const);
   const { result: bought } = await simulateContract(config, swap(1n));
   return { arrives, bought, request: swap(bought * 99n / 100n) };

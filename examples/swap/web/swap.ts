@@ -1,5 +1,5 @@
-import { type RouteParameters, devnetEtherReserve } from '@superblock/sdk';
-import { type Address, encodeFunctionData, maxUint40, parseAbi, zeroAddress } from 'viem';
+import { type RouteContext, type RouteParameters, devnetEtherReserve } from '@superblock/sdk';
+import { encodeFunctionData, maxUint40, parseAbi, zeroAddress } from 'viem';
 import { b, gold, goldOfB, goldReserve, uniswap, weth } from './config';
 
 const abi = parseAbi([
@@ -11,18 +11,21 @@ const abi = parseAbi([
 /** Describes the route: sell this GOLD on the other rollup's Uniswap, and bring the ether home. */
 export function swap(amount: bigint): RouteParameters {
   return {
-    chainId: b.id, spend: { token: gold, amount }, reserveIn: goldReserve,
-    target: uniswap, data: sellForEther,
-    reserveOut: devnetEtherReserve, returnToken: zeroAddress,
+    chainId: b.id, spend: { token: gold, amount }, returnToken: zeroAddress,
+    calls: (context) => [
+      { reserve: goldReserve, token: context.token },
+      { to: uniswap, token: goldOfB, data: sellForEther(context) },
+      { reserve: devnetEtherReserve, token: zeroAddress },
+    ],
   };
 }
 
 /** Encodes what any user of that Uniswap would send. */
-function sellForEther({ amount, recipient }: { amount: bigint; recipient: Address }) {
+function sellForEther({ amount, account }: RouteContext) {
   // Sold, bought, the pool's fee, receiver, deadline, amount, and no limits.
   const sale = [goldOfB, weth, 3000, uniswap, maxUint40, amount, 0n, 0n] as const;
   return encodeFunctionData({ abi, functionName: 'multicall', args: [[
     encodeFunctionData({ abi, functionName: 'exactInputSingle', args: [sale] }),
-    encodeFunctionData({ abi, functionName: 'unwrapWETH9', args: [0n, recipient] }),
+    encodeFunctionData({ abi, functionName: 'unwrapWETH9', args: [0n, account] }),
   ]] });
 }

@@ -21,7 +21,7 @@ for (const file of ['calls/ICallRouter.sol', 'mailbox/IMailbox.sol', 'bridge/ITo
 
 const [mailbox, router, adapter, orders, bridge, token] =
   ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'TokenBridge', 'CrosschainToken'].map(artifact);
-const [reserve, route] = ['Reserve', 'Route'].map(artifact);
+const reserve = artifact('Reserve');
 const devnetAccount = (name) => privateKeyToAddress(keccak256(toHex(`superblock devnet ${name}`)));
 const created = (contract, ...args) =>
   getCreate2Address({ from: DEPLOYER, salt: zeroHash, bytecode: encodeDeployData({ ...contract, args }) });
@@ -33,21 +33,19 @@ pragma solidity ^0.8.13;
 
 // scripts/generate.mjs writes this file.
 address constant DEVNET_ROUTER = ${devnetRouter};
-address constant DEVNET_BRIDGE = ${created(bridge, devnetRouter)};
+address constant DEVNET_BRIDGE = ${created(bridge, created(orders, devnetRouter), created(adapter, devnetRouter))};
 `);
 
 const constants = {
   deployer: DEPLOYER,
   devnetMailbox,
   etherReserve: getCreateAddress({ from: devnetAccount('reserve funder'), nonce: 0n }),
-  routeAddress: created(route),
   mailboxAbi: mailbox.abi,
   routerAbi: router.abi,
   adapterAbi: adapter.abi,
   ordersAbi: orders.abi,
   bridgeAbi: bridge.abi,
   reserveAbi: reserve.abi,
-  routeAbi: route.abi,
   crosschainTokenAbi: token.abi,
 };
 const initCode = {

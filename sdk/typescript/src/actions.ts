@@ -1,12 +1,12 @@
-import type { Abi, Client, ContractFunctionName, Hash } from 'viem';
+import type { Abi, Address, Client, ContractFunctionName, Hash } from 'viem';
 import { type CommittedXt, type WaitOptions, type WatchXtParameters, waitForXt, watchXt } from './follow.js';
 import type { TimeoutOptions } from './http.js';
 import type { Network } from './network.js';
 import {
-  type CommittedOrder, type Executors, type OrderParameters, type OrderQuote, type SentOrder, type SignedOrder,
-  getExecutors, quoteOrder, sendOrder, signOrder, waitForOrder,
+  type CommittedOrder, type OrderParameters, type OrderQuote, type SentOrder, type SignedOrder,
+  quoteOrder, sendOrder, signOrder, waitForOrder,
 } from './order.js';
-import { type Route, type RouteParameters, buildRoute } from './route.js';
+import { type Route, type RouteParameters, buildRoute, getRemoteAccount } from './route.js';
 import {
   type PrepareXtParameters, type PreparedXt, type SignedXt, type Signers, type XtQuote, prepareXt, quoteXt, sendXt,
   signXt, simulateXt,
@@ -89,22 +89,26 @@ export type SuperblockActions = {
   watchXt(parameters: WatchXtParameters): () => void;
 
   /**
-   * Returns the addresses that contracts see as `msg.sender` when the client's account sends an order.
+   * Returns the account that holds the client's tokens and positions on the other rollups, and makes its routes' calls.
    *
-   * @returns one address on the client's rollup, and one for the other rollups.
+   * @returns one address, which is the same on every other rollup, and for a key, a wallet and an order alike.
    * @example
-   * const { local, remote } = await client.getExecutors();
+   * const account = await client.getRemoteAccount();
    */
-  getExecutors(): Promise<Executors>;
+  getRemoteAccount(): Promise<Address>;
 
   /**
-   * Builds a call of the bridge that goes through reserves, for the client's account. Nothing is signed. It throws
-   * `XtFailedError` if a reserve has other tokens, or if `reserveIn` has too little stock. A quote checks `reserveOut`.
+   * Builds a call of the bridge that takes tokens to another rollup, makes a list of calls there, and brings the
+   * proceeds home. Nothing is signed or simulated.
    *
-   * @returns the route, to quote and send as an order or as an xT.
+   * @returns the route, to show to the user, and to quote and send as an order or as an xT.
    * @example
-   * const route = await client.buildRoute({ chainId: 88888, spend: { token, amount }, reserveIn, deliver });
-   * const { fee } = await client.quoteOrder(route.order(route.arrives));
+   * const route = await client.buildRoute({
+   *   chainId: 88888,
+   *   spend: { token, amount },
+   *   calls: (arrived) => [{ reserve: reserveIn, token: arrived.token }],
+   * });
+   * const { fee } = await client.quoteOrder(route.order());
    */
   buildRoute(parameters: RouteParameters): Promise<Route>;
 
@@ -194,7 +198,7 @@ export function superblockActions(network: Network) {
     sendXt: (parameters) => sendXt(client, network, parameters),
     waitForXt: (parameters) => waitForXt(network, parameters),
     watchXt: (parameters) => watchXt(network, parameters),
-    getExecutors: () => getExecutors(client, network),
+    getRemoteAccount: () => getRemoteAccount(client, network),
     buildRoute: (parameters) => buildRoute(client, network, parameters),
     quoteOrder: (parameters) => quoteOrder(client, network, parameters as OrderParameters) as Promise<never>,
     signOrder: (parameters) => signOrder(client, network, parameters as OrderParameters),

@@ -5,6 +5,7 @@ import {
 import { getCapabilities, signTypedData, writeContract } from 'viem/actions';
 import { getAction } from 'viem/utils';
 import { WalletError } from './errors.js';
+import { ordersAbi } from './generated.js';
 import { type Allowance, type Approval, findPermit, takesPermit } from './permit.js';
 import { abortable, absent, keySignature, kindOf, poll } from './wallet.js';
 
@@ -51,6 +52,29 @@ export async function allowPermit2(wallet: Client, rollup: PublicClient, need: N
   });
   asking.set(key, { done, amount });
   return work;
+}
+
+/**
+ * Has a smart wallet allow its orders to use its accounts on other rollups, unless it has. A key's signature needs no
+ * such permission.
+ */
+export async function allowAccountAccess(wallet: Client, rollup: PublicClient, address: Address, need: Need) {
+  const { account, owner, signal } = need;
+  if (account.type !== 'smart' && await kindOf(rollup, owner) !== 'contract') return;
+  const orders = { address, abi: ordersAbi };
+  const hasAccess = () => rollup.readContract({ ...orders, functionName: 'hasAccountAccess', args: [owner] });
+  if (await hasAccess()) return;
+  let refusal: Error | undefined;
+  signal.throwIfAborted();
+  // A Safe returns no transaction hash, so wait for the permission itself.
+  getAction(wallet, writeContract, 'writeContract')({
+    ...orders, account, chain: wallet.chain, functionName: 'setAccountAccess', args: [true],
+  }).catch((error) => { refusal = error; });
+  await poll(async () => {
+    if (await hasAccess()) return true;
+    if (!refusal) return false;
+    throw new WalletError('not-approved', 'The wallet has not allowed orders to use its remote account.', refusal);
+  }, signal);
 }
 
 /**

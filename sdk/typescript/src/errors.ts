@@ -1,7 +1,7 @@
 import { type Abi, BaseError, type Hash, type Hex, decodeErrorResult, parseAbi, stringify } from 'viem';
 import type { XtStatus } from './follow.js';
 import {
-  adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, reserveAbi, routeAbi, routerAbi,
+  adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, reserveAbi, routerAbi,
 } from './generated.js';
 import type { Schemas } from './openapi.js';
 
@@ -121,7 +121,6 @@ const OWN_ABI: Abi = [
   ...ordersAbi,
   ...bridgeAbi,
   ...reserveAbi,
-  ...routeAbi,
   ...routerAbi,
   ...adapterAbi,
   ...mailboxAbi,

@@ -8,13 +8,13 @@ export type {
   CommittedXt, LegResult, WaitOptions, WatchXtParameters, XtLog, XtProgress, XtState, XtStatus,
 } from './follow.js';
 export {
-  adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, reserveAbi, routeAbi, routerAbi,
+  adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, reserveAbi, routerAbi,
 } from './generated.js';
 export type { TimeoutOptions } from './http.js';
 export {
   type Addresses, type Network, defineRollup, devnet, devnetEtherReserve, explorerUrl, getAddresses, reserveBytecode,
 } from './network.js';
 export type { Schemas, paths as Paths } from './openapi.js';
-export type { CommittedOrder, Executors, OrderParameters, OrderQuote, SentOrder, SignedOrder } from './order.js';
-export type { Route, RouteParameters } from './route.js';
+export type { CommittedOrder, OrderParameters, OrderQuote, SentOrder, SignedOrder } from './order.js';
+export type { Route, RouteCall, RouteContext, RouteParameters, RouteStep } from './route.js';
 export type { CallOptions, PrepareXtParameters, PreparedXt, SignedXt, XtQuote } from './xt.js';

@@ -2,7 +2,7 @@ import {
   type Address, type Hex, type PublicClient, concat, createPublicClient, defineChain, getAddress, getCreate2Address,
   http, pad, zeroHash,
 } from 'viem';
-import { deployer, devnetMailbox, etherReserve, initCode, routeAddress } from './generated.js';
+import { deployer, devnetMailbox, etherReserve, initCode } from './generated.js';
 
 /** A Superblock network, as its operator publishes it. */
 export type Network = {
@@ -26,7 +26,7 @@ export const devnetEtherReserve: Address = etherReserve;
 export const reserveBytecode: Hex = initCode.reserve;
 
 /** The contracts that every rollup of a network has. */
-export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'bridge' | 'route' | 'permit2', Address>;
+export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'bridge' | 'permit2', Address>;
 
 /**
  * Computes the addresses that are the same on every rollup of a network. It makes no request.
@@ -37,19 +37,19 @@ export type Addresses = Record<'mailbox' | 'router' | 'adapter' | 'orders' | 'br
  */
 export function getAddresses({ mailbox }: Pick<Network, 'mailbox'>): Addresses {
   const router = created(initCode.router, mailbox);
+  const [adapter, orders] = [created(initCode.adapter, router), created(initCode.orders, router)];
   return {
     mailbox: getAddress(mailbox),
     router,
-    adapter: created(initCode.adapter, router),
-    orders: created(initCode.orders, router),
-    bridge: created(initCode.bridge, router),
-    route: routeAddress,
+    adapter,
+    orders,
+    bridge: created(initCode.bridge, orders, adapter),
     permit2: '0x000000000022D473030F116dDEE9F6B43aC78BA3',
   };
 }
 
-function created(code: Hex, argument: Address): Address {
-  return getCreate2Address({ from: deployer, salt: zeroHash, bytecode: concat([code, pad(argument)]) });
+function created(code: Hex, ...args: Address[]): Address {
+  return getCreate2Address({ from: deployer, salt: zeroHash, bytecode: concat([code, ...args.map((it) => pad(it))]) });
 }
 
 /**

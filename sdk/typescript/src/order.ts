@@ -4,10 +4,10 @@ import {
   encodeFunctionData, hashTypedData, isAddress, isAddressEqual, parseEventLogs, zeroAddress,
 } from 'viem';
 import { signTypedData } from 'viem/actions';
-import { allowPermit2 } from './approval.js';
+import { allowAccountAccess, allowPermit2 } from './approval.js';
 import { BadResponseError, RequestFailedError, WaitTimeoutError, WalletError, XtFailedError } from './errors.js';
 import { type CommittedXt, type WaitOptions, waitForXt } from './follow.js';
-import { bridgeAbi, ordersAbi } from './generated.js';
+import { ordersAbi } from './generated.js';
 import {
   BackOff, type TimeoutOptions, isForLoad, isTemporary, limited, relayerOf, request, requestOnce, xtIdOf,
 } from './http.js';
@@ -40,15 +40,20 @@ export type OrderParameters<
   args: ContractFunctionArgs<abi, Writing, name>;
   /**
    * The token and the maximum amount that the called contract may take from the user. The relayer's fee is charged in
-   * addition. Without an amount, the order spends only the fee.
+   * addition. Without an amount, the order spends only the fee. Omit it only if the fee comes from the proceeds.
    */
-  spend: { token: Address; amount?: bigint };
+  spend?: { token: Address; amount?: bigint };
+  /**
+   * Pays the relayer in the token of `receive`, on the user's own rollup, so that the order needs no balance. `args`
+   * must then tell the app to pay the user's executor, `Orders.executorOf(user)`. The minimum counts after the fee.
+   */
+  feeFromProceeds?: boolean;
   /**
    * The order's minimum output: the order reverts unless the receiver's token balance grows by `atLeast`. The zero
    * address stands for ether. The receiver defaults to the user, and `args` must tell the app to pay that receiver.
    */
   receive?: { chainId: number; token: Address; atLeast: bigint; receiver?: Address };
-  /** The most that the relayer may take, in the token that is spent; zero unless you set it. */
+  /** The most that the relayer may take, in the token that pays the fee; zero unless you set it. */
   maxFee?: bigint;
   /** The gas that a smart wallet needs to check its signature, such as a passkey's. The fee must cover it. */
   signatureGas?: number;
@@ -64,7 +69,7 @@ export type OrderQuote<
   /** The decoded return value of the contract function that the order calls. */
   result: ContractFunctionReturnType<abi, Writing, name>;
   /**
-   * The relayer's gas fee plus a 25% margin, in the token that the order spends. Pass it to `sendOrder` as `maxFee`.
+   * The relayer's gas fee plus a 25% margin, in the token that pays the fee. Pass it to `sendOrder` as `maxFee`.
    */
   fee: bigint;
 };
@@ -83,6 +88,7 @@ export type SignedOrder = {
     receiveAtLeast: bigint;
     relayer: Address;
     fee: bigint;
+    feeFromProceeds: boolean;
   };
   signature: Hex;
   approval?: Approval;
@@ -119,30 +125,12 @@ const types = {
     { name: 'receiveAtLeast', type: 'uint256' },
     { name: 'relayer', type: 'address' },
     { name: 'fee', type: 'uint256' },
+    { name: 'feeFromProceeds', type: 'bool' },
   ],
 } as const;
 
-/** The accounts through which a user's orders act. They never change, and only that user controls them. */
-export type Executors = {
-  /** The `msg.sender` that the contract called by an order sees on the source rollup. */
-  local: Address;
-  /**
-   * The account that makes the user's call on the destination rollup when an order goes through the bridge. The called
-   * contract must send its output tokens to this account.
-   */
-  remote: Address;
-};
-
-export async function getExecutors({ account, chain }: Client, network: Network): Promise<Executors> {
-  if (!account || !chain) throw new BaseError(NEEDS_ACCOUNT);
-  const local = await localExecutor(network, chain.id, account.address);
-  const remote = await rollupClient(network, chain.id).readContract({
-    address: getAddresses(network).bridge, abi: bridgeAbi, functionName: 'executorOf', args: [BigInt(chain.id), local],
-  });
-  return { local, remote };
-}
-
-async function localExecutor(network: Network, chainId: number, user: Address): Promise<Address> {
+/** Returns the contract through which a user's orders call apps on the user's own rollup. */
+export async function executorOf(network: Network, chainId: number, user: Address): Promise<Address> {
   const { result } = await rollupClient(network, chainId).simulateContract({
     address: getAddresses(network).orders, abi: ordersAbi, functionName: 'executorOf', args: [user],
   });
@@ -179,8 +167,8 @@ async function sign(
   signal: AbortSignal,
 ): Promise<SignedOrder> {
   const { account, chainId, token, forApp } = payerOf(client, parameters);
-  const { receive, maxFee = 0n } = parameters;
-  const { orders, permit2 } = getAddresses(network);
+  const { receive, maxFee = 0n, feeFromProceeds = false } = parameters;
+  const { orders, bridge, permit2 } = getAddresses(network);
   const data = encodeFunctionData(parameters);
   const user = account.address;
   const payment = { chainId, user, app: parameters.address, data, receive };
@@ -190,7 +178,7 @@ async function sign(
     timeOf(network, chainId), requireReceivers(network, payment), requireSigner(rollup, account, permit2),
   ]);
   if (parameters.deadline !== undefined && parameters.deadline < began + MIN_SECONDS) {
-    throw new BaseError(`The order's deadline must be at least ${MIN_SECONDS} seconds after ${began}, the rollup's time.`);
+    throw new BaseError(`The deadline must be at least ${MIN_SECONDS} seconds after ${began}, the rollup's time.`);
   }
   const since = performance.now();
   const { relayer, fee: asked, leastFee } = await askRelayer(client, network, parameters, signal);
@@ -198,12 +186,15 @@ async function sign(
   // Pay the quoted fee, but at most `maxFee`. The quote includes a safety margin, so the relayer accepts less.
   const fee = asked < maxFee ? asked : maxFee;
 
-  const amount = forApp + fee;
+  const amount = feeFromProceeds ? forApp : forApp + fee;
   const deadline = () => BigInt(
     parameters.deadline ?? began + Math.floor((performance.now() - since) / 1000) + DEFAULT_SECONDS,
   );
   const need = { account, chainId, token, owner: user, spender: permit2, amount, deadline: deadline(), signal };
   const approval = await allowPermit2(client, rollup, need);
+  if (isAddressEqual(parameters.address, bridge) && parameters.functionName === 'sendAndCall') {
+    await allowAccountAccess(client, rollup, orders, need);
+  }
   // Check again that the order's receiver exists on the receiving rollup. The Permit2 approval may just have deployed
   // the user's smart wallet, which looked like an EOA during the first check.
   await requireReceivers(network, payment);
@@ -219,6 +210,7 @@ async function sign(
     receiveAtLeast: receive?.atLeast ?? 0n,
     relayer,
     fee,
+    feeFromProceeds,
   };
   const witness = { user, ...order, receiveChainId: BigInt(order.receiveChainId) };
   const typedData = {
@@ -274,10 +266,18 @@ async function requireContract(network: Network, chainId: number, address: Addre
   }
 }
 
-function payerOf({ account, chain }: Client, { spend }: OrderParameters) {
+function payerOf({ account, chain }: Client, { spend, receive, feeFromProceeds }: OrderParameters) {
   if (!account || !chain) throw new BaseError(NEEDS_ACCOUNT);
-  if (!spend?.token) throw new BaseError('An order pays its fee in a token. Name it as `spend: { token }`.');
-  return { account, chainId: chain.id, token: spend.token, forApp: spend.amount ?? 0n };
+  if (feeFromProceeds && (receive?.chainId !== chain.id || receive.token === zeroAddress)) {
+    throw new BaseError("A fee can come only from proceeds that are a token on the user's own rollup.");
+  }
+  const proceedsToken = feeFromProceeds ? receive?.token : undefined;
+  if (proceedsToken && spend?.amount && isAddressEqual(spend.token, proceedsToken)) {
+    throw new BaseError('An order that spends the token of its proceeds pays its fee on top of the amount.');
+  }
+  const token = spend?.token ?? proceedsToken;
+  if (!token) throw new BaseError('An order pays its fee in a token. Name it as `spend: { token }`.');
+  return { account, chainId: chain.id, token, forApp: spend?.amount ?? 0n, proceedsToken };
 }
 
 /** Gets the relayer's quote for an order, or throws if the relayer would reject the order. */
@@ -288,9 +288,10 @@ async function askRelayer(client: Client, network: Network, parameters: OrderPar
   if (!isSame(offer.orders, orders)) {
     throw refused(`it does not use the Orders contract ${orders}; check the mailbox and the version of this package`);
   }
-  const { account: { address: user }, chainId, token, forApp: amount } = payerOf(client, parameters);
+  const { account: { address: user }, chainId, token, forApp: amount, proceedsToken } = payerOf(client, parameters);
   const { address: app, abi, signatureGas } = parameters;
-  const order = { chainId, user, token, amount, app, data: encodeFunctionData(parameters), signatureGas };
+  const data = encodeFunctionData(parameters);
+  const order = { chainId, user, token, amount, app, data, signatureGas, proceedsToken };
   const quote = await request(relayerOf(network), 'orders/quote', order, signal).catch((error) => {
     throw explained(error, abi);
   });

@@ -38,7 +38,9 @@ function destinationsIn(network: Network, { user, app, data }: Payment): Destina
     }
     if (!isAddressEqual(app, getAddresses(network).bridge)) return undefined;
     if (functionName === 'send') return [{ chainId: Number(args[0]), receiver: args[3] }];
-    if (functionName === 'sendAndCall') return names(args[0].data, user) ? [{ chainId: Number(args[0].chainId) }] : [];
+    if (functionName === 'sendAndCall') {
+      return args[0].calls.some((call) => names(call.data, user)) ? [{ chainId: Number(args[0].chainId) }] : [];
+    }
     return undefined;
   } catch {
     return undefined;

@@ -1,188 +1,181 @@
 import {
-  type Address, BaseError, type Client, ContractFunctionRevertedError, type ContractFunctionArgs, type Hex,
-  encodeFunctionData, isAddressEqual, zeroAddress,
+  type Abi, type Address, BaseError, type Client, type ContractFunctionArgs, type Hex, bytesToBigInt,
+  encodeFunctionData, maxUint256, toHex, zeroAddress,
 } from 'viem';
-import { XtFailedError } from './errors.js';
-import { bridgeAbi, reserveAbi, routeAbi } from './generated.js';
+import { bridgeAbi, reserveAbi } from './generated.js';
 import { type Network, getAddresses, rollupClient } from './network.js';
-import { type OrderParameters, getExecutors } from './order.js';
+import { type OrderParameters, executorOf } from './order.js';
 
-/** Sends tokens to another rollup and exchanges them at reserve contracts there. The zero address means ether. */
+/** What a route's calls need to know. All addresses are on the destination rollup. */
+export type RouteContext = {
+  /** The user's account, which makes the calls. Name it wherever a contract asks for a receiver or an owner. */
+  account: Address;
+  /** The token that arrives: the wrapper of the token that is spent, or the original if a wrapper goes home. */
+  token: Address;
+  /**
+   * A placeholder for the amount that a call is offered, which is known only when the call runs. Use it unchanged, and
+   * at most once in each call.
+   */
+  amount: bigint;
+};
+
+/**
+ * One call on the destination rollup. If it names a `token`, it is offered all that the route has gained of that token
+ * so far, or the given `amount`: by an allowance, or as the call's value if the token is the zero address.
+ */
+export type RouteCall = { token?: Address; amount?: bigint } & (
+  | { to: Address; data: Hex }
+  | { to: Address; abi: Abi | readonly unknown[]; functionName: string; args?: readonly unknown[] }
+  /** Exchanges the token at a reserve, which pays the account or the `receiver` at least `minimum`. */
+  | { reserve: Address; token: Address; receiver?: Address; minimum?: bigint }
+);
+
+/** Takes tokens to another rollup, makes calls there, and brings the proceeds home. The zero address means ether. */
 export type RouteParameters = {
-  /** The chain ID of the destination rollup, where the reserve contracts exchange the tokens. */
+  /** The chain ID of the destination rollup. */
   chainId: number;
-  /** The token to send, by its address on the client's rollup, and the amount in its smallest unit. */
-  spend: { token: Address; amount: bigint };
-  /** The recipient of the output tokens; by default the wallet client's account. */
-  receiver?: Address;
-} & ({
-  /**
-   * The liquidity reserve that swaps the bridged token for the target contract's input token. Omit it if no swap is
-   * needed.
-   */
-  reserveIn?: Address;
-  /** The contract to call on the destination rollup, such as a pool's router. */
-  target: Address;
-  /** Encodes the calldata for the target contract, which may spend `amount` and must pay its output to `recipient`. */
-  data: (given: { amount: bigint; recipient: Address }) => Hex;
-  /**
-   * The liquidity reserve that swaps the called contract's output token for `returnToken`. Omit it if they are equal.
-   */
-  reserveOut?: Address;
-  /** The token to bridge back, by its address on its home rollup. */
-  returnToken: Address;
-  /**
-   * The chain ID of the rollup on which `returnToken` was issued; by default the source rollup. If it is another
-   * rollup, the receiver gets a wrapped token.
-   */
+  /** The token to send, by its address on the client's rollup, and the amount. Omit it to send nothing. */
+  spend?: { token: Address; amount: bigint };
+  /** Returns the calls that the user's account makes, in order. */
+  calls: (context: RouteContext) => readonly RouteCall[];
+  /** The token to bring home, by its address on its home rollup. Omit it to leave the proceeds in the account. */
+  returnToken?: Address;
+  /** The home rollup of `returnToken`; by default the client's. Otherwise the receiver gets a wrapper. */
   returnHome?: number;
-} | {
-  /**
-   * The liquidity reserve contract that exchanges the bridged token and pays the receiver on the destination rollup. No
-   * tokens are bridged back.
-   */
-  reserveIn: Address;
-  /** The token that the receiver must get on the destination rollup. */
-  deliver: Address;
-});
+  /** The recipient of `returnToken`; by default the client's account. */
+  receiver?: Address;
+};
+
+/** A call as the user will sign it. */
+export type RouteStep = {
+  to: Address;
+  /** The function and its arguments, unless the call is raw data. The offered amount appears as `'offered'`. */
+  functionName?: string;
+  args?: readonly unknown[];
+  /** The calldata, with zeros in place of the offered amount. */
+  data: Hex;
+  /** What the call may spend. `'all'` means all that the route has gained of the token so far. */
+  offer?: { token: Address; amount: bigint | 'all' };
+};
 
 type BridgeArgs = ContractFunctionArgs<typeof bridgeAbi, 'payable', 'sendAndCall'>;
 
 /**
- * A bridge transfer with a call on the destination rollup. It reverts unless the receiver gets at least `minimum`, in
- * the token's smallest unit.
+ * A call of the bridge. If it has a `returnToken`, it reverts unless the receiver gets at least `minimum`, in that
+ * token's smallest unit. The first value of its result is the amount that came home, before any fee.
  */
 export type Route = {
+  /** The account that makes the calls. */
+  account: Address;
+  /** The calls, to show to the user before the wallet prompts. */
+  steps: RouteStep[];
   /**
-   * The token amount that arrives on the destination rollup, after any swap at the liquidity reserve `reserveIn`. It
-   * goes to the route's target contract, or to the receiver if the route has no target.
+   * Returns the parameters for `quoteOrder` and `sendOrder`. The relayer's fee comes on top of what is spent. With
+   * `feeFromProceeds`, or if nothing is spent, it comes out of `returnToken`, and the minimum counts after it.
    */
-  arrives: bigint;
-  /** Returns this bridge transfer as parameters for `quoteOrder` and `sendOrder`. */
-  order: (minimum: bigint) => OrderParameters<typeof bridgeAbi, 'sendAndCall'>;
-  /**
-   * Returns this bridge transfer as a call for `quoteXt` and `sendXt`. The sender must have approved the bridge to
-   * spend the token.
-   */
-  call: (minimum: bigint) =>
+  order: (minimum?: bigint, options?: { feeFromProceeds?: boolean }) =>
+    OrderParameters<typeof bridgeAbi, 'sendAndCall'>;
+  /** Returns the call for `quoteXt` and `sendXt`. The sender must have approved the bridge to spend the token. */
+  call: (minimum?: bigint) =>
     { to: Address; abi: typeof bridgeAbi; functionName: 'sendAndCall'; args: BridgeArgs; value: bigint };
 };
 
-/** A token's home rollup, and its addresses there, on the client's rollup and on the destination rollup. */
-type Token = { home: number; atHome: Address; here: Address; there: Address };
+export function getRemoteAccount(client: Client, network: Network): Promise<Address> {
+  const { chainId, user, bridge, rollup } = homeOf(client, network);
+  return rollup.readContract({ ...bridge, functionName: 'accountOf', args: [BigInt(chainId), user] });
+}
 
 export async function buildRoute(client: Client, network: Network, parameters: RouteParameters): Promise<Route> {
-  const { account, chain } = client;
-  if (!account || !chain) throw new BaseError('A route needs a client with an account and a chain.');
-  const { chainId, spend, reserveIn, receiver = account.address } = parameters;
-  if (chainId === chain.id) throw new BaseError(`A route leads to another rollup than the client's, ${chainId}.`);
-  const addresses = getAddresses(network);
-  const ask = queries(network, chain.id, chainId);
-  const input = await ask.tokenHere(spend.token);
-  const arrives = reserveIn ? await ask.quote(reserveIn, input.there, spend.amount) : spend.amount;
+  const { chainId: own, user, bridge, rollup } = homeOf(client, network);
+  const { chainId, spend = { token: zeroAddress, amount: 0n }, returnToken, returnHome = own } = parameters;
+  const { receiver = user } = parameters;
+  if (chainId === own) throw new BaseError(`A route leads to another rollup than the client's, ${chainId}.`);
 
-  const bridgeCall = (target: Address, data: Hex, back: Token, minimum: bigint): BridgeArgs => [{
-    chainId: BigInt(chainId), ...spend, target, data, returnHome: BigInt(back.home), returnToken: back.atHome, minimum,
-    receiver,
-  }];
-  const routeTo = (
-    destination: { chainId: number; token: Address },
-    argsOf: (way: 'order' | 'call', minimum: bigint) => BridgeArgs,
-  ): Route => ({
-    arrives,
-    order: (minimum) => {
-      if (spend.token === zeroAddress) throw new BaseError('An order cannot spend ether. Send the route as an xT.');
-      const receive = { ...destination, atLeast: minimum, receiver: parameters.receiver };
-      const args = argsOf('order', positive(minimum));
-      return { address: addresses.bridge, abi: bridgeAbi, functionName: 'sendAndCall', args, spend, receive };
-    },
-    call: (minimum) => ({
-      to: addresses.bridge, abi: bridgeAbi, functionName: 'sendAndCall', args: argsOf('call', positive(minimum)),
-      value: spend.token === zeroAddress ? spend.amount : 0n,
-    }),
-  });
-
-  if ('deliver' in parameters) {
-    const { reserveIn: reserve, deliver } = parameters;
-    const paid = await ask.counterpart(reserve, input.there);
-    if (!isAddressEqual(paid, deliver)) throw new BaseError(`The reserve ${reserve} pays ${paid}, not ${deliver}.`);
-    return routeTo({ chainId, token: deliver }, (_, minimum) => {
-      const args = [input.there, spend.amount, minimum, receiver] as const;
-      return bridgeCall(reserve, encodeFunctionData({ abi: reserveAbi, functionName: 'exchange', args }), input, 0n);
-    });
-  }
-
-  const { target, reserveOut, returnToken, returnHome = chain.id } = parameters;
-  const [output, order, call] = await Promise.all([
-    ask.tokenAt(returnHome, returnToken),
-    getExecutors(client, network).then(({ local }) => ask.recipientFor(local)),
-    ask.recipientFor(account.address),
-  ]);
-  if (reserveOut) await ask.counterpart(reserveOut, output.there);
-  return routeTo({ chainId: chain.id, token: output.here }, (way, minimum) => {
-    // The `Route` contract gets a minimum output of zero, because the bridge checks the user's minimum itself when the
-    // output tokens arrive back on the source rollup.
-    const run = encodeFunctionData({
-      abi: routeAbi,
-      functionName: 'run',
-      args: [{
-        token: input.there, amount: spend.amount, reserveIn: reserveIn ?? zeroAddress,
-        target, data: parameters.data({ amount: arrives, recipient: { order, call }[way] }),
-        reserveOut: reserveOut ?? zeroAddress, returnToken: output.there, minimum: 0n,
-      }],
-    });
-    return bridgeCall(addresses.route, run, output, minimum);
-  });
-}
-
-/** Requires a positive minimum output. Without one, the xT would commit even if a wrong address is paid. */
-function positive(minimum: bigint): bigint {
-  if (!(minimum > 0n)) throw new BaseError('A route needs a minimum above zero. For a quote, give 1n.');
-  return minimum;
-}
-
-/**
- * Returns helpers that read contract state for building a route: from the bridge on the client's rollup, and from the
- * `Route` and reserve contracts on the destination rollup.
- */
-function queries(network: Network, own: number, other: number) {
-  const addresses = getAddresses(network);
-  const bridge = { address: addresses.bridge, abi: bridgeAbi };
-  const route = { address: addresses.route, abi: routeAbi };
-  const [here, there] = [rollupClient(network, own), rollupClient(network, other)];
-
-  async function tokenAt(home: number, atHome: Address): Promise<Token> {
-    if (home !== own && home !== other) {
+  /** Finds a token's addresses on the client's rollup and on the destination. */
+  async function tokenAt(home: number, atHome: Address) {
+    if (home !== own && home !== chainId) {
       throw new BaseError(`The token ${atHome} is at home on ${home}, and this route goes elsewhere.`);
     }
-    const wrapper = await here.readContract({ ...bridge, functionName: 'wrapperOf', args: [BigInt(home), atHome] });
+    const wrapper = await rollup.readContract({ ...bridge, functionName: 'wrapperOf', args: [BigInt(home), atHome] });
     return { home, atHome, here: home === own ? atHome : wrapper, there: home === own ? wrapper : atHome };
   }
 
-  /** Converts a reserve contract's revert into the `XtFailedError` that a quote would throw. */
-  const refusalOf = (reserve: Address) => async (error: BaseError): Promise<never> => {
-    const revert = error.walk((cause) => cause instanceof ContractFunctionRevertedError);
-    if (revert instanceof ContractFunctionRevertedError && revert.data) {
-      const summary = `The reserve ${reserve} refuses.`;
-      throw new XtFailedError({ reason: { kind: 'VOTED_DOWN', summary, chains: [other], revertData: revert.raw } });
-    }
-    if (await there.getCode({ address: reserve })) throw error;
-    throw new BaseError(`Rollup ${other} has no reserve at ${reserve}. A route's reserves are where it leads.`);
-  };
+  const [input, output, account, executor] = await Promise.all([
+    rollup.readContract({ ...bridge, functionName: 'originOf', args: [spend.token] })
+      .then(([home, atHome]) => (home === 0n ? tokenAt(own, spend.token) : tokenAt(Number(home), atHome))),
+    returnToken && tokenAt(returnHome, returnToken),
+    getRemoteAccount(client, network),
+    executorOf(network, own, user),
+  ]);
+  const placeholder = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32))) | 1n << 255n;
+  const encoded = parameters.calls({ account, token: input.there, amount: placeholder })
+    .map((call) => encode(call, account, placeholder));
 
+  function request(minimum: bigint, to: Address): BridgeArgs {
+    // Without a minimum, the xT would commit even if a call pays a wrong address.
+    if (output && !(minimum > 0n)) throw new BaseError('A route needs a minimum above zero. For a quote, give 1n.');
+    if (!output && minimum !== 0n) throw new BaseError('A route without a `returnToken` has no minimum.');
+    const { home, atHome } = output ?? input;
+    const calls = encoded.map(({ call }) => call);
+    return [{
+      chainId: BigInt(chainId), ...spend, calls, returnHome: BigInt(home), returnToken: atHome, minimum, receiver: to,
+    }];
+  }
+
+  const sendAndCall = { abi: bridgeAbi, functionName: 'sendAndCall' } as const;
   return {
-    tokenAt,
-    async tokenHere(token: Address) {
-      const [home, atHome] = await here.readContract({ ...bridge, functionName: 'originOf', args: [token] });
-      return home === 0n ? tokenAt(own, token) : tokenAt(Number(home), atHome);
+    account,
+    steps: encoded.map(({ step }) => step),
+    order: (minimum = 0n, { feeFromProceeds = !parameters.spend } = {}) => {
+      if (parameters.spend?.token === zeroAddress) throw new BaseError('An order cannot spend ether. Send an xT.');
+      return {
+        ...sendAndCall,
+        address: bridge.address,
+        args: request(minimum, feeFromProceeds ? executor : receiver),
+        spend: parameters.spend,
+        receive: output && { chainId: own, token: output.here, atLeast: minimum, receiver: parameters.receiver },
+        feeFromProceeds,
+      };
     },
-    async recipientFor(sender: Address) {
-      const caller = await here.readContract({ ...bridge, functionName: 'executorOf', args: [BigInt(own), sender] });
-      return there.readContract({ ...route, functionName: 'executorOf', args: [caller] });
-    },
-    quote: (address: Address, ...args: [token: Address, amount: bigint]) =>
-      there.readContract({ address, abi: reserveAbi, functionName: 'quote', args }).catch(refusalOf(address)),
-    counterpart: (address: Address, ...args: [token: Address]) =>
-      there.readContract({ address, abi: reserveAbi, functionName: 'counterpart', args }).catch(refusalOf(address)),
+    call: (minimum = 0n) => ({
+      ...sendAndCall,
+      to: bridge.address,
+      args: request(minimum, receiver),
+      value: spend.token === zeroAddress ? spend.amount : 0n,
+    }),
   };
+}
+
+/** Converts a call to the bridge's form, in which an offset names the place of the offered amount. */
+function encode(given: RouteCall, account: Address, placeholder: bigint) {
+  const own: Partial<RouteStep> & { to: Address; abi?: Abi | readonly unknown[] } = 'reserve' in given
+    ? {
+      to: given.reserve, abi: reserveAbi, functionName: 'exchange',
+      args: [given.token, placeholder, given.minimum ?? 0n, given.receiver ?? account],
+    }
+    : given;
+  const { to, abi, functionName, args } = own;
+  const { token } = given;
+  const amount = given.amount === placeholder ? undefined : given.amount;
+  const [before, ...after] = (own.data ?? encodeFunctionData({ abi: abi!, functionName, args }))
+    .toLowerCase().split(toHex(placeholder).slice(2));
+  if (after.length > 1) throw new BaseError(`The call of ${to} uses the offered amount more than once.`);
+  if (!token && (after.length > 0 || given.amount !== undefined)) {
+    throw new BaseError(`The call of ${to} has an amount, but names no \`token\`.`);
+  }
+  const data = [before, ...after].join('0'.repeat(64)) as Hex;
+  const step: RouteStep = {
+    to, functionName, data,
+    args: args?.map((it) => (it === placeholder ? 'offered' : it)),
+    offer: token && { token, amount: amount ?? 'all' },
+  };
+  const amountAt = after.length > 0 ? before.length / 2 - 1 : 0;
+  const offered = token ? { token, amount: amount ?? maxUint256 } : { token: zeroAddress, amount: 0n };
+  return { step, call: { target: to, ...offered, amountAt, data } };
+}
+
+function homeOf({ account, chain }: Client, network: Network) {
+  if (!account || !chain) throw new BaseError('This action needs a client with an account and a chain.');
+  const bridge = { address: getAddresses(network).bridge, abi: bridgeAbi };
+  return { chainId: chain.id, user: account.address, bridge, rollup: rollupClient(network, chain.id) };
 }

@@ -78,6 +78,7 @@ test('an order needs one signature, names Orders as the spender, and pays the fe
       receiveAtLeast: '90',
       relayer,
       fee: '5',
+      feeFromProceeds: false,
     },
     signature: await account.signTypedData(signed[0]),
   });

@@ -237,7 +237,8 @@ test('no order pays a smart wallet on a rollup that lacks it', async (t) => {
   await install('Wallet', address);
   const ofBridge = (functionName, ...args) =>
     ({ address: addresses.bridge, abi: bridgeAbi, functionName, args, receive: undefined });
-  const farCall = (data) => ofBridge('sendAndCall', [B, token, 100n, app, data, A, token, 0n, address]);
+  const farCall = (data) =>
+    ofBridge('sendAndCall', [B, token, 100n, [[app, token, 0n, 0, data]], A, token, 0n, address]);
   const onB = concat(['0x0001000003', toHex(B, { size: 3 }), '0x14', address]);
   const traps = [
     ofBridge('send', B, token, 100n, address),

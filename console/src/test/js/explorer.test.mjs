@@ -21,7 +21,7 @@ import { pauseOf } from '../../main/resources/page/js/explorer/view/xt.js';
 const address = (byte) => `0x${byte.repeat(20)}`;
 const [MAILBOX, ROUTER, ORDERS, APP, POOL, USER] = ['01', '02', '03', 'aa', 'bb', 'cc'].map(address);
 const [BRIDGE, GOLD, SILVER, EXECUTOR, RELAYER] = ['04', '60', '51', 'ee', 'ff'].map(address);
-const [ETHER, ROUTE, RESERVE_IN, RESERVE_OUT, WRAPPED_GOLD, WRAPPED_ETHER] = ['00', '05', 'e1', 'e2', '61', '62'].map(address);
+const [ETHER, RESERVE_IN, RESERVE_OUT, WRAPPED_GOLD, WRAPPED_ETHER] = ['00', 'e1', 'e2', '61', '62'].map(address);
 const HASH = `0x${'ab'.repeat(32)}`;
 
 const word = (value) => BigInt.asUintN(256, BigInt(value)).toString(16).padStart(64, '0');
@@ -57,7 +57,7 @@ test('a revert is put into plain words', () => {
 });
 
 test('every error of the contracts that apps use has words', () => {
-  const errors = ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'TokenBridge', 'CrosschainToken', 'Reserve', 'Route']
+  const errors = ['Mailbox', 'CallRouter', 'Erc7786Adapter', 'Orders', 'TokenBridge', 'CrosschainToken', 'Reserve', 'RemoteAccount']
     .flatMap(abiOf).filter((entry) => entry.type === 'error');
   assert.ok(errors.length > 50);
   for (const error of errors) {
@@ -106,7 +106,7 @@ test('calls and logs have names only if they fit their declarations', () => {
   assert.deepEqual([wordOf('0x50494e47'), wordOf('0x500a')], ['PING', null]);
 });
 
-const LEGS = [1, 2, 3].map((chainId) => ({ chainId, contracts: { mailbox: MAILBOX, router: ROUTER, orders: ORDERS, bridge: BRIDGE, route: ROUTE } }));
+const LEGS = [1, 2, 3].map((chainId) => ({ chainId, contracts: { mailbox: MAILBOX, router: ROUTER, orders: ORDERS, bridge: BRIDGE } }));
 let keys = 0;
 
 /** Returns the two logs of a message. */
@@ -175,20 +175,26 @@ const RESPONSES = {
   [`2 ${RESERVE_OUT} ${revert('counterpart(address)', WRAPPED_ETHER)}`]: `0x${word(ETHER)}`,
 };
 
+/** Packs one call of the list that an account makes. */
+function listed(target, ...data) {
+  const length = word(packed(...data).length / 2).slice(-4);
+  return packed(target, ETHER, '000001', length, ...data);
+}
+
 /** Makes the report and the legs of an order that swaps through the bridge. */
 function order({
   bridge = BRIDGE, orders = ORDERS, more = [], during = [], later = [],
-  input = ['00', GOLD, word(1000)], output = ['01', SILVER], target = [POOL, '414bf389'], brought = [19_920, 50],
+  input = ['00', GOLD, word(1000)], output = ['01', SILVER], target = [POOL, '414bf389'], calls = listed(...target), brought = [19_920, 50],
 }) {
   const there = message(1, 2, ROUTER, 0, packed(
-    '00', bridge, bridge, revert('receiveCall()'), word(1).slice(48), ...input, EXECUTOR, ...output, ...target));
+    '00', bridge, bridge, revert('receiveCall()'), word(1).slice(48), ...input, EXECUTOR, ...output, calls));
   const back = message(2, 1, ROUTER, 1, packed('01', there.hash, ...brought.map(word)));
   const received = (emitter, to) => event(emitter, 'TokensReceived(uint256,address,address,uint256)', [2, APP, to], word(19_920));
   const executed = event(orders, 'OrderExecuted(address,uint256,address,bytes)', [USER, 0, BRIDGE], word(32) + word(0));
   const logs = [[there.write, back.read, received(APP, APP), received(BRIDGE, USER), ...more, executed], [there.read, ...during, back.write, ...later]];
   const execute = abiOf('Orders').find(({ name }) => name === 'execute');
   const selector = revert(signatureOf(execute));
-  const terms = encode(parameters(execute.inputs), [USER, [[GOLD, 1025n], 0n, 0n], [BRIDGE, '0x', USER, 1n, GOLD, 0n, RELAYER, 25n], '0x', '0x']);
+  const terms = encode(parameters(execute.inputs), [USER, [[GOLD, 1025n], 0n, 0n], [BRIDGE, '0x', USER, 1n, GOLD, 0n, RELAYER, 25n, false], '0x', '0x']);
   const report = {
     signers: [RELAYER],
     results: logs.map((each, index) => ({ chainId: index + 1, transactions: [{ logs: each }] })),
@@ -230,10 +236,9 @@ test('a swap says who sent what, what came back, and the fee', async () => {
 const MILLI = 10n ** 15n;
 const exchanged = (reserve, token, taken, paid) =>
   event(reserve, 'Exchanged(address,address,uint256,uint256)', [token, USER], word(taken) + word(paid));
-const RUN = abiOf('Route').find(({ name }) => name === 'run');
+const EXCHANGE = revert('exchange(address,uint256,uint256,address)');
 const ROUTED = {
-  target: [ROUTE, revert(signatureOf(RUN)),
-    encode(parameters(RUN.inputs), [[WRAPPED_GOLD, 1000n, RESERVE_IN, POOL, '0x18cbafe5', RESERVE_OUT, WRAPPED_ETHER, 0n]])],
+  calls: listed(RESERVE_IN, EXCHANGE) + listed(POOL, '18cbafe5') + listed(RESERVE_OUT, EXCHANGE),
   during: [exchanged(RESERVE_IN, SILVER, 1000, 9990), exchanged(POOL, ETHER, 1, 1), exchanged(RESERVE_OUT, WRAPPED_ETHER, 500n * MILLI, 499n * MILLI)],
   later: [exchanged(RESERVE_IN, SILVER, 1, 1)],
   output: ['00', ETHER],
@@ -242,9 +247,9 @@ const ROUTED = {
 
 test('a swap through reserves is told step by step, and ends in real ether', async () => {
   assert.deepEqual(await swap(ROUTED), [
-    'cc sent 10 GOLD from rollup 1 to 05 on rollup 2. It arrived as GOLD.1.',
+    'cc sent 10 GOLD from rollup 1 to its account on rollup 2. It arrived as GOLD.1.',
     'The reserve e1 gave 9.99 SILVER for 10 GOLD.1.',
-    '05 called swapExactTokensForETH on bb.',
+    'The account called swapExactTokensForETH on bb.',
     'The reserve e2 gave 0.499 ETH.1 for 0.5 ETH.',
     '0.499 ETH came back to cc on rollup 1, as real ether.',
     'The fee was 0.25 GOLD.',
@@ -252,10 +257,8 @@ test('a swap through reserves is told step by step, and ends in real ether', asy
     'On rollup 2, ETH.1 is a wrapper, not real ether. Its home is rollup 1.',
     'Anybody can make a reserve, and only its own log vouches for what it paid.',
   ]);
-  assert.equal(headline(ROUTED), 'cc sent 10 GOLD from 1 through Route to swapExactTokensForETH at bb on 2, and 0.499 ETH came back.');
-  const [, run, terms] = ROUTED.target;
-  for (const target of [[APP, run, terms], [ROUTE, run], [ROUTE, run, word(-1)]])
-    assert.doesNotMatch((await swap({ ...ROUTED, target })).join(), /reserve|swapExact/);
+  assert.equal(headline(ROUTED), 'cc sent 10 GOLD from 1 to bb on 2 for swapExactTokensForETH and 2 more calls, and 0.499 ETH came back.');
+  assert.doesNotMatch((await swap({ ...ROUTED, calls: ROUTED.calls.slice(0, 96) })).join(), /reserve|swapExact/);
 });
 
 test('ether’s wrapper is never called ETH, and a reserve’s ether is its own claim', async () => {

@@ -11,9 +11,11 @@ const { gold, goldOfB, goldReserve, weth, uniswap } = readJson('web/deployment.j
 const stranger = privateKeyToAddress(generatePrivateKey());
 const amount = parseEther('1');
 
-const delivery = { chainId: B, spend: { token: gold, amount }, reserveIn: goldReserve, deliver: goldOfB };
-const route = await a.buildRoute({ ...delivery, receiver: stranger });
-const order = route.order(route.arrives);
+const delivery = (reserve, minimum, spent = amount) => a.buildRoute({
+  chainId: B, spend: { token: gold, amount: spent },
+  calls: ({ token }) => [{ reserve, token, receiver: stranger, minimum }],
+});
+const order = (await delivery(goldReserve, parseEther('0.9995'))).order();
 await assert.rejects(a.quoteOrder({ ...order, address: stranger }), /Rollup 77777 has no contract at/);
 const sent = await a.sendOrder({ ...order, maxFee: (await a.quoteOrder(order)).fee });
 await report('first order of a delivery', await a.waitForOrder({ ...sent, until: 'INCLUDED' }));
@@ -22,27 +24,33 @@ for (const round of ['first', 'later']) {
   await report(`${round} move`, await writeXt(a, bridge, 'send', B, gold, amount, stranger));
 }
 
-for (const [change, refusal] of [
-  [{ spend: { token: gold, amount: 1000n * amount } }, /has too little stock/],
-  [{ reserveIn: devnetEtherReserve }, /does not exchange the token/],
-  [{ reserveIn: stranger }, /Rollup 88888 has no reserve at/],
-  [{ deliver: zeroAddress }, /The reserve \w+ pays/],
-]) await assert.rejects(a.buildRoute({ ...delivery, ...change }), refusal);
-assert.throws(() => route.call(0n), /needs a minimum/);
-await assert.rejects(a.quoteXt({ calls: [route.call(amount)] }), /you would receive 9995/);
+for (const [terms, refusal] of [
+  [[goldReserve, 1n, 1000n * amount], /has too little stock/],
+  [[devnetEtherReserve, 1n], /does not exchange the token/],
+  [[stranger, 1n], new RegExp(stranger, 'i')],
+  [[goldReserve, amount], /you would receive 9995/],
+]) await assert.rejects(a.quoteXt({ calls: [(await delivery(...terms)).call()] }), refusal);
 
-const purchase = {
-  chainId: B, spend: { token: zeroAddress, amount }, reserveIn: devnetEtherReserve, target: uniswap, data: buyGold,
-};
-const tooLarge = await a.buildRoute({ ...purchase, reserveOut: goldReserve, returnToken: gold });
+const purchase = (ether, last, more) => a.buildRoute({
+  chainId: B, spend: { token: zeroAddress, amount: ether }, returnToken: gold, ...more,
+  calls: (context) => [
+    { reserve: devnetEtherReserve, token: context.token },
+    { to: uniswap, token: zeroAddress, data: buyGold(context) },
+    ...last,
+  ],
+});
+const home = [{ reserve: goldReserve, token: goldOfB }];
+const tooLarge = await purchase(amount, home);
 await assert.rejects(a.sendXt({ calls: [tooLarge.call(1n)] }), new RegExp(`${goldReserve} has too little stock`, 'i'));
 assert.throws(() => tooLarge.order(1n), /cannot spend ether/);
-const spend = { token: zeroAddress, amount: amount / 100n };
-const small = await a.buildRoute({ ...purchase, spend, reserveOut: goldReserve, returnToken: gold });
-const bought = await a.sendXt({ calls: [small.call(1n)] });
+assert.throws(() => tooLarge.call(), /needs a minimum/);
+const bought = await a.sendXt({ calls: [(await purchase(amount / 100n, home)).call(1n)] });
 await report('later route', await a.waitForXt({ xtId: bought, until: 'INCLUDED' }));
-const asWrapper = await a.buildRoute({ ...purchase, returnHome: B, returnToken: goldOfB });
+const asWrapper = await purchase(amount, [], { returnHome: B, returnToken: goldOfB });
 await a.quoteXt({ calls: [asWrapper.call(90n * amount)] });
+const nothing = await a.buildRoute({ chainId: B, returnToken: gold, calls: () => [] });
+await assert.rejects(a.quoteOrder({ ...nothing.order(1n), args: [{ ...nothing.order(1n).args[0], minimum: 0n }] }),
+  /the app pays only 0/);
 
 const calls = [{ to: bridge.address, abi: bridge.abi, functionName: 'send', args: [B, zeroAddress, 5n, me], value: 5n }];
 const { results, fee, prepared } = await a.quoteXt({ calls });
@@ -61,8 +69,8 @@ const { address: reader } = await deploy(a, { abi: [], bytecode });
 const viewed = await a.quoteXt({ calls: [{ to: reader, abi: erc20Abi, functionName: 'decimals' }] });
 assert.deepEqual([viewed.results, viewed.prepared.transactions.map(({ chainId }) => chainId)], [[18], [A, A, B]]);
 
-function buyGold({ amount: ether, recipient }) {
-  const sale = [weth, goldOfB, 3000, recipient, maxUint40, ether, 0n, 0n];
+function buyGold({ amount: ether, account }) {
+  const sale = [weth, goldOfB, 3000, account, maxUint40, ether, 0n, 0n];
   return encodeFunctionData({ abi: swapRouter.abi, functionName: 'exactInputSingle', args: [sale] });
 }
 

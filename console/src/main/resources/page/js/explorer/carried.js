@@ -1,15 +1,12 @@
-// Finds the tokens and the inner call in the messages of the bridge and of the adapter, and in a call of Route.
-// TokenBridge.sol describes the bridge's layouts.
+// Finds the tokens and the inner calls in the messages of the bridge and of the adapter.
+// TokenBridge.sol and RemoteAccount.sol describe the bridge's layouts.
 
-import { parseParameters } from '../../lib/ox.js';
 import { decode, selectorIn, valuesOf } from './abi.js';
 import { argumentsOf, decodeLog, functionName, selectorOf } from './signatures.js';
 import { ETHER, heldOn } from './tokens.js';
 
 const RECEIVE_MESSAGE = selectorOf('receiveMessage(bytes32,bytes,bytes)');
 const TRANSFER = [{ name: 'from', type: 'bytes' }, { name: 'to', type: 'bytes' }, { name: 'amount', type: 'uint256' }];
-const RUN = selectorOf('run((address,uint256,address,address,bytes,address,address,uint256))');
-const ROUTE = parseParameters('address token, uint256 amount, address reserveIn, address target, bytes data, address reserveOut');
 const EXCHANGE = selectorOf('exchange(address,uint256,uint256,address)');
 
 const sizeOf = (hex) => hex.length / 2 - 1;
@@ -29,7 +26,7 @@ function ofBridge(call, contracts) {
   const { data, source, destination } = call;
   const name = functionName(call.selector);
   if (name === 'createWrapper') return { ...call, createsWrapper: true };
-  if (!(sizeOf(data) >= { receiveTokens: 85, receiveCall: 126 }[name])) return call;
+  if (!(sizeOf(data) >= { receiveTokens: 85, receiveCall: 106 }[name])) return call;
   const assetAt = (offset) => {
     const [home, chain] = cut(data, offset, offset + 1) === '0x00' ? [source, destination] : [destination, source];
     return heldOn(source, { home, address: cut(data, offset + 1, offset + 21), chain });
@@ -41,25 +38,32 @@ function ofBridge(call, contracts) {
     const taken = eventsOf(call.logsBefore ?? [], carrier, 'TokensSent').at(-1);
     return { ...call, carrier, sent, isTransfer: true, sender: taken?.amount === amount ? taken.from : carrier, receiver: account };
   }
-  const inner = { sender: account, receiver: cut(data, 106, 126), selector: selectorIn(cut(data, 126)), data: cut(data, 126) };
-  const route = inner.receiver === contracts.route && inner.selector === RUN ? routeIn(inner.data) : null;
-  return { ...call, ...inner, route, carrier, sent: amount > 0n ? sent : null, input, output: assetAt(85) };
+  const calls = callsIn(cut(data, 106));
+  const main = calls.find(({ isExchange }) => !isExchange) ?? calls[0] ?? { receiver: ETHER, selector: null, data: '0x' };
+  return { ...call, ...main, sender: account, calls, carrier, sent: amount > 0n ? sent : null, input, output: assetAt(85) };
 }
 
-/** Decodes a call to the Route contract: its two reserve contracts, and the inner call's `receiver` and `selector`. */
-function routeIn(input) {
-  const start = sizeOf(input) >= 36 ? 4 + Number(cut(input, 4, 36)) : sizeOf(input);
-  const { reserveIn, target, data, reserveOut } = valuesOf(decode(ROUTE, cut(input, start).slice(2)) ?? []);
-  return data ? { reserveIn, reserveOut, receiver: BigInt(target) === 0n ? null : target, selector: selectorIn(data) } : null;
+/** Decodes the list of calls that the sender's account makes. */
+function callsIn(list) {
+  const calls = [];
+  for (let at = 0; at + 45 <= sizeOf(list);) {
+    const start = at + (cut(list, at + 42, at + 43) === '0x02' ? 77 : 45);
+    const end = start + Number(cut(list, at + 43, at + 45));
+    const [data, selector] = [cut(list, start, end), selectorIn(cut(list, start, end))];
+    if (end <= sizeOf(list)) calls.push({ receiver: cut(list, at, at + 20), selector, data, isExchange: selector === EXCHANGE });
+    at = end;
+  }
+  return calls;
 }
 
-/** Returns the Exchanged events that a call's reserve contracts emitted during it. Any contract can imitate them. */
-function exchangesIn(call, response) {
-  const reserves = call.selector === EXCHANGE ? [call.receiver] : [call.route?.reserveIn, call.route?.reserveOut];
-  return (call.logsAfter ?? []).filter((log) => reserves.includes(log.address) && response.logsBefore?.includes(log))
-    .flatMap((log) => eventsOf([log], log.address, 'Exchanged').map((event) => ({ ...event, reserve: log.address })))
-    // A route has at most three exchanges (input, proceeds, unspent input). Extra events would crowd out later steps.
-    .slice(0, call.route ? 3 : 1);
+/** Pairs each call of a reserve with the next Exchanged event of that contract. Any contract can imitate the event. */
+function withExchanges(call, response) {
+  const logs = (call.logsAfter ?? []).filter((log) => response.logsBefore?.includes(log));
+  return call.calls.map((each) => {
+    const index = each.isExchange ? logs.findIndex((log) => eventsOf([log], each.receiver, 'Exchanged').length > 0) : -1;
+    const [event] = eventsOf(logs.splice(0, index + 1).slice(-1), each.receiver, 'Exchanged');
+    return { ...each, exchange: event && { ...event, reserve: each.receiver } };
+  });
 }
 
 function ofAdapter(call) {
@@ -73,7 +77,7 @@ function ofAdapter(call) {
   return { ...inner, carrier: sender, sent: { amount, token }, isTransfer: true, sender: cut(from, sizeOf(from) - 20), receiver: to };
 }
 
-/** Decodes a bridge response, adding the `returned` and `unspent` tokens, the `paid` account, and the `exchanges`. */
+/** Decodes a bridge response. Adds the `returned` and `unspent` tokens, the `paid` account, the `calls` and `exchanges`. */
 export function openReturn(response, call) {
   if (!call.output || sizeOf(response.data) < 64) return { ...response, isTransfer: call.isTransfer };
   const [returned, unspent] = [[0, call.output], [32, call.input]].map(([offset, token]) => {
@@ -81,7 +85,7 @@ export function openReturn(response, call) {
     return amount > 0n ? { amount, token } : null;
   });
   const paid = returned && eventsOf(response.logsAfter ?? [], call.carrier, 'TokensReceived')[0]?.to;
-  return {
-    ...response, call, returned, unspent, paid, exchanges: exchangesIn(call, response), data: cut(response.data, 64),
-  };
+  const calls = withExchanges(call, response);
+  const exchanges = calls.flatMap(({ exchange }) => exchange ?? []);
+  return { ...response, call, returned, unspent, paid, calls, exchanges, data: cut(response.data, 64) };
 }

@@ -25,8 +25,10 @@ export const WORDS = {
 
   // Errors of Orders and Permit2.
   ReceivedTooLittle: 'The receiver would get {received}, but the order demands at least {atLeast}.',
-  CallersDiffer: 'The rollup that checks an order’s minimum can serve only one rollup, not {first} and {other}.',
-  FeeAboveAmount: 'The fee of {fee} is more than the permitted amount of {amount}.',
+  NotTheOrigin: 'The rollup that checks an order’s minimum serves only calls from rollup {origin}, not from {caller}.',
+  NoProceedsForFee: 'A fee can come only from proceeds in a token of the order’s own rollup, which it does not spend.',
+  NoAccountAccess: 'The contract {user} has not allowed its orders to use its accounts on other rollups.',
+  FeeAboveAmount: 'The fee of {fee} is more than the {amount} from which it is paid.',
   TokenRefused: 'The token {token} refused a transfer or an approval.',
   NotAPermit: 'The order’s approval is not the user’s permit for Permit2.',
   InvalidNonce: 'The nonce of the signature is used or cancelled.',
@@ -49,6 +51,7 @@ export const WORDS = {
   OneTransactionPerRollup: 'Two transactions of one leg call rollup {chainId}. Make all calls in one transaction.',
   NotAnotherRollup: 'A proxy must stand for an account of another rollup, and {chainId} is none.',
   RouterIsNoTarget: 'The router of another rollup cannot be called.',
+  NestedServe: 'A call from another rollup must not call the router’s “serve”.',
   NotAProxy: 'Only a proxy may forward a call, and {caller} is none.',
   UnexpectedMessage: 'Message {number} from rollup {chainId} is neither a call nor the expected response.',
   NotTheAdapterOf: 'The caller {caller} is not the adapter of rollup {chainId}.',
@@ -57,6 +60,8 @@ export const WORDS = {
 
   // Errors of the token bridge.
   ReturnedTooLittle: 'The call would bring back {returned}, but its minimum is {minimum}.',
+  AmountOutsideData: 'The amount of call {index} would lie outside its data.',
+  NotTheBridge: 'Only the bridge may do this, and {caller} is not it.',
   WrapperGoesOnlyHome: 'The token {token} has its home on rollup {home}. Send it there first.',
   MoreThanLocked: 'Rollup {chainId} asks for {amount}, but only {locked} was sent to it.',
   WrongValue: 'The call carries {value} wei, and must carry {expected}.',
@@ -77,7 +82,7 @@ export const WORDS = {
   NoPeer: 'The token has no peer on rollup {chainId}.',
   HourlyLimitExceeded: 'The token’s hourly limit lets only {available} come from rollup {chainId} now, not {amount}.',
   MintLimitExceeded: 'Transfers from rollup {chainId} would mint {netMinted} in all, but the token’s limit is {limit}.',
-  InvalidReceiver: 'The receiver has no address, or the zero address.',
+  InvalidReceiver: 'The receiver has no address, or one that can never spend the tokens.',
 
   // Errors of the mailbox.
   MessageNotFound:

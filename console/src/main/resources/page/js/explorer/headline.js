@@ -66,17 +66,18 @@ function whoSent(step, steps, transactions) {
 }
 
 function deed(step, response, actor) {
-  const { kind, source, destination, sent, label } = step;
-  const { receiver, selector } = step.route?.receiver ? step.route : step;
+  const { kind, source, destination, sent, label, receiver, selector, calls = [] } = step;
   const to = (account) => (account === actor ? 'itself' : { account, chain: destination });
   const way = say`from ${source} to ${to(receiver)} on ${destination}`;
   // The label is untrusted, so show only a single quoted word, which cannot spoof the sentence.
   if (kind === 'message') return say`sent a message${/^\w{1,24}$/.test(wordOf(label) ?? '') ? ` “${wordOf(label)}”` : ''} ${way}`;
   if (!sent) return say`sent a call of ${{ selector }} ${way}`;
-  if (step.route?.receiver) return say`sent ${sent} from ${source} through Route to ${{ selector }} at ${to(receiver)} on ${destination}`;
+  if (calls.length > 1) {
+    return say`sent ${sent} ${way} for ${{ selector }} and ${plural(calls.length - 1, 'more call')}`;
+  }
   const arrival = say`, as ${{ token: heldOn(destination, sent.token) }}`;
   if (step.isTransfer) return say`sent ${sent} ${way}${sent.token.movesItself ? '' : arrival}`;
-  const exchange = !step.route && response?.exchanges?.[0];
+  const exchange = response?.exchanges?.[0];
   if (!exchange) return say`sent ${sent} ${way} for ${{ selector }}${isEther(sent.token) ? arrival : ''}`;
   const paid = { amount: exchange.paid, token: { home: destination, address: exchange.paidToken } };
   return say`sent ${sent} from ${source} to a reserve on ${destination}, which reports paying ${paid} to ${{ account: exchange.to }}`;

@@ -13,7 +13,7 @@ import { decodeResult, describe, ETHER, heldOn, isEther } from './tokens.js';
 export const MOST = 12;
 
 const EXECUTE = parseParameters('address, (address, uint256, uint256, uint256),'
-  + ' (address, bytes, address, uint256, address, uint256, address, uint256)');
+  + ' (address, bytes, address, uint256, address, uint256, address, uint256, bool)');
 const EXECUTOR_OF = selectorOf('executorOf(address)');
 const ORIGIN_OF = selectorOf('originOf(address)');
 const COUNTERPART = selectorOf('counterpart(address)');
@@ -76,7 +76,8 @@ function termsIn(raw) {
   try {
     const input = decodeRlp(`0x${raw.slice(4)}`)[raw.startsWith('0x01') ? 6 : 7];
     const [, [token], order] = decodeParameters(EXECUTE, `0x${input.slice(10)}`);
-    return { token: token.toLowerCase(), selector: selectorIn(order[1]), fee: order.at(-1) };
+    const [, data, , , receiveToken, , , fee, feeFromProceeds] = order;
+    return { token: (feeFromProceeds ? receiveToken : token).toLowerCase(), selector: selectorIn(data), fee };
   } catch {
     return null;
   }
@@ -131,7 +132,7 @@ function ofMessage(message, who) {
   if (kind === 'return') {
     const receiver = message.paid ? say` to ${who(message.paid, destination)}` : '';
     return [
-      ...ofReserves(message),
+      ...ofCalls(message),
       returned && say`${returned} came back${receiver} on rollup ${destination}${realEther(returned.token)}.`,
       unspent && say`${unspent} was not spent, and came back to ${to}.`,
     ].filter(Boolean);
@@ -141,8 +142,13 @@ function ofMessage(message, who) {
     return [say`${from} on rollup ${source} served the view ${{ selector }} for ${to} on rollup ${destination}.`];
   }
   if (kind !== 'call' || message.createsWrapper) return [];
+  if (message.calls?.length > 1) {
+    return [sent
+      ? say`${from} sent ${sent} from rollup ${source} to its account on rollup ${destination}.${arrival(message)}`
+      : say`${from} on rollup ${source} used its account on rollup ${destination}.`];
+  }
   if (!sent) return [say`${from} on rollup ${source} called ${{ selector }} on ${to} on rollup ${destination}.`];
-  const called = message.isTransfer || message.route ? '' : say`, and called ${{ selector }} on it`;
+  const called = message.isTransfer ? '' : say`, and called ${{ selector }} on it`;
   // Show the actual receiver: tokens sent to a user's executor contract do not belong to the user yet.
   const receiver = { account: message.receiver, chain: destination };
   return [say`${from} sent ${sent} from rollup ${source} to ${receiver} on rollup ${destination}${called}.${arrival(message)}`];
@@ -155,23 +161,18 @@ function arrival({ sent, destination }) {
   return token.movesItself ? '' : say` It arrived as ${isEther(token) ? 'real ether' : { token }}.`;
 }
 
-/** Describes the token exchanges during a cross-rollup call to the Route contract or a reserve contract. */
-function ofReserves({ call, exchanges = [], source: chain }) {
+/** Describes the list of calls that an account has made. A single call is described with its tokens instead. */
+function ofCalls({ calls = [], source: chain }) {
   const at = (account) => ({ account, chain });
-  const route = call?.route;
-  const steps = exchanges.map(({ reserve, to, taken, paid, tokens: [paidToken, takenToken] = [] }) => {
-    if (!paidToken) return say`The reserve ${at(reserve)} made an exchange.`;
+  return calls.flatMap(({ receiver, selector, exchange }) => {
+    if (!exchange) return calls.length > 1 ? [say`The account called ${{ selector }} on ${at(receiver)}.`] : [];
+    const { reserve, to, taken, paid, tokens: [paidToken, takenToken] = [] } = exchange;
+    if (!paidToken) return [say`The reserve ${at(reserve)} made an exchange.`];
     const payment = { amount: paid, token: paidToken };
-    return route
+    return [calls.length > 1
       ? say`The reserve ${at(reserve)} gave ${payment}${takenToken ? say` for ${{ amount: taken, token: takenToken }}` : ''}.`
-      : say`The reserve reports paying ${payment} to ${at(to)} on rollup ${chain}${realEther(paidToken)}.`;
+      : say`The reserve reports paying ${payment} to ${at(to)} on rollup ${chain}${realEther(paidToken)}.`];
   });
-  if (route?.receiver) {
-    const position = call.sent && exchanges[0]?.reserve === route.reserveIn ? 1 : 0;
-    steps.splice(position, 0,
-      say`${at(call.receiver)} called ${{ selector: route.selector }} on ${at(route.receiver)}.`);
-  }
-  return steps;
 }
 
 async function fees(report, transactions, orders, rpc) {

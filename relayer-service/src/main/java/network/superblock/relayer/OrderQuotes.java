@@ -3,6 +3,7 @@ package network.superblock.relayer;
 import static java.util.Objects.requireNonNull;
 
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,10 +17,13 @@ import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
 import network.superblock.client.ApiException;
 import network.superblock.client.SuperblockClient;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeException;
 import network.superblock.ethereum.Address;
+import network.superblock.ethereum.Bytes;
+import network.superblock.ethereum.abi.AbiWord;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -45,12 +49,14 @@ public final class OrderQuotes {
 
   private final OrderTerms terms;
   private final Address orders;
+  private final Address bridge;
   private final KeyFunds funds;
   private final SuperblockClient network;
 
   OrderQuotes(RelayerProperties settings, KeyFunds funds, SuperblockClient network) {
     this.terms = new OrderTerms(settings);
     this.orders = OrdersContract.address(Address.fromHex(settings.mailbox()));
+    this.bridge = BridgeContract.address(Address.fromHex(settings.mailbox()));
     this.funds = funds;
     this.network = network;
   }
@@ -66,7 +72,7 @@ public final class OrderQuotes {
   }
 
   private RelayResult computeQuote(String caller, UnsignedOrder order) {
-    var refusal = terms.refusalOf(order.chainId(), order.token());
+    var refusal = terms.refusalOf(order.chainId(), order.feeToken());
     if (refusal.isPresent()) {
       return refusal.get();
     }
@@ -85,20 +91,47 @@ public final class OrderQuotes {
   private UnsignedXt stepsOf(UnsignedOrder order) {
     var executor =
         network.rollup(order.chainId()).read(orders, OrdersContract.executorOf(order.user()));
+    var calls = new ArrayList<UnsignedCall>();
+    // The bridge takes an order's request as the user's own, so only the user reaches its account.
+    var caller =
+        order.app().equals(bridge) && BridgeContract.isSendAndCall(order.data())
+            ? order.user()
+            : executor;
     // Simulate the transfer of the user's tokens to the contract that runs their order. If the
-    // relayer charges a fee, transfer at least one unit, as some tokens revert on zero transfers.
-    var rate = terms.settings().rateOf(order.chainId(), order.token()).orElseThrow();
-    var taken = order.amount().max(rate.min(BigInteger.ONE));
-    var calls =
-        List.of(
-            UnsignedCall.of(order.user(), order.token(), TokenContract.transfer(executor, taken)),
-            UnsignedCall.of(
-                executor, order.token(), TokenContract.approve(order.app(), order.amount())),
-            UnsignedCall.of(executor, order.app(), order.data()));
+    // fee comes on top, transfer at least one unit, as some tokens revert on zero transfers.
+    var rate = terms.settings().rateOf(order.chainId(), order.feeToken()).orElseThrow();
+    var taken =
+        order.proceedsToken() == null
+            ? order.amount().max(rate.min(BigInteger.ONE))
+            : order.amount();
+    calls.add(UnsignedCall.of(order.user(), order.token(), TokenContract.transfer(caller, taken)));
+    if (caller.equals(order.user()) && hasApprovedBridge(order)) {
+      // Tokens like USDT refuse to replace an allowance, and tokens like BNB refuse a needless
+      // zero.
+      calls.add(
+          UnsignedCall.of(caller, order.token(), TokenContract.approve(bridge, BigInteger.ZERO)));
+    }
+    calls.add(
+        UnsignedCall.of(caller, order.token(), TokenContract.approve(order.app(), order.amount())));
+    calls.add(UnsignedCall.of(caller, order.app(), order.data()));
+    if (order.proceedsToken() != null) {
+      calls.add(
+          UnsignedCall.of(
+              caller, order.proceedsToken(), TokenContract.balanceOf(executor).input()));
+    }
     return new UnsignedXt(List.of(new UnsignedLeg(order.chainId(), calls)), null, order.user());
   }
 
+  private boolean hasApprovedBridge(UnsignedOrder order) {
+    return network
+            .rollup(order.chainId())
+            .read(order.token(), TokenContract.allowance(order.user(), bridge))
+            .signum()
+        > 0;
+  }
+
   private RelayResult price(UnsignedOrder order, List<PreparedLeg> legs) {
+    var results = legs.getFirst().results().reversed();
     var atHome = GAS_AT_HOME + Objects.requireNonNullElse(order.signatureGas(), 0L) * 3 / 2;
     var cost = OrderCost.of(legs);
     for (var leg : legs) {
@@ -107,14 +140,17 @@ public final class OrderQuotes {
     var costWithMargin = cost.withMargin();
     var quote =
         new OrderQuote(
-            terms.feeFor(order.chainId(), order.token(), costWithMargin),
-            terms.feeFor(order.chainId(), order.token(), cost),
-            legs.getFirst().results().getLast().returnData());
+            terms.feeFor(order.chainId(), order.feeToken(), costWithMargin),
+            terms.feeFor(order.chainId(), order.feeToken(), cost),
+            results.get(order.proceedsToken() == null ? 0 : 1).returnData());
     return terms
         .refusalOf(costWithMargin)
         .map(RelayResult.class::cast)
         .or(() -> funds.refusalOf(costWithMargin.maxByChain()))
-        .or(() -> refusalForBalance(order, quote.fee()))
+        .or(() ->
+            order.proceedsToken() == null
+                ? refusalForBalance(order, quote.fee())
+                : refusalForProceeds(results.getFirst().returnData(), quote.fee()))
         .orElse(new RelayResult.Quoted(quote));
   }
 
@@ -132,5 +168,18 @@ public final class OrderQuotes {
                 RelayResult.Refusal.BALANCE_TOO_LOW,
                 "The order needs %s of the token and a fee of %s, but the user has %s"
                     .formatted(order.amount(), fee, balance)));
+  }
+
+  /** Checks that the executor's balance after the app's call covers the fee. */
+  private static Optional<RelayResult> refusalForProceeds(Bytes balance, BigInteger fee) {
+    var proceeds =
+        new BigInteger(1, balance.slice(0, Math.min(balance.size(), AbiWord.SIZE)).toArray());
+    return proceeds.compareTo(fee) >= 0
+        ? Optional.empty()
+        : Optional.of(
+            new RelayResult.Refused(
+                RelayResult.Refusal.BALANCE_TOO_LOW,
+                "The fee is %s, but the app pays only %s to the user's executor"
+                    .formatted(fee, proceeds)));
   }
 }

@@ -195,7 +195,11 @@ public final class OrderRelay {
     // Once an xT with this order's nonce has aborted, further xTs no longer affect the user's
     // reputation. Otherwise anyone could ruin it by resubmitting the order with an altered but
     // still valid signature.
-    var user = sameNonce.stream().allMatch(it -> it.aborts() == 0) ? signed.user() : null;
+    // An order that pays from its proceeds needs no balance, so anybody could invent users for it.
+    // Its failures count against its caller alone.
+    var namesUser =
+        !signed.order().paysFromProceeds() && sameNonce.stream().allMatch(it -> it.aborts() == 0);
+    var user = namesUser ? signed.user() : null;
     var needs = new TreeMap<>(Map.of(signed.chainId(), KeyFunds.ANY_ETHER));
     if (signed.order().receiveAtLeast().signum() > 0
         && terms.serves(signed.order().receiveChainId())) {

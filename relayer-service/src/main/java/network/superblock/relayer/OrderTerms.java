@@ -44,7 +44,7 @@ record OrderTerms(RelayerProperties settings) {
 
   /** Checks that an order's simulated gas cost is within the limit and covered by its fee. */
   Optional<Refused> refusalOf(SignedOrder signed, OrderCost cost) {
-    var fee = feeFor(signed.chainId(), signed.permit().permitted().token(), cost);
+    var fee = feeFor(signed.chainId(), signed.feeToken(), cost);
     return refusalOf(cost)
         .or(() ->
             signed.order().fee().compareTo(fee) < 0
@@ -57,7 +57,7 @@ record OrderTerms(RelayerProperties settings) {
 
   /** Checks a signed order before the relayer spends a simulation on it. */
   Optional<Refused> refusalOf(SignedOrder signed, Instant now) {
-    var ofToken = refusalOf(signed.chainId(), signed.permit().permitted().token());
+    var ofToken = refusalOf(signed.chainId(), signed.feeToken());
     if (ofToken.isPresent()) {
       return ofToken;
     }

@@ -15,7 +15,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import network.superblock.api.order.SignedOrder;
+import network.superblock.contracts.OrdersContract;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.signature.SigningKey;
 import network.superblock.protocol.XtId;
 import network.superblock.protocol.queue.StatusName;
@@ -124,6 +127,30 @@ class OrderRelayIT {
         .hasOnlyElementsOfType(RelayResult.Refused.class);
     relayed(reshaped());
     assertThat(queue.calls.getLast()).endsWith("null");
+  }
+
+  @Test
+  void anOrderThatPaysFromItsProceedsNeedsAnAcceptedTokenAndNamesNoUser() {
+    Function<Address, SignedOrder> paidIn =
+        token ->
+            Samples.signed(
+                A,
+                PERMIT,
+                new OrdersContract.Order(
+                    Samples.APP,
+                    ORDER.data(),
+                    USER,
+                    A,
+                    token,
+                    BigInteger.TEN,
+                    Samples.RECIPIENT,
+                    Samples.FEE,
+                    true));
+
+    assertThat(post(paidIn.apply(Samples.APP))).asString().contains("TOKEN_NOT_ACCEPTED");
+    relayed(paidIn.apply(Samples.TOKEN));
+
+    assertThat(queue.calls.getLast()).isEqualTo("xts " + CALLER + " null");
   }
 
   @Test

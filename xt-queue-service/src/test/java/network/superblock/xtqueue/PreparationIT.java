@@ -184,7 +184,7 @@ class PreparationIT {
   @Test
   void aCancelledXtFreesItsNoncesBeforeItsSlotEnds() {
     var other = new Wallet(712);
-    scene.registry.sequencers.clear();
+    scene.registry.resetSequencers();
     var cancelled = other.xt(A, B);
     assertQueued(scene.client, cancelled);
     scene.awaitOffer(cancelled.id());

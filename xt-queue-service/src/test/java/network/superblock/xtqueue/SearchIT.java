@@ -22,7 +22,6 @@ import network.superblock.client.XtApi;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
-import network.superblock.contracts.RouteContract;
 import network.superblock.contracts.SharedContract;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
@@ -139,7 +138,7 @@ class SearchIT {
         served(mailbox, A, contract(1), Bytes.EMPTY),
         served(mailbox, A, bridge, bridgeCall(contract(2))),
         served(mailbox, A, bridge, routeCall(contract(6))),
-        served(mailbox, A, bridge, routeCall(contract(5)).slice(0, 300)),
+        served(mailbox, A, bridge, routeCall(contract(5)).slice(0, 220)),
         new ContractLog(ORDERS, ofOrder, Bytes.EMPTY),
         served(APP, A, contract(4), Bytes.EMPTY),
         served(mailbox, A, contract(1), bridgeCall(contract(5))),
@@ -290,16 +289,25 @@ class SearchIT {
     return Address.fromHex("cc%038x".formatted(number));
   }
 
+  /**
+   * Returns the bridge's message with a list of two calls, the first of which has an exact amount.
+   */
   private static Bytes routeCall(Address target) {
-    var call =
-        new RouteContract.Call(
-            APP, BigInteger.ONE, APP, target, Bytes.EMPTY, APP, APP, BigInteger.ONE);
-    return bridgeCall(RouteContract.ADDRESS).concat(RouteContract.run(call));
+    var first =
+        APP.bytes()
+            .concat(Bytes.of(new byte[22]))
+            .concat(Bytes.fromHex("020004"))
+            .concat(Bytes.of(new byte[36]));
+    var single = bridgeCall(target);
+    return single.slice(0, 106).concat(first).concat(single.slice(106, single.size()));
   }
 
   private static Bytes bridgeCall(Address target) {
     var selector = Bytes.fromHex(org.web3j.crypto.Hash.sha3String("receiveCall()")).slice(0, 4);
-    return selector.concat(Bytes.of(new byte[102])).concat(target.bytes());
+    return selector
+        .concat(Bytes.of(new byte[102]))
+        .concat(target.bytes())
+        .concat(Bytes.of(new byte[25]));
   }
 
   /** Returns the log which says that the router has read a call from the other rollup. */

@@ -53,7 +53,7 @@ export const superblockLink = (number) => link(pathOf('superblock', number), `#$
 export const functionWords = (selector) => (selector ? mono(functionName(selector)) : 'the fallback function');
 
 const CONTRACT_NAMES = {
-  mailbox: 'Mailbox', router: 'CallRouter', adapter: 'Erc7786Adapter', orders: 'Orders', bridge: 'TokenBridge', route: 'Route',
+  mailbox: 'Mailbox', router: 'CallRouter', adapter: 'Erc7786Adapter', orders: 'Orders', bridge: 'TokenBridge',
 };
 
 /** Links to an address. The network's own contracts show their names. */

@@ -100,30 +100,22 @@ final class Abi {
                   o.receiveToken(),
                   o.receiveAtLeast(),
                   o.relayer(),
-                  o.fee()));
+                  o.fee(),
+                  o.paysFromProceeds()));
+      case BridgeContract.Request r ->
+          new DynamicStruct(
+              typed(
+                  r.chain(),
+                  r.token(),
+                  r.amount(),
+                  r.calls(),
+                  r.returnHome(),
+                  r.returnToken(),
+                  r.minimum(),
+                  r.receiver()));
       case BridgeContract.Call c ->
           new DynamicStruct(
-              typed(
-                  c.chain(),
-                  c.token(),
-                  c.amount(),
-                  c.target(),
-                  c.data(),
-                  c.returnHome(),
-                  c.returnToken(),
-                  c.minimum(),
-                  c.receiver()));
-      case RouteContract.Call c ->
-          new DynamicStruct(
-              typed(
-                  c.token(),
-                  c.amount(),
-                  c.reserveIn(),
-                  c.target(),
-                  c.data(),
-                  c.reserveOut(),
-                  c.returnToken(),
-                  c.minimum()));
+              typed(c.target(), c.token(), c.amount(), (long) c.amountAt(), c.data()));
       case Long number -> new Uint256(number);
       case BigInteger number -> new Uint256(number);
       case Boolean flag -> new Bool(flag);

@@ -19,17 +19,34 @@ import network.superblock.ethereum.transaction.Wei;
 public final class BridgeContract {
 
   /**
-   * A request to bridge tokens, call a contract with them, and bridge the proceeds back.
+   * One call that the sender's account makes on the other rollup. All addresses are on that rollup.
+   *
+   * @param token the token to offer: by an allowance, or as the call's value if it is ether
+   * @param amount how much of it to offer, or {@link #ALL}
+   * @param amountAt the offset in {@code data} of a word that the offered amount replaces, or zero
+   */
+  public record Call(Address target, Address token, BigInteger amount, int amountAt, Bytes data) {
+
+    /** Stands for all that the account has gained of a token during the request. */
+    public static final BigInteger ALL = BigInteger.TWO.pow(256).subtract(BigInteger.ONE);
+
+    /** Returns a call that is offered all that the account has gained of a token. */
+    public static Call withAll(Address target, Address token, Bytes data) {
+      return new Call(target, token, ALL, 0, data);
+    }
+  }
+
+  /**
+   * A request to bridge tokens, make calls with them, and bridge the proceeds back.
    *
    * @param token its address on the caller's rollup
    * @param returnToken its address on its home rollup
    */
-  public record Call(
+  public record Request(
       ChainId chain,
       Address token,
       BigInteger amount,
-      Address target,
-      Bytes data,
+      List<Call> calls,
       ChainId returnHome,
       Address returnToken,
       BigInteger minimum,
@@ -73,8 +90,12 @@ public final class BridgeContract {
     return TOKEN_BRIDGE.call("send", destination, token, amount, to);
   }
 
-  public static Bytes sendAndCall(Call call) {
-    return TOKEN_BRIDGE.call("sendAndCall", call);
+  public static Bytes sendAndCall(Request request) {
+    return TOKEN_BRIDGE.call("sendAndCall", request);
+  }
+
+  public static boolean isSendAndCall(Bytes input) {
+    return TOKEN_BRIDGE.isCallOf("sendAndCall", input);
   }
 
   /** Reads the address of a wrapped token, whether or not it is deployed yet. */
@@ -82,9 +103,9 @@ public final class BridgeContract {
     return TOKEN_BRIDGE.query(AbiValues::address, "wrapperOf", home, token);
   }
 
-  /** Reads the executor contract that makes calls and receives payments for a remote sender. */
-  public static ContractCall<Address> executorOf(ChainId chain, Address sender) {
-    return TOKEN_BRIDGE.query(AbiValues::address, "executorOf", chain, sender);
+  /** Reads the account that holds tokens and makes calls for an address of another rollup. */
+  public static ContractCall<Address> accountOf(ChainId chain, Address owner) {
+    return TOKEN_BRIDGE.query(AbiValues::address, "accountOf", chain, owner);
   }
 
   /** Reads how much of a token the bridge has locked to back its wrapped token on a rollup. */
@@ -159,6 +180,7 @@ public final class BridgeContract {
   }
 
   static Bytes creation(Address mailbox) {
-    return TOKEN_BRIDGE.creation(CallRouterContract.address(mailbox));
+    return TOKEN_BRIDGE.creation(
+        OrdersContract.address(mailbox), CallRouterContract.adapter(mailbox));
   }
 }

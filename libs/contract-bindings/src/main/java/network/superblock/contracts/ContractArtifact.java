@@ -26,7 +26,7 @@ enum ContractArtifact {
   ORDERS("Orders"),
   TOKEN_BRIDGE("TokenBridge"),
   RESERVE("Reserve"),
-  ROUTE("Route"),
+
   PING_PONG("PingPong"),
   TOKEN("CrosschainToken"),
   RELAY("Relay"),

@@ -9,6 +9,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.block.ContractLog;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes calls of the {@code Orders} contract, which executes gasless orders that users sign with
@@ -27,7 +28,11 @@ public final class OrdersContract {
    * @param receiveAtLeast by how much that balance must grow, in the token's smallest unit; zero
    *     turns the check off
    * @param relayer the account that gets the fee, regardless of who submits the order
-   * @param fee the relayer's part of the permitted amount, in the permitted token's smallest unit
+   * @param fee the relayer's part of the permitted amount or of the proceeds, in that token's
+   *     smallest unit
+   * @param feeFromProceeds whether the fee is in {@code receiveToken}. {@code data} must then tell
+   *     the app to pay the user's executor, which pays the fee and forwards the rest. Absent means
+   *     false
    */
   public record Order(
       Address app,
@@ -37,7 +42,30 @@ public final class OrdersContract {
       Address receiveToken,
       BigInteger receiveAtLeast,
       Address relayer,
-      BigInteger fee) {}
+      BigInteger fee,
+      @Nullable Boolean feeFromProceeds) {
+
+    public Order {
+      feeFromProceeds = Boolean.TRUE.equals(feeFromProceeds);
+    }
+
+    /** Creates an order whose fee is part of the permitted amount. */
+    public Order(
+        Address app,
+        Bytes data,
+        Address receiver,
+        ChainId receiveChainId,
+        Address receiveToken,
+        BigInteger receiveAtLeast,
+        Address relayer,
+        BigInteger fee) {
+      this(app, data, receiver, receiveChainId, receiveToken, receiveAtLeast, relayer, fee, false);
+    }
+
+    public boolean paysFromProceeds() {
+      return Boolean.TRUE.equals(feeFromProceeds);
+    }
+  }
 
   private OrdersContract() {}
 

@@ -6,6 +6,7 @@ import java.math.BigInteger;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.Hash32;
+import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.block.ContractLog;
 
 /**
@@ -44,6 +45,13 @@ public final class ReserveContract {
    */
   public static Bytes creation(Address wrapper, Address local, long fee, Address funder) {
     return RESERVE.creation(wrapper, local, fee, funder);
+  }
+
+  /** Returns the bridge's call that exchanges all that an account has gained of a token. */
+  public static BridgeContract.Call exchangeAll(Address reserve, Address token, Address receiver) {
+    var data = RESERVE.call("exchange", token, 0L, 0L, receiver);
+    return new BridgeContract.Call(
+        reserve, token, BridgeContract.Call.ALL, Abi.SELECTOR_SIZE + AbiWord.SIZE, data);
   }
 
   public static ContractCall<Stock> stock() {

@@ -30,10 +30,9 @@ public record SharedContract(String name, Hash32 salt, Bytes initCode, long gas,
             "call router", Hash32.ZERO, CallRouterContract.creation(mailbox), 3_500_000, 1),
         adapter(mailbox),
         new SharedContract(
-            "orders contract", Hash32.ZERO, OrdersContract.creation(mailbox), 1_800_000, 0),
+            "orders contract", Hash32.ZERO, OrdersContract.creation(mailbox), 2_500_000, 0),
         new SharedContract(
-            "token bridge", Hash32.ZERO, BridgeContract.creation(mailbox), 5_000_000, 2),
-        new SharedContract("route contract", Hash32.ZERO, RouteContract.creation(), 1_500_000, 1),
+            "token bridge", Hash32.ZERO, BridgeContract.creation(mailbox), 5_800_000, 2),
         new SharedContract("Permit2 contract", Permit2.SALT, Permit2.creation(), 2_300_000, 0));
   }
 

@@ -20,7 +20,7 @@ import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
-import network.superblock.contracts.RouteContract;
+import network.superblock.contracts.ReserveContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
@@ -30,7 +30,6 @@ import network.superblock.devnet.setup.EtherReserve;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
-import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.transaction.Transaction;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.NetworkId;
@@ -45,7 +44,6 @@ import org.junit.jupiter.api.Timeout;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.interactions.Actions;
-import org.web3j.crypto.Hash;
 
 /** What a reader of the console sees and does, in a real browser on the running network. */
 @Timeout(300)
@@ -182,40 +180,31 @@ class ConsoleIT {
     assertThat(browser.complaints()).isEmpty();
   }
 
-  /** Sends ether that arrives as real ether, and ether that Route takes there and back. */
+  /** Sends ether that arrives as real ether, and ether that two exchanges take there and back. */
   private void explainsReserves(DevKey owner, Address receiver) {
     var onB = new NodeClient(network.console().rpcUrl(B));
     var wrapper = onB.read(BRIDGE, BridgeContract.wrapperOf(A, ETHER));
     var reserve = EtherReserve.ADDRESS;
-    var exchange =
-        Bytes.fromHex(Hash.sha3String("exchange(address,uint256,uint256,address)")).slice(0, 4);
-    for (var word :
-        List.of(
-            AbiWord.of(wrapper),
-            AbiWord.of(AMOUNT.longValue()),
-            AbiWord.of(0),
-            AbiWord.of(receiver))) {
-      exchange = exchange.concat(word.bytes());
-    }
-    visitCall(owner, reserve, exchange);
+    visitCall(owner, ReserveContract.exchangeAll(reserve, wrapper, receiver));
     browser.awaitParts(
         "#summary",
         "paying 0.2498 ETH to " + shortly(receiver) + " on rollup 88888, as real ether.",
         " ETH for gas.");
     look("ether");
 
-    // Route's executor pays itself, instead of a pool.
-    var caller = onB.read(BRIDGE, BridgeContract.executorOf(A, owner.address()));
-    var pool = onB.read(RouteContract.ADDRESS, RouteContract.executorOf(caller));
-    var route =
-        new RouteContract.Call(
-            wrapper, AMOUNT, reserve, pool, Bytes.EMPTY, reserve, wrapper, BigInteger.ONE);
-    var xt = visitCall(owner, RouteContract.ADDRESS, RouteContract.run(route));
+    // The account pays itself, instead of a pool.
+    var pool = onB.read(BRIDGE, BridgeContract.accountOf(A, owner.address()));
+    var xt =
+        visitCall(
+            owner,
+            ReserveContract.exchangeAll(reserve, wrapper, pool),
+            BridgeContract.Call.withAll(pool, ETHER, Bytes.EMPTY),
+            ReserveContract.exchangeAll(reserve, ETHER, pool));
     browser.awaitParts(
         "#summary",
-        "to Route on rollup 88888. It arrived as ETH.77777.",
+        "to its account on rollup 88888. It arrived as ETH.77777.",
         "gave 0.2498 ETH for 0.25 ETH.77777.",
-        "Route called the fallback function on " + shortly(pool),
+        "The account called the fallback function on " + shortly(pool),
         "gave 0.2497 ETH.77777 for 0.2498 ETH.",
         "0.2497 ETH came back to " + shortly(owner.address()) + " on rollup 77777, as real ether.");
     look("route");
@@ -223,10 +212,10 @@ class ConsoleIT {
     browser.awaitParts(".rows tr:has(a[href='/xt/" + xt + "'])", "Called in an xT of");
   }
 
-  private XtId visitCall(DevKey owner, Address target, Bytes data) {
+  private XtId visitCall(DevKey owner, BridgeContract.Call... calls) {
     var call =
-        new BridgeContract.Call(
-            B, ETHER, AMOUNT, target, data, A, ETHER, BigInteger.ZERO, owner.address());
+        new BridgeContract.Request(
+            B, ETHER, AMOUNT, List.of(calls), A, ETHER, BigInteger.ZERO, owner.address());
     return visit(prepared(owner, BridgeContract.sendAndCall(call)));
   }
 
@@ -277,7 +266,15 @@ class ConsoleIT {
 
   private static Bytes bridgeCall(Address target, Bytes data, Address receiver) {
     return BridgeContract.sendAndCall(
-        new BridgeContract.Call(B, ETHER, AMOUNT, target, data, A, ETHER, AMOUNT, receiver));
+        new BridgeContract.Request(
+            B,
+            ETHER,
+            AMOUNT,
+            List.of(BridgeContract.Call.withAll(target, ETHER, data)),
+            A,
+            ETHER,
+            AMOUNT,
+            receiver));
   }
 
   private XtRequest prepared(DevKey owner, Bytes data) {

@@ -168,7 +168,7 @@ public final class TokenPair {
                 fields("address token,uint256 amount"),
                 fields(
                     "address user,address app,bytes data,address receiver,uint256 receiveChainId,"
-                        + "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee"),
+                        + "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee,bool feeFromProceeds"),
                 A,
                 Permit2.ADDRESS,
                 message.set("witness", witness.put("user", user.address().toString())));

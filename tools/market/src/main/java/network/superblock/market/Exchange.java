@@ -1,9 +1,9 @@
 package network.superblock.market;
 
 import java.math.BigInteger;
+import java.util.List;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
-import network.superblock.contracts.OrdersContract;
 import network.superblock.contracts.Permit2;
 import network.superblock.contracts.TokenContract;
 import network.superblock.ethereum.Address;
@@ -169,28 +169,20 @@ record Exchange(Side a, Side b, Address bridge, Address swapRouter, Address pool
     return new Market.LocalSale(silverOn(b), swapRouter, sale(false, 100 * LARGEST_TRADE, seller));
   }
 
-  /** Returns the proxy contract through which the bridge makes this sender's calls. */
-  Address executorOf(Address sender) {
-    return a.nodes().best().read(bridge, BridgeContract.executorOf(a.chain(), sender));
-  }
-
-  /**
-   * Returns the proxy contract through which the bridge makes calls for a user's relayed orders.
-   * The user's direct bridge calls go through a different proxy.
-   */
-  Address executorOfOrders(Address orders, Address user) {
-    return executorOf(a.nodes().best().read(orders, OrdersContract.executorOf(user)));
+  /** Returns the account on rollup B through which the bridge makes this sender's calls. */
+  Address accountOf(Address sender) {
+    return a.nodes().best().read(bridge, BridgeContract.accountOf(a.chain(), sender));
   }
 
   /** Returns the bridge calldata for a swap from rollup A on rollup B's pool. */
-  Bytes swap(long amount, long minimum, Address executor, Address receiver) {
+  Bytes swap(long amount, long minimum, Address account, Address receiver) {
     return BridgeContract.sendAndCall(
-        new BridgeContract.Call(
+        new BridgeContract.Request(
             b.chain(),
             goldOn(a),
             BigInteger.valueOf(amount),
-            swapRouter,
-            sale(true, amount, executor),
+            List.of(
+                BridgeContract.Call.withAll(swapRouter, goldOn(b), sale(true, amount, account))),
             b.chain(),
             silverOn(b),
             BigInteger.valueOf(minimum),

@@ -21,7 +21,7 @@ public final class Permits {
   private static final String PERMISSIONS = "TokenPermissions(address token,uint256 amount)";
   private static final String ORDER =
       "Order(address user,address app,bytes data,address receiver,uint256 receiveChainId,"
-          + "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee)";
+          + "address receiveToken,uint256 receiveAtLeast,address relayer,uint256 fee,bool feeFromProceeds)";
   private static final String TRANSFER =
       "PermitWitnessTransferFrom(TokenPermissions permitted,address spender,uint256 nonce,"
           + "uint256 deadline,Order witness)";
@@ -91,7 +91,8 @@ public final class Permits {
             order.receiveToken(),
             order.receiveAtLeast(),
             order.relayer(),
-            order.fee());
+            order.fee(),
+            order.paysFromProceeds() ? 1L : 0L);
     var permitted = struct(PERMISSIONS, permit.permitted().token(), permit.permitted().amount());
     var transfer =
         struct(

@@ -5,14 +5,12 @@ import static network.superblock.market.Exchange.CALL_GAS;
 import static network.superblock.market.Exchange.LIQUIDITY;
 
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.ReserveContract;
-import network.superblock.contracts.RouteContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.ethereum.Address;
@@ -39,10 +37,9 @@ final class RoutedPool {
   private final Address goldReserve;
   private final Address etherReserve;
   private final BigInteger unbackedAtOpening;
-  private final Map<Address, Payees> users = new ConcurrentHashMap<>();
 
-  /** The two per-user proxy contracts on rollup B that hold a swap's tokens in transit. */
-  private record Payees(Address ofBridge, Address ofRoute) {}
+  /** Each user's account on rollup B, which holds a swap's tokens in transit. */
+  private final Map<Address, Address> users = new ConcurrentHashMap<>();
 
   /**
    * Adds transactions to the batch that deploy a Uniswap pool and two token conversion contracts on
@@ -79,38 +76,27 @@ final class RoutedPool {
     return amount - Math.ceilDiv(amount * FEE_IN_MILLIONTHS, 1_000_000);
   }
 
-  /** Registers a user and its bridge proxy contract, so that their balances are checked. */
-  void add(Address user, Address executor) {
-    var ofRoute =
-        exchange.b().nodes().best().read(RouteContract.ADDRESS, RouteContract.executorOf(executor));
-    users.put(user, new Payees(executor, ofRoute));
+  /** Registers a user and its account on rollup B, so that their balances are checked. */
+  void add(Address user, Address account) {
+    users.put(user, account);
   }
 
   /** Returns the bridge calldata for a cross-rollup swap. The user must have been registered. */
   Bytes swap(long amount, long minimum, Address user) {
+    var account = requireNonNull(users.get(user));
     var sale =
         Words.multicall(
             Exchange.sale(gold, weth, lessFee(amount), swapRouter),
-            Words.call(
-                "unwrapWETH9(uint256,address)", 0L, requireNonNull(users.get(user)).ofRoute()));
-    var sent = BigInteger.valueOf(amount);
-    var route =
-        new RouteContract.Call(
-            exchange.b().wrapper(),
-            sent,
-            goldReserve,
-            swapRouter,
-            sale,
-            etherReserve,
-            etherOfA,
-            BigInteger.ZERO);
+            Words.call("unwrapWETH9(uint256,address)", 0L, account));
     return BridgeContract.sendAndCall(
-        new BridgeContract.Call(
+        new BridgeContract.Request(
             exchange.b().chain(),
             exchange.a().own(),
-            sent,
-            RouteContract.ADDRESS,
-            RouteContract.run(route),
+            BigInteger.valueOf(amount),
+            List.of(
+                ReserveContract.exchangeAll(goldReserve, exchange.b().wrapper(), account),
+                BridgeContract.Call.withAll(swapRouter, gold, sale),
+                ReserveContract.exchangeAll(etherReserve, ETHER, account)),
             exchange.a().chain(),
             ETHER,
             BigInteger.valueOf(minimum),
@@ -123,8 +109,7 @@ final class RoutedPool {
     var head = onB.height();
     var ofGold = onB.read(goldReserve, ReserveContract.stock(), NodeClient.at(head));
     var ofEther = onB.read(etherReserve, ReserveContract.stock(), NodeClient.at(head));
-    var onTheWay = new ArrayList<>(List.of(RouteContract.ADDRESS));
-    users.forEach((user, its) -> onTheWay.addAll(List.of(user, its.ofBridge(), its.ofRoute())));
+    var onTheWay = Stream.concat(users.keySet().stream(), users.values().stream());
     return new ReserveBooks(
         new ReserveBooks.Ledger(
             historyOfB.exchanges(onB, head, goldReserve),
@@ -138,7 +123,7 @@ final class RoutedPool {
             .map(it -> onA.balance(it).amount())
             .reduce(BigInteger.ZERO, BigInteger::add),
         unbacked(exchange, etherOfA).subtract(unbackedAtOpening),
-        onTheWay.stream().map(it -> heldBy(onB, it)).reduce(BigInteger.ZERO, BigInteger::add));
+        onTheWay.map(it -> heldBy(onB, it)).reduce(BigInteger.ZERO, BigInteger::add));
   }
 
   private BigInteger heldBy(NodeClient onB, Address account) {

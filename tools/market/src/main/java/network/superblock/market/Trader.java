@@ -72,7 +72,7 @@ final class Trader {
   private final Optional<RoutedPool> routedPool;
   private final Bookkeeper books;
   private final XtSigner signer;
-  private final Address executor;
+  private final Address account;
   private final Queue<LocalSwap> localSwaps = new ConcurrentLinkedQueue<>();
   private long swaps;
   private volatile Optional<OpenTrade> lastTrade = Optional.empty();
@@ -102,13 +102,10 @@ final class Trader {
     // key.
     this.network = network.withApiKey(key.address().toString());
     this.signer = signerOf(key);
-    this.executor =
-        relayer
-            .map(terms -> exchange.executorOfOrders(terms.orders(), key.address()))
-            .orElseGet(() -> exchange.executorOf(key.address()));
+    this.account = exchange.accountOf(key.address());
     this.swaps = random.nextInt(SWAPS_PER_FAILURE);
     this.routedPool = routedPool;
-    routedPool.ifPresent(pool -> pool.add(key.address(), executor));
+    routedPool.ifPresent(pool -> pool.add(key.address(), account));
   }
 
   TraderRole role() {
@@ -146,7 +143,7 @@ final class Trader {
     var trade = begin(false, arrival, isWanted);
     return relayer.isPresent()
         ? order(nextAmount(), trade)
-        : swap(key, signer, executor, nextAmount(), trade);
+        : swap(key, signer, account, nextAmount(), trade);
   }
 
   /** Initializes the user's HTTP client ahead of time, to keep that out of measurements. */
@@ -158,7 +155,7 @@ final class Trader {
   private Optional<Trade> trade(BooleanSupplier isWanted) throws InterruptedException {
     var amount = nextAmount();
     return switch (role) {
-      case SWAPPER -> Optional.of(swap(key, signer, executor, amount, beginSwap(isWanted)));
+      case SWAPPER -> Optional.of(swap(key, signer, account, amount, beginSwap(isWanted)));
       case RELAYED_SWAPPER, ROUTED_SWAPPER -> Optional.of(order(amount, beginSwap(isWanted)));
       case SPONSORED_SWAPPER -> Optional.of(swapSponsored(amount, beginSwap(isWanted)));
       case MOVER, NONCE_THIEF, ONE_BLOCK -> Optional.of(move(amount, isWanted));
@@ -206,7 +203,7 @@ final class Trader {
     var home = exchange.a().chain();
     var wallet = new NodeClient(network.walletRpcUrl(home));
     var user = key.address();
-    var input = exchange.swap(amount, minimum(amount, trade.missesMinimum()), executor, user);
+    var input = exchange.swap(amount, minimum(amount, trade.missesMinimum()), account, user);
     return trade.sendSponsored(
         wallet,
         () -> {
@@ -237,7 +234,7 @@ final class Trader {
             exchange.bridge(),
             routedPool
                 .map(pool -> pool.swap(amount, minimum, key.address()))
-                .orElseGet(() -> exchange.swap(amount, minimum, executor, key.address())),
+                .orElseGet(() -> exchange.swap(amount, minimum, account, key.address())),
             key.address(),
             home.chain(),
             routedPool.isPresent() ? Address.ZERO : exchange.silverOn(home),
@@ -292,7 +289,7 @@ final class Trader {
       }
       onA.awaitLast(FUNDING_TIMEOUT);
       onB.awaitLast(FUNDING_TIMEOUT);
-      return Optional.of(exchange.executorOf(wallet.address()));
+      return Optional.of(exchange.accountOf(wallet.address()));
     } catch (NodeException _) {
       return Optional.empty();
     }

@@ -1,7 +1,6 @@
 package network.superblock.xtqueue.postgres;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.api.xt.LegCalls.ContractAddresses;
 import network.superblock.contracts.OrdersContract;
@@ -37,7 +36,7 @@ record AccountRow(Address account, Role role) {
     var targets =
         logs.stream()
             .filter(log -> log.contract().equals(contracts.mailbox()))
-            .flatMap(log -> servedCall(chain, log, contracts).stream())
+            .flatMap(log -> servedCalls(chain, log, contracts).stream())
             .flatMap(call -> Stream.of(call.app(), call.target()));
     return Stream.concat(
             users.map(user -> new AccountRow(user, Role.USER)),
@@ -47,15 +46,15 @@ record AccountRow(Address account, Role role) {
         .toList();
   }
 
-  private static Optional<RoutedCall> servedCall(
+  private static List<RoutedCall> servedCalls(
       ChainId chain, ContractLog log, ContractAddresses contracts) {
     try {
       var event = MailboxEvent.read(chain, log.topics(), log.data());
       return event.orElse(null) instanceof MailboxAccess.Consumed(var message)
           ? RoutedCall.of(message, contracts.router(), contracts.bridge(), contracts.adapter())
-          : Optional.empty();
+          : List.of();
     } catch (MalformedAbiException _) {
-      return Optional.empty();
+      return List.of();
     }
   }
 }

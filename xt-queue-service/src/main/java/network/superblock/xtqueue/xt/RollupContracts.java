@@ -6,7 +6,6 @@ import network.superblock.api.xt.LegCalls.ContractAddresses;
 import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.OrdersContract;
-import network.superblock.contracts.RouteContract;
 import network.superblock.ethereum.Address;
 import org.springframework.stereotype.Component;
 
@@ -29,7 +28,6 @@ public final class RollupContracts {
                 CallRouterContract.address(mailbox),
                 CallRouterContract.adapter(mailbox),
                 OrdersContract.address(mailbox),
-                BridgeContract.address(mailbox),
-                RouteContract.ADDRESS));
+                BridgeContract.address(mailbox)));
   }
 }

@@ -105,6 +105,11 @@ public record SignedOrder(
     return Keccak256.hash(AbiWord.of(chainId.value()).bytes().concat(withoutApproval));
   }
 
+  /** Returns the token in which the order pays the relayer. */
+  public Address feeToken() {
+    return order.paysFromProceeds() ? order.receiveToken() : permit.permitted().token();
+  }
+
   public Instant deadline() {
     return Instant.ofEpochSecond(permit.deadline().min(LAST_SECOND).longValueExact());
   }

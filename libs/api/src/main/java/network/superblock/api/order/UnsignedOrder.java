@@ -11,12 +11,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param chainId the rollup that holds the tokens
  * @param user the account that owns the tokens and will sign
- * @param token the token that the order spends, and in which it pays the fee
+ * @param token the token that the order spends, and in which it pays the fee unless {@code
+ *     proceedsToken} is set
  * @param amount what the app may take, in the token's smallest unit; the fee comes on top
  * @param app the contract to call
  * @param data the calldata for {@code app}
  * @param signatureGas what a smart wallet needs to check its signature, up to 3,000,000 gas; absent
  *     for an ordinary signature
+ * @param proceedsToken the token that the app pays to the user's executor, if the fee is to come
+ *     from it
  */
 public record UnsignedOrder(
     ChainId chainId,
@@ -25,7 +28,8 @@ public record UnsignedOrder(
     BigInteger amount,
     Address app,
     Bytes data,
-    @Nullable Long signatureGas) {
+    @Nullable Long signatureGas,
+    @Nullable Address proceedsToken) {
 
   private static final int MAX_DATA = SignedOrder.MAX_BYTES - 65;
   private static final long MAX_SIGNATURE_GAS = 3_000_000;
@@ -39,5 +43,22 @@ public record UnsignedOrder(
     if (signatureGas != null && (signatureGas < 0 || signatureGas > MAX_SIGNATURE_GAS)) {
       throw new IllegalArgumentException("signatureGas must be from 0 to " + MAX_SIGNATURE_GAS);
     }
+  }
+
+  /** Creates a request for an order whose fee comes on top of its amount. */
+  public UnsignedOrder(
+      ChainId chainId,
+      Address user,
+      Address token,
+      BigInteger amount,
+      Address app,
+      Bytes data,
+      @Nullable Long signatureGas) {
+    this(chainId, user, token, amount, app, data, signatureGas, null);
+  }
+
+  /** Returns the token in which the order would pay the relayer. */
+  public Address feeToken() {
+    return proceedsToken == null ? token : proceedsToken;
   }
 }

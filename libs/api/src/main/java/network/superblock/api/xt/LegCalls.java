@@ -48,13 +48,7 @@ public record LegCalls(
    * @param adapter the ERC-7786 gateway on top of the router
    * @param orders executes users' signed orders
    * @param bridge moves tokens between rollups
-   * @param route swaps bridged tokens for local ones, and calls an app with them
    */
   public record ContractAddresses(
-      Address mailbox,
-      Address router,
-      Address adapter,
-      Address orders,
-      Address bridge,
-      Address route) {}
+      Address mailbox, Address router, Address adapter, Address orders, Address bridge) {}
 }

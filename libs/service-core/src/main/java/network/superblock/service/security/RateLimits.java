@@ -15,6 +15,7 @@ import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.http.ProblemType;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
+import org.springframework.http.server.PathContainer;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.util.ConcurrentLruCache;
 import org.springframework.util.StringUtils;
@@ -25,7 +26,8 @@ import reactor.core.publisher.Mono;
 
 /**
  * Rate-limits HTTP write requests per service, valid API key, or else IP address. On a devnet,
- * where all callers share one IP address, any API key counts as valid.
+ * where all callers share one IP address, any API key counts as valid. Also bounds the event
+ * streams that are open at a time.
  */
 final class RateLimits implements WebFilter {
 
@@ -41,8 +43,11 @@ final class RateLimits implements WebFilter {
    */
   private static final Pattern RELAYED = Pattern.compile("(key )?\\S{1,80}");
 
+  private static final int MAX_STREAMS = 8_192;
+
   private record Allowance(CallerName name, int requests) {}
 
+  private final CallerQuota streams = new CallerQuota(MAX_STREAMS);
   private final SecurityProperties.Limit limit;
   private final boolean takesEveryKey;
   private final boolean anybodyMaySubmit;
@@ -63,7 +68,12 @@ final class RateLimits implements WebFilter {
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
     exchange.getAttributes().put(RateLimits.class.getName(), this);
     if (READING.contains(exchange.getRequest().getMethod())) {
-      return chain.filter(exchange);
+      return isEventStream(exchange.getRequest())
+          ? streams.run(
+              callerOf(exchange.getRequest()),
+              chain.filter(exchange),
+              () -> ProblemType.OVERLOADED.exception("Too many event streams are open. Close some"))
+          : chain.filter(exchange);
     }
     var caller = callerOf(exchange.getRequest());
     exchange.getAttributes().put(Caller.class.getName(), caller);
@@ -75,6 +85,13 @@ final class RateLimits implements WebFilter {
     var requests = caller.limiter().getRateLimiterConfig().getLimitForPeriod();
     var detail = "The limit is %d requests in %s".formatted(requests, limit.period());
     return Mono.error(ProblemType.RATE_LIMITED.exception(detail));
+  }
+
+  private static boolean isEventStream(ServerHttpRequest request) {
+    return request.getPath().elements().stream()
+        .anyMatch(it ->
+            it instanceof PathContainer.PathSegment segment
+                && segment.valueToMatch().equals("events"));
   }
 
   /**

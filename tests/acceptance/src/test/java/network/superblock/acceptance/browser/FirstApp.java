@@ -153,9 +153,9 @@ public final class FirstApp implements AutoCloseable {
     browser.awaitParts(
         "#summary",
         who,
-        "sent 10 GOLD from rollup 77777 to Route",
+        "sent 10 GOLD from rollup 77777 to its account",
         "gave 9.995 GOLD for 10 GOLD.77777.",
-        "Route called multicall on",
+        "The account called multicall on",
         "0.0993",
         "ETH came back to " + who,
         "as real ether.",

@@ -2,17 +2,15 @@
 pragma solidity ^0.8.37;
 
 import {ERC20, IERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
-import {Executor} from "../src/bridge/Executor.sol";
 import {Funds} from "../src/bridge/Funds.sol";
 import {Reserve} from "../src/bridge/Reserve.sol";
-import {Route} from "../src/bridge/Route.sol";
+import {RemoteAccount} from "../src/bridge/RemoteAccount.sol";
 import {InvariantTest, vm} from "./Vm.sol";
 
 address constant ETHER = address(0);
 address constant FUNDER = address(0xf00d);
 address constant ALICE = address(0xa11ce);
 address constant MALLORY = address(0xbad);
-Reserve constant NONE = Reserve(payable(0));
 
 using Funds for address;
 
@@ -58,19 +56,14 @@ contract Pool {
     }
 }
 
-/// @notice Passes for a reserve or a receiver, and tries one call of its own whenever it is called or paid.
+/// @notice Passes for an app or a receiver, and tries one call of its own whenever it is called or paid.
 contract Impostor {
-    address private _counterpart;
     address private _target;
     bytes private _data;
     bytes public response;
 
-    function plan(address counterpart_, address target, bytes calldata data) external {
-        (_counterpart, _target, _data) = (counterpart_, target, data);
-    }
-
-    function counterpart(address) external view returns (address) {
-        return _counterpart;
+    function plan(address target, bytes calldata data) external {
+        (_target, _data) = (target, data);
     }
 
     receive() external payable {
@@ -82,7 +75,8 @@ contract Impostor {
     }
 }
 
-/// @notice Two reserves with a fee of 1 %, a pool, and two callers. Each has `START` of its tokens.
+/// @notice Two reserves with a fee of 1 %, a pool, and two users. Each has `START` of its tokens.
+/// @dev This contract plays the bridge for the users' two accounts.
 abstract contract Reserves {
     uint256 internal constant START = 1_000_000;
 
@@ -92,7 +86,8 @@ abstract contract Reserves {
     address[4] internal tokens = [wrappedUsd, usd, ETHER, wrappedEther];
     Reserve internal dollars = new Reserve(wrappedUsd, usd, 10_000, FUNDER);
     Reserve internal ethers = new Reserve(wrappedEther, ETHER, 10_000, FUNDER);
-    Route internal route = new Route();
+    RemoteAccount internal hers = new RemoteAccount();
+    RemoteAccount internal his = new RemoteAccount();
     Pool internal pool = new Pool();
     Impostor internal impostor = new Impostor();
 
@@ -108,8 +103,6 @@ abstract contract Reserves {
     function _fund(address user, uint256 token) private {
         _give(tokens[token], user, START);
         if (tokens[token] == ETHER) return;
-        vm.prank(user);
-        IERC20(tokens[token]).approve(address(route), type(uint256).max);
         vm.prank(user);
         IERC20(tokens[token]).approve(address(_reserveOf(token)), type(uint256).max);
     }
@@ -132,13 +125,31 @@ abstract contract Reserves {
         for (uint256 i = 0; i < tokens.length; i++) all = abi.encodePacked(all, tokens[i].heldBy(account));
     }
 
-    function _run(address caller, Route.Call memory call) internal returns (bool succeeded, bytes memory response) {
-        vm.prank(caller);
-        return address(route).call{value: call.token == ETHER ? call.amount : 0}(abi.encodeCall(route.run, (call)));
+    /// @dev Delivers tokens to an account, and has it run a list of calls.
+    function _run(RemoteAccount account, address token, uint256 amount, bytes memory calls)
+        internal
+        returns (bool succeeded, bytes memory response)
+    {
+        uint256 older = token.heldBy(address(account));
+        _give(token, address(account), amount);
+        return address(account).call(abi.encodeCall(account.run, (token, older, calls)));
+    }
+
+    /// @dev Packs a call that is offered all that the list has gained of a token.
+    function _withAll(address to, address token, uint16 offset, bytes memory data)
+        internal
+        pure
+        returns (bytes memory)
+    {
+        return abi.encodePacked(to, token, offset, uint8(1), uint16(data.length), data);
+    }
+
+    function _through(Reserve reserve, address token) internal view returns (bytes memory) {
+        return _withAll(address(reserve), token, 36, abi.encodeCall(reserve.exchange, (token, 0, 0, address(hers))));
     }
 }
 
-contract RouteTest is Reserves {
+contract ReserveAndAccountTest is Reserves {
     bytes private constant REENTRY = abi.encodeWithSignature("ReentrancyGuardReentrantCall()");
 
     function setUp() external {
@@ -170,7 +181,7 @@ contract RouteTest is Reserves {
         ethers.exchange(ETHER, 100, 0, ALICE);
         vm.expectPartialRevert(Reserve.ReceiverCannotSpend.selector);
         _exchange(ethers, wrappedEther, 100, address(0));
-        impostor.plan(ETHER, address(ethers), abi.encodeCall(ethers.exchange, (ETHER, 0, 0, ALICE)));
+        impostor.plan(address(ethers), abi.encodeCall(ethers.exchange, (ETHER, 0, 0, ALICE)));
         _exchange(ethers, wrappedEther, 100, address(impostor));
         vm.assertEq(impostor.response(), REENTRY);
     }
@@ -187,7 +198,7 @@ contract RouteTest is Reserves {
         this.open(wrappedEther, ETHER, 1_000_000);
     }
 
-    function test_OnlyTheFunderEmptiesAReserveAndARouteThenNamesIt() external {
+    function test_OnlyTheFunderEmptiesAReserveAndACallThenNamesIt() external {
         vm.expectPartialRevert(Reserve.NotTheFunder.selector);
         ethers.withdraw(only(wrappedEther), 1, ALICE);
         vm.prank(FUNDER);
@@ -217,67 +228,32 @@ contract RouteTest is Reserves {
         vm.assertEq(_balances(FUNDER), abi.encode(START, START, 0, 0));
     }
 
-    function test_ProceedsAndUnspentInputComeBackAsWrappers() external {
-        _returns(_sale(790, 500), 495);
+    function test_EachCallUsesWhatTheOneBeforeHasProduced() external {
+        (, bytes memory response) = _run(hers, wrappedUsd, 1000, _sale(790, 500));
 
-        vm.assertEq(_balances(ALICE), abi.encode(START - 1000 + 198, START, START, START + 495));
-        vm.assertEq(IERC20(usd).allowance(route.executorOf(ALICE), address(pool)), 0);
+        vm.assertEq(response, abi.encode(abi.encode(495)));
+        vm.assertEq(_balances(address(hers)), abi.encode(0, 200, 0, 495));
+        vm.assertEq(IERC20(usd).allowance(address(hers), address(pool)), 0);
     }
 
-    function test_TheOppositeSwapGivesTheTargetRealEther() external {
-        bytes memory data = abi.encodeCall(pool.trade, (ETHER, 890, usd, 500));
-        _returns(Route.Call(wrappedEther, 1000, ethers, address(pool), data, dollars, wrappedUsd, 495), 495);
+    function test_OlderBalancesAreOfferedOnlyByAnExactAmount() external {
+        for (uint256 i = 0; i < tokens.length; i++) _give(tokens[i], address(hers), 700);
+        bytes memory tooMuch = "ERC20InsufficientAllowance(address,uint256,uint256)";
+        _fails(_sale(991, 0), abi.encodeWithSignature(string(tooMuch), pool, 990, 991));
+        
+        _run(hers, wrappedUsd, 1000, _sale(990, 500));
+        vm.assertEq(_balances(address(hers)), abi.encode(1700, 700, 700, 1195));
 
-        vm.assertEq(_balances(ALICE), abi.encode(START + 495, START, START, START - 1000 + 99));
+        bytes memory data = abi.encodeCall(ethers.exchange, (ETHER, 0, 0, ALICE));
+        _run(hers, ETHER, 0, abi.encodePacked(ethers, ETHER, uint16(36), uint8(2), uint16(132), uint256(600), data));
+        vm.assertEq(address(hers).balance, 100);
+        vm.assertEq(wrappedEther.heldBy(ALICE), START + 594);
     }
 
-    function test_AGiftMeetsNoMinimumAndAnEmptyCallFetchesIt() external {
-        _give(ETHER, route.executorOf(ALICE), 700);
-        Route.Call memory call = _sale(990, 500);
-        call.minimum = 496;
-        _fails(call, abi.encodeWithSelector(Route.ReturnedTooLittle.selector, 495, 496));
+    function testFuzz_AMalformedListRevertsOrMovesNothing(bytes calldata calls) external {
+        _run(hers, usd, 5, calls);
 
-        _returns(Route.Call(ETHER, 0, NONE, address(0), "", NONE, ETHER, 700), 700);
-    }
-
-    function test_AGiftNeitherBlocksAPlainExchangeNorMeetsItsMinimum() external {
-        _give(wrappedUsd, route.executorOf(ALICE), 2 * START);
-        _give(usd, route.executorOf(ALICE), 700);
-        Route.Call memory call = Route.Call(wrappedUsd, 1000, dollars, address(0), "", NONE, usd, 991);
-        _fails(call, abi.encodeWithSelector(Route.ReturnedTooLittle.selector, 990, 991));
-        call.minimum = 990;
-        _returns(call, 990);
-    }
-
-    function test_AHostileReserveGetsNoOlderBalance() external {
-        address executor = route.executorOf(ALICE);
-        _give(ETHER, executor, 700);
-        impostor.plan(ETHER, MALLORY, "");
-        Reserve hostile = Reserve(payable(impostor));
-        _returns(Route.Call(wrappedUsd, 1000, dollars, address(0), "", hostile, usd, 0), 990);
-        _returns(Route.Call(usd, 0, hostile, address(0), "", hostile, usd, 0), 0);
-        vm.assertEq(executor.balance, 700);
-    }
-
-    function test_ATargetCanNeitherReenterNorTakeAnOlderBalance() external {
-        _give(usd, route.executorOf(ALICE), 700);
-        Route.Call memory call = _sale(991, 0);
-        _fails(call, abi.encodeWithSignature("ERC20InsufficientAllowance(address,uint256,uint256)", pool, 990, 991));
-        (call.target, call.data) = (address(route), abi.encodeCall(route.run, (call)));
-        _fails(call, REENTRY);
-    }
-
-    function test_ATokenAsTheTargetGivesNoPowerOverAnotherCaller() external {
-        Route.Call memory call;
-        (call.target, call.data) = (usd, abi.encodeCall(IERC20.transferFrom, (ALICE, MALLORY, 1)));
-        (bool succeeded,) = _run(MALLORY, call);
-        vm.assertEq(succeeded, false);
-
-        call.data = abi.encodeCall(IERC20.approve, (MALLORY, 5));
-        _run(MALLORY, call);
-        vm.assertEq(IERC20(usd).allowance(route.executorOf(MALLORY), MALLORY), 5);
-        vm.assertEq(IERC20(usd).allowance(route.executorOf(ALICE), MALLORY), 0);
-        vm.assertEq(IERC20(usd).allowance(address(route), MALLORY), 0);
+        vm.assertEq(_balances(address(hers)), abi.encode(0, 5, 0, 0));
     }
 
     function open(address wrapper, address local, uint256 fee) external {
@@ -296,34 +272,27 @@ contract RouteTest is Reserves {
         reserve.withdraw(both, type(uint256).max, FUNDER);
     }
 
-    function _sale(uint256 takes, uint256 pays) private view returns (Route.Call memory) {
-        bytes memory data = abi.encodeCall(pool.trade, (usd, takes, ETHER, pays));
-        return Route.Call(wrappedUsd, 1000, dollars, address(pool), data, ethers, wrappedEther, 0);
+    function _sale(uint256 takes, uint256 pays) private view returns (bytes memory) {
+        bytes memory trade = _withAll(address(pool), usd, 0, abi.encodeCall(pool.trade, (usd, takes, ETHER, pays)));
+        return bytes.concat(_through(dollars, wrappedUsd), trade, _through(ethers, ETHER));
     }
 
-    function _returns(Route.Call memory call, uint256 amount) private {
-        (, bytes memory response) = _run(ALICE, call);
-        vm.assertEq(response, abi.encode(amount));
-    }
-
-    function _fails(Route.Call memory call, bytes memory reason) private {
-        (, bytes memory response) = _run(ALICE, call);
+    function _fails(bytes memory calls, bytes memory reason) private {
+        (, bytes memory response) = _run(hers, wrappedUsd, 1000, calls);
         vm.assertEq(response, reason);
     }
 }
 
-/// @notice Alice trades, and her executor holds a gift of each token. Mallory names any target and any reserve.
-contract RouteActors is Reserves {
-    uint256 private constant GIFT = 777;
+/// @notice Alice trades, also with a hostile app, and keeps savings in her account. Mallory makes any calls.
+contract AccountActors is Reserves {
+    uint256 private constant SAVINGS = 777;
 
-    address private immutable _hers;
     bytes private _ofAlice;
     uint256[2] private _leastWorth;
 
     constructor() {
         _open();
-        _hers = route.executorOf(ALICE);
-        for (uint256 i = 0; i < tokens.length; i++) _give(tokens[i], _hers, GIFT);
+        for (uint256 i = 0; i < tokens.length; i++) _give(tokens[i], address(hers), SAVINGS);
         _ofAlice = _balances(ALICE);
     }
 
@@ -332,28 +301,34 @@ contract RouteActors is Reserves {
         _;
     }
 
-    /// @dev Any of her four tokens may be the same as another, and either reserve may be left out.
-    function trade(uint8 sold, uint8 bought, uint8 reserves, uint8 amount, uint8 pays) external keepsWorth {
-        Route.Call memory call;
-        (call.token, call.amount, call.returnToken) = (tokens[sold % 4], amount, tokens[bought % 4]);
-        if (reserves & 1 != 0) (call.reserveIn, sold) = (_reserveOf(sold), sold ^ 1);
-        if (reserves & 2 != 0) (call.reserveOut, bought) = (_reserveOf(bought), bought ^ 1);
-        call.target = address(pool);
-        call.data = abi.encodeCall(pool.trade, (tokens[sold % 4], amount / 2, tokens[bought % 4], pays));
-        (bool succeeded,) = _run(ALICE, call);
+    /// @dev Any of her four tokens may be the same as another, and either reserve may be left out. The hostile app is
+    /// offered what is left, and tries a theft. What the list has gained then goes home.
+    function trade(uint8 sold, uint8 bought, uint8 reserves, uint8 amount, bytes32 dice) external keepsWorth {
+        address input = tokens[sold % 4];
+        bytes memory calls = reserves & 1 == 0 ? bytes("") : _through(_reserveOf(sold), input);
+        address spent = tokens[(sold ^ reserves & 1) % 4];
+        bytes memory data = abi.encodeCall(pool.trade, (spent, amount / 2, tokens[bought % 4], uint8(dice[0])));
+        calls = bytes.concat(calls, _withAll(address(pool), spent, 0, data));
+        if (reserves & 2 != 0) calls = bytes.concat(calls, _through(_reserveOf(bought), tokens[bought % 4]));
+        _plan(dice);
+        (bool succeeded,) = _run(hers, input, amount, bytes.concat(calls, _withAll(address(impostor), spent, 0, "")));
         vm.assertEq(succeeded, true);
+        for (uint256 i = 0; i < tokens.length; i++) {
+            hers.pay(tokens[i], ALICE, tokens[i].heldBy(address(hers)) - SAVINGS);
+        }
         _ofAlice = _balances(ALICE);
     }
 
     function attack(uint256 seed) external keepsWorth {
         bytes32 dice = keccak256(abi.encode(seed));
-        Reserve[4] memory reserves = [NONE, NONE, _reserveOf(uint8(dice[0])), Reserve(payable(impostor))];
-        Route.Call memory call;
-        (call.token, call.amount, call.returnToken) = (_token(dice[0]), uint8(dice[1]), _token(dice[2]));
-        (call.reserveIn, call.reserveOut) = (reserves[uint8(dice[3]) % 4], reserves[uint8(dice[4]) % 4]);
-        (call.target, call.data) = _theft(dice[5], _token(dice[6]), dice[7]);
-        impostor.plan(_token(dice[8]), call.target, call.data);
-        _run(MALLORY, call);
+        (address target, bytes memory data) = _plan(dice);
+        bytes memory calls = _withAll(address(impostor), _token(dice[2]), 0, "");
+        _run(his, _token(dice[0]), uint8(dice[1]), bytes.concat(calls, _withAll(target, _token(dice[3]), 0, data)));
+    }
+
+    function _plan(bytes32 dice) private returns (address target, bytes memory data) {
+        (target, data) = _theft(dice[5], _token(dice[6]), dice[7]);
+        impostor.plan(target, data);
     }
 
     /// @dev The receiver tries a theft when it gets ether, and the dollar may charge either side of a transfer.
@@ -380,25 +355,24 @@ contract RouteActors is Reserves {
 
     function checkCallers() external view {
         vm.assertEq(_balances(ALICE), _ofAlice);
-        vm.assertEq(_balances(_hers), abi.encode(GIFT, GIFT, GIFT, GIFT));
-        vm.assertEq(_balances(address(route)), abi.encode(0, 0, 0, 0));
+        vm.assertEq(_balances(address(hers)), abi.encode(SAVINGS, SAVINGS, SAVINGS, SAVINGS));
         for (uint256 i = 0; i < tokens.length; i++) {
             if (tokens[i] == ETHER) continue;
             IERC20 token = IERC20(tokens[i]);
-            vm.assertEq(token.allowance(_hers, MALLORY) | token.allowance(address(route), MALLORY), 0);
-            vm.assertEq(token.allowance(_hers, address(pool)), 0);
+            vm.assertEq(token.allowance(address(hers), MALLORY) | token.allowance(address(hers), address(pool)), 0);
+            vm.assertEq(token.allowance(address(hers), address(impostor)), 0);
         }
     }
 
     function _theft(bytes1 kind, address token, bytes1 whom) private view returns (address, bytes memory) {
-        address victim = [ALICE, _hers, address(dollars), address(ethers)][uint8(whom) % 4];
+        address victim = [ALICE, address(hers), address(dollars), address(ethers)][uint8(whom) % 4];
         bytes memory approval = abi.encodeCall(IERC20.approve, (MALLORY, type(uint256).max));
         uint256 way = uint8(kind) % 7;
         if (way == 0) return (token, approval);
         if (way == 1) return (token, abi.encodeCall(IERC20.transferFrom, (victim, MALLORY, 9)));
         if (way == 2) return (token, abi.encodeCall(IERC20.transfer, (MALLORY, 9)));
-        if (way == 3) return (_hers, abi.encodeCall(Executor.pay, (token, MALLORY, 9)));
-        if (way == 4) return (_hers, abi.encodeCall(Executor.run, (IERC20(token), 0, token, approval)));
+        if (way == 3) return (address(hers), abi.encodeCall(hers.pay, (token, MALLORY, 9)));
+        if (way == 4) return (address(hers), abi.encodeCall(hers.run, (token, 0, _withAll(token, ETHER, 0, approval))));
         if (way == 5) return (victim, abi.encodeCall(Reserve.withdraw, (only(token), 9, MALLORY)));
         return (victim, abi.encodeCall(Reserve.exchange, (token, 9, 0, MALLORY)));
     }
@@ -408,16 +382,16 @@ contract RouteActors is Reserves {
     }
 }
 
-contract RouteInvariants is InvariantTest {
+contract AccountInvariants is InvariantTest {
     function setUp() external {
-        target = address(new RouteActors());
+        target = address(new AccountActors());
     }
 
     function invariant_NobodyButItsFunderLowersAReservesWorth() external view {
-        RouteActors(target).checkReserves();
+        AccountActors(target).checkReserves();
     }
 
-    function invariant_NoCallGivesPowerOverAnotherCallersTokensAndNothingStaysBehind() external view {
-        RouteActors(target).checkCallers();
+    function invariant_NoCallGivesPowerOverAnotherUsersTokensOrAccount() external view {
+        AccountActors(target).checkCallers();
     }
 }

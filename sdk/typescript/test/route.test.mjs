@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { encodeFunctionData, maxUint256, pad, toFunctionSelector, zeroAddress } from 'viem';
+import { A, B, abi, account, app, start } from './network.mjs';
+
+const token = `0x${'70'.repeat(20)}`;
+const remote = `0x${'77'.repeat(20)}`;
+
+/** Builds a route on a rollup where the token is at home, and where every other query returns one address. */
+async function routeOf(t, calls, more) {
+  const ofOrigin = toFunctionSelector('originOf(address)');
+  const rollup = ({ params: [{ data }] }) =>
+    ({ result: data.startsWith(ofOrigin) ? pad('0x', { size: 64 }) : pad(remote) });
+  const { client } = await start(t, { [`/rpc/${A}`]: rollup });
+  return client.buildRoute({ chainId: B, spend: { token, amount: 5n }, calls, ...more });
+}
+
+const buy = (seat, more) => ({ to: app, abi, functionName: 'buy', args: [seat], ...more });
+
+test('a route shows its calls, and marks where the offered amount goes', async (t) => {
+  const route = await routeOf(t, ({ amount }) => [buy(amount, { token }), buy(7n), buy(7n, { token, amount: 2n })]);
+  const [{ calls, returnToken }] = route.call().args;
+
+  assert.deepEqual(calls.map((it) => [it.token, it.amount, it.amountAt]),
+    [[token, maxUint256, 4], [zeroAddress, 0n, 0], [token, 2n, 0]]);
+  assert.equal(calls[0].data, encodeFunctionData(buy(0n)));
+  assert.equal(returnToken, token);
+  assert.deepEqual(route.steps.map(({ args, offer }) => [args[0], offer?.amount]),
+    [['offered', 'all'], [7n, undefined], [7n, 2n]]);
+});
+
+test('a route refuses an amount that it cannot place', async (t) => {
+  await assert.rejects(routeOf(t, ({ amount }) => [buy(amount)]), /names no `token`/);
+  const twice = ({ amount }) => [{ to: app, token, data: encodeFunctionData(buy(amount)) + amount.toString(16) }];
+  await assert.rejects(routeOf(t, twice), /more than once/);
+});
+
+test("an order that spends nothing has the proceeds paid to the user's executor, for the fee", async (t) => {
+  const route = await routeOf(t, () => [], { spend: undefined, returnToken: token });
+
+  assert.deepEqual([route.order(1n).feeFromProceeds, route.order(1n).args[0].receiver], [true, remote]);
+  assert.equal(route.call(1n).args[0].receiver, account.address);
+  assert.throws(() => route.order(), /needs a minimum/);
+});
