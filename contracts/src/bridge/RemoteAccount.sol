@@ -85,10 +85,12 @@ contract RemoteAccount {
         return address(bytes20(call[20:]));
     }
 
+    // slither-disable-next-line dead-code: Slither misses calls inside the bounds of a slice.
     function _dataStart(bytes calldata call) private pure returns (uint256) {
         return call[42] == EXACT ? HEAD + 32 : HEAD;
     }
 
+    // slither-disable-next-line dead-code: Slither misses calls inside the bounds of a slice.
     function _size(bytes calldata call) private pure returns (uint256) {
         return _dataStart(call) + uint16(bytes2(call[43:HEAD]));
     }

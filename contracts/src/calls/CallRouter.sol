@@ -75,6 +75,7 @@ contract CallRouter is ICallRouter {
     }
 
     /// @inheritdoc ICallRouter
+    // slither-disable-next-line reentrancy-no-eth: the flag is the guard against reentrancy.
     function serve(uint256[] calldata callers) external {
         // `Orders` relies on this to know whose calls run while it checks a minimum.
         require(!_isServing, NestedServe());
