@@ -3,8 +3,6 @@ package network.superblock.service.http;
 import java.time.Duration;
 import java.util.List;
 import network.superblock.api.ProtocolJson;
-import network.superblock.service.security.Caller;
-import network.superblock.service.security.CallerQuota;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -14,7 +12,6 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
-import org.springframework.http.server.PathContainer;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.web.cors.CorsConfiguration;
 import org.springframework.web.cors.reactive.CorsConfigurationSource;
@@ -48,8 +45,6 @@ public class HttpAutoConfiguration {
           "/api/v1/xts/*/cancellation",
           "/api/v1/orders",
           "/api/v1/orders/quote");
-
-  private static final int MAX_STREAMS = 8_192;
 
   /** Limits the bytes buffered for slow readers, to about two maximal JSON-RPC responses. */
   @Bean
@@ -89,23 +84,6 @@ public class HttpAutoConfiguration {
       });
       return chain.filter(exchange);
     };
-  }
-
-  /** Bounds the event streams that are open at a time, in total and for each caller. */
-  @Bean
-  WebFilter streamLimit() {
-    var streams = new CallerQuota(MAX_STREAMS);
-    return (exchange, chain) ->
-        exchange.getRequest().getPath().elements().stream()
-                .anyMatch(it ->
-                    it instanceof PathContainer.PathSegment segment
-                        && segment.valueToMatch().equals("events"))
-            ? streams.run(
-                Caller.of(exchange),
-                chain.filter(exchange),
-                () ->
-                    ProblemType.OVERLOADED.exception("Too many event streams are open. Close some"))
-            : chain.filter(exchange);
   }
 
   /**

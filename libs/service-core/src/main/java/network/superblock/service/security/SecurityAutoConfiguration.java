@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.server.PathContainer;
 import org.springframework.security.authentication.ReactiveAuthenticationManager;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.config.annotation.web.reactive.EnableWebFluxSecurity;
@@ -28,6 +29,7 @@ import org.springframework.security.web.server.authentication.AuthenticationWebF
 import org.springframework.security.web.server.context.NoOpServerSecurityContextRepository;
 import org.springframework.security.web.server.header.ReferrerPolicyServerHttpHeadersWriter.ReferrerPolicy;
 import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilter;
 import reactor.core.publisher.Mono;
 
 /** Checks API keys and rate limits, and sets the security headers. */
@@ -44,10 +46,29 @@ public class SecurityAutoConfiguration {
   private static final String CONTENT =
       "frame-ancestors 'none'; object-src 'none'; base-uri 'self'; form-action 'self'";
 
+  private static final int MAX_STREAMS = 8_192;
+
   /** Disables Spring Security's observations: timing every filter is too expensive. */
   @Bean
   SecurityObservationSettings securityObservationSettings() {
     return SecurityObservationSettings.noObservations();
+  }
+
+  /** Bounds the event streams that are open at a time, in total and for each caller. */
+  @Bean
+  WebFilter streamLimit() {
+    var streams = new CallerQuota(MAX_STREAMS);
+    return (exchange, chain) ->
+        exchange.getRequest().getPath().elements().stream()
+                .anyMatch(it ->
+                    it instanceof PathContainer.PathSegment segment
+                        && segment.valueToMatch().equals("events"))
+            ? streams.run(
+                Caller.of(exchange),
+                chain.filter(exchange),
+                () ->
+                    ProblemType.OVERLOADED.exception("Too many event streams are open. Close some"))
+            : chain.filter(exchange);
   }
 
   @Bean
