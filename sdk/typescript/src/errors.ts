@@ -17,6 +17,8 @@ export class XtFailedError extends BaseError {
   readonly chainIds: number[];
   /** The decoded revert; absent unless a contract reverted with an error of a known ABI. */
   readonly revert?: Revert;
+  /** The innermost call that failed; only if a simulation failed on a network that traces, such as a devnet. */
+  readonly failedCall?: Schemas['XtReason.FailedCall'];
   readonly reason?: Reason;
   /** The failed xT's id. Like `status`, it is absent if the xT failed in a simulation, before it was submitted. */
   readonly xtId?: Hash;
@@ -25,14 +27,20 @@ export class XtFailedError extends BaseError {
   constructor({ reason, xtId, status }: { reason?: Reason; xtId?: Hash; status?: XtStatus }, abi: Abi = []) {
     const decoded = reason?.revertData && decode(reason.revertData, abi);
     const chainIds = reason?.chains ?? [];
-    const why = decoded && chainIds.length > 0 ? `Rollup ${chainIds[0]} refused: ${decoded.words}.` : reason?.summary;
+    const call = reason?.failedCall;
+    const inCall = call ? ` in ${call.contract ?? call.address}.${call.function}` : '';
+    // An address without code is a better explanation than the bare revert that follows from it.
+    const words = (decoded && decoded.errorName !== 'FailedCall' ? decoded.words : call?.error) ?? decoded?.words;
+    const why = words && chainIds.length > 0 ? `Rollup ${chainIds[0]} refused${inCall}: ${words}.` : reason?.summary;
+    const isUnknown = !decoded && !call?.contract && (reason?.revertData ?? '0x') !== '0x';
     // An expired, cancelled or replaced xT gets a fixed message, because its `reason` describes an earlier attempt.
     super(ENDINGS.get(status) ?? why ?? 'The xT failed, and the network gave no reason.', {
       name: 'XtFailedError',
-      metaMessages: !decoded && (reason?.revertData ?? '0x') !== '0x' ? [UNKNOWN_ERROR] : undefined,
+      metaMessages: isUnknown ? [UNKNOWN_ERROR] : undefined,
     });
     this.chainIds = chainIds;
     this.revert = decoded && { errorName: decoded.errorName, args: decoded.args };
+    this.failedCall = call;
     this.reason = reason;
     this.xtId = xtId;
     this.status = status;

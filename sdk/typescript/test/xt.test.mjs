@@ -213,6 +213,20 @@ test("a failure names the rollup, and is decoded with the call's ABI", async (t)
   });
 });
 
+test('a failure on a network that traces names the call that failed', async (t) => {
+  const failedCall = { chainId: B, address: app, contract: 'Hall', function: 'take', error: 'SeatTaken(seat: 7)' };
+  const refusal = () => ({ wouldCommit: false, reason: { ...seatTaken, failedCall } });
+  const { client } = await start(t, { 'xts/prepare': refusal });
+  await assert.rejects(client.prepareXt({ calls }), {
+    shortMessage: 'Rollup 88888 refused in Hall.take: seat taken (seat number: 7).',
+    failedCall,
+  });
+  await assert.rejects(client.prepareXt({ calls: [{ to: app, data: '0x12' }] }), {
+    shortMessage: 'Rollup 88888 refused in Hall.take: SeatTaken(seat: 7).',
+    metaMessages: undefined,
+  });
+});
+
 const reverts = {
   'Rollup 88888 refused: you would receive 1, and the minimum is 2.':
     encodeErrorResult({ abi: ordersAbi, errorName: 'ReceivedTooLittle', args: [1n, 2n] }),

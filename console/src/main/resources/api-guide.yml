@@ -48,6 +48,8 @@ apps:
   xts.xts: {tag: *xts}
   xts.statuses: {tag: *xts}
   xts.calls: {tag: *xts}
+  xts.traceCalls: {tag: *xts}
+  xts.traceXt: {tag: *xts}
   xts.nonces: {tag: *xts}
   xts.cancelAsSigner: {tag: *xts, request: {signature: &signature "0x6b3a1b"}}
   relayer.transaction: {tag: *xts}

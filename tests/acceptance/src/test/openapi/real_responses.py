@@ -85,6 +85,9 @@ known.update(slot=report["slot"], signer=report["signers"][0], ids=report["xtId"
 payment = {"from": known["signer"], "to": known["signer"], "value": "1"}
 legs = [{"chainId": chain, "calls": [payment]} for chain in report["chains"]]
 assert ask("/api/v1/xts/prepare", "post", body={"legs": legs}).json()["wouldCommit"]
+# This network does not trace. CallTraceIT has one that does.
+ask("/api/v1/xts/trace", "post", 403, body={"legs": legs})
+ask("/api/v1/xts/{xtId}/trace", status=403)
 ask("/api/v1/xts/{xtId}", "delete", 409)
 ask("/api/v1/slot-log/records", "post")
 ask("/rpc/{chainId}", "post", 204, body={"jsonrpc": "2.0", "method": "eth_chainId"})

@@ -183,6 +183,7 @@ final class ScriptedNetwork implements AutoCloseable {
               null,
               null,
               null,
+              null,
               null));
     }
     return isSick

@@ -37,6 +37,7 @@ public class XtQueueApplication {
         AccessRule.submission(HttpMethod.POST, "/api/v1/xts"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/xts/simulate"),
         AccessRule.submission(HttpMethod.POST, "/api/v1/xts/prepare"),
+        AccessRule.submission(HttpMethod.POST, "/api/v1/xts/trace"),
         // Cancelling an xT needs a signer's signature but no API key, which the signer may lack.
         AccessRule.open(HttpMethod.POST, "/api/v1/xts/{xtId}/cancellation"),
         AccessRule.needs(ApiRole.OPERATE, HttpMethod.DELETE, "/api/v1/xts/{xtId}"),

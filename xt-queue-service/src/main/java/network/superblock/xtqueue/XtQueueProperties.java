@@ -1,11 +1,13 @@
 package network.superblock.xtqueue;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import network.superblock.xtqueue.domain.mempool.QueueRules;
 import network.superblock.xtqueue.domain.scheduler.OfferRules;
 import org.hibernate.validator.constraints.time.DurationMin;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.validation.annotation.Validated;
@@ -22,6 +24,10 @@ import org.springframework.validation.annotation.Validated;
  * @param maxOffersPerChain that maximum for a single rollup
  * @param planningNodes the JSON-RPC URL of each rollup's verifying client, by chain id. It needs
  *     the eth and debug APIs. Without one, the rollup's sequencer runs the simulations
+ * @param traceNodes the JSON-RPC URL of a node with the eth and debug APIs for each rollup, by
+ *     chain id. It turns call traces on, which are expensive and reveal the legs of aborted xTs to
+ *     anyone
+ * @param traceArtifacts a Foundry {@code out} folder, whose contracts the call traces decode
  */
 @Validated
 @ConfigurationProperties("superblock.queue")
@@ -32,10 +38,13 @@ public record XtQueueProperties(
     @DefaultValue("7d") @DurationMin(nanos = 1) Duration retention,
     @DefaultValue(OfferRules.DEFAULT_MAX_OFFERS + "") int maxOffers,
     @DefaultValue(OfferRules.DEFAULT_MAX_PER_CHAIN + "") int maxOffersPerChain,
-    @DefaultValue Map<Long, URI> planningNodes) {
+    @DefaultValue Map<Long, URI> planningNodes,
+    @DefaultValue Map<Long, URI> traceNodes,
+    @Nullable Path traceArtifacts) {
 
   public XtQueueProperties {
     planningNodes = Map.copyOf(planningNodes);
+    traceNodes = Map.copyOf(traceNodes);
     var _ = new OfferRules(maxOffers, maxOffersPerChain);
     var _ = new QueueRules(maxWaiting, maxPerSigner, maxHeadStart);
   }

@@ -15,6 +15,7 @@ import {
   pairsOf, panel, show, spaced, superblockLink, time, title, xtLink,
 } from './parts.js';
 import { fullSummary, shortSummary, withoutResults } from './summary.js';
+import { failedCallWords, fetchTrace, tracePanel } from './trace.js';
 import { statusBadge, wasCommitted } from './xts.js';
 
 const MOST_EVENTS = 100;
@@ -40,15 +41,23 @@ export async function xt({ network }, id) {
   let sections = [];
   let report = null;
   let summary = null;
+  let trace;
   const load = async () => {
     const next = await fetchJson(`/api/v1/xts/${id}`);
     if (JSON.stringify(next) !== JSON.stringify(report)) {
       const legs = await fetchJson(`/api/v1/xts/${id}/calls`);
       const words = withoutResults(next);
       // Render early: the summary queries the rollups, and a slow rollup must not delay the whole page.
-      if (!words) show(draw(network, next, legs, summary ?? shortSummary('This xT has committed.')));
+      if (!words) show(draw(network, next, legs, summary ?? shortSummary('This xT has committed.'), trace));
       summary = words ? null : await fullSummary(next, legs);
-      sections = draw(network, next, legs, summary ?? shortSummary(words));
+      const drawn = () => draw(network, next, legs, summary ?? shortSummary(words), trace);
+      // A trace is expensive, so fetch it once: when the xT has aborted, or is in its blocks.
+      const isInBlocks = wasCommitted(next.status) && next.status !== 'COMMITTED';
+      if (isInBlocks ? trace === undefined || trace?.simulated : next.status === 'ABORTED' && trace === undefined) {
+        show(drawn());
+        trace = await fetchTrace(id);
+      }
+      sections = drawn();
       report = next;
     }
     show(sections);
@@ -69,14 +78,16 @@ export function pauseOf(report, now = Date.now()) {
 
 const canBeSentAgain = (report, now) => report.status === 'ABORTED' && now < Date.parse(report.deadline);
 
-function draw(network, report, legs, summary) {
+function draw(network, report, legs, summary, trace) {
   const progress = progressOf(report);
   return [
     title('Cross-chain transaction', report.xtId, statusBadge(report.status)),
     summary,
-    progress.failed ? failure(report, legs) : null,
+    progress.failed ? failure(report, legs, trace) : null,
     overview(report, legs, progress),
-    wasCommitted(report.status) ? [traffic(report, legs), results(network, report, legs)] : secret(report),
+    wasCommitted(report.status) ? [traffic(report, legs), results(network, report, legs)] : null,
+    wasCommitted(report.status) || trace?.calls ? null : secret(report),
+    trace ? tracePanel(trace) : null,
     timeline(report.timeline),
   ].flat();
 }
@@ -105,7 +116,7 @@ function overview(report, legs, progress) {
     ]));
 }
 
-function failure(report, legs) {
+function failure(report, legs, trace) {
   const reason = ['ABORTED', 'BROKEN'].includes(report.status) ? report.reason : undefined;
   const revert = reason?.revertData ? explainRevert(reason.revertData) : null;
   const leg = reason?.transaction && legs.find((each) => each.chainId === reason.chains[0]);
@@ -116,12 +127,15 @@ function failure(report, legs) {
     REPLACED: 'An xT with a higher tip took one of its nonces.',
   }[report.status];
   const bare = call?.to && isBareRevert(reason) ? bareWords(reason, call, leg) : null;
+  // The page's own sentence about a known error says more than the decoded error does.
+  const traced = revert?.name && !bare ? null : failedCallWords(trace, reason);
   return panel('failure', null,
-    el('p', { class: 'failure-words' }, bare ?? revert?.words ?? words ?? reasonText(reason)),
+    el('p', { class: 'failure-words' }, traced ?? bare ?? revert?.words ?? words ?? reasonText(reason)),
     facts([
       ['Replaced by', report.replacedBy && xtLink(report.replacedBy)],
       [reason?.chains?.length > 1 ? 'Rollups' : 'Rollup', reason?.chains?.join(', ')],
-      ['Failed call', call && el('span', { id: 'failed-call' }, callWords(call, leg.contracts))],
+      [traced ? 'Outer call' : 'Failed call',
+        call && el('span', { id: 'failed-call' }, callWords(call, leg.contracts))],
       ['Transaction', call && mono(call.hash)],
       ['Error', revert?.name && mono(revert.name)],
       ...pairsOf(revert?.fields ?? [], leg?.contracts),

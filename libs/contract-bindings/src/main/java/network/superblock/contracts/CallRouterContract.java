@@ -59,6 +59,21 @@ public final class CallRouterContract {
     return CALL_ROUTER.query(AbiValues::address, "proxyOf", chain, account);
   }
 
+  /** Returns the address of the code to which all of a router's proxies delegate. */
+  public static Address proxyCode(Address router) {
+    return Abi.createAddress(router, 1);
+  }
+
+  /** Returns whether the calldata is a proxy's test for a static call. */
+  public static boolean isProbe(Bytes input) {
+    return CALL_ROUTER.isCallOf("probeWrite", input);
+  }
+
+  /** Returns whether the calldata makes a cross-rollup call that awaits a result. */
+  public static boolean isForward(Bytes input) {
+    return CALL_ROUTER.isCallOf("forward", input);
+  }
+
   public static boolean isServe(Bytes input) {
     return CALL_ROUTER.isCallOf("serve", input);
   }

@@ -128,11 +128,15 @@ enum ContractArtifact {
     return Abi.selector(entry.required("name").stringValue() + types(entry.required("inputs")));
   }
 
+  JsonNode abi() {
+    return json.required("abi");
+  }
+
   JsonNode storageLayout() {
     return json.required("storageLayout");
   }
 
-  private static String types(JsonNode parameters) {
+  static String types(JsonNode parameters) {
     var types = new StringJoiner(",", "(", ")");
     for (var each : parameters) {
       types.add(

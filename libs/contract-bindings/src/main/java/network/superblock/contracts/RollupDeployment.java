@@ -41,7 +41,7 @@ public record RollupDeployment(
    * @param supply the owner's initial balance of the demo token, not yet linked to other rollups
    */
   public List<Step> steps(Address coordinator, BigInteger supply) {
-    var tokenCreation = TokenContract.creation("Superblock Demo", "SBD", mailbox, owner, supply);
+    var tokenCreation = TokenContract.creation("Gold", "GOLD", mailbox, owner, supply);
     return List.of(
         new Step(Optional.of(Create2Deployer.ADDRESS), MailboxContract.deployment(owner)),
         new Step(Optional.empty(), PingPongContract.creation(mailbox)),

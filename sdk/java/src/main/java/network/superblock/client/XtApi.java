@@ -12,6 +12,7 @@ import network.superblock.api.xt.StatusResponse;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReport;
 import network.superblock.api.xt.XtSubmission;
+import network.superblock.api.xt.XtTrace;
 import network.superblock.ethereum.Address;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -39,6 +40,14 @@ public interface XtApi {
   /** Predicts whether a signed xT would commit on the rollups' newest blocks. */
   @PostExchange("/xts/simulate")
   SimulationReport simulate(@RequestBody XtSubmission xt);
+
+  /** Simulates unsigned calls, and returns their call tree. Only a devnet traces by default. */
+  @PostExchange("/xts/trace")
+  XtTrace trace(@RequestBody UnsignedXt calls);
+
+  /** Returns a submitted xT's call tree. Only a devnet traces by default. */
+  @GetExchange("/xts/{xt}/trace")
+  XtTrace trace(@PathVariable XtId xt);
 
   /**
    * Submits a signed xT idempotently. The status is 202 if this call has queued the xT, and 200 if

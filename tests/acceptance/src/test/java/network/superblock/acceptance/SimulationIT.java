@@ -7,13 +7,16 @@ import static network.superblock.testkit.ProblemAssertions.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import network.superblock.api.xt.SimulationReport;
+import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtSubmission;
 import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
+import network.superblock.ethereum.Bytes;
 import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.message.vote.VoteRefusal;
+import network.superblock.protocol.queue.StatusName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -54,6 +57,17 @@ class SimulationIT {
     assertThat(reason.kind()).as("%s", reason).isEqualTo(XtReason.Kind.VOTED_DOWN);
     assertThat(reason.cause()).as("%s", reason).isEqualTo(VoteRefusal.Cause.EXECUTION_FAILED);
     assertThat(reason.detail()).contains("ERC20InsufficientBalance");
+  }
+
+  @Test
+  void callTracesAreOffByDefault() {
+    var xt = network.submit(network.sign(Demo.BRIDGE_NO_FUNDS, Accounts.user(14)));
+    network.waitFor(xt, StatusName.ABORTED);
+    var call = UnsignedXt.UnsignedCall.of(USER.address(), USER.address(), Bytes.EMPTY);
+
+    assertRefused(() -> network.console().xts().trace(xt), 403, "tracing-disabled");
+    assertRefused(
+        () -> network.console().xts().trace(UnsignedXt.of(A, call)), 403, "tracing-disabled");
   }
 
   /** Returns the report of a simulation, which must not be refused. */

@@ -18,6 +18,7 @@ import network.superblock.cli.network.KeysCommand;
 import network.superblock.cli.network.NetworkCommand;
 import network.superblock.cli.network.RollbackCommand;
 import network.superblock.cli.rollup.RollupCommand;
+import network.superblock.cli.xt.TraceCommand;
 import network.superblock.cli.xt.XtCommand;
 import network.superblock.client.XtException;
 import network.superblock.contracts.node.NodeException;
@@ -63,7 +64,7 @@ public final class SuperblockCli {
     for (var command : more) {
       program.addSubcommand(command);
     }
-    program.addSubcommand(XtCommand.class);
+    program.addSubcommand(XtCommand.class).addSubcommand(TraceCommand.class);
     CommandLine.getCommandMethods(NetworkCommand.class, null).forEach(program::addSubcommand);
     program
         .addSubcommand(InitCommand.Group.class)

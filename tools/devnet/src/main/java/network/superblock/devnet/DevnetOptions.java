@@ -52,6 +52,8 @@ public final class DevnetOptions {
   UnaryOperator<ServiceHost> hostChange = UnaryOperator.identity();
   boolean underConductor;
   Optional<URI> traces = Optional.empty();
+  boolean debugging;
+  Optional<Path> artifacts = Optional.empty();
 
   private DevnetOptions(Path data) {
     this.data = data.toAbsolutePath().normalize();
@@ -146,6 +148,21 @@ public final class DevnetOptions {
   /** Sends the services' spans to this OTLP collector. */
   public DevnetOptions traces(URI value) {
     traces = Optional.of(value);
+    return this;
+  }
+
+  /**
+   * Serves call traces and the rollups' {@code debug_trace*} methods, which a live network does
+   * not.
+   */
+  public DevnetOptions debugging() {
+    debugging = true;
+    return this;
+  }
+
+  /** Makes call traces decode the contracts in this Foundry {@code out} folder. */
+  public DevnetOptions artifacts(Path folder) {
+    artifacts = Optional.of(folder.toAbsolutePath().normalize());
     return this;
   }
 }

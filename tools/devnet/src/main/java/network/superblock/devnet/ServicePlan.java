@@ -150,6 +150,13 @@ public final class ServicePlan {
         var setting = "superblock.queue.planning-nodes." + node.rollup().chain();
         queue = queue.with(setting, node.verifier().get().node().rpc());
       }
+      if (options.debugging) {
+        queue =
+            queue.with("superblock.queue.trace-nodes." + node.rollup().chain(), node.node().rpc());
+      }
+    }
+    if (options.artifacts.isPresent()) {
+      queue = queue.with("superblock.queue.trace-artifacts", options.artifacts.get().toUri());
     }
     return queue;
   }
@@ -201,6 +208,11 @@ public final class ServicePlan {
         infrastructure.chains().opChain(rollup).isPresent()
             ? behindOpNode(service, rollup)
             : service.with("superblock.sequencer.block-time", options.blockTime);
+    if (options.debugging) {
+      service =
+          service.with(
+              "superblock.sequencer.extra-methods", "debug_traceCall,debug_traceTransaction");
+    }
     return withEngine(service, "superblock.sequencer", node.builder())
         .with("spring.kafka.bootstrap-servers", infrastructure.stores().kafkaOfRollups())
         .with("superblock.sequencer.node", node.node().rpc())

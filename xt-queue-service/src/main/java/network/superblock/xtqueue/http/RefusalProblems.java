@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import network.superblock.service.http.ProblemType;
 import network.superblock.xtqueue.domain.mempool.AdmissionRefusal;
 import network.superblock.xtqueue.simulation.SimulationException;
+import network.superblock.xtqueue.trace.TraceException;
 import org.springframework.http.HttpStatus;
 
 /** Maps refused submissions and simulations to HTTP problems. */
@@ -72,6 +73,15 @@ final class RefusalProblems {
           new ProblemType(
               "simulation-too-slow", HttpStatus.GATEWAY_TIMEOUT, "The simulation took too long");
       case OVERLOADED, BACKLOG_TOO_LONG -> of(AdmissionRefusal.OVERLOADED);
+    };
+  }
+
+  static ProblemType of(TraceException.Kind failure) {
+    return switch (failure) {
+      case DISABLED ->
+          new ProblemType("tracing-disabled", HttpStatus.FORBIDDEN, "Call traces are turned off");
+      case NODE_FAILED ->
+          new ProblemType("trace-failed", HttpStatus.BAD_GATEWAY, "A node cannot trace it");
     };
   }
 

@@ -1,10 +1,13 @@
 package network.superblock.xtqueue.postgres;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
 import network.superblock.api.xt.LegCalls;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.transaction.Wei;
 import network.superblock.protocol.XtId;
+import network.superblock.protocol.message.XtRequest;
 import network.superblock.protocol.queue.StatusName;
 import network.superblock.xtqueue.RollupMailboxes;
 import network.superblock.xtqueue.postgres.ReportRepository.ReportRow;
@@ -21,6 +24,13 @@ import reactor.core.publisher.Mono;
  */
 @Component
 public final class XtCalls {
+
+  /**
+   * An xT's signed transactions.
+   *
+   * @param isInBlocks whether a block of each of its rollups holds it
+   */
+  public record StoredXt(XtRequest request, boolean isInBlocks) {}
 
   private final ReportRepository reports;
   private final RollupMailboxes mailboxes;
@@ -39,6 +49,19 @@ public final class XtCalls {
         .zipWhen(
             xt -> publicTransactions(xt).collectList(),
             (xt, shown) -> xt.chains().stream().map(chain -> leg(xt, chain, shown)).toList());
+  }
+
+  /**
+   * Returns all of an xT's transactions, even if they are secret; empty if the xT is unknown. Only
+   * call traces may reveal them, which an operator must turn on.
+   */
+  public Mono<StoredXt> withSecrets(XtId id) {
+    return reports
+        .find(id)
+        .map(xt ->
+            new StoredXt(
+                XtRow.request(requireNonNull(xt.request())),
+                xt.columns().status().hasReached(StatusName.INCLUDED)));
   }
 
   private Flux<TransactionRow> publicTransactions(ReportRow xt) {

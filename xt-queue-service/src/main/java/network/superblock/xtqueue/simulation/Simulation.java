@@ -3,6 +3,8 @@ package network.superblock.xtqueue.simulation;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,6 +43,8 @@ final class Simulation {
   private final PlanningNodes nodes;
   private final Requester requester;
   private final Map<ChainId, AnnouncedBlock> blocks = new ConcurrentHashMap<>();
+  private final Map<ChainId, SimulateLegRequest> lastRequests =
+      Collections.synchronizedMap(new LinkedHashMap<>());
 
   Simulation(PlanningNodes nodes, Requester requester) {
     this.nodes = nodes;
@@ -67,7 +71,14 @@ final class Simulation {
     var chain = round.chain();
     return Mono.justOrEmpty(blocks.get(chain))
         .switchIfEmpty(nodes.nextBlock(chain, requester).doOnNext(it -> blocks.put(chain, it)))
-        .flatMap(block -> nodes.run(legs.request(round, block), requester));
+        .map(block -> legs.request(round, block))
+        .doOnNext(request -> lastRequests.put(chain, request))
+        .flatMap(request -> nodes.run(request, requester));
+  }
+
+  /** Returns each leg's latest simulation request, in the order in which the legs first ran. */
+  List<SimulateLegRequest> lastRequests() {
+    return List.copyOf(lastRequests.values());
   }
 
   /** Returns the block in which a rollup's leg was simulated. */

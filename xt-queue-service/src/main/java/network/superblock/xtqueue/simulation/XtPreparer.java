@@ -1,5 +1,7 @@
 package network.superblock.xtqueue.simulation;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -8,9 +10,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import network.superblock.api.xt.PreparedXt;
 import network.superblock.api.xt.PreparedXt.Format;
@@ -19,12 +23,15 @@ import network.superblock.api.xt.PreparedXt.PreparedTransaction;
 import network.superblock.api.xt.UnsignedXt;
 import network.superblock.api.xt.UnsignedXt.UnsignedCall;
 import network.superblock.api.xt.UnsignedXt.UnsignedLeg;
+import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtSubmission;
+import network.superblock.api.xt.XtTrace;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.NetworkId;
 import network.superblock.protocol.binding.XtBinding;
 import network.superblock.protocol.message.vote.Decision.AbortReason;
+import network.superblock.protocol.message.vote.VoteRefusal;
 import network.superblock.protocol.queue.Account;
 import network.superblock.protocol.queue.CallerName;
 import network.superblock.service.postgres.JsonRows;
@@ -39,6 +46,8 @@ import network.superblock.xtqueue.domain.scheduler.planning.Planner;
 import network.superblock.xtqueue.postgres.ReportRepository;
 import network.superblock.xtqueue.postgres.ReportRepository.NonceRow;
 import network.superblock.xtqueue.simulation.LegPreparation.Sender;
+import network.superblock.xtqueue.trace.TraceException;
+import network.superblock.xtqueue.trace.TraceNodes;
 import network.superblock.xtqueue.xt.LegReports;
 import network.superblock.xtqueue.xt.XtReasons;
 import org.springframework.stereotype.Component;
@@ -53,6 +62,9 @@ import reactor.core.publisher.Mono;
 public final class XtPreparer {
 
   private static final Duration LIFETIME = Duration.ofMinutes(10);
+
+  /** How long a refusal waits for the trace that names its failed call. */
+  private static final Duration TRACE_TIMEOUT = Duration.ofSeconds(4);
 
   /** The most bytes that a signed transaction of an xT takes in addition to its calldata. */
   static final int ENVELOPE = 288;
@@ -72,6 +84,13 @@ public final class XtPreparer {
     }
   }
 
+  /** An xT whose legs have run until their messages stopped changing. */
+  private record Plan(Simulation simulation, Planner planner, ServeLegs legs) {
+    Optional<XtReason> reason() {
+      return legs.objection(planner).map(XtReasons::of);
+    }
+  }
+
   private final XtSimulator simulator;
   private final SequencerClients sequencers;
   private final XtValidator validator;
@@ -80,6 +99,7 @@ public final class XtPreparer {
   private final RollupMailboxes mailboxes;
   private final RollupDirectory rollups;
   private final PreparedPlans plans;
+  private final TraceNodes traces;
   private final NetworkId network;
   private final InstantSource clock;
 
@@ -92,6 +112,7 @@ public final class XtPreparer {
       RollupMailboxes mailboxes,
       RollupDirectory rollups,
       PreparedPlans plans,
+      TraceNodes traces,
       NetworkId network,
       InstantSource clock) {
     this.simulator = simulator;
@@ -102,6 +123,7 @@ public final class XtPreparer {
     this.mailboxes = mailboxes;
     this.rollups = rollups;
     this.plans = plans;
+    this.traces = traces;
     this.network = network;
     this.clock = clock;
   }
@@ -114,6 +136,49 @@ public final class XtPreparer {
    */
   public Mono<PreparedXt> prepare(
       CallerName caller, UnsignedXt xt, Format format, boolean checksFunds) {
+    return withPlan(
+        caller,
+        xt,
+        checksFunds,
+        plan ->
+            plan.reason()
+                .map(reason -> withFailedCall(plan, reason).map(PreparedXt::refused))
+                .orElseGet(() ->
+                    complete(
+                        plan.simulation(),
+                        plan.planner(),
+                        plan.legs(),
+                        deadlineOf(xt),
+                        format,
+                        checksFunds)));
+  }
+
+  /**
+   * Simulates unsigned calls as {@link #prepare} does, and returns their call tree. It may also
+   * fail with a {@link TraceException}.
+   */
+  public Mono<XtTrace> trace(CallerName caller, UnsignedXt xt) {
+    return withPlan(
+        caller,
+        xt,
+        /* checksFunds= */ true,
+        plan -> traces.simulate(plan.simulation().lastRequests(), plan.reason().orElse(null)));
+  }
+
+  /** Adds the failed call to the reason for a revert, if the network traces and does so in time. */
+  private Mono<XtReason> withFailedCall(Plan plan, XtReason reason) {
+    if (!traces.isEnabled() || reason.cause() != VoteRefusal.Cause.EXECUTION_FAILED) {
+      return Mono.just(reason);
+    }
+    return traces
+        .simulate(plan.simulation().lastRequests(), reason)
+        .map(trace -> requireNonNull(trace.reason()))
+        .timeout(TRACE_TIMEOUT, Mono.just(reason))
+        .onErrorReturn(TraceException.class, reason);
+  }
+
+  private <T> Mono<T> withPlan(
+      CallerName caller, UnsignedXt xt, boolean checksFunds, Function<Plan, Mono<T>> work) {
     return Mono.defer(() -> {
       requireAdmissible(xt.legs(), deadlineOf(xt), /* mayGrow= */ xt.serveFrom() != null);
       var admitted = ConcurrentHashMap.<Set<ChainId>>newKeySet();
@@ -126,7 +191,7 @@ public final class XtPreparer {
           };
       admission.accept(xt.legs());
       return simulator.forUser(
-          caller.value(), simulation -> simulate(simulation, xt, admission, format, checksFunds));
+          caller.value(), simulation -> plan(simulation, xt, admission, checksFunds).flatMap(work));
     });
   }
 
@@ -141,11 +206,10 @@ public final class XtPreparer {
     }
   }
 
-  private Mono<PreparedXt> simulate(
+  private Mono<Plan> plan(
       Simulation simulation,
       UnsignedXt xt,
       Consumer<List<UnsignedLeg>> admission,
-      Format format,
       boolean checksFunds) {
     var chains = xt.legs().stream().map(UnsignedLeg::chainId).toList();
     var mailbox = mailboxes.mailboxOf(chains.getFirst()).orElseThrow();
@@ -159,11 +223,7 @@ public final class XtPreparer {
     }
     return simulation
         .plan(fresh, legs, () -> admission.accept(legs.all()))
-        .flatMap(planner ->
-            legs.objection(planner)
-                .map(reason -> Mono.just(PreparedXt.refused(XtReasons.of(reason))))
-                .orElseGet(() ->
-                    complete(simulation, planner, legs, deadlineOf(xt), format, checksFunds)));
+        .map(planner -> new Plan(simulation, planner, legs));
   }
 
   private Mono<PreparedXt> complete(

@@ -98,7 +98,8 @@ public final class XtReasons {
         null,
         null,
         null,
-        isBlamed);
+        isBlamed,
+        null);
   }
 
   /**
@@ -158,13 +159,24 @@ public final class XtReasons {
         refusal.revertData().isEmpty() ? null : refusal.revertData(),
         refusal.missingMessage().orElse(null),
         refusal.missingTip().equals(Wei.ZERO) ? null : refusal.missingTip(),
+        null,
         null);
   }
 
   private static XtReason about(
       Kind kind, String text, Collection<ChainId> chains, @Nullable String detail) {
     return new XtReason(
-        kind, sentence(text), List.copyOf(chains), null, detail, null, null, null, null, null);
+        kind,
+        sentence(text),
+        List.copyOf(chains),
+        null,
+        detail,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   private static String sentence(String text) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
+import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Bytes;
 import network.superblock.ethereum.ChainId;
 import network.superblock.ethereum.Hash32;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param missingTip how many more wei the leg must pay in tips, in total; only with the cause
  *     {@code TIPS_TOO_LOW}
  * @param blamed whether this xT kept its bundle from committing; only if the bundle was deferred
+ * @param failedCall the innermost call that failed; only in a simulation on a network that traces
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record XtReason(
@@ -48,7 +50,8 @@ public record XtReason(
     @Nullable Bytes revertData,
     @Nullable MailboxHeader missingMessage,
     @Nullable Wei missingTip,
-    @Nullable Boolean blamed) {
+    @Nullable Boolean blamed,
+    @Nullable FailedCall failedCall) {
 
   /** The category of an xT's failure. */
   public enum Kind {
@@ -83,7 +86,35 @@ public record XtReason(
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record BlamedTransaction(int index, @Nullable Hash32 hash) {}
 
+  /**
+   * The call in which an xT's failure began. Its texts may quote an untrusted contract.
+   *
+   * @param address the called account
+   * @param contract the contract's name; absent if its code is unknown
+   * @param function the function's name, or its selector if it is unknown
+   * @param error the decoded error, for people
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record FailedCall(
+      ChainId chainId, Address address, @Nullable String contract, String function, String error) {}
+
   public XtReason {
     chains = List.copyOf(chains);
+  }
+
+  /** Returns this reason with the call in which the failure began. */
+  public XtReason with(FailedCall call) {
+    return new XtReason(
+        kind,
+        summary,
+        chains,
+        cause,
+        detail,
+        transaction,
+        revertData,
+        missingMessage,
+        missingTip,
+        blamed,
+        call);
   }
 }

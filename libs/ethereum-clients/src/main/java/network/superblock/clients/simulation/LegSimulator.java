@@ -98,7 +98,7 @@ public final class LegSimulator {
             leg.block().objectionTo(round.partners().size(), round.inbox(), leg.transactions()))
         .map(LegSimulator::refused)
         .or(this::untraced)
-        .orElseGet(this::traced);
+        .orElseGet(() -> traced(() -> {}));
   }
 
   /**
@@ -134,7 +134,13 @@ public final class LegSimulator {
     return !tokenCall.summary().failed() && tokenCall.summary().gasUsed() < TOKEN_CALL_GAS / 2;
   }
 
-  private SimulatedLeg traced() {
+  /**
+   * Simulates the leg's transactions one at a time, up to the first that fails. Call it once.
+   *
+   * @param afterEach runs after each transaction that stays within the leg's limits on gas, calls
+   *     and bytes, and may use {@link BlockSimulation#traceLast}
+   */
+  public SimulatedLeg traced(Runnable afterEach) {
     var closed = openMailbox();
     if (closed.isPresent()) {
       return refused(closed.get());
@@ -145,6 +151,7 @@ public final class LegSimulator {
       if (refusal.isPresent()) {
         return refused(refusal.get());
       }
+      afterEach.run();
       if (executed.getLast().summary().failed()) {
         break;
       }

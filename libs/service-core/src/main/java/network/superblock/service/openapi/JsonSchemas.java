@@ -17,9 +17,11 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import network.superblock.api.ProtocolJson;
@@ -68,12 +70,18 @@ final class JsonSchemas implements ModelConverter {
         || type.isEnumType()
         || type.hasRawClass(ServerSentEvent.class)
         || type.hasRawClass(JsonNode.class)) {
-      return of(json.getTypeFactory().constructFromCanonical(type.toCanonical()), context);
+      return of(
+          json.getTypeFactory().constructFromCanonical(type.toCanonical()), Set.of(), context);
     }
     return chain.hasNext() ? chain.next().resolve(asked, context, chain) : null;
   }
 
-  private Schema<?> of(JavaType type, ModelConverterContext context) {
+  /**
+   * Returns a type's schema, or a reference to it.
+   *
+   * @param enclosing the records whose schemas are being built, to which a recursive type refers
+   */
+  private Schema<?> of(JavaType type, Set<JavaType> enclosing, ModelConverterContext context) {
     var raw = type.getRawClass();
     if (PROTOCOL.strings().containsKey(raw)) {
       return define(type, stringOf(raw), context);
@@ -93,33 +101,38 @@ final class JsonSchemas implements ModelConverter {
       return define(type, new JsonSchema().description("Any JSON"), context);
     }
     if (raw.isRecord()) {
-      return define(type, ofRecord(type, context), context);
+      return enclosing.contains(type)
+          ? referenceTo(type)
+          : define(type, ofRecord(type, enclosing, context), context);
     }
     if (raw.isEnum()) {
       var names = Stream.of(raw.getEnumConstants()).map(it -> json.convertValue(it, String.class));
       return define(type, oneOf(names.toList()), context);
     }
     if (raw == ServerSentEvent.class) {
-      return event(of(type.containedType(0), context));
+      return event(of(type.containedType(0), enclosing, context));
     }
     if (type.isReferenceType()) {
-      return of(type.getContentType(), context);
+      return of(type.getContentType(), enclosing, context);
     }
     if (type.isCollectionLikeType()) {
-      return typed("array").items(of(type.getContentType(), context));
+      return typed("array").items(of(type.getContentType(), enclosing, context));
     }
     if (type.isMapLikeType()) {
-      return typed("object").additionalProperties(of(type.getContentType(), context));
+      return typed("object").additionalProperties(of(type.getContentType(), enclosing, context));
     }
     // Clone the schema: Swagger shares it per type, but each field has its own description.
     return AnnotationsUtils.clone(context.resolve(new AnnotatedType(raw)), true);
   }
 
-  private Schema<?> ofRecord(JavaType type, ModelConverterContext context) {
+  private Schema<?> ofRecord(
+      JavaType type, Set<JavaType> enclosing, ModelConverterContext context) {
+    var path = new HashSet<>(enclosing);
+    path.add(type);
     var schema = typed("object");
     schema.setAdditionalProperties(false);
     for (var property : propertiesOf(type)) {
-      var value = of(property.getType(), context);
+      var value = of(property.getType(), path, context);
       var member = property.getMember();
       var include = inclusionOf(property);
       var mayLack =
@@ -183,7 +196,11 @@ final class JsonSchemas implements ModelConverter {
     }
     Descriptions.of(type.getRawClass(), json).ifPresent(schema::setDescription);
     context.defineModel(name, schema.name(name));
-    return new JsonSchema().$ref(Components.COMPONENTS_SCHEMAS_REF + name);
+    return referenceTo(type);
+  }
+
+  private Schema<?> referenceTo(JavaType type) {
+    return new JsonSchema().$ref(Components.COMPONENTS_SCHEMAS_REF + nameOf(type));
   }
 
   /** Returns a type's schema name, such as {@code XtReportPage} or {@code PreparedXt.Binding}. */

@@ -3,6 +3,7 @@ package network.superblock.devnet.cli;
 import static java.util.Objects.requireNonNull;
 
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,6 +91,12 @@ final class DevnetCommand implements Callable<Integer> {
   private boolean processes;
 
   @Option(
+      names = "--artifacts",
+      paramLabel = "<directory>",
+      description = "Foundry's out folder, whose contracts the call traces decode")
+  private @Nullable Path artifacts;
+
+  @Option(
       names = "--traces",
       paramLabel = "<collector>",
       description = "send traces to this collector, such as http://127.0.0.1:4318/v1/traces")
@@ -115,6 +122,11 @@ final class DevnetCommand implements Callable<Integer> {
   public Integer call() {
     if (spec != null && slot != null && slot.compareTo(NetworkFacts.SHORTEST_SLOT) < 0) {
       throw new ParameterException(spec.commandLine(), "--slot takes whole seconds, two or more");
+    }
+    if (spec != null && artifacts != null && !Files.isDirectory(artifacts)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--artifacts: there is no folder " + artifacts + ". Run 'forge build' first");
     }
     var terminal = new Terminal(requireNonNull(spec).commandLine().getOut(), new WallClock());
     try {
@@ -190,7 +202,10 @@ final class DevnetCommand implements Callable<Integer> {
     if (traces != null) {
       options.traces(traces);
     }
-    return options.on(new ListenAddress(listen.host(), listen.port(), freePorts));
+    if (artifacts != null) {
+      options.artifacts(artifacts);
+    }
+    return options.debugging().on(new ListenAddress(listen.host(), listen.port(), freePorts));
   }
 
   private static void stop(

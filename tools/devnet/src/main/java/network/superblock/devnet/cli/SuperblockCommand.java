@@ -25,7 +25,8 @@ public final class SuperblockCommand {
   /** Builds the {@code superblock} command line, including the devnet's subcommands. */
   public static CommandLine commandLine() {
     var line =
-        SuperblockCli.commandLine(DevnetCommand.class, DemoCommand.class, PrepareCommand.class);
+        SuperblockCli.commandLine(
+            DevnetCommand.class, DemoCommand.class, FaucetCommand.class, PrepareCommand.class);
     requireNonNull(line.getSubcommands().get("devnet"))
         .registerConverter(Duration.class, Converters::seconds)
         .registerConverter(Integer.class, Converters::chainCount)

@@ -1,5 +1,7 @@
 package network.superblock.clients.execution.rpc;
 
+import static java.util.Objects.requireNonNull;
+
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,6 +91,7 @@ public final class BlockSimulation {
   private final String parent;
   private final Map<String, String> block;
   private final ObjectNode state = JsonMapper.shared().createObjectNode();
+  private @Nullable Step last;
 
   public BlockSimulation(Rpc rpc, Dialect dialect, AnnouncedBlock next) {
     this.rpc = rpc;
@@ -190,6 +193,7 @@ public final class BlockSimulation {
     var json = Tracers.call(call.sender(), call.body());
     json.put("nonce", Hex.of(nonce(call.sender())));
     var step = new Step(json, state.deepCopy());
+    last = step;
     try {
       var selectors =
           step.trace(dialect == Dialect.GETH ? Tracers.SELECTORS : SELECTORS_SCRIPT, Map.of());
@@ -206,6 +210,14 @@ public final class BlockSimulation {
       }
       throw e;
     }
+  }
+
+  /**
+   * Repeats the last {@link #run} with another tracer, and returns the tracer's result. The caller
+   * must first check from that run's summary that the transaction is small enough for the tracer.
+   */
+  public JsonNode traceLast(String tracer, Map<String, ?> configuration) {
+    return requireNonNull(last, "no transaction has run").trace(tracer, configuration);
   }
 
   private void apply(JsonNode changes) {

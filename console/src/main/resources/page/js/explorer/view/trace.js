@@ -1,0 +1,48 @@
+// Draws an xT's call tree. The queue has decoded it, and all of its texts are untrusted.
+
+import { fetchJson } from '../../http.js';
+import { el } from '../../dom.js';
+import { count, short } from '../../text.js';
+import { pathOf } from '../paths.js';
+import { badge, hint, mono, panel } from './parts.js';
+
+const OUTCOMES = {
+  RETURNED: ['Returned', 'good'],
+  REVERTED: ['Reverted', 'bad'],
+  WAITING: ['Waiting', 'wait'],
+  NO_CODE: ['No code', 'bad'],
+};
+
+/** Returns an xT's trace, `{ problem }` if it cannot be made, or null if the network does not trace. */
+export const fetchTrace = (id) => fetchJson(`/api/v1/xts/${id}/trace`).catch(({ json, message }) => (
+  json?.type === 'urn:superblock:problem:tracing-disabled' ? null : { problem: message }));
+
+/** Names the call in which an xT failed. Returns null unless the trace has failed as the xT itself did. */
+export function failedCallWords(trace, reason) {
+  const call = trace?.reason?.failedCall;
+  if (!call || trace.reason.revertData !== reason?.revertData || call.chainId !== reason?.chains?.[0]) return null;
+  return `${call.contract ?? short(call.address)}.${call.function} failed on rollup ${call.chainId}: ${call.error}`;
+}
+
+export function tracePanel(trace) {
+  if (trace.problem) return panel('trace', 'Trace', hint(`The trace is not available: ${trace.problem}`));
+  return panel('trace', 'Trace',
+    trace.simulated ? hint('This is a simulation on the newest blocks, whose state may have changed since.') : null,
+    el('ol', { class: 'trace' }, trace.calls.map((call) => callItem(call))),
+    trace.truncated ? hint('The trace is too large, so some calls are missing.') : null);
+}
+
+function callItem(call, callersChain) {
+  const { chainId, type, address, contract, value, outcome, result, steps } = call;
+  const crosses = chainId !== callersChain;
+  const notes = [type !== 'CALL' && type.toLowerCase(), value && `${count(BigInt(value))} wei`];
+  return el('li', { 'data-crosses': crosses, 'data-outcome': outcome },
+    el('p', {},
+      crosses ? [badge(`Rollup ${chainId}`), ' '] : null,
+      el('a', { class: 'mono', href: pathOf('address', address), title: address }, contract ?? short(address)),
+      mono(`.${call.function}(${call.arguments})`), ' ',
+      el('span', { class: 'quiet' }, [...notes, `${count(call.gasUsed)} gas`].filter(Boolean).join(', '))),
+    el('ol', {},
+      steps.map((step) => (step.call ? callItem(step.call, chainId) : el('li', {}, mono(`emit ${step.event}`)))),
+      outcome === 'RETURNED' && !result ? null : el('li', {}, badge(...OUTCOMES[outcome]), ' ', mono(result))));
+}
