@@ -104,7 +104,8 @@ final class CallDecoder {
     var isPrecompile =
         call.to().bytes().compareTo(LAST_PRECOMPILE.bytes()) <= 0
             && !call.to().toString().matches("0x0+");
-    return expectsCode && !isPrecompile && Bytes.EMPTY.equals(codes.get(Location.of(call)))
+    var code = codes.get(Location.of(call));
+    return expectsCode && !isPrecompile && code != null && code.isEmpty()
         ? Outcome.NO_CODE
         : Outcome.RETURNED;
   }

@@ -6,7 +6,6 @@ import static java.util.Objects.requireNonNullElse;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import network.superblock.api.xt.UnsignedXt;
-import network.superblock.api.xt.XtReason;
 import network.superblock.api.xt.XtTrace;
 import network.superblock.cli.command.Exit;
 import network.superblock.cli.command.NetworkOption;
@@ -132,13 +131,14 @@ public final class TraceCommand implements Callable<Integer> {
       line("The trace is too large, so some calls are missing.");
     }
     var reason = trace.reason();
+    var failed = reason == null ? null : reason.failedCall();
     if (reason == null) {
       line("No transaction failed.");
-    } else if (reason.failedCall() instanceof XtReason.FailedCall it) {
-      var contract = requireNonNullElse(it.contract(), it.address().toString());
+    } else if (failed != null) {
+      var contract = requireNonNullElse(failed.contract(), failed.address().toString());
       line(
           "%s.%s failed on rollup %s: %s"
-              .formatted(contract, it.function(), it.chainId(), it.error()));
+              .formatted(contract, failed.function(), failed.chainId(), failed.error()));
     } else {
       line(reason.summary());
     }
