@@ -34,7 +34,7 @@ superblock.identity.key: "0x9256cb30c1f2f3c821b5b30a804c5e67a308138e9fc9462fd5ba
 superblock.publishing.key: "0xda0acd909e5597d443e8e7e6c472cb32ebdf100b1026609f601c9d9dd07d4097"
 ---
 spring.config.activate.on-profile: sequencer-a | sequencer-b
-superblock.sequencer: { mailbox: "0x4e2a876173316cf0041a3dec993e11dd1db49b53", preconfirmation.slasher: "${slasher}" }
+superblock.sequencer: { mailbox: "0x04a2a0c8742c2d203c2c7610391e9051febcd854", preconfirmation.slasher: "${slasher}" }
 superblock.sequencer.publisher: http://console:8080
 ---
 spring.config.activate.on-profile: sequencer-a
@@ -64,7 +64,7 @@ spring.config.activate.on-profile: relayer-service
 relayer:
   network: http://console:8080
   api-key: relayer # On a devnet every key has every role.
-  mailbox: "0x4e2a876173316cf0041a3dec993e11dd1db49b53"
+  mailbox: "0x04a2a0c8742c2d203c2c7610391e9051febcd854"
   chains: [77777, 88888]
   fee-recipient: "0xfe01b688823ab8524a9c32d1483294b9afce5529"
   other-tokens-free: true

@@ -107,6 +107,7 @@ class JavaClientIT {
       assertThat(page.items()).extracting(XtReport::xtId).contains(id);
     }
     assertThat(xts.admission().paused()).isFalse();
+    ProblemAssertions.assertRefused(() -> xts.trace(id), 403, "tracing-disabled");
     return network.reportWithBlocks(id);
   }
 
