@@ -181,6 +181,10 @@ contract ReserveAndAccountTest is Reserves {
         ethers.exchange(ETHER, 100, 0, ALICE);
         vm.expectPartialRevert(Reserve.ReceiverCannotSpend.selector);
         _exchange(ethers, wrappedEther, 100, address(0));
+        for (uint256 i = 0; i < 2; i++) {
+            vm.expectPartialRevert(Reserve.ReceiverCannotSpend.selector);
+            _exchange(dollars, wrappedUsd, 100, tokens[i]);
+        }
         impostor.plan(address(ethers), abi.encodeCall(ethers.exchange, (ETHER, 0, 0, ALICE)));
         _exchange(ethers, wrappedEther, 100, address(impostor));
         vm.assertEq(impostor.response(), REENTRY);

@@ -64,7 +64,7 @@ final class Outbox {
   private static final Logger log = LoggerFactory.getLogger(Outbox.class);
 
   /**
-   * What is needed to submit or cancel an xT.
+   * A signed xT, with the data that the relayer needs to submit or cancel it.
    *
    * @param user the account whose reputation applies to the xT, if any
    * @param binding the hash that a cancellation signs

@@ -54,7 +54,7 @@ public final class RelayLifecycle {
   /** How long a sponsored transaction whose nonce is next may hold up its wallet's later ones. */
   private static final Duration TIME_TO_CROSS = Duration.ofMinutes(1);
 
-  /** What the relayer must do after it has stored a step. */
+  /** The action that the relayer takes after it has stored a step's relay. */
   public enum Effect {
     NONE,
     /** Simulate the request, and sign a new xT for it. */

@@ -113,6 +113,31 @@ class RelayLifecycleTest {
     assertThat(relay.isHeld()).isTrue();
   }
 
+  @Test
+  void aWaitingTransactionThatIsReplacedEndsWithoutACancellation() {
+    assertThat(on(new RelayEvent.Replaced())).isEqualTo(Effect.NONE);
+
+    assertThat(relay.isOpen()).isFalse();
+  }
+
+  @Test
+  void anXtThatTheQueueHasForgottenIsSubmittedAgainOnlyIfItIsStillWanted() {
+    on(SIGNED);
+    var relaying = relay;
+    assertThat(on(new RelayEvent.Unknown())).isEqualTo(Effect.SUBMIT);
+
+    on(new RelayEvent.Replaced());
+    assertThat(on(new RelayEvent.Unknown())).isEqualTo(Effect.NONE);
+    assertThat(relay.isOpen()).isFalse();
+    assertThat(relay.cost()).isEmpty();
+
+    relay = relaying;
+    on(StatusName.COMMITTED);
+    assertThat(on(new RelayEvent.Unknown())).isEqualTo(Effect.NONE);
+    assertThat(relay.isOpen()).isFalse();
+    assertThat(relay.cost()).as("a committed xT has cost something").isNotEmpty();
+  }
+
   private Effect poll() {
     return on(relay.isSponsored() ? NONCE_IS_NEXT : new RelayEvent.Polled());
   }

@@ -7,7 +7,7 @@ import network.superblock.ethereum.Address;
 import network.superblock.ethereum.Hash32;
 
 /**
- * What the network's owner must sign before a rollup's mailbox accepts a coordinator.
+ * The permit that the network's owner must sign before a rollup's mailbox accepts a coordinator.
  *
  * @param replaces the coordinator that the permit replaces; empty if it activates the mailbox
  */

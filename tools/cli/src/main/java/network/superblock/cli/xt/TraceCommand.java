@@ -36,7 +36,7 @@ public final class TraceCommand implements Callable<Integer> {
 
   private static final int MAX_LINE_BYTES = 2_000;
 
-  /** What to trace: a submitted xT or a call. */
+  /** The subject of the trace: either a submitted xT or a call. */
   static final class Subject {
 
     @Parameters(paramLabel = "<xT id>", description = "a submitted xT: 0x and 64 hex digits")

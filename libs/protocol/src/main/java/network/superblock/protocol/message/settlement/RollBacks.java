@@ -7,7 +7,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.Slot;
 
 /**
- * What the ledger remembers of rollbacks. See docs/spec/publisher.md, "Settlement rollbacks".
+ * The ledger's record of settlement rollbacks. See docs/spec/publisher.md, "Settlement rollbacks".
  *
  * @param onL1 how many of L1's rollbacks have been applied. The rebuild of a refused superblock
  *     does not count
