@@ -74,7 +74,7 @@ class MetricsIT {
 
   private static Map<String, Set<String>> described() throws IOException {
     var rows = new TreeMap<String, Set<String>>();
-    ROW.matcher(Files.readString(Path.of("../../docs/operators/metrics.md")))
+    ROW.matcher(Files.readString(Path.of("../../docs/operators/monitoring.md")))
         .results()
         .forEach(row -> {
           var labels = row.group(2).replace("`", "").strip();

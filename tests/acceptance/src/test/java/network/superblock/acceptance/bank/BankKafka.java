@@ -52,7 +52,7 @@ final class BankKafka implements AutoCloseable {
 
   private static Map<String, String> handbookSettings() {
     try {
-      return Handbook.blocks("docs/operators/faults.md", "properties")
+      return Handbook.blocks("docs/operators/production.md", "properties")
           .getFirst()
           .lines()
           .map(line -> line.split("=", 2))
