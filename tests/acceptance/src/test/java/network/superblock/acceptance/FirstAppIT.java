@@ -19,10 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 @WholeNetwork
 class FirstAppIT {
 
-  private static final String SDK_PAGE = "docs/apps/sdk.md";
+  private static final String SDK_PAGE = "docs/apps/sending.md";
   private static final String RECIPES = "docs/apps/recipes.md";
-  private static final String ROUTES = "docs/apps/routes.md";
-  private static final String RESERVES = "docs/apps/reserves.md";
+  private static final String TOKENS = "docs/apps/tokens.md";
+  private static final String LIQUIDITY = "docs/apps/liquidity.md";
 
   private final TestDevnet network;
 
@@ -47,9 +47,9 @@ class FirstAppIT {
       assertThat(app.run("cp \"$SUPERBLOCK\"/sdk/typescript/test/*.t.sol test; npm test"))
           .contains("RollupsTest", "ArbitrageTest", "AppraiserTest");
       assertRuns(app, RECIPES);
-      assertRuns(app, ROUTES);
+      assertRuns(app, TOKENS);
       System.out.println(app.runScript(Files.readString(Path.of("src/test/wallets/bridge.mjs"))));
-      assertRuns(app, RESERVES);
+      assertRuns(app, LIQUIDITY);
       assertPrints(
           app.runScript(blocks(SDK_PAGE, "js").getFirst()), blocks(SDK_PAGE, "text").getFirst());
       try (var nginx = new Nginx(folder, network.console().url())) {
@@ -74,7 +74,7 @@ class FirstAppIT {
         sources.append(Files.readString(file));
       }
     }
-    for (var page : List.of(FirstApp.PAGE, RECIPES, ROUTES, RESERVES, "docs/apps/testing.md")) {
+    for (var page : List.of(FirstApp.PAGE, RECIPES, TOKENS, LIQUIDITY, "docs/apps/testing.md")) {
       assertThat(blocks(page, "(?:solidity|js|ts)"))
           .isNotEmpty()
           .allSatisfy(quote -> assertThat(sources).containsIgnoringWhitespaces(quote));
