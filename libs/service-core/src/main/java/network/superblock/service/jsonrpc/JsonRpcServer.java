@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import network.superblock.ethereum.jsonrpc.JsonRpcException;
@@ -24,6 +25,7 @@ import org.springframework.http.MediaType;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -50,6 +52,12 @@ public final class JsonRpcServer {
   private static final int BYTES_PER_VALUE = 64;
 
   private static final Duration TIME_TO_SEND = Duration.ofSeconds(30);
+
+  /** A batch starts no further call after this time, so it cannot hold its memory for long. */
+  private static final Duration BATCH_TIMEOUT = Duration.ofSeconds(30);
+
+  /** geth's error code for a call that its batch had no time left for. */
+  private static final int TIMED_OUT = -32002;
 
   /**
    * The JSON-RPC methods that count extra against a caller's rate limit: those that create a filter
@@ -165,12 +173,19 @@ public final class JsonRpcServer {
     return count;
   }
 
-  /** Runs a batch's calls sequentially, and stops once a response exceeds a size limit. */
+  /** Runs a batch's calls sequentially, until it exceeds its size limit or its timeout. */
   private Mono<byte[]> batch(JsonNode calls, Caller caller, Lease lease) {
     var size = new AtomicLong();
+    var clock = Schedulers.parallel();
+    var deadline = clock.now(TimeUnit.NANOSECONDS) + BATCH_TIMEOUT.toNanos();
     return Flux.range(0, calls.size())
         .concatMap(index -> {
           var call = calls.get(index);
+          if (clock.now(TimeUnit.NANOSECONDS) - deadline >= 0) {
+            return isNotification(call)
+                ? Mono.<byte[]>empty()
+                : refuse(call, TIMED_OUT, "request timed out");
+          }
           var tooLarge =
               Mono.defer(() -> {
                 size.set(MAX_RESPONSE_BYTES);
