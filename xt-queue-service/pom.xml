@@ -12,7 +12,7 @@
 
   <artifactId>xt-queue-service</artifactId>
   <name>Superblock :: xt-queue-service</name>
-  <description>Admits cross-chain transactions, ranks them and offers them to the publisher.</description>
+  <description>Admits cross-rollup transactions, ranks them and offers them to the publisher.</description>
 
   <properties>
     <start-class>network.superblock.xtqueue.XtQueueApplication</start-class>

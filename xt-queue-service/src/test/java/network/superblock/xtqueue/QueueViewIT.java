@@ -10,6 +10,7 @@ import static network.superblock.xtqueue.QueueAssertions.timeline;
 import static network.superblock.xtqueue.Wallet.A;
 import static network.superblock.xtqueue.Wallet.C;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.net.http.HttpRequest.BodyPublishers;
@@ -85,6 +86,7 @@ class QueueViewIT {
     try (var stream = raw.eventsAfter(events, seen);
         var all = raw.eventsAfter("/api/v1/xts/events", seen)) {
       assertThat(stream.next().name()).isEqualTo("CANCELLED");
+      assertThatThrownBy(stream::next).hasMessage("the event stream has ended");
       assertThat(all.next().as(EventReport.class))
           .returns(CANCELLED, EventReport::status)
           .returns(first.id(), EventReport::xtId);

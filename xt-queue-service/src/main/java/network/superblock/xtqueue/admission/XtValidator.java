@@ -243,7 +243,8 @@ public final class XtValidator {
   private Optional<Refused> objection(SortedSet<ChainId> chains) {
     if (haltSwitch.traffic() == XtTraffic.HALTED) {
       return refuse(
-          AdmissionRefusal.ADMISSION_PAUSED, "An operator has halted all cross-chain transactions");
+          AdmissionRefusal.ADMISSION_PAUSED,
+          "An operator has halted all cross-rollup transactions");
     }
     for (var chain : chains) {
       switch (rollups.registrationOf(chain)) {

@@ -64,7 +64,7 @@ class SimulationController implements DeclaresProblems {
 
   @PostMapping(path = "/simulate", consumes = "application/json")
   @Operation(
-      summary = "Say whether a cross-chain transaction would commit, and why not",
+      summary = "Say whether a cross-rollup transaction would commit, and why not",
       description =
           "It is run on the rollups' heads as they are, with its messages exchanged, and"
               + " forgotten. What happens later may still change the result.")

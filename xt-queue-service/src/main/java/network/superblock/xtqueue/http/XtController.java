@@ -74,7 +74,7 @@ class XtController implements DeclaresProblems {
 
   @PostMapping(consumes = "application/json")
   @Operation(
-      summary = "Submit a cross-chain transaction, as JSON or as an XTRequest",
+      summary = "Submit a cross-rollup transaction, as JSON or as an XTRequest",
       description =
           "An xT that has ended without being committed may be submitted again, unless it was cancelled.")
   @ApiResponse(responseCode = "202", description = "It is queued, durably")

@@ -62,7 +62,11 @@ class XtEventController {
   }
 
   @GetMapping("/{xtId}/events")
-  @Operation(operationId = "eventsOf", summary = "Follow one xT from its last submission on")
+  @Operation(
+      operationId = "eventsOf",
+      summary = "Follow one xT from its last submission on",
+      description =
+          "The stream ends after an event with \"final\": true. Resume it after that event to see a rollback or a resubmission.")
   Flux<ServerSentEvent<EventReport>> events(
       @PathVariable String xtId,
       @RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
@@ -76,7 +80,7 @@ class XtEventController {
                     ? sinceAdmission.take(limit)
                     : reader.eventsOf(id, after, limit))
                 .map(EventRow::streamed);
-    var stream = byXt.after(id, from, streams.shared(id, history));
+    var stream = byXt.after(id, from, streams.shared(id, history), EventReport::hasEnded);
     // Look up the xT even when a client resumes its event stream, so an unknown xT gives a 404.
     return from == FROM_ADMISSION ? stream : sinceAdmission.thenMany(stream);
   }

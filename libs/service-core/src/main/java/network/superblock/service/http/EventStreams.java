@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import network.superblock.service.lifecycle.Failures;
 import network.superblock.service.lifecycle.UnavailableException;
 import org.jspecify.annotations.Nullable;
@@ -122,9 +123,12 @@ public final class EventStreams {
     return Flux.defer(() -> {
       var greeted = new AtomicBoolean();
       var comment = ServerSentEvent.<T>builder().comment("keep-alive").build();
+      var sent = Sinks.<Void>empty();
+      var keepAlives = Flux.interval(keepAlive).onBackpressureDrop().takeUntilOther(sent.asMono());
       return chunks
           .concatMapIterable(chunk -> frames(chunk, !greeted.getAndSet(true)), /* prefetch= */ 1)
-          .mergeWith(Flux.interval(keepAlive).onBackpressureDrop().map(_ -> comment))
+          .doOnComplete(sent::tryEmitEmpty)
+          .mergeWith(keepAlives.map(_ -> comment))
           .onErrorResume(_ -> greeted.get(), EventStreams::endAfter)
           .takeUntilOther(end.asMono());
     });
@@ -133,8 +137,13 @@ public final class EventStreams {
   /** Serves event streams that are each filtered to one subject, such as an xT. */
   public interface SubjectStreams<S, T> {
 
-    /** Streams the stored, then live, events of one subject, such as an xT, after {@code id}. */
-    Flux<ServerSentEvent<T>> after(S subject, long id, EventHistory<T> history);
+    /**
+     * Streams the stored, then live, events of one subject, such as an xT, after {@code id}.
+     *
+     * @param isFinal whether an event ends the stream, unless a later one is already known
+     */
+    Flux<ServerSentEvent<T>> after(
+        S subject, long id, EventHistory<T> history, Predicate<T> isFinal);
   }
 
   /**
@@ -167,7 +176,7 @@ public final class EventStreams {
             .refCount(1, keepAlive);
     Function<StreamEvent<R>, StreamEvent<T>> converted =
         it -> new StreamEvent<>(it.id(), it.type(), convert.apply(it.data()));
-    return (subject, id, history) -> {
+    return (subject, id, history, isFinal) -> {
       var own =
           changes
               .filter(events -> events.isEmpty() || events.containsKey(subject))
@@ -175,15 +184,15 @@ public final class EventStreams {
                   events.getOrDefault(subject, List.of()).stream().map(converted).toList());
       // Subscribe to the live events before the first query, so that none is missed.
       return serve(
-          follow(id, history, own.mergeWith(Mono.just(List.of())).onBackpressureBuffer(CHUNK)));
+          follow(id, history, own.mergeWith(Mono.just(List.of())).onBackpressureBuffer(CHUNK))
+              .takeUntil(chunk -> !chunk.isEmpty() && isFinal.test(chunk.getLast().data())));
     };
   }
 
   private <T> Flux<List<StreamEvent<T>>> chunks(
       long id, EventHistory<T> history, NewEventSignal updates) {
     // Subscribe to the signal before the first query, so that no event is missed. The queries at
-    // each
-    // keep-alive find the events that another replica has stored.
+    // each keep-alive find the events that another replica has stored.
     var reads =
         Flux.merge(updates.ticks(), Flux.interval(keepAlive).onBackpressureDrop().startWith(0L));
     return follow(id, history, reads.map(_ -> List.<StreamEvent<T>>of()).onBackpressureLatest());

@@ -54,7 +54,7 @@ class EventStreamsTest {
         };
     add(1);
 
-    StepVerifier.create(byParity.after(1L, 0, odd).mapNotNull(ServerSentEvent::data))
+    StepVerifier.create(byParity.after(1L, 0, odd, _ -> false).mapNotNull(ServerSentEvent::data))
         .expectNext(1L)
         .then(() -> reads.set(0))
         .then(() -> LongStream.rangeClosed(2, 5).forEach(this::add))
@@ -63,6 +63,20 @@ class EventStreamsTest {
         .verify();
 
     assertThat(reads).hasValue(0);
+  }
+
+  @Test
+  void aSubjectsStreamEndsAfterAFinalEventUnlessALaterOneIsKnown() {
+    var single = streams.bySubject(Mono.just(0L), events, _ -> 0, it -> it, news);
+    LongStream.rangeClosed(1, 3).forEach(this::add);
+
+    StepVerifier.create(
+            single.after(0, 0, events, it -> it % 2 == 0).mapNotNull(ServerSentEvent::data))
+        .expectNext(1L, 2L, 3L)
+        .then(() -> add(4))
+        .expectNext(4L)
+        .expectComplete()
+        .verify(Duration.ofSeconds(10));
   }
 
   @Test
