@@ -5,7 +5,7 @@ document:
     title: Superblock
     version: v1
     description: |
-      A cross-chain transaction (xT) runs on all of its rollups or on none. An app sends one in either of two ways:
+      A cross-rollup transaction (xT) runs on all of its rollups or on none. An app sends one in either of two ways:
 
       - **With its own key:** prepare the calls, sign the transactions of the response, submit them, and follow the xT.
       - **With a user's wallet:** read the relayer's terms, have the user sign an order, relay it, and follow its xT.
@@ -26,7 +26,7 @@ document:
 apps:
   xts.prepare:
     tag: *xts
-    request:
+    request: &calls
       serveFrom: &user "0x00000000000000000000000000000000000000bb"
       legs:
         - chainId: 77777
@@ -48,7 +48,7 @@ apps:
   xts.xts: {tag: *xts}
   xts.statuses: {tag: *xts}
   xts.calls: {tag: *xts}
-  xts.traceCalls: {tag: *xts}
+  xts.traceCalls: {tag: *xts, request: *calls}
   xts.traceXt: {tag: *xts}
   xts.nonces: {tag: *xts}
   xts.cancelAsSigner: {tag: *xts, request: {signature: &signature "0x6b3a1b"}}

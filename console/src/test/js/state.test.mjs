@@ -108,14 +108,17 @@ test('an xT walks from queued to final, or shows where it stopped', () => {
   assert.equal(stepStates(after('QUEUED', 'STARTED', 'COMMITTED')), 'done done now next next next next');
   assert.equal(stepStates(after('PUBLISHED', 'FINALIZED')), 'done done done done done done done');
   assert.equal(stepStates(after('FINALIZED', 'INCLUDED')), 'done done done now next next next');
-  assert.equal(stepStates(after('QUEUED', 'STARTED', 'EXPIRED')), 'done done failed next next next next');
-  assert.equal(stepStates(after('SETTLED', 'BROKEN')), 'done done done failed next next next');
+  assert.equal(stepStates(after('QUEUED', 'STARTED', 'EXPIRED')), 'done done failed');
+  assert.equal(stepStates(after('SETTLED', 'BROKEN')), 'done done done failed');
   assert.deepEqual([1, 2].map((attempts) => progressOf({ status: 'STARTED', attempts }).requeues), [0, 1]);
 });
 
-test('an xT of a list tells where it stopped without its history', () => {
-  assert.equal(stepStates({ status: 'ABORTED' }), 'done done failed next next next next');
-  assert.equal(stepStates({ status: 'EXPIRED' }), 'done failed next next next next next');
+test('a failed xT shows no step that it never reached', () => {
+  const names = (report) => progressOf(report).steps.map((step) => step.name).join(' ');
+  assert.equal(names(after('QUEUED', 'STARTED', 'ABORTED')), 'QUEUED STARTED ABORTED');
+  assert.equal(names(after('QUEUED', 'ABORTED')), 'QUEUED ABORTED');
+  assert.equal(names(after('QUEUED', 'STARTED', 'ABORTED', 'QUEUED', 'CANCELLED')), 'QUEUED CANCELLED');
+  assert.equal(names({ status: 'ABORTED' }), 'QUEUED ABORTED');
 });
 
 test('an xT’s time runs from its last submission to its first commit, or to its end', () => {

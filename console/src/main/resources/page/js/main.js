@@ -17,6 +17,8 @@ import { drawXts } from './view/xts.js';
 
 const WITH_PROGRESS = ['slots', 'xts', 'superblocks', 'sequencer'];
 
+// This document is both the live page and the operators' page. `data-page` marks a part that only one of them shows.
+for (const part of document.querySelectorAll('[data-page]')) part.hidden = part.dataset.page !== location.pathname;
 followTheme();
 offerSearch();
 start().catch((failure) => stop(`The console cannot start: ${failure.message}`));

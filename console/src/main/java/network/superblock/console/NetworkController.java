@@ -34,8 +34,11 @@ class NetworkController {
     this.client = client;
   }
 
+  /** Serves the live page and the operators' page, which are two views of one document. */
   @Hidden
-  @GetMapping(path = "/", produces = MediaType.TEXT_HTML_VALUE)
+  @GetMapping(
+      path = {"/", "/network"},
+      produces = MediaType.TEXT_HTML_VALUE)
   Resource page() {
     return new ClassPathResource("page/index.html");
   }

@@ -63,7 +63,7 @@ export async function findSponsoredTx(network, hash) {
 async function xts(hash) {
   const page = await fetchJson(`/api/v1/xts?hash=${hash}`);
   return page.items.map((xt) => ({
-    title: 'Cross-chain transaction', hash: xt.xtId, path: pathOf('xt', xt.xtId),
+    title: 'Cross-rollup transaction', hash: xt.xtId, path: pathOf('xt', xt.xtId),
     isAttempt: !wasCommitted(xt.status) && ![xt.xtId, xt.bindingHash].includes(hash), hasEnded: xt.final,
   }));
 }

@@ -20,37 +20,42 @@ export function xts(state, action) {
 }
 
 /** Formats the time from an xT's last submission to its commit or failure; empty until then. */
-export function timeTaken({ timeline = [] }) {
-  const events = timeline.slice(timeline.findLastIndex(({ event }) => event === 'QUEUED'));
+export function timeTaken(xt) {
+  const events = lastSubmission(xt);
   const end = events.find(({ status }) => status === 'COMMITTED') ?? events.findLast(({ status }) => FAILURES.has(status));
   if (!end || events[0].event !== 'QUEUED') return '';
   const time = duration(Date.parse(end.at) - Date.parse(events[0].at));
   return end.status === 'COMMITTED' ? `committed in ${time}` : `ended after ${time}`;
 }
 
-/** Returns an xT's progress: 'done', 'now', 'next' or 'failed' for each step, and an overall label. */
+/**
+ * Returns an xT's progress: a label, and its steps as 'done', 'now' or 'next'. A failed xT has only the steps that it
+ * reached, followed by its final status as 'failed'.
+ */
 export function progressOf(xt) {
   const failed = FAILURES.has(xt.status);
-  const reached = failed ? lastStep(xt) : STEPS.indexOf(xt.status === 'CANCELLING' ? 'QUEUED' : xt.status);
   return {
     failed,
-    steps: STEPS.map((name, index) => ({ name, stepState: stepStateOf(index, reached, failed, xt.status) })),
+    steps: failed ? stepsOfFailed(xt) : stepsUpTo(xt.status === 'CANCELLING' ? 'QUEUED' : xt.status),
     label: LABELS[xt.status] ?? xt.status.toLowerCase(),
     requeues: Math.max(0, (xt.attempts ?? 0) - (xt.status === 'QUEUED' ? 0 : 1)),
   };
 }
 
-function stepStateOf(index, reached, failed, status) {
-  if (index < reached) return 'done';
-  if (index > reached) return failed && index === reached + 1 ? 'failed' : 'next';
-  return failed || status === 'FINALIZED' ? 'done' : 'now';
+function stepsUpTo(status) {
+  const done = status === 'FINALIZED' ? STEPS.length : STEPS.indexOf(status);
+  return STEPS.map((name, index) => ({ name, stepState: index < done ? 'done' : index === done ? 'now' : 'next' }));
 }
 
-function lastStep(xt) {
-  const indexes = (xt.timeline ?? []).map((each) => STEPS.indexOf(each.status));
-  if (xt.status === 'BROKEN') return STEPS.indexOf('COMMITTED');
-  // List entries have no timeline. An aborted xT failed at the vote, or in the queue's simulation.
-  return Math.max(xt.status === 'ABORTED' ? 1 : 0, ...indexes);
+function stepsOfFailed(xt) {
+  // An xT that fails the queue's simulation never starts, and a list entry has no timeline to show whether it did.
+  const started = lastSubmission(xt).some(({ status }) => status === 'STARTED');
+  const reached = STEPS.slice(0, xt.status === 'BROKEN' ? 3 : started ? 2 : 1);
+  return [...reached.map((name) => ({ name, stepState: 'done' })), { name: xt.status, stepState: 'failed' }];
+}
+
+function lastSubmission({ timeline = [] }) {
+  return timeline.slice(Math.max(0, timeline.findLastIndex(({ event }) => event === 'QUEUED')));
 }
 
 const LABELS = {

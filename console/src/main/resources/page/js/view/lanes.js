@@ -8,7 +8,7 @@ const MARKS = {
   start: 'xT starts',
   'vote-commit': 'votes for',
   'vote-abort': 'votes against',
-  withdrawn: 'takes its vote back',
+  withdrawn: 'withdraws its vote',
   commit: 'xT commits',
   abort: 'xT aborts',
   block: 'block',

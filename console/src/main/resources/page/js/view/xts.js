@@ -8,9 +8,7 @@ import { drawSentence } from '../explorer/view/summary.js';
 import { progressOf, timeTaken } from '../state/xts.js';
 import { clockTime, count, short } from '../text.js';
 
-export const STEP_NAMES = { QUEUED: 'Queued', STARTED: 'Started', COMMITTED: 'Committed', INCLUDED: 'Included', SETTLED: 'Settled',
-  PUBLISHED: 'Published', FINALIZED: 'Final' };
-export const STEP_STATES = { done: 'done', now: 'now', next: 'to come', failed: 'failed' };
+const STEP_STATES = { done: 'done', now: 'now', next: 'to come', failed: 'failed' };
 
 const MOST_EVENTS = 40;
 
@@ -20,8 +18,6 @@ export function drawXts(xts) {
 }
 
 function create({ report: xt }) {
-  const steps = progressOf(xt).steps.map(({ name }) =>
-    el('li', { class: 'step', 'data-step': name }, el('span', { class: 'step-name' }, STEP_NAMES[name]), hidden('')));
   return el('li', { class: 'xt' },
     el('p', { class: 'xt-story' }),
     el('details', {},
@@ -32,7 +28,7 @@ function create({ report: xt }) {
         el('span', { class: 'xt-label' })),
       el('div', { class: 'history' },
         el('p', { class: 'mono full-id' }, xt.xtId), el('ol', { class: 'events' }))),
-    el('ol', { class: 'steps', 'aria-label': 'Progress' }, steps),
+    el('ol', { class: 'steps', 'aria-label': 'Progress' }),
     el('p', { class: 'xt-reason' }));
 }
 
@@ -46,17 +42,25 @@ function fill(item, { report: xt, legs }, { tokens, own }) {
   text(find('.xt-own'), own[xt.xtId] ?? '');
   text(find('.xt-time'), timeTaken(xt));
   text(find('.xt-label'), labelOf(xt, progress));
-  progress.steps.forEach(({ stepState }, index) => {
-    const step = find('.steps').children[index];
-    set(step, 'data-progress', stepState);
-    set(step, 'aria-current', stepState === 'now' ? 'step' : null);
-    text(step.lastElementChild, STEP_STATES[stepState]);
-  });
+  drawSteps(find('.steps'), progress);
   const reason = explainReason(xt.reason);
   const line = reason && !progress.failed ? `before: ${reason}` : reason;
   text(find('.xt-reason'), line);
   find('.xt-reason').hidden = line === '';
   keyed(find('.events'), (xt.timeline ?? []).slice(-MOST_EVENTS), (each) => each.id, createEvent, () => {});
+}
+
+/** Fills a list with the steps of an xT's progress, and returns the list. */
+export function drawSteps(list, { steps }) {
+  const nameOf = (status) => (status === 'FINALIZED' ? 'Final' : status[0] + status.slice(1).toLowerCase());
+  keyed(list, steps, (step) => step.name,
+    ({ name }) => el('li', { class: 'step' }, el('span', { class: 'step-name' }, nameOf(name)), hidden('')),
+    (item, { stepState }) => {
+      set(item, 'data-progress', stepState);
+      set(item, 'aria-current', stepState === 'now' ? 'step' : null);
+      text(item.lastElementChild, STEP_STATES[stepState]);
+    });
+  return list;
 }
 
 function labelOf(xt, progress) {

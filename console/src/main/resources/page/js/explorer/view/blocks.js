@@ -58,7 +58,7 @@ export async function block({ network, query }, chain, name) {
       ['Parent', link(pathOf('block', chain, found.parentHash), mono(found.parentHash))],
       ['State root', mono(found.stateRoot)],
     ])),
-    found.includedXts.length > 0 ? panel('block-xts', 'Cross-chain transactions', xtList(query, found.includedXts)) : null,
+    found.includedXts.length > 0 ? panel('block-xts', 'Cross-rollup transactions', xtList(query, found.includedXts)) : null,
   ];
   show(sections);
   if (found.transactions > 0) show(sections, panel('transactions', 'Transactions', await transactionsOf(found, chain, query)));

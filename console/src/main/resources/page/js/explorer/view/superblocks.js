@@ -45,5 +45,5 @@ export async function superblock({ query }, name) {
     ])),
     panel('superblock-blocks', 'The last block that it settles on each rollup',
       paged(query, 'blocks', found.blocks, (shown) => table(['Rollup', 'Block', 'Hash'], shown.map(rowOf), 'It settles no block.'))),
-    found.includedXts.length > 0 ? panel('superblock-xts', 'Cross-chain transactions', xtList(query, found.includedXts)) : null);
+    found.includedXts.length > 0 ? panel('superblock-xts', 'Cross-rollup transactions', xtList(query, found.includedXts)) : null);
 }

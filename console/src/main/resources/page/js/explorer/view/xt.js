@@ -1,10 +1,10 @@
 // Shows one xT, and polls it until its status can no longer change.
 
 import { fetchJson } from '../../http.js';
-import { el, hidden } from '../../dom.js';
+import { el } from '../../dom.js';
 import { progressOf } from '../../state/xts.js';
 import { clockTime, count, plural, reasonText, short } from '../../text.js';
-import { STEP_STATES, STEP_NAMES } from '../../view/xts.js';
+import { drawSteps } from '../../view/xts.js';
 import { explainReason, explainRevert, isBareRevert, servedCalls } from '../errors.js';
 import { messagesOf } from '../messages.js';
 import { pathOf } from '../paths.js';
@@ -81,7 +81,7 @@ const canBeSentAgain = (report, now) => report.status === 'ABORTED' && now < Dat
 function draw(network, report, legs, summary, trace) {
   const progress = progressOf(report);
   return [
-    title('Cross-chain transaction', report.xtId, statusBadge(report.status)),
+    title('Cross-rollup transaction', report.xtId, statusBadge(report.status)),
     summary,
     progress.failed ? failure(report, legs, trace) : null,
     overview(report, legs, progress),
@@ -95,12 +95,9 @@ function draw(network, report, legs, summary, trace) {
 function overview(report, legs, progress) {
   const sponsoredTx = sponsoredTxOf(report, legs.flatMap(({ calls }) => calls));
   const role = report.users ? 'Relayed by' : 'Signed by';
-  const steps = progress.steps.map(({ name, stepState }) =>
-    el('li', { class: 'step', 'data-progress': stepState },
-      el('span', { class: 'step-name' }, STEP_NAMES[name]), hidden(STEP_STATES[stepState])));
   const others = report.bundles.find((each) => each.slot === report.slot && each.sequence === report.sequence)?.ranWith;
   return panel('overview', null,
-    el('ol', { class: 'steps', 'aria-label': 'Progress' }, steps),
+    drawSteps(el('ol', { class: 'steps', 'aria-label': 'Progress' }), progress),
     facts([
       ['Status', report.heldBack ? 'queued, and held back by a nonce or a balance' : progress.label],
       ['Rollups', report.chains.join(', ')],

@@ -23,7 +23,7 @@ export function statusBadge(status) {
 export async function xts({ query }) {
   const chain = query.get('chain');
   const page = await pageOf(query, { chain });
-  const heading = /^\d+$/.test(chain) ? `Cross-chain transactions of rollup ${chain}` : 'Cross-chain transactions';
+  const heading = /^\d+$/.test(chain) ? `Cross-rollup transactions of rollup ${chain}` : 'Cross-rollup transactions';
   show(title(heading), panel('list', null, list(query, page, senders, 'From')));
 }
 
@@ -36,7 +36,7 @@ export async function address({ network, query }, account) {
   };
   show(
     title('Address', account, spaced(elsewhere)),
-    panel('list', 'Cross-chain transactions', list(query, page, role, 'Role'),
+    panel('list', 'Cross-rollup transactions', list(query, page, role, 'Role'),
       hint('This list has the xTs that the address has signed, and the committed ones that call it or hold its orders. ',
         'An order that was refused or has failed moved no tokens, and is not listed.')));
 }

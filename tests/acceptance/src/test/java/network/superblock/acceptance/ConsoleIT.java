@@ -24,6 +24,7 @@ import network.superblock.contracts.ReserveContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.NodeClient;
 import network.superblock.devnet.chain.DevKey;
+import network.superblock.devnet.demo.Demo;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.EtherReserve;
@@ -78,16 +79,12 @@ class ConsoleIT {
     assertThat(browser.text(row + " .xt-time")).matches("committed in [\\d.]+ s");
     assertThat(browser.count(row + " .step[data-progress=done]")).isEqualTo(7);
 
-    browser.awaitParts("#log", "77777 votes for xT", "88888 votes for xT");
-    browser
-        .await()
-        .untilAsserted(
-            () -> assertThat(browser.text("#log")).containsPattern("slot \\d+ seals 1 xT"));
+    assertThat(browser.text("main > :first-child h2")).isEqualTo("Cross-rollup transactions");
+    assertThat(visibleText()).doesNotContain("Peers", ", term ");
     var superblock = Long.toString(superblockOf(xt));
     browser.await().until(() -> showsAsFinal(superblock));
     assertThat(browser.count(".lane")).isEqualTo(2);
     browser.awaitParts(".lane", " s old, every 1 s");
-    browser.await().until(() -> browser.count(".peers tbody tr") == 2);
     pictures();
 
     follow(row + " .xt-id");
@@ -131,6 +128,7 @@ class ConsoleIT {
     assertThat(browser.text("#legs")).contains("stay secret");
     assertThat(browser.text("#summary"))
         .isEqualTo("This xT did not commit, so it moved no tokens and cost no fee.");
+    assertThat(texts(".step-name")).endsWith("Aborted").doesNotContain("Committed", "Final");
     look("aborted");
 
     search(user.address().toString());
@@ -340,8 +338,32 @@ class ConsoleIT {
   }
 
   @Test
+  void theOperatorsPageShowsTheLeaderThePeersAndEachVote() {
+    open(1280, 900);
+    follow(".sections a[href='/network']");
+    browser.awaitText("#connection-text", "all 9 services live");
+    browser.await().until(() -> browser.count(".peers tbody tr") == 2);
+    network.submit(network.sign(Demo.PINGPONG, Accounts.user(6)));
+
+    browser.awaitParts("#log", "77777 votes for xT", "88888 votes for xT");
+    browser
+        .await()
+        .untilAsserted(
+            () -> assertThat(browser.text("#log")).containsPattern("slot \\d+ seals \\d+ xT"));
+    assertThat(visibleText()).contains("Peers", ", term ").doesNotContain("Submit xT");
+    look("network");
+    assertThat(browser.complaints()).isEmpty();
+  }
+
+  private String visibleText() {
+    return browser.driver().findElement(By.id("main")).getText();
+  }
+
+  @Test
   void aServiceThatGoesIsSaidSoAndComesBack() {
     open(1280, 900);
+    follow("#connection");
+    browser.awaitText("#connection-text", "all 9 services live");
     network.devnet().stop("xt-queue-service");
     browser.awaitText("#connection-text", "xt-queue-service unreachable");
     browser.awaitText("#announcer", "xt-queue-service is unreachable");
