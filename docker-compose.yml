@@ -1,5 +1,5 @@
 # Each service in a container of its own, with real Kafka and Postgres. All keys are public: use it only for trials.
-# The services' settings are in deploy/compose/services.yml. See docs/operators/compose.md.
+# The services' settings are in deploy/compose/services.yml. See docs/operators/install.md.
 x-server: &server
   restart: unless-stopped
   # A chain, Kafka and Postgres save their data when they stop.
@@ -99,7 +99,8 @@ services:
     tmpfs: ["/tmp:exec,mode=1777", "/var/lib/superblock:mode=1777"]
     depends_on: { l1: *healthy, rollup-a: *healthy, rollup-b: *healthy }
     command: >-
-      prepare --l1=http://l1:8545 --genesis-hash=0xc0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0
+      setup-anvil --l1=http://l1:8545
+      --genesis-hash=0xc0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0
       --network-id=compose
       --rollup=http://rollup-a:8545 --endpoint=http://sequencer-a:8080
       --rollup=http://rollup-b:8545 --endpoint=http://sequencer-b:8080

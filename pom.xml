@@ -16,7 +16,7 @@
   <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Superblock</name>
-  <description>Cross-chain transactions, all or none, settled on L1 in superblocks.</description>
+  <description>Cross-rollup transactions, all or none, settled on L1 in superblocks.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -84,6 +84,8 @@
     <acceptance.phase>none</acceptance.phase>
     <!-- The tests of one module may take this long. It stops a thread that ignores JUnit's interrupt. -->
     <module.test.seconds>3600</module.test.seconds>
+    <!-- A terminal that has loaded .devnet/env must not point the tests at that devnet. -->
+    <devnet.variables>SUPERBLOCK_URL,SUPERBLOCK_L1,SUPERBLOCK_KAFKA</devnet.variables>
     <!-- Most tests start services and wait, which is cheapest with the quick compiler alone. -->
     <test.jit.flags>-XX:TieredStopAtLevel=1</test.jit.flags>
     <!-- JaCoCo sets this in the profile coverage. -->
@@ -461,6 +463,7 @@
             <properties>
               <configurationParameters>${junit.parameters}</configurationParameters>
             </properties>
+            <excludedEnvironmentVariables>${devnet.variables}</excludedEnvironmentVariables>
             <!-- A unit test that starts Kafka, Postgres or an Ethereum node fails, because it finds none. -->
             <classpathDependencyExcludes>
               <exclude>org.apache.kafka:kafka_2.13</exclude>
@@ -480,6 +483,7 @@
             <properties>
               <configurationParameters>${junit.parameters}</configurationParameters>
             </properties>
+            <excludedEnvironmentVariables>${devnet.variables}</excludedEnvironmentVariables>
             <excludedGroups>${excluded.tags}</excludedGroups>
           </configuration>
         </plugin>

@@ -6,7 +6,7 @@ import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {ITokenBridge} from "@superblock/sdk/contracts/ITokenBridge.sol";
 import {ISwapRouter} from "@uniswap/v3-periphery/contracts/interfaces/ISwapRouter.sol";
 
-/// Borrows gold, sells it on another rollup's Uniswap, buys it back on this one's, and repays the loan.
+/// Borrows copper, sells it on another rollup's Uniswap, buys it back on this one's, and repays the loan.
 contract Arbitrage is IERC3156FlashBorrower {
     /// A token at its home, and Uniswap's router there.
     struct Market {
@@ -19,49 +19,49 @@ contract Arbitrage is IERC3156FlashBorrower {
     error NotMyLoan();
 
     ITokenBridge private immutable bridge;
-    Market private gold;
+    Market private copper;
     Market private silver;
 
-    constructor(ITokenBridge bridge_, Market memory gold_, Market memory silver_) {
-        (bridge, gold, silver) = (bridge_, gold_, silver_);
+    constructor(ITokenBridge bridge_, Market memory copper_, Market memory silver_) {
+        (bridge, copper, silver) = (bridge_, copper_, silver_);
     }
 
     function run(uint256 amount) external returns (uint256 profit) {
-        IERC3156FlashLender(gold.token).flashLoan(this, gold.token, amount, "");
-        profit = IERC20(gold.token).balanceOf(address(this));
-        IERC20(gold.token).transfer(msg.sender, profit);
+        IERC3156FlashLender(copper.token).flashLoan(this, copper.token, amount, "");
+        profit = IERC20(copper.token).balanceOf(address(this));
+        IERC20(copper.token).transfer(msg.sender, profit);
     }
 
     function onFlashLoan(address borrower, address, uint256 amount, uint256 fee, bytes calldata)
         external
         returns (bytes32)
     {
-        require(msg.sender == gold.token && borrower == address(this), NotMyLoan());
+        require(msg.sender == copper.token && borrower == address(this), NotMyLoan());
         uint256 bought = buyHere(sellThere(amount));
         require(bought > amount + fee, NoProfit(bought, amount + fee));
-        IERC20(gold.token).approve(msg.sender, amount + fee);
+        IERC20(copper.token).approve(msg.sender, amount + fee);
         return keccak256("ERC3156FlashBorrower.onFlashLoan");
     }
 
     function sellThere(uint256 amount) private returns (uint256 paid) {
-        address goldThere = bridge.wrapperOf(block.chainid, gold.token);
+        address copperThere = bridge.wrapperOf(block.chainid, copper.token);
         address account = bridge.accountOf(block.chainid, address(this));
         bytes memory data =
-            abi.encodeCall(ISwapRouter.exactInputSingle, sale(goldThere, silver.token, amount, account));
+            abi.encodeCall(ISwapRouter.exactInputSingle, sale(copperThere, silver.token, amount, account));
         ITokenBridge.Call[] memory calls = new ITokenBridge.Call[](1);
         calls[0] =
-            ITokenBridge.Call({target: silver.uniswap, token: goldThere, amount: amount, amountAt: 0, data: data});
-        IERC20(gold.token).approve(address(bridge), amount);
+            ITokenBridge.Call({target: silver.uniswap, token: copperThere, amount: amount, amountAt: 0, data: data});
+        IERC20(copper.token).approve(address(bridge), amount);
         (paid,) = bridge.sendAndCall(ITokenBridge.Request({
-            chainId: silver.chainId, token: gold.token, amount: amount, calls: calls,
+            chainId: silver.chainId, token: copper.token, amount: amount, calls: calls,
             returnHome: silver.chainId, returnToken: silver.token, minimum: 0, receiver: address(this)
         }));
     }
 
     function buyHere(uint256 amount) private returns (uint256) {
         address silverHere = bridge.wrapperOf(silver.chainId, silver.token);
-        IERC20(silverHere).approve(gold.uniswap, amount);
-        return ISwapRouter(gold.uniswap).exactInputSingle(sale(silverHere, gold.token, amount, address(this)));
+        IERC20(silverHere).approve(copper.uniswap, amount);
+        return ISwapRouter(copper.uniswap).exactInputSingle(sale(silverHere, copper.token, amount, address(this)));
     }
 
     /// The other rollup's block may be later than ours, so our own time would be no good as a deadline.

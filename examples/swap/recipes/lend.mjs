@@ -3,10 +3,10 @@ import { erc20Abi, formatEther, parseEther } from 'viem';
 import { A, B, a, b, bridge, me, read, readJson, write, writeXt } from '../devnet.mjs';
 import { openMorpho } from '../morpho.mjs';
 
-const { gold, goldOfB, goldReserve, weth } = readJson('web/deployment.json');
+const { gold, goldReserve, weth } = readJson('web/deployment.json');
 const loanToken = { address: weth, abi: readJson('out/Weth.sol/Weth.json').abi };
 await write(b, { ...loanToken, value: parseEther('11') }, 'deposit');
-const { morpho, market, id } = await openMorpho(b, loanToken, goldOfB);
+const { morpho, market, id } = await openMorpho(b, loanToken, gold);
 const onMorpho = (functionName, ...args) => ({ to: morpho.address, abi: morpho.abi, functionName, args });
 const loan = parseEther('0.05');
 
@@ -14,7 +14,7 @@ const borrow = await a.buildRoute({
   chainId: B, spend: { token: gold, amount: parseEther('10') }, returnHome: B, returnToken: weth,
   calls: ({ account, token, amount }) => [
     { reserve: goldReserve, token },
-    { ...onMorpho('supplyCollateral', market, amount, account, '0x'), token: goldOfB },
+    { ...onMorpho('supplyCollateral', market, amount, account, '0x'), token: gold },
     onMorpho('borrow', market, loan, 0n, account, account),
   ],
 });
@@ -36,7 +36,7 @@ const repay = await a.buildRoute({
   calls: ({ account, token }) => [
     { ...onMorpho('repay', market, 0n, shares, account, '0x'), token },
     onMorpho('withdrawCollateral', market, collateral, account, account),
-    { reserve: goldReserve, token: goldOfB },
+    { reserve: goldReserve, token: gold },
   ],
 });
 const { results: [[returned]] } = await a.quoteXt({ calls: [repay.call(1n)] });

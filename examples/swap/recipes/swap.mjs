@@ -4,7 +4,7 @@ import { formatEther, maxUint40, parseEther, zeroAddress } from 'viem';
 import { B, a, readJson } from '../devnet.mjs';
 import { swapRouter } from '../uniswap.mjs';
 
-const { gold, goldOfB, goldReserve, weth, uniswap } = readJson('web/deployment.json');
+const { gold, goldReserve, weth, uniswap } = readJson('web/deployment.json');
 
 const route = await a.buildRoute({
   chainId: B, spend: { token: zeroAddress, amount: parseEther('0.1') }, returnToken: gold,
@@ -12,9 +12,9 @@ const route = await a.buildRoute({
     { reserve: devnetEtherReserve, token },
     {
       to: uniswap, token: zeroAddress, abi: swapRouter.abi, functionName: 'exactInputSingle',
-      args: [[weth, goldOfB, 3000, account, maxUint40, amount, 0n, 0n]],
+      args: [[weth, gold, 3000, account, maxUint40, amount, 0n, 0n]],
     },
-    { reserve: goldReserve, token: goldOfB },
+    { reserve: goldReserve, token: gold },
   ],
 });
 

@@ -44,7 +44,7 @@ async function getQuote(user: Address) {
   const reserve = { address: at.etherReserveProxy, abi };
   const arrives = await readContract(config, { ...reserve, functionName: 'quote', args: [at.etherWrapper, PAID] });
   const sale = encodeFunctionData({
-    abi, functionName: 'exactInputSingle', args: [[at.weth, at.goldOfB, 3000, account, maxUint40, arrives, 0n, 0n]],
+    abi, functionName: 'exactInputSingle', args: [[at.weth, at.gold, 3000, account, maxUint40, arrives, 0n, 0n]],
   });
   // The largest amount offers all that the calls before have produced. The bridge writes it at the byte `amountAt`.
   const exchange = (target: Address, token: Address) => ({
@@ -54,7 +54,7 @@ async function getQuote(user: Address) {
   const calls = [
     exchange(at.etherReserve, at.etherWrapper),
     { target: at.uniswap, token: zeroAddress, amount: arrives, amountAt: 0, data: sale },
-    exchange(at.goldReserve, at.goldOfB),
+    exchange(at.goldReserve, at.gold),
   ];
   const swap = (minimum: bigint) => ({
     ...bridge, chainId: chain.id, account: user, value: PAID,

@@ -23,28 +23,28 @@ contract Dealer {
 contract ArbitrageTest is Rollups {
     address constant USER = address(0xA11CE);
 
-    Arbitrage.Market gold;
+    Arbitrage.Market copper;
     Arbitrage.Market silver;
     Arbitrage arbitrage;
 
     function setUp() public {
         (uint256 a, uint256 b) = addDevnet();
         silver = open(b, "SILVER");
-        gold = open(a, "GOLD");
-        arbitrage = new Arbitrage(bridge, gold, silver);
+        copper = open(a, "COPPER");
+        arbitrage = new Arbitrage(bridge, copper, silver);
     }
 
     function testKeepsTheDifference() public {
-        Dealer(gold.uniswap).pay(110);
+        Dealer(copper.uniswap).pay(110);
         xt(USER, address(arbitrage), abi.encodeCall(arbitrage.run, (100)));
 
-        assert(IERC20(gold.token).balanceOf(USER) == 10);
+        assert(IERC20(copper.token).balanceOf(USER) == 10);
         on(silver.chainId);
         assert(IERC20(silver.token).balanceOf(silver.uniswap) == 900);
     }
 
     function testALossUndoesTheSaleOnTheOtherRollup() public {
-        Dealer(gold.uniswap).pay(90);
+        Dealer(copper.uniswap).pay(90);
         (bool commits, bytes memory reason) = tryXt(USER, address(arbitrage), 0, abi.encodeCall(arbitrage.run, (100)));
 
         assert(!commits && bytes4(reason) == Arbitrage.NoProfit.selector);

@@ -7,7 +7,7 @@ export const network = { ...devnet, url: deployment.url };
 export const a = defineRollup(network, 77777);
 export const b = defineRollup(network, 88888);
 
-export const { gold, goldOfB, goldReserve, uniswap, weth } = deployment as Record<keyof typeof deployment, Address>;
+export const { gold, goldReserve, uniswap, weth } = deployment as Record<keyof typeof deployment, Address>;
 
 export const config = createConfig({
   chains: [a, b],

@@ -47,7 +47,7 @@ function explain(error: Error): string {
   }
   if (error instanceof XtFailedError && error.revert?.errorName === 'TooLittleStock') {
     const [needed, stock] = (error.revert.args.slice(2) as bigint[]).map(shown);
-    return `A reserve has only ${stock} in stock, and this swap needs ${needed}. Try a smaller amount.`;
+    return `A reserve has only ${stock} of liquidity, but this swap needs ${needed}. Try a smaller amount.`;
   }
   return error instanceof BaseError ? error.shortMessage : error.message;
 }

@@ -1,6 +1,6 @@
 import { type RouteContext, type RouteParameters, devnetEtherReserve } from '@superblock/sdk';
 import { encodeFunctionData, maxUint40, parseAbi, zeroAddress } from 'viem';
-import { b, gold, goldOfB, goldReserve, uniswap, weth } from './config';
+import { b, gold, goldReserve, uniswap, weth } from './config';
 
 const abi = parseAbi([
   'function multicall(bytes[])',
@@ -14,7 +14,7 @@ export function swap(amount: bigint): RouteParameters {
     chainId: b.id, spend: { token: gold, amount }, returnToken: zeroAddress,
     calls: (context) => [
       { reserve: goldReserve, token: context.token },
-      { to: uniswap, token: goldOfB, data: sellForEther(context) },
+      { to: uniswap, token: gold, data: sellForEther(context) },
       { reserve: devnetEtherReserve, token: zeroAddress },
     ],
   };
@@ -23,7 +23,7 @@ export function swap(amount: bigint): RouteParameters {
 /** Encodes what any user of that Uniswap would send. */
 function sellForEther({ amount, account }: RouteContext) {
   // Sold, bought, the pool's fee, receiver, deadline, amount, and no limits.
-  const sale = [goldOfB, weth, 3000, uniswap, maxUint40, amount, 0n, 0n] as const;
+  const sale = [gold, weth, 3000, uniswap, maxUint40, amount, 0n, 0n] as const;
   return encodeFunctionData({ abi, functionName: 'multicall', args: [[
     encodeFunctionData({ abi, functionName: 'exactInputSingle', args: [sale] }),
     encodeFunctionData({ abi, functionName: 'unwrapWETH9', args: [0n, account] }),

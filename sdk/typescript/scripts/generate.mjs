@@ -40,6 +40,7 @@ const constants = {
   deployer: DEPLOYER,
   devnetMailbox,
   etherReserve: getCreateAddress({ from: devnetAccount('reserve funder'), nonce: 0n }),
+  gold: getCreateAddress({ from: devnetAccount('owner'), nonce: 2n }),
   mailboxAbi: mailbox.abi,
   routerAbi: router.abi,
   adapterAbi: adapter.abi,

@@ -34,10 +34,8 @@ export class XtFailedError extends BaseError {
     const why = words && chainIds.length > 0 ? `Rollup ${chainIds[0]} refused${inCall}: ${words}.` : reason?.summary;
     const isUnknown = !decoded && !call?.contract && (reason?.revertData ?? '0x') !== '0x';
     // An expired, cancelled or replaced xT gets a fixed message, because its `reason` describes an earlier attempt.
-    super(ENDINGS.get(status) ?? why ?? 'The xT failed, and the network gave no reason.', {
-      name: 'XtFailedError',
-      metaMessages: isUnknown ? [UNKNOWN_ERROR] : undefined,
-    });
+    super(ENDINGS.get(status) ?? why ?? 'The xT failed, and the network gave no reason.',
+      documented('XtFailedError', isUnknown ? [UNKNOWN_ERROR] : []));
     this.chainIds = chainIds;
     this.revert = decoded && { errorName: decoded.errorName, args: decoded.args };
     this.failedCall = call;
@@ -61,7 +59,7 @@ export class RequestFailedError extends BaseError {
     words: string,
     facts: { status?: number; problem?: string; reason?: Reason; retryAfter?: number; cause?: Error },
   ) {
-    super(words, { name: 'RequestFailedError', cause: facts.cause });
+    super(words, { ...documented('RequestFailedError'), cause: facts.cause });
     this.status = facts.status;
     this.problem = facts.problem;
     this.reason = facts.reason;
@@ -72,7 +70,7 @@ export class RequestFailedError extends BaseError {
 /** The network or the relayer returned something that the caller did not request or allow. */
 export class BadResponseError extends BaseError {
   constructor(words: string) {
-    super(words, { name: 'BadResponseError' });
+    super(words, documented('BadResponseError'));
   }
 }
 
@@ -87,10 +85,9 @@ export class UnsafeAloneError extends BaseError {
   constructor(unsafeAlone: Schemas['TransactionPosition'][]) {
     const positions = unsafeAlone.map(({ chainId, index }) => `transaction ${index} on rollup ${chainId}`).join(', ');
     super(`A transaction that does not use the mailbox could also run without the xT: ${positions}. `
-      + `Nothing was signed.`, {
-      name: 'UnsafeAloneError',
-      metaMessages: ['If that would do no harm, set `allowUnsafeAlone: true`. Never pay with such a transaction.'],
-    });
+      + `Nothing was signed.`, documented('UnsafeAloneError', [
+      'If that would do no harm, set `allowUnsafeAlone: true`. Never pay with such a transaction.',
+    ]));
     this.unsafeAlone = unsafeAlone;
   }
 }
@@ -102,7 +99,7 @@ export class WalletError extends BaseError {
     'no-receiver' | 'too-few-tokens' | 'no-ether' | 'token-refused' | 'not-approved' | 'signature-refused' | 'timeout';
 
   constructor(problem: WalletError['problem'], words: string, cause?: Error) {
-    super(words, { name: 'WalletError', cause });
+    super(words, { ...documented('WalletError'), cause });
     this.problem = problem;
   }
 }
@@ -111,10 +108,18 @@ export class WalletError extends BaseError {
 export class WaitTimeoutError extends BaseError {
   constructor(cause?: Error) {
     super('The network has not finished in time. What you sent may still commit until its deadline.', {
-      name: 'WaitTimeoutError',
+      ...documented('WaitTimeoutError'),
       cause,
     });
   }
+}
+
+/**
+ * Returns viem's options for an error that links to its section of the handbook. viem's own `docsPath` is unsuitable,
+ * because the path of an error's cause would replace it.
+ */
+function documented(name: string, advice: string[] = []) {
+  return { name, metaMessages: [...advice, `Docs: docs/apps/sending.md#${name.toLowerCase()}`] };
 }
 
 const UNKNOWN_ERROR = 'To decode the error, give the ABI of the contract that reverted as `abi`.';
@@ -154,7 +159,7 @@ const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
   ['ReceivedTooLittle', ([received, atLeast]) => `you would receive ${received}, and the minimum is ${atLeast}`],
   ['ReturnedTooLittle', ([returned, minimum]) => `you would receive ${returned}, and the minimum is ${minimum}`],
   ['TooLittleStock', ([reserve, , needed, stock]) => (
-    `the reserve ${reserve} has too little stock: it would have to pay ${needed}, and has ${stock}`
+    `the reserve ${reserve} has too little liquidity: it would have to pay ${needed}, and has ${stock}`
   )],
   ['NotInReserve', ([reserve, token]) => `the reserve ${reserve} does not exchange the token ${token}`],
   ['NotAToken', ([token]) => `${token} is no ERC-20 token with its home on this rollup`],

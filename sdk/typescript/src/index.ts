@@ -12,7 +12,8 @@ export {
 } from './generated.js';
 export type { TimeoutOptions } from './http.js';
 export {
-  type Addresses, type Network, defineRollup, devnet, devnetEtherReserve, explorerUrl, getAddresses, reserveBytecode,
+  type Addresses, type Network, defineRollup, devnet, devnetEtherReserve, devnetGold, explorerUrl, getAddresses,
+  reserveBytecode,
 } from './network.js';
 export type { Schemas, paths as Paths } from './openapi.js';
 export type { CommittedOrder, OrderParameters, OrderQuote, SentOrder, SignedOrder } from './order.js';

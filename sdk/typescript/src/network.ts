@@ -2,7 +2,7 @@ import {
   type Address, type Hex, type PublicClient, concat, createPublicClient, defineChain, getAddress, getCreate2Address,
   http, pad, zeroHash,
 } from 'viem';
-import { deployer, devnetMailbox, etherReserve, initCode } from './generated.js';
+import { deployer, devnetMailbox, etherReserve, gold, initCode } from './generated.js';
 
 /** A Superblock network, as its operator publishes it. */
 export type Network = {
@@ -18,6 +18,9 @@ export type Network = {
 
 /** The network that `./superblock devnet` starts. */
 export const devnet: Network = { url: 'http://127.0.0.1:8080', mailbox: devnetMailbox };
+
+/** The devnet's test token GOLD. Each rollup issues its own at this address. */
+export const devnetGold: Address = gold;
 
 /** The devnet's ether reserve on rollups 77777 and 88888. It swaps bridged and native ether for a 0.05 % fee. */
 export const devnetEtherReserve: Address = etherReserve;

@@ -1,5 +1,5 @@
 // Sends ether over the bridge, checks a quoted fee, a view and the refusals of routes, and prints the gas for
-// docs/apps/bridge.md. FirstAppIT runs this in the first app's folder, after the recipes.
+// docs/apps/tokens.md. FirstAppIT runs this in the first app's folder, after the recipes.
 import assert from 'node:assert/strict';
 import { devnetEtherReserve } from '@superblock/sdk';
 import { encodeFunctionData, erc20Abi, maxUint40, parseEther, zeroAddress } from 'viem';
@@ -7,7 +7,7 @@ import { generatePrivateKey, privateKeyToAddress } from 'viem/accounts';
 import { A, B, a, b, bridge, deploy, me, read, readJson, router, write, writeXt } from './devnet.mjs';
 import { swapRouter } from './uniswap.mjs';
 
-const { gold, goldOfB, goldReserve, weth, uniswap } = readJson('web/deployment.json');
+const { gold, goldReserve, weth, uniswap } = readJson('web/deployment.json');
 const stranger = privateKeyToAddress(generatePrivateKey());
 const amount = parseEther('1');
 
@@ -19,13 +19,13 @@ const order = (await delivery(goldReserve, parseEther('0.9995'))).order();
 await assert.rejects(a.quoteOrder({ ...order, address: stranger }), /Rollup 77777 has no contract at/);
 const sent = await a.sendOrder({ ...order, maxFee: (await a.quoteOrder(order)).fee });
 await report('first order of a delivery', await a.waitForOrder({ ...sent, until: 'INCLUDED' }));
-assert.equal(await read(b, { address: goldOfB, abi: erc20Abi }, 'balanceOf', stranger), parseEther('0.9995'));
+assert.equal(await read(b, { address: gold, abi: erc20Abi }, 'balanceOf', stranger), parseEther('0.9995'));
 for (const round of ['first', 'later']) {
   await report(`${round} move`, await writeXt(a, bridge, 'send', B, gold, amount, stranger));
 }
 
 for (const [terms, refusal] of [
-  [[goldReserve, 1n, 1000n * amount], /has too little stock/],
+  [[goldReserve, 1n, 1000n * amount], /has too little liquidity/],
   [[devnetEtherReserve, 1n], /does not exchange the token/],
   [[stranger, 1n], new RegExp(stranger, 'i')],
   [[goldReserve, amount], /you would receive 9995/],
@@ -39,14 +39,15 @@ const purchase = (ether, last, more) => a.buildRoute({
     ...last,
   ],
 });
-const home = [{ reserve: goldReserve, token: goldOfB }];
+const home = [{ reserve: goldReserve, token: gold }];
 const tooLarge = await purchase(amount, home);
-await assert.rejects(a.sendXt({ calls: [tooLarge.call(1n)] }), new RegExp(`${goldReserve} has too little stock`, 'i'));
+await assert.rejects(a.sendXt({ calls: [tooLarge.call(1n)] }),
+  new RegExp(`${goldReserve} has too little liquidity`, 'i'));
 assert.throws(() => tooLarge.order(1n), /cannot spend ether/);
 assert.throws(() => tooLarge.call(), /needs a minimum/);
 const bought = await a.sendXt({ calls: [(await purchase(amount / 100n, home)).call(1n)] });
 await report('later route', await a.waitForXt({ xtId: bought, until: 'INCLUDED' }));
-const asWrapper = await purchase(amount, [], { returnHome: B, returnToken: goldOfB });
+const asWrapper = await purchase(amount, [], { returnHome: B, returnToken: gold });
 await a.quoteXt({ calls: [asWrapper.call(90n * amount)] });
 const nothing = await a.buildRoute({ chainId: B, returnToken: gold, calls: () => [] });
 await assert.rejects(a.quoteOrder({ ...nothing.order(1n), args: [{ ...nothing.order(1n).args[0], minimum: 0n }] }),
@@ -62,15 +63,15 @@ await writeXt(b, bridge, 'send', A, await read(b, bridge, 'wrapperOf', A, zeroAd
 assert.equal(await a.getBalance({ address: stranger }), 5n);
 
 // This contract passes its call data to the proxy of B's GOLD, in a static call.
-await write(a, router, 'createProxy', B, goldOfB);
-const proxy = await read(a, router, 'proxyOf', B, goldOfB);
+await write(a, router, 'createProxy', B, gold);
+const proxy = await read(a, router, 'proxyOf', B, gold);
 const bytecode = `0x602e8060095f395ff3365f5f3760205f365f73${proxy.slice(2)}5afa3d5f5f3e602a573d5ffd5b3d5ff3`;
 const { address: reader } = await deploy(a, { abi: [], bytecode });
 const viewed = await a.quoteXt({ calls: [{ to: reader, abi: erc20Abi, functionName: 'decimals' }] });
 assert.deepEqual([viewed.results, viewed.prepared.transactions.map(({ chainId }) => chainId)], [[18], [A, A, B]]);
 
 function buyGold({ amount: ether, account }) {
-  const sale = [weth, goldOfB, 3000, account, maxUint40, ether, 0n, 0n];
+  const sale = [weth, gold, 3000, account, maxUint40, ether, 0n, 0n];
   return encodeFunctionData({ abi: swapRouter.abi, functionName: 'exactInputSingle', args: [sale] });
 }
 

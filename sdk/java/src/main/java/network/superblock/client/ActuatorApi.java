@@ -7,7 +7,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.annotation.HttpExchange;
 
-/** Reads one service's health and meters. See docs/operators/metrics.md. */
+/** Reads one service's health and meters. See docs/operators/monitoring.md. */
 @HttpExchange("/actuator")
 public interface ActuatorApi {
 

@@ -189,7 +189,7 @@ public final class SuperblockClient {
    * Runs a call, and retries it while the network returns {@code overloaded} or {@code
    * rate-limited}, which mean that the request had no effect. Each pause lasts as long as {@code
    * Retry-After} asks, plus a random time whose bound doubles from 1 s to 8 s. See
-   * docs/apps/admission.md, "Overload".
+   * docs/apps/production.md, "Overload".
    *
    * @throws ApiException.Refused the last refusal, if the next try would begin after this client's
    *     timeout, or if the thread is interrupted

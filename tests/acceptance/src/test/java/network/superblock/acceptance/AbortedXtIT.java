@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
 
-/** Cross-chain transactions that must not commit. All are sent at once and share their slots. */
+/** Cross-rollup transactions that must not commit. All are sent at once and share their slots. */
 @Timeout(240)
 @WholeNetwork
 @TestInstance(Lifecycle.PER_CLASS)

@@ -35,7 +35,7 @@ class DoctorIT {
   void findsAllGoodAndSendsANewXtEachTime() throws IOException {
     var key = "--send-xt=" + fileOf(Accounts.user(11));
 
-    var first = doctor(Exit.OK, "--wait=100s", key);
+    var first = doctor(Exit.OK, "--wait=100s", key, "--verbose");
     var second = doctor(Exit.OK, "--wait=100s", key, "--until=INCLUDED");
 
     assertThat(first)
@@ -58,6 +58,9 @@ class DoctorIT {
             "on the rollups [77777, 88888]")
         .doesNotContain("ok   kafka", "ok   L1");
     assertThat(second).containsPattern("ok   the test xT \\S+ is (INCLUDED|SETTLED)");
+    assertThat(second)
+        .containsPattern("ok   \\d+ of \\d+ checks passed")
+        .doesNotContain("is ready");
     assertThat(xtOf(second)).isNotEqualTo(xtOf(first));
   }
 

@@ -23,7 +23,7 @@ import network.superblock.ethereum.Hash32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The mailbox is for cross-chain transactions alone. */
+/** The mailbox is for cross-rollup transactions alone. */
 @Timeout(240)
 @WholeNetwork
 class LocalTransactionIT {

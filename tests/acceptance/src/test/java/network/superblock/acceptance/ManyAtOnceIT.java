@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Ten cross-chain transactions between 200 local ones: each ends where it should, nothing is lost.
+ * Ten cross-rollup transactions between 200 local ones: each ends where it should, nothing is lost.
  */
 @Timeout(240)
 @WholeNetwork

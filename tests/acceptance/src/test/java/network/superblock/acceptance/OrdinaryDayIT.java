@@ -68,13 +68,11 @@ class OrdinaryDayIT {
   private static final Address BRIDGE = BridgeContract.address(MAILBOX);
   private static final long LOWEST_BASE_FEE = 10_000_000;
 
-  /** The devnet's relayer takes a fee in this account's first contract. */
-  private static final DevKey DEVELOPER = Accounts.goldIssuer();
-
+  private static final Address GOLD = ChainSetup.ON_ROLLUPS.token();
+  private static final DevKey DEVELOPER = Accounts.user(2);
   private static final BigInteger AMOUNT = BigInteger.TEN.pow(18);
 
   private static TestDevnet network;
-  private static Address gold;
 
   @BeforeAll
   static void start(@TempDir Path data) {
@@ -90,10 +88,6 @@ class OrdinaryDayIT {
                                 ? service.with("relayer.keys", keys)
                                 : service,
                             ended)));
-    var creation =
-        TokenContract.creation("Gold", "GOLD", MAILBOX, DEVELOPER.address(), AMOUNT.pow(2));
-    gold =
-        DEVELOPER.transact(node(A), Optional.empty(), creation, 4_000_000).created().orElseThrow();
     // The sequencer mines nothing that the coordinator signs, so no payment could empty it.
     new NodeClient(requireNonNull(network.devnet().endpoints().nodes().get(C)))
         .call("anvil_setBalance", Rollup.number(2).coordinator().address().toString(), "0x0");
@@ -228,15 +222,15 @@ class OrdinaryDayIT {
     var _ =
         DEVELOPER.transact(
             node(A),
-            Optional.of(gold),
+            Optional.of(GOLD),
             TokenContract.transfer(user.address(), AMOUNT.shiftLeft(4)),
             200_000);
     return user;
   }
 
   private static OrderQuote quote(DevKey user, ChainId to) {
-    var move = BridgeContract.send(to, gold, AMOUNT, user.address());
-    var order = new UnsignedOrder(A, user.address(), gold, AMOUNT, BRIDGE, move, null);
+    var move = BridgeContract.send(to, GOLD, AMOUNT, user.address());
+    var order = new UnsignedOrder(A, user.address(), GOLD, AMOUNT, BRIDGE, move, null);
     return network.console().withBackOff(() -> relayer().quote(order));
   }
 
@@ -248,14 +242,14 @@ class OrdinaryDayIT {
     var deadline = BigInteger.valueOf(Integer.MAX_VALUE);
     var permit =
         new Permit2.Permit(
-            new Permit2.TokenPermissions(gold, AMOUNT.add(fee)),
+            new Permit2.TokenPermissions(GOLD, AMOUNT.add(fee)),
             BigInteger.valueOf(nonce << 8),
             deadline);
-    var wrapper = node(A).read(BRIDGE, BridgeContract.wrapperOf(A, gold));
+    var wrapper = node(A).read(BRIDGE, BridgeContract.wrapperOf(A, GOLD));
     var order =
         new OrdersContract.Order(
             BRIDGE,
-            BridgeContract.send(to, gold, AMOUNT, user.address()),
+            BridgeContract.send(to, GOLD, AMOUNT, user.address()),
             user.address(),
             to,
             wrapper,
@@ -267,7 +261,7 @@ class OrdinaryDayIT {
             .signature();
     // The token's call ends with v, r and s.
     var call =
-        Permits.approval(user.signingKey(), A, gold, "Gold", Permit2.ADDRESS, Long.MAX_VALUE);
+        Permits.approval(user.signingKey(), A, GOLD, "Gold", Permit2.ADDRESS, Long.MAX_VALUE);
     var r = call.size() - 64;
     var approval =
         new SignedOrder.Approval(

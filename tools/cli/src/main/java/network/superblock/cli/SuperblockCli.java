@@ -31,6 +31,7 @@ import org.apache.kafka.common.KafkaException;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
@@ -43,7 +44,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     version = "superblock 0.2.0",
-    description = "Runs, inspects and controls a network for cross-chain transactions (xTs).",
+    description =
+        "Runs, inspects and controls a network for atomic cross-rollup transactions (xTs).",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:the command succeeded",
@@ -60,7 +62,10 @@ public final class SuperblockCli {
   /** Builds the command line, with extra subcommands supplied by other modules. */
   public static CommandLine commandLine(Class<?>... more) {
     var program = new CommandLine(new SuperblockCli());
-    // Register other modules' commands, such as 'devnet', first, so they head the help text.
+    program.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+    program
+        .getHelpSectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::render);
     for (var command : more) {
       program.addSubcommand(command);
     }

@@ -339,6 +339,7 @@ class ServicesTest {
     var doctor =
         Terminal.run(
             "doctor",
+            "--verbose",
             "--kafka",
             nobody,
             "--url",
@@ -358,6 +359,12 @@ class ServicesTest {
         .contains("ok   L1 " + url() + " block 5")
         .contains("ok   " + file + " is the key of 0x")
         .contains("BAD  " + directory + "/none is not a signing key");
+    assertThat(doctor.out().lastIndexOf("BAD  ")).isLessThan(doctor.out().indexOf("ok   "));
+    assertThat(Terminal.run("doctor", "--url", url(), "--key", file).lines())
+        .filteredOn(line -> line.startsWith("ok "))
+        .singleElement()
+        .asString()
+        .matches("ok   \\d+ of \\d+ checks passed.*");
   }
 
   @Test

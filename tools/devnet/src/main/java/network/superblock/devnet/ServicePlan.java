@@ -25,7 +25,6 @@ import network.superblock.embedded.ethereum.Geth;
 import network.superblock.embedded.opstack.OpChain;
 import network.superblock.embedded.opstack.OpChainOptions;
 import network.superblock.ethereum.Address;
-import org.web3j.crypto.ContractUtils;
 
 /** Lists the services of a devnet with their settings. */
 public final class ServicePlan {
@@ -105,9 +104,6 @@ public final class ServicePlan {
   /** Configures the devnet's relayer. Only orders in GOLD, the tutorial's token, pay a fee. */
   private ServiceSpec relayer() {
     var program = Program.RELAYER_SERVICE;
-    var firstAppsGold =
-        ContractUtils.generateContractAddress(
-            Accounts.goldIssuer().address().toString(), BigInteger.ZERO);
     var keys = Accounts.relayerKeys().stream().map(DevKey::privateKey);
     var chains = facts.rollups().stream().map(rollup -> rollup.chain().toString());
     var relayer = ServiceSpec.of(program.programName(), program, ports.of(Use.RELAYER_SERVICE));
@@ -120,7 +116,7 @@ public final class ServicePlan {
         .with("relayer.chains", chains.collect(joining(",")))
         .with("relayer.fee-recipient", Accounts.owner().address())
         .with("relayer.fees[0].chain", Rollup.number(0).chain())
-        .with("relayer.fees[0].token", firstAppsGold)
+        .with("relayer.fees[0].token", ChainSetup.ON_ROLLUPS.token())
         .with("relayer.fees[0].per-ether", BigInteger.TEN.pow(20))
         .with("relayer.other-tokens-free", true)
         .with("relayer.sponsor.any-contract", true)

@@ -16,7 +16,7 @@ import network.superblock.cli.SuperblockCli;
 record BankOperator(BankNetwork network) {
 
   String doctor(int exit) {
-    return run(exit, "doctor", "--url=" + network.console().url());
+    return run(exit, "doctor", "--verbose", "--url=" + network.console().url());
   }
 
   /** Call it only when no rollup owes an xT, because it does not wait. */

@@ -142,7 +142,7 @@ public final class FirstApp implements AutoCloseable {
     browser.driver().findElement(By.name("GOLD")).sendKeys(Keys.BACK_SPACE, Keys.BACK_SPACE, "60");
     browser.awaitText(
         "#quote",
-        "A reserve has only 55.01 in stock, and this swap needs 59.97. Try a smaller amount.");
+        "A reserve has only 55.01 of liquidity, but this swap needs 59.97. Try a smaller amount.");
     assertThat(browser.count("form button:disabled")).isOne();
     assertThat(signed()).as("both refusals came before a signature").hasSize(3);
 

@@ -179,7 +179,7 @@ class LostRecordsIT {
   }
 
   private String doctor() {
-    return superblock("doctor", "--l1=" + at.l1());
+    return superblock("doctor", "--verbose", "--l1=" + at.l1());
   }
 
   /** Runs a command against the network, and returns what it prints. */

@@ -303,7 +303,7 @@ final class LiveChain {
     var console = network.devnet().endpoints().console();
     assertThat(new NodeClient(console.resolve("/rpc/" + ROLLUP.chain())).chain())
         .isEqualTo(ROLLUP.chain());
-    assertThat(OpDevnet.command(0, "doctor --wait 1m --url " + console))
+    assertThat(OpDevnet.command(0, "doctor --verbose --wait 1m --url " + console))
         .contains(
             "sequencer-%s is ready".formatted(ROLLUP.chain()),
             "rollup %s is required, is configured and works".formatted(ROLLUP.chain()));

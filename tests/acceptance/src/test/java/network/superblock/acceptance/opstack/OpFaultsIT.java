@@ -106,7 +106,7 @@ class OpFaultsIT extends OnOpDevnet {
     rollupCommand(0, mode + "on");
 
     network.waitFor(xt.id(), BROKEN);
-    var doctor = "doctor --url " + network.devnet().endpoints().console();
+    var doctor = "doctor --verbose --url " + network.devnet().endpoints().console();
     assertThat(OpDevnet.command(1, doctor)).contains("BAD  xT " + xt.id() + " is BROKEN");
     Await.within(LIMIT).until(() -> network.slots().suspendedPairs().size() == 1);
     assertThat(OpDevnet.command(1, doctor)).contains("are a suspended pair", "reports DOWN: pairs");

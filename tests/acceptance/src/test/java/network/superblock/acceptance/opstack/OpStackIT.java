@@ -139,7 +139,7 @@ class OpStackIT extends OnOpDevnet {
   void withALimitALateCommitIsRestoredWhileOtherUsersGoOnAndDoctorWarns() {
     decidesLate(0, true);
 
-    var doctor = "doctor --wait 1m --url " + network.devnet().endpoints().console();
+    var doctor = "doctor --verbose --wait 1m --url " + network.devnet().endpoints().console();
     assertThat(OpDevnet.command(0, doctor))
         .contains("WARN rollup %s: waits only 3000 ms".formatted(A))
         .containsOnlyOnce("waits only");

@@ -7,15 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import network.superblock.acceptance.WholeNetwork;
-import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.Port;
 import network.superblock.testkit.RawHttp;
 import org.junit.jupiter.api.Tag;
@@ -29,17 +27,28 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(WholeNetwork.UNTIMED)
 class FirstStepsIT {
 
+  private static final String TAIL_PAGE = "docs/operators/monitoring.md";
+
   @TempDir private Path directory;
   private final Port port = Port.findFree();
 
   @Test
   void theReadmeWorksAsWritten() throws Exception {
-    var start = blocks("README.md", "sh").getFirst().strip();
+    var commands = new ArrayList<>(blocks("README.md", "sh"));
+    var start = commands.removeFirst().strip();
     assertThat(start).startsWith(blocks("docs/apps/first-app.md", "sh").getFirst().strip());
+    // .ci/run calls the first of these two, and tests/install/cluster.sh runs the second.
+    assertThat(commands.removeFirst()).isEqualTo("./mvnw verify\n");
+    assertThat(commands.removeLast()).contains("helm install");
+    // This directory stands in for the clone, so that the test leaves the user's .devnet alone.
+    for (var file : List.of("superblock", "libs")) {
+      Files.createSymbolicLink(directory.resolve(file), ROOT.resolve(file));
+    }
     var log = directory.resolve("devnet.txt");
-    var options =
-        " --free-ports --listen 127.0.0.1:%d --data '%s/data'".formatted(port.number(), directory);
-    var devnet = shell(ROOT, "exec " + start + options, log);
+    var options = " --free-ports --listen 127.0.0.1:%d --data .devnet".formatted(port.number());
+    // The devnet must also start in a terminal that has loaded an earlier devnet's variables.
+    var earlier = "export SUPERBLOCK_L1=http://127.0.0.1:1 SUPERBLOCK_KAFKA=127.0.0.1:1; ";
+    var devnet = shell(directory, earlier + "exec " + start + options, log);
     try {
       await()
           .atMost(Duration.ofMinutes(8))
@@ -55,29 +64,36 @@ class FirstStepsIT {
               "PUBLISHED",
               "FINALIZED",
               "the xT ended FINALIZED")
+          .contains(Files.readAllLines(directory.resolve(".devnet/env")))
           .doesNotContain(", term ", " on instance ", " votes for");
       assertLinksToTheExplorer(printed);
-      var inner = Pattern.compile("  L1 +(\\S+)\n  Kafka +(\\S+)\n").matcher(printed);
-      assertThat(inner.find()).as(printed).isTrue();
-      var l1 = inner.group(1);
-      assertThat(new NodeClient(URI.create(l1)).chain().value()).isEqualTo(1337);
-      assertThat(run(ROOT, "./superblock tail slot --limit 1 --kafka " + inner.group(2)))
-          .isNotBlank();
-      assertThat(
-              Pattern.compile("http://[\\d.:]+")
-                  .matcher(printed)
-                  .results()
-                  .map(found -> found.group()))
-          .containsOnly(port.http().toString(), l1);
 
-      assertThat(run(ROOT, "./superblock demo relay --print | ./superblock xt submit"))
+      var cast = Path.of("src/test/wallets/node_modules/.bin").toAbsolutePath();
+      assertThat(run(directory, "PATH=" + cast + ":$PATH\n" + String.join("", commands)))
+          .containsSubsequence(
+              "1 (success)",
+              "1 (success)",
+              "event:QUEUED",
+              "event:FINALIZED",
+              " commits\n",
+              " commits\n",
+              " commits\n");
+      assertThat(withEnv("cd " + cast + "; ./cast chain-id --rpc-url $SUPERBLOCK_L1"))
+          .contains("1337");
+      var kcat = blocks(TAIL_PAGE, "sh").stream().filter(it -> it.contains("protoc")).findFirst();
+      assertThat(withEnv(kcat.orElseThrow())).contains("sender_id:", "start_slot {");
+      assertThat(withEnv("./superblock demo relay --print | ./superblock xt submit"))
           .contains("xtId");
-      run(ROOT, "./superblock demo bridge-no-funds || true");
-      assertThat(run(ROOT, "./superblock xt list")).contains("ABORTED", "FINALIZED");
+      withEnv("./superblock demo bridge-no-funds || true");
+      assertThat(withEnv("./superblock xt list")).contains("ABORTED", "FINALIZED");
     } finally {
       devnet.destroy();
       assertThat(devnet.waitFor(3, TimeUnit.MINUTES)).isTrue();
     }
+  }
+
+  private String withEnv(String commands) throws Exception {
+    return run(directory, "source .devnet/env\n" + commands);
   }
 
   @Test
@@ -108,6 +124,10 @@ class FirstStepsIT {
       assertThat(run(empty, "'" + ROOT + "/superblock' " + words))
           .contains("devnet", "demo", "doctor", "tail");
     }
+    assertThat(run(empty, "'" + ROOT + "/superblock' --help"))
+        .containsSubsequence(
+            "app developers:", "  devnet ", "rollup teams:", "  audit ", "operators:")
+        .containsPattern("Other commands:\n +generate-completion.*\n +help .*\n\n");
     assertThat(empty).isEmptyDirectory();
   }
 
@@ -153,7 +173,8 @@ class FirstStepsIT {
   }
 
   private Process shell(Path folder, String commands, Path log) throws IOException {
-    var builder = new ProcessBuilder("bash", "-ec", commands).directory(folder.toFile());
+    var builder =
+        new ProcessBuilder("bash", "-eo", "pipefail", "-c", commands).directory(folder.toFile());
     builder.environment().put("SUPERBLOCK_URL", port.http().toString());
     return builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
   }

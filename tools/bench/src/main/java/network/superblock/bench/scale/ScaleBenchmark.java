@@ -19,7 +19,7 @@ import org.apache.kafka.clients.admin.Admin;
 
 /**
  * Grows one network from 2 to 200 scripted rollups, and measures the publisher at each size. See
- * docs/operators/scale.md.
+ * docs/operators/production.md.
  */
 public final class ScaleBenchmark implements Benchmark {
 

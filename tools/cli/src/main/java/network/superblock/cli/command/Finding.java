@@ -1,5 +1,7 @@
 package network.superblock.cli.command;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+
 /**
  * The result of one check of the {@code doctor} command.
  *
@@ -19,6 +21,12 @@ public record Finding(String subject, boolean good, String what, String remedy) 
   static String printable(String text) {
     var shown = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text;
     return shown.replaceAll("\\p{Cc}", " ");
+  }
+
+  /** Returns whether the check passed without a warning. */
+  @JsonIgnore
+  public boolean isOk() {
+    return good && remedy.isEmpty();
   }
 
   /** Creates the result of a health check, with the suggested fix only if the check failed. */

@@ -45,7 +45,7 @@ public final class Output {
   }
 
   public void finding(Finding finding) {
-    var isOk = finding.good() && finding.remedy().isEmpty();
+    var isOk = finding.isOk();
     var verdict = isOk ? "ok   " : finding.good() ? "WARN " : "BAD  ";
     if (json) {
       println(ApiJson.MAPPER.writeValueAsString(finding));

@@ -80,6 +80,9 @@ public final class DoctorCommand implements Callable<Integer> {
       description = "follow the xT at most this long (30m)")
   private Duration xtTimeout = Duration.ofMinutes(30);
 
+  @Option(names = "--verbose", description = "also list the checks that passed")
+  private boolean verbose;
+
   @Mixin private MaxFeeOption maxFee = new MaxFeeOption();
   @Mixin private TokensOption tokens = new TokensOption();
   @Mixin private KafkaOption kafka = new KafkaOption();
@@ -122,9 +125,10 @@ public final class DoctorCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     var test = testXt();
     var round = awaitGoodRound(test);
-    round.findings().forEach(output::finding);
+    var findings = new ArrayList<>(round.findings());
     // Check the bridges' hourly token limits only once, even with --wait: they only cause warnings.
-    LimitChecks.of(network.service("the network").url(), tokens.only()).forEach(output::finding);
+    findings.addAll(LimitChecks.of(network.service("the network").url(), tokens.only()));
+    print(findings);
     if (round.xt().isEmpty()) {
       return round.bad().isEmpty() ? Exit.OK : Exit.NO;
     }
@@ -132,6 +136,19 @@ public final class DoctorCommand implements Callable<Integer> {
         test.orElseThrow().follow(round.xt().get(), StatusName.valueOf(until.name()), xtTimeout);
     output.finding(end);
     return end.good() ? Exit.OK : Exit.NO;
+  }
+
+  /** Prints the failures, then the warnings, then the number of checks that passed. */
+  private void print(List<Finding> findings) {
+    findings.stream().filter(finding -> !finding.good()).forEach(output::finding);
+    findings.stream().filter(finding -> finding.good() && !finding.isOk()).forEach(output::finding);
+    var passed = findings.stream().filter(Finding::isOk).toList();
+    if (verbose || output.isJson()) {
+      passed.forEach(output::finding);
+    } else if (!passed.isEmpty()) {
+      var share = "%d of %d checks".formatted(passed.size(), findings.size());
+      output.finding(Finding.good(share, "passed. Add --verbose to list them"));
+    }
   }
 
   private Optional<TestXt> testXt() throws IOException {

@@ -173,7 +173,7 @@ public final class NetworkCommand {
     if (output.isJson()) {
       output.print(JsonMapper.shared().createObjectNode().put("halted", !lift));
     } else {
-      output.println("Cross-chain transactions " + (lift ? "may run" : "are halted"));
+      output.println("Cross-rollup transactions " + (lift ? "may run" : "are halted"));
     }
   }
 }

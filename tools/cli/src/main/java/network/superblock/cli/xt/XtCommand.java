@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "xt",
-    description = "Signs, submits, shows and follows cross-chain transactions.",
+    description = "Signs, submits, shows and follows cross-rollup transactions.",
     subcommands = SubmitCommand.class)
 public final class XtCommand {
 

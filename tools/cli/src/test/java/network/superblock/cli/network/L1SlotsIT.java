@@ -90,6 +90,6 @@ class L1SlotsIT {
          'slotNow':1,'term':1,'leader':'a','replica':'LEADING'}
         """
             .formatted(genesis, duration));
-    return Terminal.run("doctor", "--url", url, "--l1", url + "/l1-token").out();
+    return Terminal.run("doctor", "--verbose", "--url", url, "--l1", url + "/l1-token").out();
   }
 }

@@ -1,47 +1,74 @@
 package network.superblock.devnet.cli;
 
-import network.superblock.contracts.SharedContract;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import network.superblock.contracts.BridgeContract;
+import network.superblock.contracts.CallRouterContract;
+import network.superblock.contracts.OrdersContract;
 import network.superblock.devnet.Endpoints;
+import network.superblock.devnet.chain.DevKey;
 import network.superblock.devnet.setup.Accounts;
 import network.superblock.devnet.setup.ChainSetup;
 import network.superblock.devnet.setup.EtherReserve;
 
-/** Prints a devnet's URLs, contract addresses and test accounts after startup. */
+/** Prints a devnet's URLs, contract addresses and test keys after startup. */
 final class Banner {
-  private static final int USERS_SHOWN = 3;
+
+  /** The demos sign with test account 0, and the example app with account 2. */
+  private static final DevKey USER = Accounts.user(1);
 
   private Banner() {}
 
-  /** Prints the devnet's addresses. L1's and Kafka's appear only if their ports are random. */
-  static void print(Endpoints endpoints, boolean freePorts, Terminal out) {
-    var l1 = ChainSetup.ON_L1;
-    var l2 = ChainSetup.ON_ROLLUPS;
+  /** Prints the devnet's addresses as shell commands, and saves those in {@code envFile}. */
+  static void print(Endpoints endpoints, Path envFile, Terminal out) {
+    var exports = exports(endpoints);
+    try {
+      Files.write(envFile, exports);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + envFile, e);
+    }
     out.line("");
-    if (freePorts) {
-      out.line("  L1            " + endpoints.l1());
-      out.line("  Kafka         " + endpoints.kafka());
-    }
-    out.line("  on L1         registry " + l1.registry() + "  settlement " + l1.settlement());
-    out.line("                the owner's public test key " + Accounts.owner().privateKey());
-    out.line("  on rollups    mailbox  " + l2.mailbox() + "  PingPong   " + l2.pingPong());
-    out.line("                token    " + l2.token() + "  Relay      " + l2.relay());
-    for (var contract : SharedContract.of(l2.mailbox())) {
-      out.line("                " + contract.address() + " is the " + contract.name());
-    }
-    out.line(
-        "                " + EtherReserve.ADDRESS + " is the first two rollups' ether reserve");
-    out.line("  These test accounts are funded on every rollup. Their keys are public:");
-    for (var i = 0; i < USERS_SHOWN; i++) {
-      out.line("    " + Accounts.user(i).address() + "  key " + Accounts.user(i).privateKey());
-    }
+    out.line("  # To use these in another terminal, run: source " + envFile);
+    exports.forEach(line -> out.line("  " + line));
     out.line("");
     out.line("  Open " + endpoints.console());
     out.line("    REST API    /api/v1, described at /swagger-ui.html");
     for (var chain : endpoints.sequencers().keySet()) {
       out.line(
-          "    JSON-RPC    /rpc/%s, or /wallet/%s for cross-chain calls".formatted(chain, chain));
+          "    JSON-RPC    /rpc/%s, or /wallet/%s for cross-rollup calls".formatted(chain, chain));
     }
     out.line("  Ctrl-C stops the network. Start it with --verbose to see the protocol at work.");
     out.line("");
+  }
+
+  private static List<String> exports(Endpoints endpoints) {
+    var l1 = ChainSetup.ON_L1;
+    var l2 = ChainSetup.ON_ROLLUPS;
+    return List.of(
+        export("SUPERBLOCK_URL", endpoints.console()),
+        export("SUPERBLOCK_L1", endpoints.l1()),
+        export("SUPERBLOCK_KAFKA", endpoints.kafka()),
+        "# A test account with ether and GOLD on every rollup. All devnet keys are public.",
+        export("ME", USER.address()),
+        export("KEY", USER.privateKey()),
+        "# Contracts on every rollup",
+        export("GOLD", l2.token()),
+        export("BRIDGE", BridgeContract.address(l2.mailbox())),
+        export("ROUTER", CallRouterContract.address(l2.mailbox())),
+        export("ORDERS", OrdersContract.address(l2.mailbox())),
+        export("MAILBOX", l2.mailbox()),
+        export("PING_PONG", l2.pingPong()),
+        export("ETHER_RESERVE", EtherReserve.ADDRESS),
+        "# Contracts on L1, and the key of their owner",
+        export("REGISTRY", l1.registry()),
+        export("SETTLEMENT", l1.settlement()),
+        export("OWNER_KEY", Accounts.owner().privateKey()));
+  }
+
+  private static String export(String name, Object value) {
+    return "export " + name + "=" + value;
   }
 }

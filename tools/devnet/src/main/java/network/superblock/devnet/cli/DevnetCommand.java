@@ -182,7 +182,7 @@ final class DevnetCommand implements Callable<Integer> {
     if (verbose && devnet.facts().clients().contains(RollupClient.ANVIL)) {
       terminal.say("rollups on anvil have no verifying client, so the registry waives it for them");
     }
-    Banner.print(devnet.endpoints(), freePorts, terminal);
+    Banner.print(devnet.endpoints(), data.resolve("env"), terminal);
   }
 
   private DevnetOptions options() {

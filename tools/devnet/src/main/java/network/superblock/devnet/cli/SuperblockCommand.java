@@ -26,7 +26,7 @@ public final class SuperblockCommand {
   public static CommandLine commandLine() {
     var line =
         SuperblockCli.commandLine(
-            DevnetCommand.class, DemoCommand.class, FaucetCommand.class, PrepareCommand.class);
+            DevnetCommand.class, DemoCommand.class, FaucetCommand.class, SetupAnvilCommand.class);
     requireNonNull(line.getSubcommands().get("devnet"))
         .registerConverter(Duration.class, Converters::seconds)
         .registerConverter(Integer.class, Converters::chainCount)

@@ -41,11 +41,6 @@ public final class Accounts {
     return IntStream.range(0, RELAYER_KEYS).mapToObj(i -> DevKey.named("relayer " + i)).toList();
   }
 
-  /** Returns the deployer of the tutorial's GOLD token, in which the relayer charges a fee. */
-  public static DevKey goldIssuer() {
-    return DevKey.named("gold issuer");
-  }
-
   public static DevKey user(int index) {
     return DevKey.named("user " + index);
   }
@@ -65,7 +60,7 @@ public final class Accounts {
     var accounts = new ArrayList<>(users());
     accounts.add(rollup.coordinator().address());
     accounts.add(owner().address());
-    accounts.add(goldIssuer().address());
+
     relayerKeys().forEach(key -> accounts.add(key.address()));
     return accounts;
   }

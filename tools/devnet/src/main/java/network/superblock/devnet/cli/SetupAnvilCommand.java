@@ -20,15 +20,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Deploys the devnet's contracts and accounts on externally run anvil nodes. */
+/**
+ * Deploys the devnet's contracts and accounts on externally run anvil nodes. The registry waives
+ * the verifying client for these rollups.
+ */
 @Command(
-    name = "prepare",
+    name = "setup-anvil",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description =
-        "Sets up external anvil nodes for testing:"
-            + " contracts, accounts and registry. It waives the verifying clients.")
-final class PrepareCommand implements Callable<Integer> {
+    description = "Deploys the devnet's contracts and accounts on anvil nodes that you run.")
+final class SetupAnvilCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 

@@ -17,7 +17,7 @@ import network.superblock.embedded.ethereum.NodeOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-class PrepareCommandIT {
+class SetupAnvilCommandIT {
 
   private static final String GENESIS = "0x" + "ab".repeat(32);
 
@@ -33,7 +33,7 @@ class PrepareCommandIT {
         var b = EthereumNode.start(NodeOptions.l2(Rollup.number(1).chain().value()))) {
       var client = new NodeClient(l1.rpc());
       String[] line = {
-        "prepare",
+        "setup-anvil",
         "--l1",
         l1.rpc().toString(),
         "--rollup",
@@ -60,7 +60,7 @@ class PrepareCommandIT {
   @Test
   void refusesRollupsWithoutAnEndpoint() {
     String[] line = {
-      "prepare",
+      "setup-anvil",
       "--l1",
       "http://l1",
       "--rollup",
