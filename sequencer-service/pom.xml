@@ -12,7 +12,7 @@
 
   <artifactId>sequencer-service</artifactId>
   <name>Superblock :: sequencer-service</name>
-  <description>Builds one rollup's blocks beside its execution node, and votes on cross-chain transactions.</description>
+  <description>Builds one rollup's blocks beside its execution node, and votes on xTs.</description>
 
   <properties>
     <start-class>network.superblock.sequencer.SequencerServiceApplication</start-class>

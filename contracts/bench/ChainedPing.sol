@@ -4,7 +4,7 @@ pragma solidity ^0.8.37;
 import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
 /// @title A ping that depends on the response to the previous ping.
-/// @notice Two such pings cannot share a round of messages. See docs/apps/bundles.md.
+/// @notice Two such pings cannot share a round of messages. See docs/apps/production.md.
 contract ChainedPing {
   IMailbox public immutable mailbox;
   bytes32 public lastResponse;

@@ -4,7 +4,7 @@ pragma solidity ^0.8.37;
 import {IMailbox} from "../src/mailbox/IMailbox.sol";
 
 /// @title A ping that conflicts with every other one in its bundle.
-/// @notice It sends a shared counter and then waits for the response. See docs/apps/bundles.md.
+/// @notice It sends a shared counter and then waits for the response. See docs/apps/production.md.
 contract NumberedPing {
   IMailbox public immutable mailbox;
   uint256 public count;

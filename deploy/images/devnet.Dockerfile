@@ -1,4 +1,4 @@
-# A whole trial network in one container. docs/operators/compose.md says how to build and run it.
+# A whole trial network in one container. docs/operators/install.md says how to build and run it.
 FROM eclipse-temurin:25-jdk AS libraries
 WORKDIR /build
 COPY tools/devnet/target/lib/ ./lib/

@@ -37,7 +37,7 @@ function copySource(file, outDir) {
 
 export default defineConfig({
   title: 'Superblock',
-  description: 'Cross-chain transactions for rollups, all or none.',
+  description: 'Cross-rollup transactions for rollups, all or none.',
   srcDir: '..',
   srcExclude: ignore,
   outDir: 'target/site',

@@ -26,7 +26,7 @@ const types = ofKind(ts.isTypeAliasDeclaration).filter(({ name }) => name.text !
 export function sdkPage() {
   return [
     '# SDK reference',
-    wrap(`This page is generated from the source of ${code('@superblock/sdk')}. [The guide](../apps/sdk.md) has whole
+    wrap(`This page is generated from the source of ${code('@superblock/sdk')}. [The guide](../apps/sending.md) has whole
       programs. A name with ${code('?')} is optional. ${code('Schemas')} holds [the HTTP API's types](http.md#types).`),
     '## Setting up',
     callable(declared.get('superblockActions')),

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: superblock
-description: A Superblock network, cross-chain transactions for rollups that share a publisher.
+description: A Superblock network, cross-rollup transactions for rollups that share a publisher.
 type: application
 version: 0.2.0
 appVersion: 0.2.0

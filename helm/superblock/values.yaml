@@ -98,7 +98,7 @@ defaults:
   topologySpreadConstraints: [] # -- Empty: over hosts. The chart adds a missing labelSelector
 
 # Each takes the values of `defaults`. With the optimizing compiler, four of them warm up so slowly after a restart that
-# xTs expire: see docs/performance.md, "The options of the JVM".
+# xTs expire: see docs/performance.md, "JVM options".
 services:
   slot-service: { optimizingCompiler: false } # -- The publisher: decides xTs
   xt-queue-service: { optimizingCompiler: false } # -- Admits and ranks xTs

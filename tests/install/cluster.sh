@@ -56,7 +56,6 @@ release() {
 }
 
 start_given() {
-  kubectl create namespace "$namespace"
   kubectl create namespace "$given"
   sed "s|: DEVNET_IMAGE|: $registry/superblock-devnet:$version|" tests/install/given.yaml |
     kubectl apply -n "$given" -f -
@@ -268,7 +267,17 @@ uninstall() {
   kubectl delete namespace "$namespace" "$given"
 }
 
-step "1 build and push the images" deploy/images.sh "$registry"
+# Runs the README's block of Helm commands, which builds the images and installs the devnet in one pod.
+readme_trial() {
+  kubectl create namespace "$namespace"
+  sed -n '/^deploy\/images.sh/,/^```/p' README.md | sed "\$d; s|localhost:5001|$registry|" >"$work/readme.sh"
+  grep 'helm install' "$work/readme.sh"
+  bash -e "$work/readme.sh"
+  helm uninstall superblock --wait
+  kubectl delete jobs,pods,pvc -l app.kubernetes.io/instance=superblock
+}
+
+step "1 build and push the images, and run the README's trial" readme_trial
 step "  start Kafka, Postgres and L1" start_given
 forward "$given" pod/given 28545:8545
 step "2 network init shows its plan, and sends nothing" plan

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Follows docs/operators/compose.md in a real Docker engine. Build the jars first, and free the compose file's ports.
+# Follows docs/operators/install.md in a real Docker engine. Build the jars first, and free the compose file's ports.
 # RESTART_DOCKER='sudo systemctl restart docker' restarts the engine. Without it only the containers restart.
 set -euo pipefail
 cd "$(dirname "$0")/../.."

@@ -3,7 +3,7 @@ pragma solidity ^0.8.4;
 
 /// @title Moves existing ERC-20 tokens and ether between rollups, optionally with a list of calls.
 /// @notice A token is locked on its *home* rollup, and a *wrapper* represents it on another. A wrapper can only be sent
-/// home. The zero address means ether, and amounts are in a token's smallest unit. See docs/apps/bridge.md.
+/// home. The zero address means ether, and amounts are in a token's smallest unit. See docs/apps/tokens.md.
 interface ITokenBridge {
     /// @notice One call that the sender's account makes on the other rollup. All addresses are on that rollup.
     /// @param target the contract to call with `data`. It should pay its caller, the account

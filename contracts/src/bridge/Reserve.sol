@@ -9,7 +9,7 @@ import {Funds} from "./Funds.sol";
 /// @title Exchanges one wrapped token of the bridge and one local token 1:1, in both directions, less a fee.
 /// @notice Anybody may deploy one, and fund it with transfers. Its terms never change, and only its funder can
 /// withdraw. The zero address stands for ether, and amounts are in a token's smallest unit. Rebasing tokens are not
-/// supported. See docs/apps/reserves.md.
+/// supported. See docs/apps/liquidity.md.
 contract Reserve is ReentrancyGuardTransient {
     using Funds for address;
 

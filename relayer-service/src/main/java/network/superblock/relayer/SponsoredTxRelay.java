@@ -36,7 +36,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Gets a wallet's transaction mined: in a sponsored xT if it calls another rollup, otherwise
- * through the mempool. Blocking and thread-safe. See docs/apps/wallets.md.
+ * through the mempool. Blocking and thread-safe. See docs/apps/sending.md.
  */
 @Component
 final class SponsoredTxRelay {

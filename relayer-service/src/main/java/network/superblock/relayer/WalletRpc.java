@@ -31,7 +31,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /**
  * A JSON-RPC proxy between wallets and a rollup. Calls and transactions that reach another rollup
  * work only in an xT, so it simulates or sponsors those. It forwards everything else. See
- * docs/apps/wallets.md.
+ * docs/apps/sending.md.
  */
 @Component
 public final class WalletRpc {

@@ -15,7 +15,7 @@ import network.superblock.ethereum.Hash32;
 import network.superblock.ethereum.abi.AbiWord;
 import network.superblock.ethereum.transaction.Wei;
 
-/** Calls of the token bridge. See docs/apps/bridge.md. */
+/** Calls of the token bridge. See docs/apps/tokens.md. */
 public final class BridgeContract {
 
   /**

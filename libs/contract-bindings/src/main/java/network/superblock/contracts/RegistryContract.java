@@ -110,7 +110,7 @@ public final class RegistryContract {
     return REGISTRY.query(AbiValues::address, "mailboxOwner");
   }
 
-  /** Halts or resumes cross-chain transactions. */
+  /** Halts or resumes cross-rollup transactions. */
   public static Bytes haltXts(boolean halted) {
     return REGISTRY.call("haltXts", halted);
   }

@@ -11,7 +11,7 @@ import network.superblock.ethereum.block.ContractLog;
 
 /**
  * Encodes calls of a reserve contract, which swaps a bridged token 1:1 with a local one. The zero
- * address stands for ether, and amounts are in a token's smallest unit. See docs/apps/reserves.md.
+ * address stands for ether, and amounts are in a token's smallest unit. See docs/apps/liquidity.md.
  */
 public final class ReserveContract {
 

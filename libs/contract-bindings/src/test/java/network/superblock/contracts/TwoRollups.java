@@ -24,7 +24,7 @@ import network.superblock.protocol.mailbox.MailboxMessage;
  */
 final class TwoRollups {
 
-  /** One chain's part of a cross-chain transaction. */
+  /** One chain's part of a cross-rollup transaction. */
   record Leg(TestChain chain, Address from, Address to, Bytes input) {}
 
   private static final int MANY_ROUNDS = 50;

@@ -3,7 +3,7 @@ package network.superblock.protocol;
 import network.superblock.ethereum.Hash32;
 
 /**
- * A cross-chain transaction's identity: SHA-256 of its canonical request. See
+ * A cross-rollup transaction's identity: SHA-256 of its canonical request. See
  * docs/spec/messages.md, "Messages".
  */
 public record XtId(Hash32 hash) implements Comparable<XtId> {

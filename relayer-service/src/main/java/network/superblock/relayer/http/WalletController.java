@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** Serves Ethereum JSON-RPC to wallets that may call across rollups. See docs/apps/wallets.md. */
+/** Serves Ethereum JSON-RPC to wallets that may call across rollups. See docs/apps/sending.md. */
 @RestController
 class WalletController {
 

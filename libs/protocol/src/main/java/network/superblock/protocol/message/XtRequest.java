@@ -11,7 +11,7 @@ import network.superblock.ethereum.ChainId;
 import network.superblock.protocol.XtId;
 
 /**
- * A cross-chain transaction as its user signed it: one leg for each of two or more rollups. The
+ * A cross-rollup transaction as its user signed it: one leg for each of two or more rollups. The
  * order of the legs is part of its identity.
  */
 public record XtRequest(List<TransactionRequest> transactions) implements ProtocolMessage {

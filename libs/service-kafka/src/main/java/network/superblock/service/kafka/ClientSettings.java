@@ -25,7 +25,7 @@ final class ClientSettings {
   /**
    * How long a Kafka connection may be unresponsive before the client replaces it. It is short,
    * because a sequencer may hold back its block until a commit decision arrives through Kafka. See
-   * docs/operators/faults.md, "Keep the wait short".
+   * docs/operators/production.md, "Shorten failover".
    */
   private static final int CONNECTION_TIMEOUT_MILLIS = 3_000;
 

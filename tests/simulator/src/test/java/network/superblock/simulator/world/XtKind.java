@@ -19,7 +19,7 @@ import network.superblock.simulator.ethereum.Op;
 import network.superblock.simulator.ethereum.Transaction;
 import network.superblock.simulator.ethereum.Transactions;
 
-/** The cross-chain transactions that users think of. */
+/** The cross-rollup transactions that users think of. */
 public enum XtKind {
   /** No messages at all. */
   NO_MESSAGES,
