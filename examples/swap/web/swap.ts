@@ -22,7 +22,7 @@ export function swap(amount: bigint): RouteParameters {
 
 /** Encodes what any user of that Uniswap would send. */
 function sellForEther({ amount, account }: RouteContext) {
-  // Sold, bought, the pool's fee, receiver, deadline, amount, and no limits.
+  // tokenIn, tokenOut, fee, recipient, deadline, amountIn, amountOutMinimum, sqrtPriceLimitX96
   const sale = [gold, weth, 3000, uniswap, maxUint40, amount, 0n, 0n] as const;
   return encodeFunctionData({ abi, functionName: 'multicall', args: [[
     encodeFunctionData({ abi, functionName: 'exactInputSingle', args: [sale] }),
