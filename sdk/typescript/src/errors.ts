@@ -1,4 +1,6 @@
-import { type Abi, BaseError, type Hash, type Hex, decodeErrorResult, parseAbi, stringify } from 'viem';
+import {
+  type Abi, BaseError, type Hash, type Hex, decodeErrorResult, parseAbi, stringify, toFunctionSelector,
+} from 'viem';
 import type { XtStatus } from './follow.js';
 import {
   adapterAbi, bridgeAbi, crosschainTokenAbi, mailboxAbi, ordersAbi, reserveAbi, routerAbi,
@@ -28,7 +30,7 @@ export class XtFailedError extends BaseError {
     const decoded = reason?.revertData && decode(reason.revertData, abi);
     const chainIds = reason?.chains ?? [];
     const call = reason?.failedCall;
-    const inCall = call ? ` in ${call.contract ?? call.address}.${call.function}` : '';
+    const inCall = call ? ` in ${call.contract ?? call.address}.${functionOf(call.function, abi)}` : '';
     // An address without code is a better explanation than the bare revert that follows from it.
     const words = (decoded && decoded.errorName !== 'FailedCall' ? decoded.words : call?.error) ?? decoded?.words;
     const why = words && chainIds.length > 0 ? `Rollup ${chainIds[0]} refused${inCall}: ${words}.` : reason?.summary;
@@ -119,7 +121,8 @@ export class WaitTimeoutError extends BaseError {
  * because the path of an error's cause would replace it.
  */
 function documented(name: string, advice: string[] = []) {
-  return { name, metaMessages: [...advice, `Docs: docs/apps/sending.md#${name.toLowerCase()}`] };
+  const link = `Docs: docs/apps/sending.md#${name.toLowerCase()} in the Superblock repository`;
+  return { name, metaMessages: [...advice, link] };
 }
 
 const UNKNOWN_ERROR = 'To decode the error, give the ABI of the contract that reverted as `abi`.';
@@ -179,6 +182,12 @@ const OWN_WORDS = new Map<string, (args: readonly unknown[]) => string>([
   ['Panic', ([code]) => `the contract stopped with Solidity's panic code ${code}`],
   ['Error', ([text]) => OWN_TEXTS.get(text) ?? `${text}`],
 ]);
+
+/** Returns a function's name. The network reports only the selector of a function whose ABI it does not have. */
+function functionOf(reported: string, abi: Abi): string {
+  const functions = abi.filter((item) => item.type === 'function');
+  return functions.find((item) => toFunctionSelector(item) === reported)?.name ?? reported;
+}
 
 function decode(data: Hex, abi: Abi): (Revert & { words: string }) | undefined {
   const ofApp = tryDecode(data, abi.filter((item) => item.type === 'error'));

@@ -108,8 +108,8 @@ export async function buildRoute(client: Client, network: Network, parameters: R
     executorOf(network, own, user),
   ]);
   const placeholder = bytesToBigInt(crypto.getRandomValues(new Uint8Array(32))) | 1n << 255n;
-  const encoded = parameters.calls({ account, token: input.there, amount: placeholder })
-    .map((call) => encode(call, account, placeholder));
+  const given = parameters.calls({ account, token: input.there, amount: placeholder });
+  const encoded = given.map((call) => encode(call, account, placeholder));
 
   function request(minimum: bigint, to: Address): BridgeArgs {
     // Without a minimum, the xT would commit even if a call pays a wrong address.
@@ -122,7 +122,10 @@ export async function buildRoute(client: Client, network: Network, parameters: R
     }];
   }
 
-  const sendAndCall = { abi: bridgeAbi, functionName: 'sendAndCall' } as const;
+  // The calls' own ABIs let an `XtFailedError` decode their errors and name their functions.
+  const ofCalls = given.flatMap((call) => ('abi' in call ? call.abi as Abi : []))
+    .filter((item) => item.type === 'error' || (item.type === 'function' && item.name !== 'sendAndCall'));
+  const sendAndCall = { abi: [...bridgeAbi, ...ofCalls] as unknown as typeof bridgeAbi, functionName: 'sendAndCall' } as const;
   return {
     account,
     steps: encoded.map(({ step }) => step),

@@ -10,7 +10,7 @@ test('each error links to its own section of the handbook', () => {
   ];
   assert.deepEqual(errors.map(({ name }) => name).sort(), Object.keys(sdk).filter((name) => name.endsWith('Error')));
   for (const { name, message } of errors) {
-    const [, page, anchor] = message.match(/^Docs: (\S+)#(\S+)$/m);
+    const [, page, anchor] = message.match(/^Docs: (\S+)#(\S+) /m);
     assert.equal(anchor, name.toLowerCase());
     assert.match(readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8'), new RegExp(`^### ${name}$`, 'm'));
   }

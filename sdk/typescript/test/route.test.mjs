@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { encodeFunctionData, maxUint256, pad, toFunctionSelector, zeroAddress } from 'viem';
-import { A, B, abi, account, app, start } from './network.mjs';
+import { XtFailedError } from '../dist/index.js';
+import { A, B, abi, account, app, seatTaken, start } from './network.mjs';
 
 const token = `0x${'70'.repeat(20)}`;
 const remote = `0x${'77'.repeat(20)}`;
@@ -27,6 +28,16 @@ test('a route shows its calls, and marks where the offered amount goes', async (
   assert.equal(returnToken, token);
   assert.deepEqual(route.steps.map(({ args, offer }) => [args[0], offer?.amount]),
     [['offered', 'all'], [7n, undefined], [7n, 2n]]);
+});
+
+test("a route's failure is decoded with the ABIs of its calls", async (t) => {
+  const route = await routeOf(t, () => [buy(7n)]);
+  const failedCall = { address: app, function: encodeFunctionData(buy(7n)).slice(0, 10) };
+
+  for (const { abi: ofRoute } of [route.call(), route.order()]) {
+    assert.equal(new XtFailedError({ reason: { ...seatTaken, failedCall } }, ofRoute).shortMessage,
+      `Rollup 88888 refused in ${app}.buy: seat taken (seat number: 7).`);
+  }
 });
 
 test('a route refuses an amount that it cannot place', async (t) => {

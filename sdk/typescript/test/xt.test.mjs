@@ -223,7 +223,7 @@ test('a failure on a network that traces names the call that failed', async (t) 
   });
   await assert.rejects(client.prepareXt({ calls: [{ to: app, data: '0x12' }] }), {
     shortMessage: 'Rollup 88888 refused in Hall.take: SeatTaken(seat: 7).',
-    metaMessages: ['Docs: docs/apps/sending.md#xtfailederror'],
+    metaMessages: ['Docs: docs/apps/sending.md#xtfailederror in the Superblock repository'],
   });
 });
 

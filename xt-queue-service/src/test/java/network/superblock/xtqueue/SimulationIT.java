@@ -158,7 +158,7 @@ class SimulationIT {
 
     assertThat(reason.get("summary").asString())
         .isEqualTo(
-            "Chain %s voted against it because the tips are %d wei too low: pay?more.",
+            "Rollup %s voted against it because the tips are %d wei too low: pay?more.",
             A, Long.MAX_VALUE);
     assertThat(reason.at("/transaction/index").asInt()).isEqualTo(1);
     assertThat(reason.get("revertData").asString()).isEqualTo("0xdeadbeef");

@@ -183,4 +183,14 @@ public final class BridgeContract {
     return TOKEN_BRIDGE.creation(
         OrdersContract.address(mailbox), CallRouterContract.adapter(mailbox));
   }
+
+  /** Returns the implementation of which all of a bridge's wrapped tokens are clones. */
+  public static Address wrapperCode(Address bridge) {
+    return Abi.createAddress(bridge, 1);
+  }
+
+  /** Returns the implementation of which all of a bridge's remote accounts are clones. */
+  public static Address accountCode(Address bridge) {
+    return Abi.createAddress(bridge, 2);
+  }
 }

@@ -26,6 +26,8 @@ enum ContractArtifact {
   ORDERS("Orders"),
   TOKEN_BRIDGE("TokenBridge"),
   RESERVE("Reserve"),
+  WRAPPED_TOKEN("WrappedToken"),
+  REMOTE_ACCOUNT("RemoteAccount"),
 
   PING_PONG("PingPong"),
   TOKEN("CrosschainToken"),

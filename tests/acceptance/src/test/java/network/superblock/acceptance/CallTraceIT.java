@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.superblock.acceptance.browser.Browser;
 import network.superblock.api.xt.UnsignedXt;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.TokenContract;
 import network.superblock.contracts.node.MinedTransaction;
@@ -221,6 +222,8 @@ class CallTraceIT {
 
                 No transaction failed.
                 """));
+    assertThat(superblock("trace", aborted).text())
+        .startsWith("The xT is ABORTED. Rollup 88888 voted against it");
     try (var browser = Browser.start()) {
       browser.visit(network.console().url().resolve("/xt/" + aborted));
       browser.awaitText(
@@ -233,6 +236,36 @@ class CallTraceIT {
       browser.awaitParts("#trace", "emit Taken(", "Returned remaining: 2");
       assertThat(browser.complaints()).isEmpty();
     }
+  }
+
+  @Test
+  void aTraceNamesTheBridgesWrappedTokensAndAccounts() {
+    var gold = ChainSetup.ON_ROLLUPS.token();
+    var user = DEVELOPER.address();
+    var call =
+        BridgeContract.Call.withAll(
+            gold, Address.ZERO, TokenContract.approve(user, BigInteger.ONE));
+    var route =
+        new BridgeContract.Request(
+            B, Address.ZERO, BigInteger.ONE, List.of(call), A, Address.ZERO, BigInteger.ZERO, user);
+    var bridge = BridgeContract.address(ChainSetup.ON_ROLLUPS.mailbox());
+
+    assertThat(
+            superblock(
+                    "trace",
+                    "--chain",
+                    A,
+                    "--from",
+                    user,
+                    "--to",
+                    bridge,
+                    "--value",
+                    1,
+                    "--data",
+                    BridgeContract.sendAndCall(route))
+                .text())
+        .contains("WrappedToken::mint(", "RemoteAccount::", "No transaction failed.")
+        .doesNotContain("::0x");
   }
 
   @Test

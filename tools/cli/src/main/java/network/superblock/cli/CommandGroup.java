@@ -15,11 +15,11 @@ enum CommandGroup {
   OTHER("Other commands", "");
 
   private final String heading;
-  private final List<String> names;
+  private final String names;
 
   CommandGroup(String heading, String names) {
     this.heading = heading;
-    this.names = List.of(names.split(" "));
+    this.names = names;
   }
 
   /** Renders the command list in sections. The last section takes all ungrouped commands. */
@@ -28,7 +28,8 @@ enum CommandGroup {
     var text = new StringBuilder();
     for (var group : values()) {
       var commands = new LinkedHashMap<String, Help>();
-      for (var name : group == OTHER ? List.copyOf(remaining.keySet()) : group.names) {
+      for (var name :
+          group == OTHER ? List.copyOf(remaining.keySet()) : List.of(group.names.split(" "))) {
         if (remaining.containsKey(name)) {
           commands.put(name, remaining.remove(name));
         }

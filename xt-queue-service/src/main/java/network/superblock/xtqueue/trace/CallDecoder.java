@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.superblock.api.xt.XtTrace.Outcome;
 import network.superblock.api.xt.XtTrace.Step;
@@ -27,6 +28,12 @@ final class CallDecoder {
 
   /** Precompiles have no code, and addresses up to this one (EIP-7587). */
   private static final Address LAST_PRECOMPILE = Address.fromHex("%040x".formatted(0x1ff));
+
+  /** The bytecode of a minimal proxy (ERC-1167). */
+  private static final Pattern CLONE =
+      Pattern.compile("0x363d3d373d3d3d363d73(.{40})5af43d82803e903d91602b57fd5bf3");
+
+  private static final int CLONE_SIZE = 45;
 
   private static final String NO_CODE =
       "the address has no code; if it stands for a contract on another rollup, call the router's"
@@ -72,7 +79,7 @@ final class CallDecoder {
         call.chain(),
         call.type(),
         call.to(),
-        contract == null ? names.get(call.to()) : contract.name(),
+        contract == null ? names.get(implementationOf(call)) : contract.name(),
         function.name(),
         function.arguments(),
         call.value().equals(Wei.ZERO) || call.type().equals("DELEGATECALL") ? null : call.value(),
@@ -85,6 +92,13 @@ final class CallDecoder {
           case NO_CODE -> NO_CODE;
         },
         steps);
+  }
+
+  /** Returns the called address, or the address of its implementation if it is a clone. */
+  private Address implementationOf(CallFrame call) {
+    var code = codes.getOrDefault(Location.of(call), Bytes.EMPTY);
+    var clone = CLONE.matcher(code.size() == CLONE_SIZE ? code.toString() : "");
+    return clone.matches() ? Address.fromHex(clone.group(1)) : call.to();
   }
 
   /** Describes a log that a call has emitted. */

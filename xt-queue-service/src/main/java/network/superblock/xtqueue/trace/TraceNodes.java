@@ -20,6 +20,7 @@ import network.superblock.clients.execution.rpc.Hex;
 import network.superblock.clients.execution.rpc.Tracers;
 import network.superblock.clients.jsonrpc.CallGuardFactory;
 import network.superblock.clients.simulation.LegSimulator;
+import network.superblock.contracts.BridgeContract;
 import network.superblock.contracts.CallRouterContract;
 import network.superblock.contracts.Permit2;
 import network.superblock.ethereum.Address;
@@ -228,6 +229,10 @@ public final class TraceNodes {
               "Orders",
               own.bridge(),
               "TokenBridge",
+              BridgeContract.wrapperCode(own.bridge()),
+              "WrappedToken",
+              BridgeContract.accountCode(own.bridge()),
+              "RemoteAccount",
               Permit2.ADDRESS,
               "Permit2");
       var decoder =

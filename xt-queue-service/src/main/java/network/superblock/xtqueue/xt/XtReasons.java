@@ -64,7 +64,7 @@ public final class XtReasons {
     }
     if (event instanceof XtEvent.LostOn(var chain)) {
       return Optional.of(
-          about(Kind.REWOUND, "chain " + chain + " has dropped its block", List.of(chain), null));
+          about(Kind.REWOUND, "rollup " + chain + " has dropped its block", List.of(chain), null));
     }
     if (event instanceof XtEvent.BrokeOn(_, var chain, var ranIn, var detail)) {
       var text =

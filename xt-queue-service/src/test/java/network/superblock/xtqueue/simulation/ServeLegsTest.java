@@ -119,7 +119,7 @@ class ServeLegsTest {
     runs(B, serve());
     reverts(B, OrdersContract.serve(A, List.of()), Bytes.EMPTY);
 
-    assertThat(prepare(USER, A).orElseThrow()).startsWith("chain 2").endsWith("it reverted");
+    assertThat(prepare(USER, A).orElseThrow()).startsWith("rollup 2").endsWith("it reverted");
   }
 
   @Test

@@ -111,7 +111,7 @@ class DishonestPublisherTest {
     commitWithPartners(
         own -> new Ballot.Commit(own.candidate(), own.digests(), roots, own.bundle()));
 
-    assertRefused("chains 1 and 2 have voted with different mailbox roots");
+    assertRefused("rollups 1 and 2 have voted with different mailbox roots");
   }
 
   @Test
@@ -119,7 +119,7 @@ class DishonestPublisherTest {
     commitWithPartners(
         own -> new Ballot.Commit(own.candidate(), own.digests(), MailboxRoots.EMPTY, own.bundle()));
 
-    assertRefused("chains 1 and 2 have voted with different mailbox roots");
+    assertRefused("rollups 1 and 2 have voted with different mailbox roots");
   }
 
   @Test

@@ -67,7 +67,9 @@ class FirstStepsIT {
           .contains(Files.readAllLines(directory.resolve(".devnet/env")))
           .doesNotContain(", term ", " on instance ", " votes for");
       assertLinksToTheExplorer(printed);
- assertThat(withEnv("./superblock doctor --wait 1m")).contains(" passed").doesNotContain("WARN");
+      assertThat(withEnv("./superblock doctor --wait 1m"))
+          .contains(" passed")
+          .doesNotContain("WARN");
 
       var cast = Path.of("src/test/wallets/node_modules/.bin").toAbsolutePath();
       assertThat(run(directory, "PATH=" + cast + ":$PATH\n" + String.join("", commands)))

@@ -94,6 +94,9 @@ public final class TraceCommand implements Callable<Integer> {
     if (output.isJson()) {
       output.print(trace);
     } else {
+      if (trace.simulated() && subject.xt != null) {
+        printStatus(subject.xt);
+      }
       print(trace);
     }
     return trace.reason() == null ? Exit.OK : Exit.NO;
@@ -119,6 +122,13 @@ public final class TraceCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--data or --value is not valid: " + e.getMessage());
     }
+  }
+
+  /** Prints what really happened to an xT, because a new simulation of it can end differently. */
+  private void printStatus(XtId xt) {
+    var report = network.queue().call(client -> client.xts().get(xt));
+    var reason = report.reason();
+    line("The xT is " + report.status() + "." + (reason == null ? "" : " " + reason.summary()));
   }
 
   private void print(XtTrace trace) {

@@ -71,10 +71,10 @@ public final class EtherReserve {
     payStock(anvil, proxy, ADDRESS, Bytes.EMPTY);
     payStock(anvil, proxy, bridge, BridgeContract.fill(peer, ETHER, STOCK.amount()));
     for (var token : List.of(ETHER, wrapper)) {
- var limit = BridgeContract.setHourlyLimit(peer, token, HOURLY_LIMIT);
- Accounts.owner().transact(anvil, Optional.of(bridge), limit, GAS);
-}
-return List.of(wrapper, ADDRESS, FUNDER.address());
+      var limit = BridgeContract.setHourlyLimit(peer, token, HOURLY_LIMIT);
+      Accounts.owner().transact(anvil, Optional.of(bridge), limit, GAS);
+    }
+    return List.of(wrapper, ADDRESS, FUNDER.address());
   }
 
   private static void payStock(NodeClient anvil, Address from, Address to, Bytes input) {

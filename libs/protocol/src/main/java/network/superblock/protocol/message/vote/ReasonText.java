@@ -15,19 +15,19 @@ public final class ReasonText {
   public static String of(AbortReason reason) {
     return switch (reason) {
       case AbortReason.VotedDown v ->
-          "chain " + v.chain() + " voted against it because " + of(v.refusal());
+          "rollup " + v.chain() + " voted against it because " + of(v.refusal());
       case AbortReason.MailboxMismatch m ->
-          ("between chains %s and %s a message was written and not read, or the messages were"
+          ("between rollups %s and %s a message was written and not read, or the messages were"
                   + " read in another order than they were written")
               .formatted(m.one(), m.other());
       case AbortReason.RootsDiffer r ->
-          "chains %s and %s have voted with different mailbox roots".formatted(r.one(), r.other());
+          "rollups %s and %s have voted with different mailbox roots".formatted(r.one(), r.other());
       case AbortReason.CandidateRejected r ->
-          "the candidate block of chain %s is not valid: %s"
+          "the candidate block of rollup %s is not valid: %s"
               .formatted(r.chain(), UntrustedText.clean(r.fault()));
       case AbortReason.TimedOut t ->
           "the time ran out without a counted vote from "
-              + t.unresponsive().stream().map(chain -> "chain " + chain).collect(joining(", "));
+              + t.unresponsive().stream().map(chain -> "rollup " + chain).collect(joining(", "));
       case AbortReason.CutOff _ -> "the slot was sealed";
       case AbortReason.LeaderChanged _ -> "the publisher's leader changed";
     };
@@ -41,7 +41,7 @@ public final class ReasonText {
         switch (refusal.cause()) {
           case EXECUTION_FAILED -> transaction + " failed";
           case INVALID_TRANSACTION -> transaction + " is not valid";
-          case WRITE_TO_NON_PARTICIPANT -> "the leg writes to a chain that takes no part";
+          case WRITE_TO_NON_PARTICIPANT -> "the leg writes to a rollup that takes no part";
           case LABEL_NOT_UTF8 -> "a message's label is not UTF-8";
           case MESSAGE_MISSING -> "a message did not come";
           case BLOCK_FULL -> "the block is full";
