@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import network.superblock.contracts.node.NodeClient;
 import network.superblock.embedded.ethereum.Geth;
 import network.superblock.ethereum.Hash32;
 
@@ -18,6 +19,8 @@ public final class FaultProof {
   FaultProof(OpConfig config, Geth client, OpNode node, long agreed, long claimed) {
     var start = node.call("optimism_outputAtBlock", "0x" + Long.toHexString(agreed));
     var end = node.call("optimism_outputAtBlock", "0x" + Long.toHexString(claimed));
+    // op-node can derive a block before it reports the L1 block with that batch as its L1 head.
+    var l1Head = new NodeClient(config.l1().rpc()).call("eth_getBlockByNumber", "latest", false);
     this.log = config.root().resolve("op-program.log");
     this.outputRoot = Hash32.fromHex(end.required("outputRoot").asString());
     this.command =
@@ -30,7 +33,7 @@ public final class FaultProof {
             "--l1=" + config.l1().rpc(),
             // A dummy beacon URL: the batches are calldata, so op-program never fetches a blob.
             "--l1.beacon=" + config.l1().rpc(),
-            "--l1.head=" + end.at("/syncStatus/head_l1/hash").asString(),
+            "--l1.head=" + l1Head.required("hash").asString(),
             "--l2=" + client.node().rpc(),
             "--l2.head=" + start.at("/blockRef/hash").asString(),
             "--l2.outputroot=" + start.required("outputRoot").asString(),
