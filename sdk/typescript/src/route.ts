@@ -125,7 +125,8 @@ export async function buildRoute(client: Client, network: Network, parameters: R
   // The calls' own ABIs let an `XtFailedError` decode their errors and name their functions.
   const ofCalls = given.flatMap((call) => ('abi' in call ? call.abi as Abi : []))
     .filter((item) => item.type === 'error' || (item.type === 'function' && item.name !== 'sendAndCall'));
-  const sendAndCall = { abi: [...bridgeAbi, ...ofCalls] as unknown as typeof bridgeAbi, functionName: 'sendAndCall' } as const;
+  const abi = [...bridgeAbi, ...ofCalls] as unknown as typeof bridgeAbi;
+  const sendAndCall = { abi, functionName: 'sendAndCall' } as const;
   return {
     account,
     steps: encoded.map(({ step }) => step),
