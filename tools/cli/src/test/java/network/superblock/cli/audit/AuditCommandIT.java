@@ -525,7 +525,8 @@ class AuditCommandIT {
           StubResponses.registry(
               StubResponses.rollup(7, true, true, MAILBOX),
               StubResponses.rollup(8, false, false, MAILBOX)));
-      var lines = Terminal.run(("doctor --url " + proxy.url() + options).split(" ")).lines();
+      var command = "doctor --verbose --url " + proxy.url() + options;
+      var lines = Terminal.run(command.split(" ")).lines();
       return String.join("\n", lines.stream().filter(it -> it.contains("the bridge")).toList());
     }
   }
